@@ -25,6 +25,11 @@ public record Schedule(long seed, long durationMillis, List<Entry> faults) {
     faults = List.copyOf(faults);
   }
 
+  /** Returns a schedule of the same seed and length with other faults. */
+  public Schedule with(List<Entry> others) {
+    return new Schedule(seed, durationMillis, others);
+  }
+
   /**
    * Returns the schedule with some of its entries only. An entry whose event may not come any more,
    * since it was that of a fault left out or an election after one, starts at its clock time.
@@ -115,6 +120,11 @@ public record Schedule(long seed, long durationMillis, List<Entry> faults) {
           null,
           List.of(),
           FaultTraits.UNKNOWN);
+    }
+
+    /** Returns its planned end, in milliseconds since the start of the load. */
+    public long endMillis() {
+      return atMillis + durationMillis;
     }
 
     /** The same fault at another clock time. */

@@ -30,7 +30,7 @@ final class Simplifications {
     long first = faults.stream().mapToLong(Schedule.Entry::atMillis).min().orElse(QUIET_MILLIS);
     long earlier = Math.max(0, first - QUIET_MILLIS);
     long end =
-        faults.stream().mapToLong(f -> f.atMillis() + f.durationMillis()).max().orElse(first)
+        faults.stream().mapToLong(Schedule.Entry::endMillis).max().orElse(first)
             - earlier
             + TAIL_MILLIS;
     if (end >= schedule.durationMillis()) {
@@ -69,7 +69,6 @@ final class Simplifications {
       return Optional.empty();
     }
     faults.set(fault, faults.get(fault).lasting(half));
-    return Optional.of(
-        candidate.with(new Schedule(schedule.seed(), schedule.durationMillis(), faults)));
+    return Optional.of(candidate.with(schedule.with(faults)));
   }
 }

@@ -73,11 +73,7 @@ public record Variants(List<String> brokers) implements Function<Candidate, List
   private static Schedule withLast(Schedule schedule, Schedule.Entry last) {
     List<Schedule.Entry> faults = new ArrayList<>(schedule.faults());
     faults.set(faults.size() - 1, last);
-    return with(schedule, faults);
-  }
-
-  private static Schedule with(Schedule schedule, List<Schedule.Entry> faults) {
-    return new Schedule(schedule.seed(), schedule.durationMillis(), faults);
+    return schedule.with(faults);
   }
 
   /** Delays the syncs of the nodes that lose power, until they do. */
@@ -97,7 +93,7 @@ public record Variants(List<String> brokers) implements Function<Candidate, List
             null,
             cut.roles(),
             FaultTraits.UNKNOWN));
-    return with(schedule, faults);
+    return schedule.with(faults);
   }
 
   /** Takes processor time from every broker, as on a busy machine. */
@@ -111,12 +107,12 @@ public record Variants(List<String> brokers) implements Function<Candidate, List
             FaultTarget.ALL,
             List.of(),
             Map.of("share", 0.5)));
-    return with(schedule, faults);
+    return schedule.with(faults);
   }
 
   /** Returns the schedule with the times and names of its run. */
   private static Schedule byClock(Schedule schedule) {
-    return with(
-        schedule, schedule.faults().stream().map(entry -> entry.when(null).byName()).toList());
+    return schedule.with(
+        schedule.faults().stream().map(entry -> entry.when(null).byName()).toList());
   }
 }

@@ -6,11 +6,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.Schedule;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.configuration.Topology;
+import org.ordeal.model.failure.UsageException;
 
 /**
  * Specification of a run. Names in it are not looked up yet. Immutable.
@@ -70,7 +72,14 @@ public record RunSpec(
 
   public RunSpec withRecovery(Duration recovery) {
     return withFaults(
-        new Faults(faults.requests, faults.schedule, recovery, faults.pace, faults.rounds));
+        new Faults(
+            faults.requests,
+            faults.schedule,
+            recovery,
+            faults.pace,
+            faults.rounds,
+            faults.script,
+            faults.count));
   }
 
   public RunSpec withTime(Duration time) {
@@ -184,18 +193,55 @@ public record RunSpec(
    * @param schedule exact times and targets; null to draw one from the seed
    * @param recovery time that the cluster may take to come back after faults are healed
    * @param rounds position of each round's first fault; empty to find the rounds by the times
+   * @param script rounds of steps, in place of requests and schedule; null for none
+   * @param count number of rounds of the requests, 1 to 1,000, at the eager pace; null for as many
+   *     as the load has room for
    */
   public record Faults(
       List<FaultRequest> requests,
       @Nullable Schedule schedule,
       @JsonProperty("recoveryMillis") Duration recovery,
       Pace pace,
-      List<Integer> rounds) {
+      List<Integer> rounds,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable FaultScript script,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer count) {
+
+    /** Throws {@link UsageException} if the parts contradict each other. */
     public Faults {
       requests = List.copyOf(requests);
       // Runs of earlier versions have neither.
       pace = Objects.requireNonNullElse(pace, Pace.EXACT);
       rounds = List.copyOf(Objects.requireNonNullElse(rounds, List.of()));
+      if (count != null && (count < 1 || count > 1_000)) {
+        throw new UsageException("--rounds must be 1 to 1000.");
+      }
+      if (Stream.of(schedule, script, count).filter(Objects::nonNull).count() > 1
+          || (script != null && !requests.isEmpty())
+          || (schedule == null && !rounds.isEmpty())) {
+        throw new UsageException(
+            "Give only one of these as the faults: requests and their count, a schedule and its rounds, or a script.");
+      }
+      pace = count == null ? pace : Pace.EAGER;
+    }
+
+    /** Makes faults that have neither a script nor a count. */
+    public Faults(
+        List<FaultRequest> requests,
+        @Nullable Schedule schedule,
+        Duration recovery,
+        Pace pace,
+        List<Integer> rounds) {
+      this(requests, schedule, recovery, pace, rounds, null, null);
+    }
+
+    /** Returns the faults of a script. */
+    public static Faults of(FaultScript script, Duration recovery, Pace pace) {
+      return new Faults(List.of(), null, recovery, pace, List.of(), script, null);
+    }
+
+    /** Returns whether the rounds are stated, so that even a single round is judged as a round. */
+    public boolean namesRounds() {
+      return !rounds.isEmpty() || script != null || count != null;
     }
 
     /** Returns whether Ordeal is to choose the faults. */

@@ -7,6 +7,7 @@ import java.util.Map;
 import org.ordeal.faults.Injection;
 import org.ordeal.history.Schedule;
 import org.ordeal.history.Schedule.Trigger;
+import org.ordeal.runner.plan.FaultRound;
 
 /**
  * Records what a run's faults did, as a schedule that repeats it.
@@ -33,13 +34,7 @@ record ExecutedSchedule(RunEvents events, long loadStartNanos, long nowNanos) {
     Map<Integer, Integer> positions = new HashMap<>();
     done.forEach(action -> positions.put(action.number, positions.size()));
     List<Schedule.Entry> entries = done.stream().map(action -> entry(action, positions)).toList();
-    long last =
-        !inRounds && Overtime.mostMillis(planned) == 0
-            ? 0
-            : entries.stream()
-                .mapToLong(entry -> entry.atMillis() + entry.durationMillis())
-                .max()
-                .orElse(0);
+    long last = new FaultRound(entries).endMillis();
     return new Schedule(
         planned.seed(),
         inRounds ? last + TAIL_MILLIS : Math.max(planned.durationMillis(), last),

@@ -28,8 +28,8 @@ import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.runner.clock.RunClock;
 import org.ordeal.runner.plan.FaultCatalogue;
+import org.ordeal.runner.plan.FaultRound;
 import org.ordeal.runner.plan.SeededRandom;
-import org.ordeal.runner.plan.Series;
 
 /**
  * Executes a schedule of faults, each entry on its own thread, and records what happened.
@@ -62,6 +62,7 @@ public final class Nemesis {
   private volatile int earlierElections;
   private volatile boolean inRounds;
   private volatile long loadStartNanos;
+  private volatile Duration eventTimeout = Duration.ZERO;
   private volatile @Nullable Duration flushInterval;
   private volatile Duration retention = Configuration.RETENTION;
 
@@ -99,39 +100,42 @@ public final class Nemesis {
   }
 
   /**
-   * Starts the threads of all entries, and returns at once.
+   * Records when the load starts, and begins no fault.
    *
-   * @param startNanos when the load starts, in nanoseconds since the start of the run
+   * @param startNanos in nanoseconds since the start of the run
+   * @param timeout time by which an event may be late before the fault that waits for it is given
+   *     up
    */
-  public void start(long startNanos) {
-    loadStarts(startNanos);
-    originNanos = startNanos;
-    actions.forEach(this::launch);
-  }
-
-  /** Records when the load starts, and begins no fault. */
-  public void loadStarts(long startNanos) {
+  public void loadStarts(long startNanos, Duration timeout) {
     loadStartNanos = startNanos;
+    eventTimeout = timeout;
     events.loadStarted(startNanos);
   }
 
-  /**
-   * Starts the earliest entry of a round now, and the others at their distances from it.
-   *
-   * @param end position behind its last entry
-   */
-  public void startRound(int first, int end) {
-    inRounds = true;
-    originNanos =
-        clock.nanos() - Series.firstMillis(schedule.faults().subList(first, end)) * 1_000_000;
-    earlierElections = events.elections();
-    actions.subList(first, end).forEach(this::launch);
+  /** Starts all entries at their times since the start of the load, and returns at once. */
+  public void startAll() {
+    launch(actions, loadStartNanos);
   }
 
-  private void launch(FaultAction action) {
-    action.launched = true;
-    clock.start(
-        "fault-%d-%s".formatted(action.number, action.entry.fault()), () -> carryOut(action));
+  /**
+   * Starts the earliest step of a round now, and the others at their distances from it.
+   *
+   * @param first position of its first step in the schedule
+   */
+  public void startRound(int first, FaultRound round) {
+    inRounds = true;
+    earlierElections = events.elections();
+    long origin = clock.nanos() - round.startMillis() * 1_000_000;
+    launch(actions.subList(first, first + round.steps().size()), origin);
+  }
+
+  private void launch(List<FaultAction> some, long origin) {
+    originNanos = origin;
+    some.forEach(action -> action.launched = true);
+    for (FaultAction action : some) {
+      clock.start(
+          "fault-%d-%s".formatted(action.number, action.entry.fault()), () -> carryOut(action));
+    }
   }
 
   /** Has an entry healed if a leader was elected under it, and has acknowledged for a while. */
@@ -184,11 +188,6 @@ public final class Nemesis {
    */
   public boolean leftInForce() {
     return actions.stream().anyMatch(action -> action.inForce() && !action.lifted);
-  }
-
-  /** Returns whether the load must go on for the faults that are left, see {@link Overtime}. */
-  public boolean needsOvertime(Duration recovery) {
-    return Overtime.needed(actions, clock.nanos(), recovery);
   }
 
   /** Describes the faults that are in force now. */
@@ -246,44 +245,40 @@ public final class Nemesis {
     if (when != null && when.event() == Event.LEADER_ELECTED) {
       when = when.ofEntry(earlierElections + when.number());
     }
-    if (when != null && when.inferred()) {
+    if (when == null) {
+      clock.await(events::stopped, originNanos + action.entry.atMillis() * 1_000_000);
+      awaitTried(
+          other -> other.entry.when() == null && other.entry.atMillis() < action.entry.atMillis());
+    } else if (when.inferred()) {
       awaitRecordedElection(action, when);
-      return !events.stopped();
-    }
-    if (when != null && inRounds && when.event() == Event.HEALED) {
-      // A rolling restart may take minutes, and a fault that failed must not cost the later rounds.
-      FaultAction before = actions.get(when.number());
-      clock.await(() -> before.finished || !before.launched || events.stopped());
-      if (before.endNanos == null && when.followsRecovery()) {
-        return !events.stopped();
-      }
-      if (before.finished && before.endNanos == null && !events.stopped()) {
-        action.trouble = "%s did not happen.".formatted(when.words());
-        return false;
-      }
-    }
-    if (when != null) {
-      long longest =
-          inRounds
-              ? Math.max(action.entry.atMillis(), (clock.nanos() - originNanos) / 1_000_000)
-                  + Overtime.LEAST_MILLIS
-              : schedule.durationMillis() + Overtime.mostMillis(schedule);
-      boolean came = events.await(when, originNanos + longest * 1_000_000);
-      if (came && when.followsRecovery()) {
-        clock.await(
-            () -> actions.stream().allMatch(other -> other.healBegunNanos == 0 || other.finished));
-      }
-      if (!came && !events.stopped()) {
-        action.trouble = "%s did not happen before the load ended.".formatted(when.words());
-      }
-      return came && !events.stopped();
-    }
-    if (clock.await(events::stopped, originNanos + action.entry.atMillis() * 1_000_000)) {
+    } else if (!awaitEvent(action, when) && !events.stopped()) {
+      action.trouble = "%s did not happen.".formatted(when.words());
       return false;
     }
-    awaitTried(
-        other -> other.entry.when() == null && other.entry.atMillis() < action.entry.atMillis());
     return !events.stopped();
+  }
+
+  /** Waits for the moment of a trigger; returns false if it does not come. */
+  private boolean awaitEvent(FaultAction action, Trigger when) throws InterruptedException {
+    if (when.event().ofEntry()) {
+      // A rolling restart may take minutes, so the timeout counts only from its end.
+      FaultAction before = actions.get(when.number());
+      boolean healing = when.event() == Event.HEALED;
+      clock.await(() -> (healing ? before.finished : before.tried) || !before.launched);
+      if (healing ? before.endNanos == null : before.injection == null) {
+        // A fault that failed must not cost the later rounds.
+        return inRounds && when.followsRecovery();
+      }
+    }
+    long due = Math.max(clock.nanos(), originNanos + action.entry.atMillis() * 1_000_000);
+    long late = due + eventTimeout.plusMillis(when.delayMillis()).toNanos();
+    long loadEnd = inRounds ? 0 : originNanos + schedule.durationMillis() * 1_000_000;
+    boolean came = events.await(when, Math.max(late, loadEnd));
+    if (came && when.followsRecovery()) {
+      clock.await(
+          () -> actions.stream().allMatch(other -> other.healBegunNanos == 0 || other.finished));
+    }
+    return came;
   }
 
   /**
@@ -324,7 +319,7 @@ public final class Nemesis {
 
   private void awaitTried(Predicate<FaultAction> which) throws InterruptedException {
     for (FaultAction action : actions) {
-      if (which.test(action)) {
+      if (action.launched && which.test(action)) {
         clock.await(() -> action.tried);
       }
     }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.Schedule;
+import org.ordeal.model.run.FaultRequest;
 
 /**
  * Makes other members of a group lag around a disk fault, so that data lost by the disk becomes
@@ -88,14 +89,10 @@ public final class LaggingReplicas {
     List<String> drawn = random.shuffled(brokers);
     Schedule.Entry fault = entry;
     if (entry.nodes().isEmpty()) {
+      FaultRequest one = new FaultRequest(entry.fault(), FaultTarget.ONE, entry.attributes());
       fault =
-          new Schedule.Entry(
-                  entry.atMillis(),
-                  entry.durationMillis(),
-                  entry.fault(),
-                  FaultTarget.ONE,
-                  drawn.subList(0, 1),
-                  entry.attributes())
+          Scheduler.step(one, drawn.subList(0, 1), entry.durationMillis())
+              .at(entry.atMillis())
               .declaring(entry.traits());
     }
     entries.add(fault);

@@ -2,7 +2,6 @@ package org.ordeal.runner.plan;
 
 import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,6 +16,7 @@ import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.cluster.Systems;
 import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.PlannedNode;
+import org.ordeal.faults.Selection;
 import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.NodeKind;
 import org.ordeal.history.Schedule;
@@ -44,7 +44,7 @@ import org.ordeal.workloads.control.Layout;
  * @param request what was asked for
  * @param workload what clients do
  * @param spec the cluster that is wanted
- * @param schedule the faults
+ * @param timetable the faults
  * @param promise whether losses are failures
  * @param ratePerSecond operations a second, all clients together; for a full load, the most that a
  *     warm-up may choose
@@ -54,7 +54,7 @@ public record RunPlan(
     RunSpec request,
     Workload workload,
     ClusterSpec spec,
-    Schedule schedule,
+    Timetable timetable,
     Promise promise,
     double ratePerSecond,
     FaultNeeds needs) {
@@ -68,7 +68,7 @@ public record RunPlan(
   /** Load before the first fault, in which replicas copy the settings of gRPC clients' groups. */
   private static final long PROXIES_CALM_MILLIS = 15_000;
 
-  private static final String DELETES_FOR_ROOM = "cleanFileForciblyEnable";
+  static final String DELETES_FOR_ROOM = "cleanFileForciblyEnable";
   private static final Duration LONGEST = Duration.ofDays(7);
   private static final Duration LEAST_RECOVERY = Duration.ofSeconds(1);
 
@@ -131,15 +131,11 @@ public record RunPlan(
     }
     long calm =
         Math.max(workload.beforeFaults().toMillis(), spec.proxies() > 0 ? PROXIES_CALM_MILLIS : 0);
-    Planner planner = new Planner(catalogue, spec.members(), offers, calm);
+    FaultValidator validator = new FaultValidator(catalogue, spec.members(), offers);
     Configuration configuration =
         new Configuration(request.cluster().topology(), request.cluster().flush(), settings(spec));
-    Schedule schedule;
-    if (request.faults().schedule() == null) {
-      schedule = draw(planner, request, configuration, groups(spec));
-    } else {
-      schedule = planner.declare(request.faults().schedule());
-    }
+    Timetable timetable = new Scheduler(request, validator, configuration, calm).plan();
+    Schedule schedule = timetable.schedule();
     checkControllers(spec, schedule);
     Map<String, String> store = new LinkedHashMap<>(OldStore.of(request, schedule).properties());
     if (schedule.faults().stream()
@@ -154,7 +150,7 @@ public record RunPlan(
         request,
         workload,
         spec(request, workload, store),
-        schedule,
+        timetable,
         Promises.required(request.requirement(), documented),
         rate(request.load(), workload),
         FaultNeeds.of(schedule, catalogue));
@@ -185,45 +181,14 @@ public record RunPlan(
     return load.full() ? most : Math.min(most, MODEST_RATE);
   }
 
-  private static Schedule draw(
-      Planner planner, RunSpec request, Configuration configuration, List<List<String>> groups) {
-    if (request.faults().mixed()) {
-      return planner.mixed(
-          request.seed(), request.load().time().toMillis(), configuration, spared(request));
-    }
-    Schedule drawn =
-        planner.plan(request.seed(), request.load().time().toMillis(), request.faults().requests());
-    return Systems.traits(request.system())
-        .reactionToSilence(configuration)
-        .map(reaction -> SilentFaults.outlasting(drawn, reaction))
-        // Two losses with nothing but a longer partition between them still count as one.
-        .filter(
-            longer ->
-                Promises.documented(configuration, longer, groups)
-                    .losesTo()
-                    .equals(Promises.documented(configuration, drawn, groups).losesTo()))
-        .orElse(drawn);
+  /** Returns the faults of all rounds in one list. */
+  public Schedule schedule() {
+    return timetable.schedule();
   }
 
-  /**
-   * Returns the effects that mixed faults must not have. A broker that deletes messages to make
-   * room would seem to lose them, and the fault disk cannot fail a write to a memory map as a full
-   * disk does.
-   */
-  private static Set<Trait> spared(RunSpec request) {
-    SystemTraits system = Systems.traits(request.system());
-    boolean obeys =
-        system.lineage() == SystemTraits.Lineage.REFERENCE
-            || system.lineage() == SystemTraits.Lineage.APACHE;
-    if (!obeys || Boolean.parseBoolean(request.cluster().properties().get(DELETES_FOR_ROOM))) {
-      return Set.of(Trait.FILLS_DISK, Trait.STOPS_WRITES);
-    }
-    return system.has(SystemTraits.Behaviour.MAPPED_LOG) ? Set.of(Trait.FILLS_DISK) : Set.of();
-  }
-
-  /** Returns the rounds of the faults; there are none where they keep their exact times. */
-  public Series series() {
-    return Series.of(request.faults(), schedule);
+  /** Returns whether the faults keep their times, so that rounds get no verdicts of their own. */
+  public boolean keepsTimes() {
+    return timetable.keepsTimes(request.faults());
   }
 
   /** Returns the promise under some of the faults alone. */
@@ -239,7 +204,7 @@ public record RunPlan(
 
   /** Returns the settings of the store that the seed has drawn. */
   public OldStore store() {
-    return OldStore.of(request, schedule);
+    return OldStore.of(request, schedule());
   }
 
   /** Returns how the system behaves. */
@@ -269,15 +234,20 @@ public record RunPlan(
       RunInfo.Origin origin, SystemUnderTest system, @Nullable SystemUnderTest upgrade) {
     Map<String, String> given = request.cluster().properties();
     StoreDisks disks = needs.disks();
+    RunSpec resolved = request;
+    if (request.faults().schedule() == null && request.faults().namesRounds()) {
+      // A gate compares runs by their rounds, and plans nothing.
+      resolved = keepsTimes() ? request.withSchedule(schedule()) : timetable.in(request);
+    }
     return new RunInfo(
         origin,
-        request
+        resolved
             .withSystem(system.name())
             .withCluster(
                 request.cluster().withNodes(spec.nodes()).withProperties(Secrets.hidden(given)))
             .withClients(spec.clients())
             .withRate((int) ratePerSecond)
-            .withTime(Duration.ofMillis(schedule.durationMillis())),
+            .withTime(Duration.ofMillis(timetable.durationMillis())),
         system.digest(),
         traits(),
         new RunInfo.Setup(
@@ -405,10 +375,12 @@ public record RunPlan(
 
   /** Returns the names of the brokers, by group. */
   public static List<List<String>> groups(ClusterSpec spec) {
-    Map<String, List<String>> groups = new LinkedHashMap<>();
-    for (PlannedNode broker : spec.members(NodeKind.BROKER)) {
-      groups.computeIfAbsent(broker.group(), g -> new ArrayList<>()).add(broker.name());
-    }
-    return List.copyOf(groups.values());
+    return groups(spec.members());
+  }
+
+  static List<List<String>> groups(List<PlannedNode> members) {
+    return Selection.groups(members).values().stream()
+        .map(group -> group.stream().map(PlannedNode::name).toList())
+        .toList();
   }
 }

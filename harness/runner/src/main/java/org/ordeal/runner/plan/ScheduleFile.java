@@ -1,99 +1,67 @@
 package org.ordeal.runner.plan;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
-import com.fasterxml.jackson.databind.exc.InvalidFormatException;
-import com.fasterxml.jackson.databind.exc.ValueInstantiationException;
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
-import org.ordeal.history.FaultTarget;
 import org.ordeal.history.Schedule;
-import org.ordeal.model.failure.UsageException;
+import org.ordeal.model.run.FaultScript;
+import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.run.RunSpec.Pace;
+import org.ordeal.model.store.Documents;
 
-/** {@code schedule.json} and {@code executed.json}: a schedule as indented JSON. */
+/**
+ * Reads schedule files: those that list {@code faults} by time, as {@code executed.json} does, and
+ * those that have {@code rounds} of steps. Thread-safe.
+ */
 public final class ScheduleFile {
-
-  private static final ObjectMapper JSON =
-      JsonMapper.builder()
-          .enable(SerializationFeature.INDENT_OUTPUT)
-          .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
-          .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
-          .enable(DeserializationFeature.USE_LONG_FOR_INTS)
-          .build();
 
   private ScheduleFile() {}
 
   /** Returns the schedule as text; equal schedules give equal text. */
   public static String text(Schedule schedule) {
-    try {
-      return JSON.writeValueAsString(schedule) + "\n";
-    } catch (JsonProcessingException impossible) {
-      throw new UncheckedIOException(impossible);
-    }
+    return Documents.text(schedule) + "\n";
   }
 
   /**
-   * Reads a schedule.
+   * Reads a file that lists faults by time.
    *
-   * @throws UsageException where there is no such file, or it is not a schedule
+   * @throws UsageException if there is no such file, or it is not such a schedule
    */
   public static Schedule read(Path file) {
-    String text;
-    try {
-      text = Files.readString(file);
-    } catch (NoSuchFileException missing) {
-      throw new UsageException("There is no schedule at %s.".formatted(file), missing);
+    return Documents.strict(file.toString(), Documents.read(file, JsonNode.class), Schedule.class);
+  }
+
+  /**
+   * Reads a file of either form as the faults of a run.
+   *
+   * @throws UsageException if there is no such file, or it is not a schedule
+   */
+  public static RunSpec.Faults faults(Path file, Duration recovery, Pace pace) {
+    JsonNode tree = Documents.read(file, JsonNode.class);
+    if (tree.has("rounds")) {
+      FaultScript script = Documents.strict(file.toString(), tree, FaultScript.class);
+      return RunSpec.Faults.of(script, recovery, pace);
+    }
+    Schedule schedule = Documents.strict(file.toString(), tree, Schedule.class);
+    return new RunSpec.Faults(List.of(), schedule, recovery, pace, List.of());
+  }
+
+  /** Returns one of Ordeal's own files, such as {@code events/kill}; it must exist. */
+  public static FaultScript builtIn(String name) {
+    return Documents.parse(resource(name + ".json"), FaultScript.class);
+  }
+
+  static String resource(String name) {
+    try (InputStream in = ScheduleFile.class.getResourceAsStream(name)) {
+      return new String(Objects.requireNonNull(in, name).readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException unreadable) {
-      throw new UsageException(
-          "The schedule %s cannot be read: %s.".formatted(file, unreadable.getMessage()),
-          unreadable);
+      throw new UncheckedIOException(unreadable);
     }
-    try {
-      Schedule schedule = JSON.readValue(text, Schedule.class);
-      if (schedule != null && schedule.faults().stream().anyMatch(ScheduleFile::incomplete)) {
-        throw new UsageException(
-            "%s is no schedule as executed.json has it: a fault lacks its name or its target."
-                .formatted(file));
-      }
-      if (schedule == null || schedule.durationMillis() <= 0) {
-        throw new UsageException(
-            "The schedule %s gives no positive durationMillis.".formatted(file));
-      }
-      return schedule;
-    } catch (ValueInstantiationException incomplete) {
-      throw new UsageException(
-          "%s:%d is no schedule as executed.json has it: faults, nodes and attributes must be there, none of them null."
-              .formatted(file, line(incomplete)),
-          incomplete);
-    } catch (JsonProcessingException corrupt) {
-      if (corrupt instanceof InvalidFormatException word
-          && word.getTargetType() == FaultTarget.class) {
-        throw new UsageException(
-            "%s:%d has the unknown target '%s'. See 'ordeal help faults' for the targets."
-                .formatted(file, line(corrupt), word.getValue()),
-            corrupt);
-      }
-      throw new UsageException(
-          "%s:%d is no schedule as executed.json has it: %s"
-              .formatted(file, line(corrupt), corrupt.getOriginalMessage()),
-          corrupt);
-    }
-  }
-
-  private static int line(JsonProcessingException corrupt) {
-    return corrupt.getLocation() == null ? 0 : corrupt.getLocation().getLineNr();
-  }
-
-  /** Returns whether JSON left out what the record's types require. */
-  @SuppressWarnings("NullAway")
-  private static boolean incomplete(Schedule.Entry entry) {
-    return Objects.isNull(entry.fault()) || Objects.isNull(entry.target());
   }
 }

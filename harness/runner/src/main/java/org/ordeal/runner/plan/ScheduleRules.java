@@ -18,6 +18,9 @@ final class ScheduleRules {
    * @throws UsageException naming the entry
    */
   static void check(Schedule schedule) {
+    if (schedule.durationMillis() <= 0) {
+      throw new UsageException("The schedule gives no positive durationMillis.");
+    }
     for (int i = 0; i < schedule.faults().size(); i++) {
       Schedule.Entry entry = schedule.faults().get(i);
       String name = "fault %d (%s)".formatted(i, entry.fault());
@@ -36,12 +39,12 @@ final class ScheduleRules {
       }
       Trigger when = entry.when();
       if (when != null) {
-        check(name, when, schedule.faults());
+        check(name, i, when, schedule.faults());
       }
     }
   }
 
-  private static void check(String name, Trigger when, List<Schedule.Entry> entries) {
+  private static void check(String name, int position, Trigger when, List<Schedule.Entry> entries) {
     if (when.delayMillis() < 0 || when.acknowledgements() < 0) {
       throw new UsageException(
           "The schedule starts %s before the event that starts it: delayMillis and acknowledgements must not be negative."
@@ -59,12 +62,14 @@ final class ScheduleRules {
             "The schedule starts %s after fault %d, and it has only faults 0 to %d."
                 .formatted(name, next.number(), entries.size() - 1));
       }
-      if (steps > entries.size()) {
+      boolean later = next.number() > position;
+      next = entries.get(next.number()).when();
+      // A fault with an inferred event waits for all faults before it.
+      if (steps > entries.size() || (later && next != null && next.inferred())) {
         throw new UsageException(
             "The schedule never starts %s: it waits for a fault that waits for itself."
                 .formatted(name));
       }
-      next = entries.get(next.number()).when();
     }
   }
 }

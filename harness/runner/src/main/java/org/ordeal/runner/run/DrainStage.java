@@ -26,8 +26,8 @@ import org.ordeal.history.typed.History;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.runner.load.Fleet;
 import org.ordeal.runner.load.StoreSearch;
+import org.ordeal.runner.plan.FaultRound;
 import org.ordeal.runner.plan.RunPlan;
-import org.ordeal.runner.plan.Series;
 import org.ordeal.verdict.Rounds;
 import org.ordeal.verdict.WorkloadChecks;
 import org.ordeal.verdict.evidence.MissingMessages;
@@ -99,7 +99,7 @@ record DrainStage(
 
   /** Records the state that every fault must leave, if the brokers get the time to write it. */
   void beforeFaults() throws IOException, InterruptedException {
-    if (Series.firstMillis(plan.schedule().faults()) > WRITTEN.toMillis()) {
+    if (new FaultRound(plan.schedule().faults()).startMillis() > WRITTEN.toMillis()) {
       idleState();
     }
   }
@@ -170,7 +170,7 @@ record DrainStage(
     if (results.stream().anyMatch(WorkloadChecks::missesDeliveries)) {
       searchFiles(history);
     }
-    if (sound && !Series.hidesDamage(plan.schedule().faults())) {
+    if (sound && plan.timetable().rounds().stream().noneMatch(FaultRound::hidesDamage)) {
       killAndReadAgain(recovery, bound);
     }
   }

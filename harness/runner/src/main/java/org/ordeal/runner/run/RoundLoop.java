@@ -22,22 +22,23 @@ import org.ordeal.runner.clock.RunClock;
 import org.ordeal.runner.load.Fleet;
 import org.ordeal.runner.load.Stalls;
 import org.ordeal.runner.nemesis.Nemesis;
+import org.ordeal.runner.plan.FaultRound;
 import org.ordeal.runner.plan.RunPlan;
-import org.ordeal.runner.plan.Series;
+import org.ordeal.runner.plan.Timetable;
 import org.ordeal.verdict.Rounds;
 import org.ordeal.workloads.control.Reply;
 import org.ordeal.workloads.recorder.HistoryMerge;
 
 /**
- * Executes a {@link Series} under a running load. Each round waits for acknowledgements, injects,
- * heals, waits for the recovery, holds the load, reads what is new from every replica, and says its
- * verdict. A round that does not get so far is the cluster's last, and the drain decides it.
+ * Executes a {@link Timetable} under a running load. Each round waits for acknowledgements,
+ * injects, heals, waits for the recovery, holds the load, reads what is new from every replica, and
+ * says its verdict. A round that does not get so far is the cluster's last, and the drain decides
+ * it.
  *
  * @param startNanos when the load starts
  */
 record RoundLoop(
     RunPlan plan,
-    Series series,
     RunClock clock,
     Fleet fleet,
     Nemesis nemesis,
@@ -72,10 +73,11 @@ record RoundLoop(
 
     boolean eager = plan.request().faults().pace() == RunSpec.Pace.EAGER;
     Flow flow = flow();
-    for (int round = 0; round < series.size(); round++) {
-      int first = series.starts().get(round);
-      List<Schedule.Entry> faults = plan.schedule().faults().subList(first, series.end(round));
-      long due = eager && round > 0 ? 0 : startNanos + Series.firstMillis(faults) * 1_000_000;
+    for (int round = 0; round < rounds(); round++) {
+      int first = plan.timetable().starts().get(round);
+      FaultRound steps = plan.timetable().rounds().get(round);
+      List<Schedule.Entry> faults = steps.steps();
+      long due = eager && round > 0 ? 0 : startNanos + steps.startMillis() * 1_000_000;
       if (!awaitFlow(round, flow, due)) {
         findings.recovered(recovery.await(bound()));
         findings.endsBefore(first, "no messages were acknowledged");
@@ -84,8 +86,8 @@ record RoundLoop(
       if (round == 0) {
         reader.beforeFaults();
       }
-      findings.roundBegins(first, faults.size(), plan.promise(series.round(round)));
-      nemesis.startRound(first, series.end(round));
+      findings.roundBegins(first, faults.size(), plan.promise(plan.timetable().alone(round)));
+      nemesis.startRound(first, steps);
       while (nemesis.busy()) {
         watch.look(LOOK_MILLIS, expectedEnd(round));
         if (eager && endsWithFailOver(faults)) {
@@ -93,24 +95,34 @@ record RoundLoop(
         }
       }
       String unfit = recoverAndReview(round, faults, reader);
-      boolean last = Series.hidesDamage(faults) || round + 1 == Series.MOST_ROUNDS;
+      boolean last = steps.hidesDamage() || round + 1 == Timetable.MAX_ROUNDS;
       if (unfit == null) {
         // The load that the next fault needs goes on while this round is judged.
-        fleet.hold(last || (eager && round + 1 == series.size()));
+        fleet.hold(last || (eager && round + 1 == rounds()));
         flow = flow();
         unfit = judge(round, reader);
       }
       if (unfit != null || last) {
-        findings.endsBefore(series.end(round), unfit);
+        findings.endsBefore(first + faults.size(), unfit);
         return;
       }
     }
     if (!eager && clock.nanos() < expectedEnd(0)) {
-      while (clock.nanos() < expectedEnd(0)) {
-        watch.look(LOOK_MILLIS, expectedEnd(0));
-      }
+      awaitPlannedEnd();
       findings.recovered(recovery.await(bound())); // a node may have ended meanwhile
     }
+  }
+
+  /** Keeps the load going for its planned time, and beyond it while a fault is not over. */
+  void awaitPlannedEnd() throws InterruptedException {
+    long end = startNanos + plan.timetable().durationMillis() * 1_000_000;
+    while (clock.nanos() < end || nemesis.busy()) {
+      watch.look(clock.nanos() < end ? (end - clock.nanos()) / 1_000_000 : LOOK_MILLIS, end);
+    }
+  }
+
+  private int rounds() {
+    return plan.timetable().rounds().size();
   }
 
   /** Returns why the cluster is unfit for another round; null if it is fit. */
@@ -127,7 +139,7 @@ record RoundLoop(
     HistoryMerge.Tail sinceBack = HistoryMerge.fromNow(fleet.directories());
     long backNanos = clock.nanos();
     // A queue that the last fault has put out of service shows only after some seconds.
-    boolean last = round + 1 == Math.min(series.size(), Series.MOST_ROUNDS);
+    boolean last = round + 1 == Math.min(rounds(), Timetable.MAX_ROUNDS);
     long due = last ? clock.nanos() + 3 * FLOW_NANOS : 0;
     if (!back.unrecovered().isEmpty() || !awaitFlow(round, flow(), due)) {
       return "it did not recover";
@@ -169,7 +181,7 @@ record RoundLoop(
         "%d/%d %s"
             .formatted(
                 round + 1,
-                series.size(),
+                rounds(),
                 judged.map(RoundLoop::words).orElse("recovered; its verdict comes at the end")));
     return judged.filter(RoundLoop::leavesDamage).isPresent() ? "its stores are damaged" : null;
   }
@@ -262,10 +274,10 @@ record RoundLoop(
   /** Estimates the end of the load, by the plan or by the rounds that are done. */
   private long expectedEnd(int done) {
     if (plan.request().faults().pace() != RunSpec.Pace.EAGER) {
-      return startNanos + plan.schedule().durationMillis() * 1_000_000;
+      return startNanos + plan.timetable().durationMillis() * 1_000_000;
     }
     long spent = Math.max(0, findings.lastRoundNanos() - startNanos);
-    long each = done == 0 ? series.round(0).durationMillis() * 1_000_000 : spent / done;
-    return Math.max(clock.nanos(), startNanos + each * series.size());
+    long each = done == 0 ? plan.timetable().alone(0).durationMillis() * 1_000_000 : spent / done;
+    return Math.max(clock.nanos(), startNanos + each * rounds());
   }
 }

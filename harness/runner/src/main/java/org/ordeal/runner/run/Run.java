@@ -35,11 +35,9 @@ import org.ordeal.runner.load.StoreSearch;
 import org.ordeal.runner.nemesis.LogWatch;
 import org.ordeal.runner.nemesis.Nemesis;
 import org.ordeal.runner.nemesis.NemesisJournal;
-import org.ordeal.runner.nemesis.Overtime;
 import org.ordeal.runner.nemesis.RoleWatch;
 import org.ordeal.runner.nemesis.RunEvents;
 import org.ordeal.runner.plan.RunPlan;
-import org.ordeal.runner.plan.Series;
 import org.ordeal.verdict.promise.Promises;
 import org.ordeal.workloads.LoadDefaults;
 import org.ordeal.workloads.ProcessLog;
@@ -340,7 +338,7 @@ public final class Run {
     DrainStage reader =
         new DrainStage(
             plan, context, progress, findings, clock.startMillis(), run, cluster, fleet, layout);
-    Series series = plan.series();
+
     try (LogWatch logs = nemesis.logs(cluster);
         RoleWatch watch = RoleWatch.ofRun(cluster, journal, events)) {
       if (Promises.mayLose(plan.configuration(), plan.schedule(), plan.spec().nodes())) {
@@ -355,16 +353,20 @@ public final class Run {
               rate,
               defaults.processesPerQueue(),
               cluster.nanos() + LEAD_NANOS,
-              longestLoadMillis(series),
+              longestLoadMillis(),
               plan.request().load().shape().workloadOptions(plan.spec().brokerProperties()));
       fleet.start(order);
       LoadWatch counters =
           new LoadWatch(fleet, nemesis, events, findings, progress, order.startNanos());
       long start = counters.awaitCarried(journal);
-      if (series.size() == 0) {
-        nemesis.start(start);
+      nemesis.loadStarts(start, plan.request().faults().recovery());
+      RoundLoop loop =
+          new RoundLoop(plan, clock, fleet, nemesis, counters, recovery, findings, progress, start);
+      if (plan.keepsTimes()) {
+        nemesis.startAll();
         reader.beforeFaults();
-        watch(counters, nemesis, start);
+        loop.awaitPlannedEnd();
+        progress.end();
         Documents.write(run.executed(), nemesis.executed());
         progress.phase("heal");
         findings.unhealed(nemesis.healAll(HEAL_BOUND.toNanos()), nemesis.leftInForce());
@@ -374,12 +376,8 @@ public final class Run {
           loadAfterRecovery(cluster, fleet, order);
         }
       } else {
-        nemesis.loadStarts(start);
         try {
-          new RoundLoop(
-                  plan, series, clock, fleet, nemesis, counters, recovery, findings, progress,
-                  start)
-              .run(reader);
+          loop.run(reader);
         } finally {
           progress.end();
           recordLength(run, Duration.ofNanos(clock.nanos() - start));
@@ -405,13 +403,12 @@ public final class Run {
     }
   }
 
-  /** Returns the time after which clients stop by themselves; a round has up to four waits. */
-  private long longestLoadMillis(Series series) {
-    long round = plan.request().faults().recovery().multipliedBy(4).plus(HEAL_BOUND).toMillis();
+  /** Returns the time after which clients stop by themselves; a fault has up to four waits. */
+  private long longestLoadMillis() {
+    long waits = plan.request().faults().recovery().multipliedBy(4).plus(HEAL_BOUND).toMillis();
     return LoadWatch.COLD_START.toMillis()
         + plan.schedule().durationMillis()
-        + Overtime.mostMillis(plan.schedule())
-        + series.size() * round;
+        + plan.schedule().faults().size() * waits;
   }
 
   /** Replaces the estimate in {@code run.json}, which a gate would take for the load's length. */
@@ -425,21 +422,6 @@ public final class Run {
     if (interrupted) {
       Thread.currentThread().interrupt();
     }
-  }
-
-  private void watch(LoadWatch counters, Nemesis nemesis, long startNanos)
-      throws InterruptedException {
-    long endNanos = startNanos + plan.schedule().durationMillis() * 1_000_000L;
-    long latestNanos = endNanos + Overtime.mostMillis(plan.schedule()) * 1_000_000L;
-    while (clock.nanos()
-        < (nemesis.needsOvertime(plan.request().faults().recovery()) ? latestNanos : endNanos)) {
-      counters.look((latestNanos - clock.nanos()) / 1_000_000, endNanos);
-    }
-    progress.end();
-    if (latestNanos > endNanos) {
-      nemesis.stop();
-    }
-    nemesis.await();
   }
 
   /** Runs a short extra load if needed, so that the cluster is also tested after the last fault. */

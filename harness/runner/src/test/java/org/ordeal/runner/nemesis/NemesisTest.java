@@ -37,6 +37,7 @@ import org.ordeal.runner.clock.SimulatedClock;
 import org.ordeal.runner.plan.FakeFault;
 import org.ordeal.runner.plan.FakeFault.Conduct;
 import org.ordeal.runner.plan.FaultCatalogue;
+import org.ordeal.runner.plan.FaultRound;
 import org.ordeal.runner.plan.ScheduleFile;
 
 /** The order in which the entries of a schedule are carried out. */
@@ -45,6 +46,8 @@ class NemesisTest {
 
   /** Time for which a fault lingers, in case that the other does not wait for it. */
   private static final Duration LINGER = Duration.ofSeconds(5);
+
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
   @TempDir private Path directory;
   private final List<String> injected = Collections.synchronizedList(new ArrayList<>());
@@ -157,7 +160,8 @@ class NemesisTest {
               journal,
               new RunEvents(clock),
               line -> {});
-      nemesis.start(0);
+      nemesis.loadStarts(0, TIMEOUT);
+      nemesis.startAll();
       nemesis.await();
     }
     assertThat(injected).containsExactly("kill");
@@ -205,7 +209,16 @@ class NemesisTest {
     restartThenKill(Conduct.CANNOT_BE_INJECTED, 0);
 
     assertThat(injected).isEmpty();
-    assertThat(clock.nanos() - begun).isLessThan(Overtime.LEAST_MILLIS * 1_000_000);
+    assertThat(clock.nanos() - begun).isLessThan(TIMEOUT.toNanos());
+  }
+
+  @Test
+  void shouldGiveUpAFaultWhoseEventIsLaterThanTheTimeout() throws Exception {
+    restartThenKill(Conduct.TAKES, 20);
+
+    assertThat(injected).isEmpty();
+    assertThat(Duration.ofNanos(clock.nanos()).minusMinutes(5))
+        .isBetween(TIMEOUT, TIMEOUT.plusSeconds(5));
   }
 
   private void restartThenKill(Conduct conduct, long acknowledgements) throws Exception {
@@ -228,7 +241,8 @@ class NemesisTest {
               journal,
               new RunEvents(clock),
               line -> {});
-      nemesis.startRound(0, 2);
+      nemesis.loadStarts(0, TIMEOUT);
+      nemesis.startRound(0, new FaultRound(List.of(slow, entry(1, "kill").when(healed))));
       nemesis.await();
     }
   }
@@ -245,7 +259,8 @@ class NemesisTest {
               journal,
               new RunEvents(clock),
               line -> {});
-      nemesis.start(0);
+      nemesis.loadStarts(0, TIMEOUT);
+      nemesis.startAll();
       nemesis.await();
       return nemesis.executed();
     }
@@ -271,7 +286,8 @@ class NemesisTest {
       if (stopped) {
         nemesis.stop();
       }
-      nemesis.start(0);
+      nemesis.loadStarts(0, TIMEOUT);
+      nemesis.startAll();
       nemesis.await();
       assertThat(nemesis.healAll(1)).isEmpty();
     }

@@ -20,7 +20,10 @@ class DiskFaultSpacingTest {
   }
 
   private static List<Entry> apart(Entry... entries) {
-    return DiskFaultSpacing.of(new Schedule(1, 100_000, List.of(entries))).faults();
+    return Timetable.of(new Schedule(1, 100_000, List.of(entries)), List.of())
+        .withDiskFaultsApart()
+        .schedule()
+        .faults();
   }
 
   @Test

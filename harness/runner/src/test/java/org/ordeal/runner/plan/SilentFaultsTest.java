@@ -2,73 +2,61 @@ package org.ordeal.runner.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
 import java.util.List;
-import java.util.Map;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
-import org.ordeal.history.FaultTarget;
-import org.ordeal.history.OlderFaults;
 import org.ordeal.history.Schedule;
+import org.ordeal.history.Schedule.Entry;
+import org.ordeal.model.run.FaultRequest;
 
 class SilentFaultsTest {
 
-  private static final Duration REACTION = Duration.ofSeconds(20);
+  private static final long REACTION_MILLIS = 20_000;
 
   @Test
   void shouldLengthenTheFirstOfEachKindAndMoveWhatFollows() {
-    Schedule drawn =
-        schedule(
-            50,
-            entry("kill:leader", 1, 3),
-            entry("partition:leader", 10, 5),
-            entry("partition:leader", 20, 5),
-            entry("pause:leader", 30, 4),
-            entry("kill:leader", 34, 2));
+    String faults = "kill:leader,partition:leader,pause:leader";
+    Schedule brief = generate(1, faults, 0).schedule();
+    Schedule noticed = generate(1, faults, REACTION_MILLIS).schedule();
 
-    assertThat(SilentFaults.outlasting(drawn, REACTION))
-        .isEqualTo(
-            schedule(
-                81,
-                entry("kill:leader", 1, 3),
-                entry("partition:leader", 10, 20),
-                entry("partition:leader", 35, 5),
-                entry("pause:leader", 45, 20),
-                entry("kill:leader", 65, 2)));
+    long added = 0;
+    assertThat(noticed.faults()).hasSize(7);
+    for (int i = 0; i < 7; i++) {
+      Entry step = brief.faults().get(i);
+      long millis = i < 3 && !step.fault().equals("kill") ? REACTION_MILLIS : step.durationMillis();
+      assertThat(noticed.faults().get(i))
+          .isEqualTo(step.at(step.atMillis() + added).lasting(millis));
+      added += millis - step.durationMillis();
+    }
+    assertThat(noticed.durationMillis()).isEqualTo(brief.durationMillis() + added);
   }
 
   @Test
   void shouldKeepAFaultInsideTheOneAroundIt() {
-    Schedule drawn = schedule(20, entry("slow-fsync:one", 2, 6), entry("blackhole:leader", 4, 5));
-
-    assertThat(SilentFaults.outlasting(drawn, REACTION))
-        .isEqualTo(schedule(35, entry("slow-fsync:one", 2, 21), entry("blackhole:leader", 4, 20)));
+    assertThat(
+            LongStream.range(0, 20)
+                .boxed()
+                .flatMap(
+                    seed ->
+                        generate(seed, "latency,pause:leader", REACTION_MILLIS).rounds().stream())
+                .map(FaultRound::steps))
+        .filteredOn(steps -> steps.size() == 2)
+        .anyMatch(steps -> steps.getLast().durationMillis() == REACTION_MILLIS)
+        .allMatch(steps -> steps.getFirst().endMillis() > steps.getLast().endMillis());
   }
 
   @Test
   void shouldLeaveLongFaultsAndThoseOfClients() {
-    Schedule drawn =
-        schedule(
-            60,
-            entry("pause:client", 1, 3),
-            entry("partition:clients", 5, 3),
-            entry("partition:leader", 10, 25));
-
-    assertThat(SilentFaults.outlasting(drawn, REACTION)).isEqualTo(drawn);
+    String clients = "pause:client,partition:clients";
+    assertThat(generate(1, clients, REACTION_MILLIS)).isEqualTo(generate(1, clients, 0));
+    assertThat(generate(1, "partition", 1_000)).isEqualTo(generate(1, "partition", 0));
   }
 
-  private static Schedule schedule(long seconds, Schedule.Entry... entries) {
-    return new Schedule(1, seconds * 1_000, List.of(entries));
-  }
-
-  private static Schedule.Entry entry(String word, long atSeconds, long seconds) {
-    String[] parts = word.split(":", 2);
-    return new Schedule.Entry(
-            atSeconds * 1_000,
-            seconds * 1_000,
-            parts[0],
-            FaultTarget.named(parts[1]).orElseThrow(),
-            List.of(),
-            Map.of())
-        .declaring(OlderFaults.traits(parts[0], Map.of()));
+  private static Timetable generate(long seed, String faults, long reactionMillis) {
+    Planner cluster = Planner.of(3);
+    return new NamedFaults(
+            new FaultValidator(cluster.catalogue(), cluster.members(), cluster.offers()),
+            FaultRequest.parse(List.of(faults.split(","))))
+        .generate(seed, 10_000, 120_000, reactionMillis);
   }
 }

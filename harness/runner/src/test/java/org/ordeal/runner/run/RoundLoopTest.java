@@ -38,7 +38,7 @@ import org.ordeal.runner.plan.FakeFault;
 import org.ordeal.runner.plan.FaultCatalogue;
 import org.ordeal.runner.plan.RunPlan;
 import org.ordeal.runner.plan.ScheduleFile;
-import org.ordeal.runner.plan.Series;
+import org.ordeal.runner.plan.Timetable;
 import org.ordeal.verdict.Judge;
 import org.ordeal.workloads.control.Reply;
 
@@ -355,7 +355,7 @@ class RoundLoopTest {
             .withCluster(RunSpec.Cluster.of(Topology.SINGLE, Flush.ASYNC).withNameServers(1));
     RunPlan plan =
         RunPlan.of(
-            Series.join(single, rounds),
+            Timetable.join(rounds).in(single),
             List.of(FakeWorld.workload(checks, holdsMessages)),
             catalogue,
             world.runtime());

@@ -34,7 +34,7 @@ import org.ordeal.model.run.Promise;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.verdict.promise.Promises;
 
-class MixedScheduleTest {
+class MixedFaultsTest {
 
   private static final Configuration SAFE =
       new Configuration(Topology.DLEDGER, Flush.SYNC, Map.of());
@@ -46,8 +46,8 @@ class MixedScheduleTest {
     Planner planner = planner(brokers, ALL);
     for (long seed = -1; seed < 1; seed++) {
       for (long millis : new long[] {6_000, 600_000}) {
-        Schedule schedule = planner.mixed(seed, millis, SAFE, Set.of());
-        assertThat(schedule).isEqualTo(planner.mixed(seed, millis, SAFE, Set.of()));
+        Schedule schedule = planner.mixed(seed, millis, SAFE);
+        assertThat(schedule).isEqualTo(planner.mixed(seed, millis, SAFE));
         assertThat(schedule.faults())
             .filteredOn(entry -> entry.when() == null)
             .containsExactly(schedule.faults().getFirst());
@@ -63,7 +63,7 @@ class MixedScheduleTest {
     for (long seed = 1; seed <= 3; seed++) {
       Promise promise =
           Promises.documented(
-              SAFE, planner(brokers, ALL).mixed(seed, 600_000, SAFE, Set.of()), List.of(group));
+              SAFE, planner(brokers, ALL).mixed(seed, 600_000, SAFE), List.of(group));
       assertThat(promise.keeps()).as(promise.sentence()).isTrue();
     }
   }
@@ -115,7 +115,7 @@ class MixedScheduleTest {
             Flush.SYNC,
             Map.of("allAckInSyncStateSet", "true", "minInSyncReplicas", "2"));
 
-    assertThat(planner(3, ALL).mixed(1, 600_000, hardened, Set.of()).faults())
+    assertThat(planner(3, ALL).mixed(1, 600_000, hardened).faults())
         .filteredOn(entry -> entry.fault().equals("disk-loss"))
         .extracting(Schedule.Entry::target)
         .containsOnly(FaultTarget.FOLLOWER);
@@ -124,7 +124,8 @@ class MixedScheduleTest {
   @Test
   void shouldStopBrokersCleanlyAndHitARecoveryInEveryRunAndStillHaveRounds() {
     for (long seed = 1; seed < 9; seed++) {
-      Schedule schedule = planner(3, ALL).mixed(seed, 60_000, SAFE, Set.of());
+      Timetable timetable = planner(3, ALL).plan(Planner.run(seed, 60_000, "mixed"), SAFE);
+      Schedule schedule = timetable.schedule();
       RunSpec.Faults planned =
           new RunSpec.Faults(List.of(), null, Duration.ZERO, RunSpec.Pace.PLANNED, List.of());
 
@@ -135,7 +136,9 @@ class MixedScheduleTest {
                   entry.when() != null
                       && entry.when().event() == Schedule.Event.HEALED
                       && !entry.when().followsRecovery());
-      assertThat(Series.of(planned, schedule).size()).isGreaterThanOrEqualTo(5);
+      assertThat(timetable.keepsTimes(planned)).isFalse();
+      assertThat(timetable.rounds()).hasSizeGreaterThanOrEqualTo(5);
+      assertThat(Timetable.of(schedule, List.of())).as("read from a dry run").isEqualTo(timetable);
     }
   }
 
@@ -169,7 +172,9 @@ class MixedScheduleTest {
   @Test
   void shouldFillNoDiskOfASystemThatIsSparedIt() {
     Schedule schedule =
-        planner(3, ALL).mixed(1, 600_000, SAFE, Set.of(FaultTraits.Trait.FILLS_DISK));
+        planner(3, ALL)
+            .plan(Planner.run(1, 600_000, "mixed").withSystem("rocketmq:5.5.1"), SAFE)
+            .schedule();
 
     assertThat(schedule.faults())
         .extracting(Schedule.Entry::fault)
@@ -201,7 +206,7 @@ class MixedScheduleTest {
         .forEach(i -> members.add(new PlannedNode("n" + i, NodeKind.BROKER, "g1")));
     FaultCatalogue catalogue = FaultCatalogue.ofClassPath();
 
-    Schedule schedule = new Planner(catalogue, members, offers).mixed(1, 600_000, SAFE, Set.of());
+    Schedule schedule = new Planner(catalogue, members, offers).mixed(1, 600_000, SAFE);
 
     assertThat(FaultNeeds.of(schedule, catalogue).requirements()).containsOnlyKeys(offers);
   }
@@ -217,7 +222,7 @@ class MixedScheduleTest {
 
   private static List<Schedule.Entry> faults(Planner planner, long firstSeed, long lastSeed) {
     return LongStream.rangeClosed(firstSeed, lastSeed)
-        .mapToObj(seed -> planner.mixed(seed, 60_000, SAFE, Set.of()))
+        .mapToObj(seed -> planner.mixed(seed, 60_000, SAFE))
         .flatMap(schedule -> schedule.faults().stream())
         .toList();
   }
@@ -232,7 +237,8 @@ class MixedScheduleTest {
     assertThat(drawn.stream().map(entry -> entry.fault() + ":" + entry.target()))
         .containsSequence("slow-fsync:all", "restart:all")
         .containsSequence("kill:nameservers", "kill:all");
-    assertThat(FaultPattern.BROKERS_FIRST.fits(3, Topology.CONTROLLER)).isFalse();
+    assertThat(ScheduleFile.builtIn("patterns/brokers-first").fits(3, Topology.CONTROLLER))
+        .isFalse();
   }
 
   @Test

@@ -29,7 +29,7 @@ import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.FaultRequest;
 
-class PlannerTest {
+class SchedulerTest {
 
   private static final FaultCatalogue CATALOGUE = new FaultCatalogue(FakeFault.several());
 
@@ -314,6 +314,12 @@ class PlannerTest {
             .declaring(OlderFaults.traits("kill", Map.of()));
     assertRefused("only faults 0 to 0", entry.when(new Trigger(Event.HEALED, 1, null, 0, 0)));
     assertRefused("waits for itself", entry.when(new Trigger(Event.IN_FORCE, 0, null, 0, 0)));
+    List<Schedule.Entry> circle =
+        List.of(
+            entry.when(new Trigger(Event.HEALED, 1, null, 0, 0)),
+            entry.when(new Trigger(Event.LEADER_ELECTED, 1, null, 0, 0, true)));
+    assertThatThrownBy(() -> planner.declare(new Schedule(1, 10_000, circle)))
+        .hasMessageContaining("waits for itself");
     assertRefused("count from 1", entry.when(new Trigger(Event.LEADER_ELECTED, 0, null, 0, 0)));
     assertRefused("negative", entry.when(new Trigger(Event.LOAD_STARTED, 0, null, 0, -1)));
   }

@@ -15,15 +15,15 @@ import org.ordeal.history.NodeKind;
 import org.ordeal.model.run.FaultRequest;
 
 /**
- * Draws rounds of faults that nobody has scripted, from every fault of a catalogue and by what each
- * declares. Immutable.
+ * Picks the faults of rounds that nobody has scripted, from every fault of a catalogue and by what
+ * each declares. Immutable.
  *
  * <p>The faults are sorted into decks, and a round takes the next card of each: a fault of the
  * brokers' disks, which goes first because it needs a running load to act on; an operator's command
  * such as a clean restart; another fault of brokers; and faults of nodes of other kinds. No card
  * comes again before its deck is used up.
  */
-final class FreeFaults {
+final class FaultDecks {
 
   /** One fault with one set of attributes, and the targets of one kind of node that it can hit. */
   private record Card(FaultRequest request, FaultTraits traits, List<FaultTarget> targets) {}
@@ -48,9 +48,9 @@ final class FreeFaults {
   /**
    * Sorts the faults of a catalogue.
    *
-   * @param fair tells whether a fault can be injected here, and a sound system must survive it
+   * @param fair tells whether a fault can be injected here, and a correct system must survive it
    */
-  FreeFaults(FaultCatalogue catalogue, Predicate<FaultRequest> fair) {
+  FaultDecks(FaultCatalogue catalogue, Predicate<FaultRequest> fair) {
     for (Fault fault : catalogue.faults()) {
       add(fault, fault.mixedAttributes(), fair);
       if (fault.attributes().containsAll(CrashTrigger.ATTRIBUTES)) {
@@ -85,7 +85,7 @@ final class FreeFaults {
     }
   }
 
-  /** Returns the faults of the round with a number, in their order; the targets are drawn. */
+  /** Returns the faults of the round with a number, in their order; the targets are random. */
   List<FaultRequest> round(long number, SeededRandom random) {
     List<Card> cards = new ArrayList<>(next(others, number));
     // A member that has lost its disk must catch up before its group can take more.

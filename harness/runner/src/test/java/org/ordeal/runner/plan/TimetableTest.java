@@ -1,6 +1,7 @@
 package org.ordeal.runner.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
 import java.util.List;
@@ -16,12 +17,13 @@ import org.ordeal.history.Schedule;
 import org.ordeal.history.Schedule.Entry;
 import org.ordeal.history.Schedule.Event;
 import org.ordeal.history.Schedule.Trigger;
+import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.FaultRequest;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.run.RunSpec.Pace;
 import org.ordeal.workloads.Workloads;
 
-class SeriesTest {
+class TimetableTest {
 
   private static final Entry[] APART = {at(5_000), at(50_000), at(95_000)};
 
@@ -53,8 +55,9 @@ class SeriesTest {
   void shouldJoinRoundsSoThatEachKeepsItsOwnEventsAndDistances() {
     Entry second = at(8_000).when(new Trigger(Event.IN_FORCE, 0, null, 0, 1_000));
     Schedule round = new Schedule(1, 20_000, List.of(at(7_000), second));
-    RunSpec.Faults joined = Series.join(RunSpec.of("durability"), List.of(round, round)).faults();
-    Series series = Series.of(joined, Objects.requireNonNull(joined.schedule()));
+    RunSpec.Faults joined =
+        Timetable.join(List.of(round, round)).in(RunSpec.of("durability")).faults();
+    Timetable series = Timetable.of(Objects.requireNonNull(joined.schedule()), joined.rounds());
 
     assertThat(series.schedule().faults().getLast().when())
         .extracting(Trigger::number)
@@ -75,10 +78,10 @@ class SeriesTest {
             RunPlan.of(
                 spec, Workloads.all(), FaultCatalogue.ofClassPath(), Runtimes.named("process"));
 
-    RunPlan plan = planner.apply(Series.drawn(run, 20, planner));
+    RunPlan plan = planner.apply(counted(run, 20));
 
-    assertThat(plan.series().size()).isEqualTo(20);
-    assertThat(Series.firstMillis(plan.schedule().faults())).isEqualTo(1_000);
+    assertThat(plan.timetable().rounds()).hasSize(20);
+    assertThat(plan.timetable().rounds().getFirst().startMillis()).isEqualTo(1_000);
   }
 
   @Test
@@ -91,7 +94,36 @@ class SeriesTest {
         spec ->
             RunPlan.of(
                 spec, Workloads.all(), FaultCatalogue.ofClassPath(), Runtimes.named("process"));
-    assertThat(Series.drawn(run, 3, planner).faults().rounds()).hasSize(3);
+    assertThat(planner.apply(counted(run, 3)).timetable().rounds()).hasSize(3);
+  }
+
+  @Test
+  void shouldRefuseRoundsThatAreNoPositionsOfFaults() {
+    Schedule schedule = new Schedule(1, 100_000, List.of(APART));
+    for (List<Integer> starts : List.of(List.of(1), List.of(0, 3), List.of(0, 2, 1))) {
+      assertThatThrownBy(() -> Timetable.of(schedule, starts)).isInstanceOf(UsageException.class);
+    }
+  }
+
+  @Test
+  void shouldSpreadFaultsOverALoad() {
+    List<FaultRequest> faults = FaultRequest.parse(List.of("kill:leader", "partition:one"));
+
+    assertThat(Timetable.spread(faults, Duration.ofSeconds(5), Duration.ofMinutes(1)).rounds())
+        .extracting(FaultRound::endMillis)
+        .containsExactly(5_000L, 35_000L);
+  }
+
+  private static RunSpec counted(RunSpec run, int count) {
+    return run.withFaults(
+        new RunSpec.Faults(
+            run.faults().requests(),
+            null,
+            run.faults().recovery(),
+            Pace.PLANNED,
+            List.of(),
+            null,
+            count));
   }
 
   private static Entry at(long millis) {
@@ -101,9 +133,10 @@ class SeriesTest {
 
   private static List<Integer> starts(Pace pace, Entry... entries) {
     Schedule schedule = new Schedule(1, 2_000_000, List.of(entries));
-    return Series.of(
-            new RunSpec.Faults(List.of(), schedule, Duration.ofMinutes(1), pace, List.of()),
-            schedule)
-        .starts();
+    Timetable timetable = Timetable.of(schedule, List.of());
+    return timetable.keepsTimes(
+            new RunSpec.Faults(List.of(), schedule, Duration.ofMinutes(1), pace, List.of()))
+        ? List.of()
+        : timetable.starts();
   }
 }

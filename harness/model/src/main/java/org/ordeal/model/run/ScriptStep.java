@@ -1,0 +1,51 @@
+package org.ordeal.model.run;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.history.Schedule;
+
+/**
+ * One fault of a round of a {@link FaultScript}. Immutable.
+ *
+ * <p>A time is a number of milliseconds, one of the random times {@code long}, {@code short} and
+ * {@code jitter}, or a sum of these, in which a term may be divided: {@code 1000+long/2}.
+ *
+ * @param fault as on the command line; of {@code {a|b}} in it, the seed picks one alternative
+ * @param nodes those that it hits, by name or as {@code $0}, {@code $1}, ...: the brokers of a
+ *     group, counted from a random one. Empty if the target decides
+ * @param after the event of the previous step from which the delay counts; by default its start
+ * @param delayMillis time from that event; for a round's first step, from the start of the round
+ * @param durationMillis time for which it is active
+ * @param until the effect for which it is held longer; null for none
+ */
+@JsonInclude(JsonInclude.Include.NON_EMPTY)
+public record ScriptStep(
+    String fault,
+    List<String> nodes,
+    Schedule.Event after,
+    String delayMillis,
+    String durationMillis,
+    @Nullable HoldCondition until) {
+
+  /** Throws {@link IllegalArgumentException} without a fault, or for an event of no step. */
+  public ScriptStep {
+    nodes = List.copyOf(Objects.requireNonNullElse(nodes, List.of()));
+    after = Objects.requireNonNullElse(after, Schedule.Event.IN_FORCE);
+    delayMillis = Objects.requireNonNullElse(delayMillis, "0");
+    durationMillis = Objects.requireNonNullElse(durationMillis, "0");
+    if (fault == null || !after.ofEntry()) {
+      throw new IllegalArgumentException(
+          "A step needs a fault, and its 'after' can only be in-force or healed.");
+    }
+  }
+
+  /** Effects for which a step can be held. */
+  public enum HoldCondition {
+    /** Another broker has had the time to replace the leader, in a cluster in which one can. */
+    @JsonProperty("fail-over")
+    FAIL_OVER
+  }
+}
