@@ -24,11 +24,9 @@ class FaultNamesTest {
           "CacheTraining",
           "ConfigurationGuide",
           "FaultColumn",
-          "FaultPattern",
           "LaggingReplicas",
           "MatrixCell",
           "OlderFaults",
-          "Event",
           "TestCluster",
           "Variants");
 

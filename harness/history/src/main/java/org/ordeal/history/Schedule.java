@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param durationMillis how long the load runs
  * @param faults in order of start
  */
-public record Schedule(long seed, long durationMillis, List<Entry> faults) {
+public record Schedule(
+    @JsonProperty(required = true) long seed, long durationMillis, List<Entry> faults) {
 
   public Schedule {
     faults = List.copyOf(faults);
@@ -84,8 +85,8 @@ public record Schedule(long seed, long durationMillis, List<Entry> faults) {
    * @param traits what the fault can do. A plan asks the fault for them, whatever a file says
    */
   public record Entry(
-      long atMillis,
-      long durationMillis,
+      @JsonProperty(required = true) long atMillis,
+      @JsonProperty(required = true) long durationMillis,
       String fault,
       FaultTarget target,
       List<String> nodes,

@@ -21,7 +21,7 @@ import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.store.RunCost;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.runner.plan.RunPlan;
-import org.ordeal.runner.plan.Series;
+import org.ordeal.runner.plan.Timetable;
 import org.ordeal.runner.run.Invocation;
 import org.ordeal.runner.run.Progress;
 import org.ordeal.runner.run.RunOutcome;
@@ -99,7 +99,8 @@ public record EventTrials(
           "A new cluster takes: " + String.join(", ", order.stream().map(Event::title).toList()));
       RunPlan series =
           Trials.plan(
-              Series.join(cluster, waiting.values().stream().map(RunPlan::schedule).toList()));
+              Timetable.join(waiting.values().stream().map(RunPlan::schedule).toList())
+                  .in(cluster));
       RunOutcome run;
       try {
         run = trials.prepare(series, progress).noting(notes.apply(series)).execute(invocation);

@@ -31,12 +31,11 @@ import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.FaultRequest;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.store.RunCost;
-import org.ordeal.runner.plan.DiskFaultSpacing;
 import org.ordeal.runner.plan.FaultCatalogue;
 import org.ordeal.runner.plan.GivenProperties;
 import org.ordeal.runner.plan.LaggingReplicas;
 import org.ordeal.runner.plan.RunPlan;
-import org.ordeal.runner.plan.Series;
+import org.ordeal.runner.plan.Timetable;
 import org.ordeal.runner.run.Invocation;
 import org.ordeal.runner.run.RunOutcome;
 
@@ -137,7 +136,7 @@ public record MatrixTrials(RunSpec common, MatrixSettings settings, Path directo
         first.schedule().faults().isEmpty()
             ? first
             : Trials.plan(
-                Series.join(first.request(), plans.stream().map(RunPlan::schedule).toList()));
+                Timetable.join(plans.stream().map(RunPlan::schedule).toList()).in(first.request()));
     Iterator<MatrixRun> told = chosen.iterator();
     List<RunOutcome> rounds =
         trials.rounds(
@@ -223,7 +222,7 @@ public record MatrixTrials(RunSpec common, MatrixSettings settings, Path directo
           "mixed is no column of a matrix, since its promise differs from seed to seed: use 'ordeal run --faults mixed'.");
     }
     RunPlan plan = Trials.plan(request);
-    Schedule schedule = DiskFaultSpacing.of(plan.schedule());
+    Schedule schedule = plan.timetable().withDiskFaultsApart().schedule();
     if (plan.spec().topology() == Topology.DLEDGER) {
       schedule = LaggingReplicas.around(schedule, RunPlan.groups(plan.spec()).getFirst());
     }

@@ -12,7 +12,7 @@ import org.ordeal.campaigns.reproduce.Reproducer.Result;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.runner.plan.RunPlan;
-import org.ordeal.runner.plan.Series;
+import org.ordeal.runner.plan.Timetable;
 import org.ordeal.runner.run.Invocation;
 import org.ordeal.runner.run.RunOutcome;
 
@@ -62,7 +62,8 @@ public final class ClusterTrials implements Reproducer.Trial {
     try {
       RunPlan plan = Trials.plan(candidate.of(request));
       if (share && Trials.mayShare(plan, plan)) {
-        RunSpec series = Series.join(plan.request(), Collections.nCopies(ROUNDS, plan.schedule()));
+        RunSpec series =
+            Timetable.join(Collections.nCopies(ROUNDS, plan.schedule())).in(plan.request());
         outcomes = trials.rounds(Trials.plan(series), invocation, _ -> {});
         trials.stopIfAsked();
       } else {

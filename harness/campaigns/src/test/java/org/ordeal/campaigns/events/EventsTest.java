@@ -27,7 +27,7 @@ import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.store.Documents;
-import org.ordeal.runner.plan.Series;
+import org.ordeal.runner.plan.Timetable;
 
 class EventsTest {
 
@@ -37,10 +37,10 @@ class EventsTest {
     assumeTrue(FuseSupport.probe().available(), "FUSE is missing.");
     RunSpec cluster = apache(topology);
     RunSpec series =
-        Series.join(
-            cluster, Stream.of(Event.values()).map(e -> e.plan(cluster).schedule()).toList());
+        Timetable.join(Stream.of(Event.values()).map(e -> e.plan(cluster).schedule()).toList())
+            .in(cluster);
 
-    assertThat(Trials.plan(series).series().size()).isEqualTo(Event.values().length);
+    assertThat(Trials.plan(series).timetable().rounds().size()).isEqualTo(Event.values().length);
   }
 
   @ParameterizedTest

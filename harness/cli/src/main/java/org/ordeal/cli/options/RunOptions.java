@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import org.ordeal.campaigns.Trials;
 import org.ordeal.faults.process.UpgradeFault;
 import org.ordeal.history.Note;
 import org.ordeal.history.Schedule;
@@ -17,7 +16,6 @@ import org.ordeal.model.run.LoadShape;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.runner.plan.RunPlan;
 import org.ordeal.runner.plan.ScheduleFile;
-import org.ordeal.runner.plan.Series;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -135,7 +133,10 @@ public final class RunOptions {
    * @throws UsageException where a file is missing or corrupt, or options exclude each other
    */
   public RunSpec request(String workload, @Nullable Long seed) {
-    Schedule given = schedule == null ? null : ScheduleFile.read(schedule);
+    RunSpec.Pace pace =
+        exact ? RunSpec.Pace.EXACT : schedule == null ? RunSpec.Pace.PLANNED : RunSpec.Pace.EAGER;
+    RunSpec.Faults given =
+        schedule == null ? null : ScheduleFile.faults(schedule, trial.recovery, pace);
     List<String> named = faults != null ? faults : List.of(given == null ? "mixed" : "none");
     if (named.isEmpty()) {
       throw new UsageException("--faults is empty; write --faults none for a run without faults.");
@@ -155,24 +156,26 @@ public final class RunOptions {
     }
     Map<String, String> properties = like.adopt(tested, size, workload, time);
     long drawn =
-        seed != null ? seed : given != null ? given.seed() : new SecureRandom().nextLong(1L << 48);
-    RunSpec.Pace pace =
-        exact ? RunSpec.Pace.EXACT : given == null ? RunSpec.Pace.PLANNED : RunSpec.Pace.EAGER;
-    RunSpec request =
-        new RunSpec(
-            tested.system,
-            size.cluster(tested, trial.runtime, properties),
-            new RunSpec.Load(
-                workload,
-                time,
-                trial.rate,
-                clients,
-                new LoadShape(topics, queues, messageBytes, features),
-                trial.fullLoad),
-            new RunSpec.Faults(requests, given, trial.recovery, pace, List.of()),
-            require,
-            drawn);
-    return rounds == null ? request : Series.drawn(request, rounds, Trials::plan);
+        seed != null
+            ? seed
+            : given != null && given.schedule() instanceof Schedule timed
+                ? timed.seed()
+                : new SecureRandom().nextLong(1L << 48);
+    return new RunSpec(
+        tested.system,
+        size.cluster(tested, trial.runtime, properties),
+        new RunSpec.Load(
+            workload,
+            time,
+            trial.rate,
+            clients,
+            new LoadShape(topics, queues, messageBytes, features),
+            trial.fullLoad),
+        given != null
+            ? given
+            : new RunSpec.Faults(requests, null, trial.recovery, pace, List.of(), null, rounds),
+        require,
+        drawn);
   }
 
   /** Tells the fault {@code upgrade} what to change to. */

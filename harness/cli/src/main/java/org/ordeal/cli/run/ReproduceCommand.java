@@ -33,7 +33,7 @@ import org.ordeal.model.store.RunDirectory;
 import org.ordeal.runner.plan.OldStore;
 import org.ordeal.runner.plan.RunPlan;
 import org.ordeal.runner.plan.ScheduleFile;
-import org.ordeal.runner.plan.Series;
+import org.ordeal.runner.plan.Timetable;
 import org.ordeal.runner.run.Invocation;
 import org.ordeal.verdict.Judge;
 import picocli.CommandLine.Command;
@@ -181,7 +181,7 @@ public final class ReproduceCommand extends Subcommand {
     int first = rounds.stream().map(Results::verdict).toList().indexOf(Verdict.FAIL);
     if (first >= 0 && begun == schedule.faults().size()) {
       failed = rounds.get(first);
-      schedule = new Series(schedule, starts).round(first);
+      schedule = Timetable.of(schedule, starts).alone(first);
     }
     RunSpec request = repeat(stored, schedule);
     Invocation invocation =

@@ -20,7 +20,7 @@ import org.ordeal.model.run.RunSpec;
 import org.ordeal.runner.plan.GivenProperties;
 import org.ordeal.runner.plan.RunPlan;
 import org.ordeal.runner.plan.ScheduleFile;
-import org.ordeal.runner.plan.Series;
+import org.ordeal.runner.plan.Timetable;
 import org.ordeal.runner.run.Invocation;
 import org.ordeal.runner.run.Progress;
 import org.ordeal.runner.run.RunOutcome;
@@ -76,7 +76,7 @@ record SingleRun(
       RunOutcome run = trials.prepare(next, progress).noting(noted).execute(invocation);
       runs.add(run);
       int begun = run.directory().evidence().map(seen -> seen.rounds().size()).orElse(0);
-      List<Schedule> rest = begun == 0 ? List.of() : next.series().from(begun);
+      List<Schedule> rest = begun == 0 ? List.of() : next.timetable().from(begun);
       // A run of a given --time has its answer with the first failure.
       boolean answered =
           plan.request().faults().pace() == RunSpec.Pace.PLANNED
@@ -87,7 +87,7 @@ record SingleRun(
       console.say(
           "%s: %s. A new cluster takes the remaining %d rounds."
               .formatted(run.directory().path(), run.results().verdict().label(), rest.size()));
-      next = Trials.plan(Series.join(plan.request(), rest));
+      next = Trials.plan(Timetable.join(rest).in(plan.request()));
     }
     RunOutcome worst = Collections.max(runs, Comparator.comparing(run -> run.results().verdict()));
     worst.directory().makeLatest(invocation.store().toAbsolutePath().normalize());

@@ -37,7 +37,6 @@ import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.run.FaultRequest;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.store.RunDirectory;
-import org.ordeal.runner.plan.DiskFaultSpacing;
 import org.ordeal.runner.plan.FakeFault;
 import org.ordeal.runner.plan.FaultCatalogue;
 import org.ordeal.runner.plan.LaggingReplicas;
@@ -124,7 +123,7 @@ class PlugInFaultTest {
             PLUG_IN + ":leader",
             60);
 
-    assertThat(DiskFaultSpacing.of(plan.schedule()).faults())
+    assertThat(plan.timetable().withDiskFaultsApart().schedule().faults())
         .hasSizeLessThan(plan.schedule().faults().size());
     assertThat(inMatrix(plan).faults()).extracting(Schedule.Entry::fault).contains("partition");
   }
@@ -174,7 +173,7 @@ class PlugInFaultTest {
 
   private static Schedule inMatrix(RunPlan plan) {
     return LaggingReplicas.around(
-        DiskFaultSpacing.of(plan.schedule()), RunPlan.groups(plan.spec()).getFirst());
+        plan.timetable().withDiskFaultsApart().schedule(), RunPlan.groups(plan.spec()).getFirst());
   }
 
   /** Returns everything about the entries but their names and attributes. */
