@@ -50,6 +50,16 @@ class SchemasTest {
   }
 
   @Test
+  void shouldAcceptSchedulesThatHaveRounds() throws IOException {
+    for (String name :
+        List.of("events/kill", "patterns/rebuilt-leader", "patterns/brokers-first")) {
+      String text = Documents.text(ScheduleFile.builtIn(name));
+      assertThat(errors("rounds", text)).isEmpty();
+      assertThat(errors("rounds", text.replace("durationMillis", "duration"))).isNotEmpty();
+    }
+  }
+
+  @Test
   void shouldHaveTheKeysOfThePolicyParser() throws IOException {
     JsonNode policy = new ObjectMapper().readTree(schema("policy")).get("properties");
     Map.of(

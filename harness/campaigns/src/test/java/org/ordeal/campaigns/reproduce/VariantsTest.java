@@ -17,7 +17,7 @@ import org.ordeal.history.Schedule.Event;
 import org.ordeal.history.Schedule.Role;
 import org.ordeal.history.Schedule.Trigger;
 import org.ordeal.runner.plan.FaultCatalogue;
-import org.ordeal.runner.plan.Planner;
+import org.ordeal.runner.plan.FaultValidator;
 
 class VariantsTest {
 
@@ -53,8 +53,8 @@ class VariantsTest {
 
   @Test
   void shouldGiveOnlySchedulesThatAClusterCanCarryOut() {
-    Planner planner =
-        new Planner(
+    FaultValidator validator =
+        new FaultValidator(
             FaultCatalogue.ofClassPath(),
             BROKERS.stream().map(name -> new PlannedNode(name, NodeKind.BROKER, "g0")).toList(),
             EnumSet.allOf(FaultRequirement.class));
@@ -62,7 +62,7 @@ class VariantsTest {
     List<Candidate> variants = new Variants(BROKERS).apply(original);
 
     assertThat(variants).hasSize(9).doesNotHaveDuplicates().doesNotContain(original);
-    variants.forEach(variant -> planner.declare(variant.schedule()));
+    variants.forEach(variant -> validator.declare(variant.schedule()));
   }
 
   @Test

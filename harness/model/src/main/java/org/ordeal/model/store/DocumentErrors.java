@@ -80,6 +80,10 @@ final class DocumentErrors {
       return "%s is unknown. %s"
           .formatted(field, Suggestions.sentence(unknown.getPropertyName(), known));
     }
+    // Jackson has no exception of its own for an absent property that is declared as required.
+    if (mapping.getOriginalMessage().startsWith("Missing required")) {
+      return field + " is missing.";
+    }
     if (mapping instanceof MismatchedInputException other && other.getTargetType() != null) {
       return "%s must be %s.".formatted(field, expected(other.getTargetType()));
     }

@@ -89,6 +89,15 @@ public final class Documents {
     }
   }
 
+  /** Converts a JSON text, as {@link #strict(String, JsonNode, Class)} converts its tree. */
+  public static <T> T strict(String source, String text, Class<T> type) {
+    try {
+      return strict(source, JSON.readTree(text), type);
+    } catch (JsonProcessingException wrong) {
+      throw new UsageException("%s: %s".formatted(source, DocumentErrors.describe(wrong)), wrong);
+    }
+  }
+
   /** Returns a record as a JSON object. */
   public static ObjectNode tree(Record document) {
     return JSON.valueToTree(document);

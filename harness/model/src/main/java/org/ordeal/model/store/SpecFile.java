@@ -39,8 +39,8 @@ public final class SpecFile {
   }
 
   /**
-   * Converts a specification that may omit fields. With a schedule, the defaults change: no faults
-   * are generated, the pace is eager, and the seed is the schedule's.
+   * Converts a specification that may omit fields. With a schedule or a script, the defaults
+   * change: no faults are generated, the pace is eager, and the seed is the schedule's.
    *
    * @param source names the document in messages
    * @param defaults gives the fields that are absent or null
@@ -48,9 +48,9 @@ public final class SpecFile {
    */
   public static RunSpec parse(String source, ObjectNode document, RunSpec defaults) {
     ObjectNode all = Documents.tree(defaults);
-    if (document.at("/faults/schedule") instanceof ObjectNode schedule) {
+    if (document.at("/faults/schedule").isObject() || document.at("/faults/script").isObject()) {
       all.withObject("/faults").put("pace", "eager").putArray("requests");
-      all.put("seed", schedule.path("seed").asLong(defaults.seed()));
+      all.put("seed", document.at("/faults/schedule/seed").asLong(defaults.seed()));
     }
     merge(all, document);
     all.remove("$schema");

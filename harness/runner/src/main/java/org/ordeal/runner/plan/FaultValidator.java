@@ -12,6 +12,7 @@ import org.ordeal.faults.TargetOption;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.FaultTraits;
 import org.ordeal.history.NodeKind;
+import org.ordeal.history.Schedule;
 import org.ordeal.history.Schedule.Entry;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.ImpossibleException;
@@ -38,10 +39,15 @@ public record FaultValidator(
   }
 
   /**
-   * Returns a step with the traits that its fault declares.
+   * Returns a schedule with the traits that its faults declare.
    *
    * @throws UsageException if it cannot be executed on this cluster
    */
+  public Schedule declare(Schedule schedule) {
+    ScheduleRules.check(schedule);
+    return schedule.with(schedule.faults().stream().map(this::declare).toList());
+  }
+
   Entry declare(Entry step) {
     ValidRequest valid = validate(new FaultRequest(step.fault(), step.target(), step.attributes()));
     List<String> names = members.stream().map(PlannedNode::name).toList();

@@ -52,7 +52,8 @@ record MixedFaults(
   /** Hands the rounds of a load to the scheduler. */
   void generate(long loadMillis, SeededRandom random) {
     FaultDecks decks = new FaultDecks(validator.catalogue(), this::fair);
-    List<FaultScript> patterns = PATTERNS.stream().filter(this::fits).toList();
+    Set<Trait> spared = spared(run);
+    List<FaultScript> patterns = PATTERNS.stream().filter(one -> fits(one, spared)).toList();
     long count = Math.max(2, loadMillis / ROUND_MILLIS);
     for (long i = 0; i < count; i++) {
       if (i % 2 == 0 && i + 1 < count) {
@@ -81,8 +82,8 @@ record MixedFaults(
         && step.target() != FaultTarget.FOLLOWER;
   }
 
-  private boolean fits(FaultScript pattern) {
-    Set<Trait> spared = spared(run);
+  private boolean fits(FaultScript pattern, Set<Trait> spared) {
+
     try {
       return scheduler.resolve(pattern, new SeededRandom(0)).stream()
           .flatMap(round -> round.steps().stream())

@@ -54,7 +54,7 @@ public final class ScheduleFile {
 
   /** Returns one of Ordeal's own files, such as {@code events/kill}; it must exist. */
   public static FaultScript builtIn(String name) {
-    return Documents.parse(resource(name + ".json"), FaultScript.class);
+    return Documents.strict(name, resource(name + ".json"), FaultScript.class);
   }
 
   static String resource(String name) {

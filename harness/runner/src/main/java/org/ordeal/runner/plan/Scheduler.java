@@ -87,9 +87,8 @@ final class Scheduler {
   Timetable plan() {
     RunSpec.Faults faults = run.faults();
     if (faults.schedule() instanceof Schedule given) {
-      ScheduleRules.check(given);
-      return Timetable.of(
-          given.with(given.faults().stream().map(validator::declare).toList()), faults.rounds());
+
+      return Timetable.of(validator.declare(given), faults.rounds());
     }
     long loadMillis = run.load().time().toMillis();
     if (faults.script() instanceof FaultScript script) {

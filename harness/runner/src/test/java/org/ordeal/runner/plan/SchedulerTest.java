@@ -53,7 +53,7 @@ class SchedulerTest {
         Files.writeString(folder.resolve("schedule.json"), GOLDEN.replace("halves", "halfs"));
 
     assertThatThrownBy(() -> ScheduleFile.read(file))
-        .hasMessageContaining("has the unknown target 'halfs'");
+        .hasMessageContaining("faults[2].target must be one of");
   }
 
   @Test
@@ -252,7 +252,7 @@ class SchedulerTest {
   @Test
   void shouldSayWhereAScheduleIsBroken(@TempDir Path directory) throws Exception {
     Path file = directory.resolve("executed.json");
-    assertThatThrownBy(() -> ScheduleFile.read(file)).hasMessageContaining("There is no schedule");
+    assertThatThrownBy(() -> ScheduleFile.read(file)).hasMessageContaining("There is no " + file);
     Files.writeString(file, "{\"seed\": 1,\n \"durationMillis\": ");
     assertThatThrownBy(() -> ScheduleFile.read(file))
         .isInstanceOf(UsageException.class)
