@@ -107,7 +107,7 @@
 
   <profiles>
     <profile>
-      <!-- The library of the fault 'clock', for this machine's processor. -->
+      <!-- The library of the fault 'clock', for each processor that has a C compiler here. -->
       <id>clock</id>
       <activation>
         <os>
@@ -131,7 +131,8 @@
                   <executable>sh</executable>
                   <arguments>
                     <argument>${project.basedir}/src/main/c/compile</argument>
-                    <argument>${project.build.outputDirectory}/org/ordeal/cluster/libordealclock-${os.arch}.so</argument>
+                    <argument>${project.build.outputDirectory}/org/ordeal/cluster</argument>
+                    <argument>${os.arch}</argument>
                   </arguments>
                 </configuration>
               </execution>
