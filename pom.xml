@@ -69,6 +69,7 @@
     <!-- -DskipUnitTests skips the first tier of tests only. CONTRIBUTING.md describes the tiers. -->
     <skipTests>false</skipTests>
     <skipUnitTests>${skipTests}</skipUnitTests>
+    <skipGeneratedTests>${skipTests}</skipGeneratedTests>
     <!-- The analysis puts JaCoCo's agent here. -->
     <argLine/>
 
@@ -512,6 +513,7 @@
                     <include>**/*Test.java</include>
                   </includes>
                   <groups>generated</groups>
+                  <skipTests>${skipGeneratedTests}</skipTests>
                   <!-- Only these tests compute long enough for the optimizing compiler. -->
                   <argLine>${jvm.flags} -Xmx1g -XX:+UseSerialGC</argLine>
                   <failIfNoTests>false</failIfNoTests>

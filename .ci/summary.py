@@ -1,4 +1,7 @@
-"""Sums up the reports of all tiers of tests. Ends with 1 where Maven was content, but the gate is not."""
+"""summary.py SINCE TIERS: sums up the test reports that were written after SINCE (seconds of the epoch).
+
+Ends with 1 if a test closes the gate, or if fewer than TIERS tiers have run.
+"""
 
 import collections
 import glob
@@ -18,7 +21,7 @@ OUTCOMES = {
 def tier(report, name):
     if "surefire-reports" in report:
         return "first tier"
-    return "chaos" if "ChaosIT" in name else "integration"
+    return "chaos" if "ChaosIT" in name or "system-tests" in report else "integration"
 
 
 def closes_gate(outcome, name, why):
@@ -26,7 +29,7 @@ def closes_gate(outcome, name, why):
         # Knossos is no dependency of the default build, and the full set of scenarios runs at night.
         allowed = ["KnossosTest", *os.environ.get("ORDEAL_CI_MAY_SKIP", "").split()]
         return name.rpartition(".")[2] not in allowed and "-Dordeal.scenarios=full" not in why
-    # A scenario that broke a promise once has found a bug, whatever its second run showed.
+    # A scenario that violated a guarantee once has found a bug, whatever its second run showed.
     return outcome in ("failure", "error") or (outcome == "flakyFailure" and "Scenarios" in name)
 
 
@@ -36,10 +39,16 @@ def reason(element):
     return " ".join(said.split())[:500] or "no reason given"
 
 
+since, tiers = map(int, sys.argv[1:])
 tests = collections.Counter()
+seconds = collections.Counter()
 lines = []
 for report in sorted(glob.glob("**/target/*-reports/TEST-*.xml", recursive=True)):
-    for case in tree.parse(report).getroot().iter("testcase"):
+    if os.path.getmtime(report) < since:
+        continue
+    suite = tree.parse(report).getroot()
+    seconds[f"{suite.get('name')} ({tier(report, suite.get('name'))})"] += float(suite.get("time", 0))
+    for case in suite.iter("testcase"):
         name = case.get("classname")
         tests[tier(report, name)] += 1
         for outcome, words in OUTCOMES.items():
@@ -47,7 +56,11 @@ for report in sorted(glob.glob("**/target/*-reports/TEST-*.xml", recursive=True)
                 line = f"[ci] {words} {name}.{case.get('name')}: {reason(found)}"
                 lines.append((closes_gate(outcome, name, reason(found)), line))
 
-print("[ci] tests: " + ", ".join(f"{name} {count}" for name, count in tests.items()))
+if tests:
+    print("[ci] the slowest test classes:")
+    for name, taken in seconds.most_common(20):
+        print(f"[ci] {taken:6.0f} s  {name}")
+    print("[ci] tests: " + ", ".join(f"{name} {count}" for name, count in tests.items()))
 for _, line in sorted(lines):
     print(line)
-sys.exit(1 if len(tests) < 3 or any(closes for closes, _ in lines) else 0)
+sys.exit(1 if len(tests) < tiers or any(closes for closes, _ in lines) else 0)

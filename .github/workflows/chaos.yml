@@ -18,12 +18,15 @@ jobs:
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@v4
+        with: { fetch-depth: 0 }
       - uses: actions/setup-java@v4
         with: { distribution: temurin, java-version: "25", cache: maven }
       - run: sudo -E env "PATH=$PATH" .ci/run && sudo chown -R "$USER" .
         env:
           # It needs the versions of PostgreSQL and RocksDB that Debian 12 has.
           ORDEAL_CI_MAY_SKIP: DatabasesUnderPowerLossIT
+          ORDEAL_CI_TOOLS: ${{ (github.event_name == 'push' || github.event_name == 'pull_request') && 'changed' || 'all' }}
+          ORDEAL_CI_BASE: ${{ github.event.pull_request.base.sha || github.event.before }}
       - uses: actions/upload-artifact@v4
         if: failure()
         with:

@@ -31,6 +31,7 @@ jobs:
         env:
           # It needs the versions of PostgreSQL and RocksDB that Debian 12 has.
           ORDEAL_CI_MAY_SKIP: DatabasesUnderPowerLossIT
+          ORDEAL_CI_TOOLS: all
 
   downloads:
     needs: test
@@ -67,7 +68,7 @@ jobs:
             ORDEAL_RELEASE_URL="file://$PWD" ORDEAL_INSTALL=$kind ORDEAL_PREFIX="$RUNNER_TEMP/$kind" sh install.sh
             (cd "$RUNNER_TEMP/$kind" && bin/ordeal test --topology single --events kill)
           done
-      - name: No library has a known vulnerability of high severity that an update mends
+      - name: No library has a known vulnerability of high severity that an update fixes
         uses: anchore/scan-action@v6
         with:
           sbom: harness/distribution/target/release/ordeal-${{ env.VERSION }}-linux-${{ matrix.processor }}.cdx.json
