@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -31,6 +32,11 @@ final class ReportPageTest {
 
   @SuppressWarnings("NullAway.Init") // JUnit sets the directory
   ReportPageTest() {}
+
+  /** Replaces AssertJ's containsSubsequence, which takes seconds on a page of this size. */
+  private static String inOrder(String... parts) {
+    return "(?s)" + String.join(".*?", Arrays.stream(parts).map(Pattern::quote).toList());
+  }
 
   private static String page(Path run) throws IOException {
     return Files.readString(ReportWriter.write(run));
@@ -56,13 +62,14 @@ final class ReportPageTest {
     String page = page(SampleRun.of(Verdict.FAIL).write(scratch.resolve("run")));
     assertThat(page)
         .contains("send per second", "send latency", "Who led when", "master \u00b7 term 2")
-        .containsSubsequence(
-            "</h1>",
-            "fault: kill",
-            "Who led when",
-            "class=\"mark\"",
-            "<b>send per second",
-            "class=\"tiles\"")
+        .containsPattern(
+            inOrder(
+                "</h1>",
+                "fault: kill",
+                "Who led when",
+                "class=\"mark\"",
+                "<b>send per second",
+                "class=\"tiles\""))
         .contains("Outages per queue", "whole cluster", "class=\"outage\"")
         .contains("writes resumed after", "acknowledged message m-17-8201 at offset 1404")
         .containsPattern("20[^<]* to 21[^<]*: acknowledged, lost later")
@@ -96,7 +103,7 @@ final class ReportPageTest {
     results.get("failures").forEach(one -> ((ObjectNode) one).putPOJO("known", known));
     RunFiles.JSON.writeValue(file.toFile(), results);
     assertThat(page(run))
-        .containsSubsequence("It has two masters", "two-masters", "Upgrade.", "</header>")
+        .containsPattern(inOrder("It has two masters", "two-masters", "Upgrade.", "</header>"))
         .doesNotContain("matches no known finding");
   }
 

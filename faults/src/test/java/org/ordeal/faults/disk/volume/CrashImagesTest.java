@@ -19,6 +19,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,9 +39,11 @@ import org.ordeal.history.anomaly.LostWrite;
 import org.ordeal.history.anomaly.LostWrite.WriteDamage;
 
 /** The images of a record, against live power losses of the same operations. */
+@Tag("generated")
 class CrashImagesTest {
   private static final int PAGE = PagePool.PAGE;
-  private static final int SEEDS = Integer.getInteger("ordeal.images.seeds", 24);
+  private static final int SEEDS =
+      Integer.getInteger("ordeal.images.seeds", Boolean.getBoolean("ordeal.exhaustive") ? 24 : 4);
 
   @TempDir Path directory;
   private int made;
