@@ -1,6 +1,15 @@
 package org.ordeal.checks;
 
-/** A check that gives its name and its description to the constructor. */
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.ordeal.history.CheckResult;
+import org.ordeal.history.Verdict;
+import org.ordeal.history.format.HistorySource;
+import org.ordeal.history.typed.History;
+
+/** A check of a decoded history. It gives its name and its description to the constructor. */
 public abstract class DescribedCheck implements HistoryCheck {
 
   private final String name;
@@ -19,5 +28,29 @@ public abstract class DescribedCheck implements HistoryCheck {
   @Override
   public final String description() {
     return description;
+  }
+
+  @Override
+  public final CheckResult check(HistorySource history, CheckBudget budget) throws IOException {
+    try {
+      return judge(History.of(history), budget);
+    } catch (OutOfMemoryError e) {
+      return unknown("The heap of this process is too small for this history.");
+    }
+  }
+
+  /** Judges a history, as {@link #check} describes. */
+  protected abstract CheckResult judge(History history, CheckBudget budget);
+
+  /** Returns the result of a check that could not judge anything. */
+  protected final CheckResult unknown(String reason) {
+    return new CheckResult(name, Verdict.UNKNOWN, reason, 0, 0, Map.of(), List.of(), Map.of());
+  }
+
+  /** Returns a sentence if the history is truncated, so that it proves nothing. */
+  public static Optional<String> truncation(History history) {
+    return history
+        .truncated()
+        .map(how -> "The history was cut short, so the rest may be missing: " + how);
   }
 }

@@ -61,4 +61,9 @@ public record Operation(
   public Operation withName(String other) {
     return new Operation(index, time, process, type, other, value, key, node, error);
   }
+
+  /** Returns the same event by another process, at another time. */
+  public Operation by(int other, long nanos) {
+    return new Operation(index, nanos, other, type, f, value, key, node, error);
+  }
 }

@@ -350,7 +350,7 @@ public final class Judge {
     }
 
     CheckResult again =
-        checks.judgeOrDoubt(result.check(), new EarlierReads(history, entry.window()), budget);
+        checks.judgeOrDoubt(result.check(), EarlierReads.of(history, entry.window()), budget);
     if (again.verdict() == Verdict.PASS) {
       String permitted = "%s This is permitted: %s".formatted(result.reason(), entry.reason());
       return result.with(Verdict.PASS, permitted).inDoubt(null);

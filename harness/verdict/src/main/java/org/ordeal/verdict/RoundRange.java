@@ -102,19 +102,14 @@ final class RoundRange {
     }
   }
 
-  static boolean isRoundRead(Op op) {
-    return (op instanceof ScanOp scan && !scan.isFinal())
-        || (op instanceof ScanEndOp end && !end.isFinal());
-  }
-
   /** Returns whether an operation is part of a per-round read that ends this round. */
   private boolean closes(Op op) {
-    return round.reviewedNanos() != null && isRoundRead(op);
+    return round.reviewedNanos() != null && op.isRoundRead();
   }
 
   /** Returns the same, but also for the final read, which ends the last round. */
   private boolean isLastRead(Op op) {
-    return closes(op) || ((op instanceof ScanOp || op instanceof ScanEndOp) && !isRoundRead(op));
+    return closes(op) || op.isFinalRead();
   }
 
   /** Returns whether the completion of an operation counts; otherwise the operation stays open. */

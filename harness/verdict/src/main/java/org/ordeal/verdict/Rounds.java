@@ -59,7 +59,7 @@ public record Rounds(
             .map(RunEvidence.Round::reviewedNanos)
             .filter(Objects::nonNull)
             .reduce(-1L, Math::max);
-    return history.only(op -> op.startNanos() > last || !RoundRange.isRoundRead(op));
+    return history.only(op -> op.startNanos() > last || !op.isRoundRead());
   }
 
   /** Returns the sentences of the faults of a round, or else its reason. */

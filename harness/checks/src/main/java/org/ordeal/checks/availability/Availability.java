@@ -1,24 +1,15 @@
 package org.ordeal.checks.availability;
 
 import com.carrotsearch.hppc.LongArrayList;
-import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import org.ordeal.checks.CheckBudget;
-import org.ordeal.checks.log.LogAnalysis;
-import org.ordeal.history.LogOperations;
-import org.ordeal.history.Operation;
-import org.ordeal.history.OperationStream;
-import org.ordeal.history.OperationType;
 import org.ordeal.history.Results.Unavailability;
-import org.ordeal.history.format.HistorySource;
+import org.ordeal.history.typed.History;
+import org.ordeal.history.typed.Op;
 
 /**
  * Times for which queues, or registers, could not be written.
@@ -47,49 +38,16 @@ public record Availability(List<Unavailability> unavailability, List<Double> wri
     writable = List.copyOf(writable);
   }
 
-  private static final int BUDGET_EVERY = 1 << 12;
-
   /** Measures a history, however long it takes. */
-  public static Availability of(HistorySource history) throws IOException {
-    return of(history, new CheckBudget(Duration.ofDays(1), Long.MAX_VALUE));
-  }
-
-  /** Thrown, without a stack, when the budget is used up; the message is a sentence. */
-  static final class BudgetSpentException extends RuntimeException {
-
-    BudgetSpentException(String sentence) {
-      super(sentence, null, false, false);
-    }
-  }
-
-  /**
-   * Measures a history.
-   *
-   * @throws BudgetSpentException if the budget does not suffice
-   */
-  static Availability of(HistorySource history, CheckBudget budget) throws IOException {
-    long start = System.nanoTime();
-    try (OperationStream operations = history.open()) {
-      Meter meter = new Meter();
-      for (long events = 1; operations.hasNext(); events++) {
-        meter.take(operations.next());
-        String spent =
-            events % BUDGET_EVERY == 0
-                ? LogAnalysis.spent(events, meter.bytes(), budget, start)
-                : null;
-        if (spent != null) {
-          throw new BudgetSpentException(spent);
-        }
-      }
-      return meter.result();
-    }
+  public static Availability of(History history) {
+    Meter meter = new Meter();
+    history.positions().forEach(at -> meter.take(history.op(at), at));
+    return meter.result();
   }
 
   private static int second(long nanos) {
     return (int) Math.max(0, Math.min(nanos / 1_000_000_000L, LONGEST_SECONDS));
   }
-
-  private record Open(String key, long invoked) {}
 
   /** The sends of one queue, or of all. */
   private static final class Sends {
@@ -167,59 +125,39 @@ public record Availability(List<Unavailability> unavailability, List<Double> wri
     return windows;
   }
 
-  private static final class Meter {
-    private final Map<Integer, Open> open = new HashMap<>();
+  static final class Meter {
+
     private final Map<String, Sends> byKey = new LinkedHashMap<>();
     private final Sends all = new Sends();
     private long endOfLoad;
 
-    void take(Operation operation) {
-      if (operation.byNemesis() || !LogOperations.writes(operation.f())) {
+    void take(Op op, int position) {
+      if (!op.isWrite() || position != op.completedAt()) {
         return;
       }
-      endOfLoad = Math.max(endOfLoad, operation.time());
-      if (operation.type() == OperationType.INVOKE) {
-        String key = place(operation.key());
-        open.put(operation.process(), new Open(key, operation.time()));
-        sends(key).triedSeconds.set(second(operation.time()));
-        all.triedSeconds.set(second(operation.time()));
-        return;
-      }
-      Open invoked = open.remove(operation.process());
-      if (invoked != null) {
-        ended(invoked, operation.type() == OperationType.OK ? operation.time() : null);
+      endOfLoad = Math.max(endOfLoad, op.endNanos());
+      for (Sends sends : List.of(byKey.computeIfAbsent(place(op.key()), key -> new Sends()), all)) {
+        sends.triedSeconds.set(second(op.startNanos()));
+        if (op.ok()) {
+          sends.succeeded(op.startNanos(), op.endNanos());
+        } else {
+          sends.failedInvoked.add(op.startNanos());
+        }
       }
     }
 
     /** A register is {@code queue/register}, and only the queue is there for the whole load. */
-    private static String place(@Nullable String key) {
-      String named = String.valueOf(key);
+    private static String place(String named) {
       int slash = named.indexOf('/');
       return slash < 0 ? named : named.substring(0, slash);
     }
 
     long bytes() {
-      return all.bytes()
-          + byKey.values().stream().mapToLong(Sends::bytes).sum()
-          + 100L * open.size();
-    }
-
-    private Sends sends(String key) {
-      return byKey.computeIfAbsent(key, k -> new Sends());
-    }
-
-    private void ended(Open invoked, @Nullable Long succeeded) {
-      for (Sends sends : List.of(sends(invoked.key), all)) {
-        if (succeeded == null) {
-          sends.failedInvoked.add(invoked.invoked);
-        } else {
-          sends.succeeded(invoked.invoked, succeeded);
-        }
-      }
+      return all.bytes() + byKey.values().stream().mapToLong(Sends::bytes).sum();
     }
 
     Availability result() {
-      open.values().forEach(invoked -> ended(invoked, null));
+
       List<Unavailability> found = new ArrayList<>();
       found.add(all.windows("*", endOfLoad));
       byKey.entrySet().stream()

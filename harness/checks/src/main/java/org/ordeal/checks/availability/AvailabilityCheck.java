@@ -1,6 +1,5 @@
 package org.ordeal.checks.availability;
 
-import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -10,7 +9,7 @@ import org.ordeal.checks.DescribedCheck;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.Results.Unavailability;
 import org.ordeal.history.Verdict;
-import org.ordeal.history.format.HistorySource;
+import org.ordeal.history.typed.History;
 
 /**
  * {@code availability}: measures how long queues could not be written. It promises nothing, so it
@@ -25,21 +24,13 @@ public final class AvailabilityCheck extends DescribedCheck {
   }
 
   @Override
-  public CheckResult check(HistorySource history, CheckBudget budget) throws IOException {
+  protected CheckResult judge(History history, CheckBudget budget) {
     long start = System.nanoTime();
-    try {
-      return measured(Availability.of(history, budget), start);
-    } catch (Availability.BudgetSpentException e) {
-      return undecided(String.valueOf(e.getMessage()), start);
-    } catch (OutOfMemoryError e) {
-      return undecided("The heap of this process is too small for this history.", start);
-    }
-  }
-
-  private CheckResult undecided(String reason, long start) {
-    double seconds = (System.nanoTime() - start) / 1e9;
-    return new CheckResult(
-        name(), Verdict.UNKNOWN, reason, 0, seconds, Map.of(), List.of(), Map.of());
+    Availability.Meter meter = new Availability.Meter();
+    return budget
+        .replay(history, start, meter::bytes, at -> meter.take(history.op(at), at))
+        .map(this::unknown)
+        .orElseGet(() -> measured(meter.result(), start));
   }
 
   private CheckResult measured(Availability availability, long start) {

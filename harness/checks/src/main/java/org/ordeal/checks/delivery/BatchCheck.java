@@ -1,26 +1,31 @@
 package org.ordeal.checks.delivery;
 
-import java.io.IOException;
+import static java.lang.Integer.parseInt;
+
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.DescribedCheck;
 import org.ordeal.checks.explanation.Disappearance;
 import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
-import org.ordeal.history.LogOperations;
-import org.ordeal.history.Operation;
-import org.ordeal.history.OperationType;
 import org.ordeal.history.anomaly.AnomalyDetails;
-import org.ordeal.history.format.HistoryReader;
-import org.ordeal.history.format.HistorySource;
+import org.ordeal.history.typed.History;
+import org.ordeal.history.typed.IndexedMessage;
+import org.ordeal.history.typed.Op;
+import org.ordeal.history.typed.Op.ScanOp;
+import org.ordeal.history.typed.Op.SendOp;
+import org.ordeal.history.typed.Sighting;
 
 /**
  * {@code batches}: a batch that was acknowledged is served by each node whole, in order and at
@@ -51,166 +56,100 @@ public final class BatchCheck extends DescribedCheck {
   }
 
   @Override
-  public CheckResult check(HistorySource history, CheckBudget budget) throws IOException {
+  protected CheckResult judge(History history, CheckBudget budget) {
     long start = System.nanoTime();
-    Pass pass = new Pass();
-    String cut = HistoryReader.readAll(history, (event, at) -> pass.take(event)).orElse(null);
-    return pass.result(name(), cut, start);
-  }
-
-  /** The messages of one batch that one node serves. */
-  private static final class Found {
-    private final String batch;
-    private final int messages;
-    private final Operation drain;
-    private long first = -1;
-    private int served;
-    private boolean inOnePiece = true;
-
-    Found(String batch, int messages, Operation drain) {
-      this.batch = batch;
-      this.messages = messages;
-      this.drain = drain;
-    }
-
-    void add(int number, long offset) {
-      first = served == 0 ? offset - number : first;
-      inOnePiece &= offset - number == first;
-      served++;
-    }
-
-    boolean whole() {
-      return inOnePiece && served == messages;
-    }
-  }
-
-  private record Sent(Operation invoked, Operation acknowledged) {}
-
-  private static final class Pass {
-    private final DeliveryAnomalies anomalies = new DeliveryAnomalies();
-    private final FaultTimeline faults = new FaultTimeline();
-
-    /** By process: the invocation of its send. */
-    private final Map<Integer, Operation> open = new HashMap<>();
-
-    /** By batch: one of its messages, acknowledged. */
-    private final Map<String, Sent> acknowledged = new HashMap<>();
-
-    /** By node and queue, of the drain that is under way or was the last: what was found. */
-    private final Map<String, Map<String, Found>> drains = new HashMap<>();
-
-    /** Nodes and queues that were read to their end. */
-    private final Set<String> ended = new HashSet<>();
-
-    void take(Operation operation) {
-      faults.take(operation, operation.index());
-      if (operation.byNemesis()) {
-        return;
+    DeliveryAnomalies anomalies = new DeliveryAnomalies();
+    FaultTimeline faults = FaultTimeline.of(history);
+    Map<String, SendOp> acknowledged = new HashMap<>();
+    history
+        .ok(SendOp.class)
+        .filter(send -> !send.held())
+        .forEach(
+            send ->
+                BatchPart.of(send.message())
+                    .ifPresent(part -> acknowledged.putIfAbsent(part.batch, send)));
+    Collection<List<Sighting>> replicas = lastReads(history);
+    Set<String> partly = new HashSet<>();
+    for (List<Sighting> replica : replicas) {
+      Map<String, List<Sighting>> batches = new HashMap<>();
+      for (Sighting seen : replica) {
+        BatchPart.of(seen.message())
+            .ifPresent(
+                part -> batches.computeIfAbsent(part.batch, any -> new ArrayList<>()).add(seen));
       }
-      if (operation.type() == OperationType.INVOKE) {
-        open.put(operation.process(), operation);
-        return;
-      }
-      Operation invoked = open.remove(operation.process());
-      boolean ok = operation.type() == OperationType.OK;
-      String place = operation.node() + " " + operation.key();
-      switch (operation.f()) {
-        case LogOperations.SEND -> {
-          if (ok && invoked != null && operation.value() instanceof List<?> pair) {
-            Matcher value = VALUE.matcher(String.valueOf(pair.get(pair.size() - 1)));
-            if (value.matches()) {
-              acknowledged.putIfAbsent(value.group(1), new Sent(invoked, operation));
+      batches.forEach(
+          (batch, served) -> {
+            Sighting first = served.get(0);
+            int size = BatchPart.of(first.message()).orElseThrow().size;
+            boolean consecutive = served.stream().allMatch(seen -> base(seen) == base(first));
+            if (consecutive && served.size() == size) {
+              return;
             }
-          }
-        }
-        case LogOperations.DRAIN -> {
-          if (ended.remove(place)) {
-            drains.remove(place); // read once more, after a restart: that counts
-          }
-          if (ok && operation.value() instanceof List<?> pairs) {
-            pairs.forEach(pair -> found(place, operation, pair));
-          }
-        }
-        case LogOperations.DRAIN_END -> {
-          if (ok) {
-            ended.add(place);
-          } else {
-            drains.remove(place);
-          }
-        }
-        default -> {}
-      }
+            SendOp send = acknowledged.get(batch);
+            if (send == null) {
+              partly.add(batch);
+              return;
+            }
+            AnomalyKind kind = AnomalyKind.TORN_BATCH;
+            String how = consecutive ? "" : ", not at consecutive offsets";
+            anomalies.add(
+                kind,
+                first.key(),
+                "Batch %s of %d messages was acknowledged, and %s serves %d of them%s."
+                    .formatted(batch, size, first.node(), served.size(), how),
+                AnomalyDetails.of(batch).offset(base(first)),
+                send.completion(),
+                first.completion().withValue("%d messages of it".formatted(served.size())));
+            int stored = send.completedAt();
+            var gone = new Disappearance(send.invokedAt(), stored, stored, Long.MAX_VALUE, batch);
+            anomalies.explain(kind, faults.explain(kind, first.key(), gone));
+          });
     }
+    long count = acknowledged.size();
+    String untested =
+        count == 0
+            ? "No batch was acknowledged, so nothing was tested."
+            : replicas.isEmpty() ? "No queue was read to its end." : null;
+    return anomalies.result(
+        name(),
+        truncation(history).orElse(untested),
+        "%d acknowledged batches are stored in one piece.".formatted(count),
+        count,
+        start,
+        Map.of("acknowledged-batches", count, "partly-stored", (long) partly.size()),
+        faults);
+  }
 
-    private void found(String place, Operation drain, Object entry) {
-      if (!(entry instanceof List<?> pair) || !(pair.get(0) instanceof Long offset)) {
-        return;
-      }
-      Matcher value = VALUE.matcher(String.valueOf(pair.get(pair.size() - 1)));
-      if (value.matches()) {
-        drains
-            .computeIfAbsent(place, drained -> new HashMap<>())
-            .computeIfAbsent(
-                value.group(1), batch -> new Found(batch, Integer.parseInt(value.group(3)), drain))
-            .add(Integer.parseInt(value.group(2)), offset);
-      }
+  /** The place of a message in its batch, as {@link #value} has written it. */
+  private record BatchPart(String batch, int number, int size) {
+    static Optional<BatchPart> of(IndexedMessage message) {
+      return Optional.of(VALUE.matcher(message.value()))
+          .filter(Matcher::matches)
+          .map(m -> new BatchPart(m.group(1), parseInt(m.group(2)), parseInt(m.group(3))));
     }
+  }
 
-    CheckResult result(String check, @Nullable String cut, long start) {
-      Set<String> partly = new HashSet<>();
-      for (String place : ended) {
-        for (Found found : drains.getOrDefault(place, Map.of()).values()) {
-          Sent sent = acknowledged.get(found.batch);
-          if (!found.whole() && sent == null) {
-            partly.add(found.batch);
-          } else if (!found.whole() && sent != null) {
-            torn(found, sent);
-          }
+  /** Returns the offset at which the batch of a message begins if it is in one piece. */
+  private static long base(Sighting seen) {
+    return seen.offset() - BatchPart.of(seen.message()).orElseThrow().number;
+  }
+
+  /** Returns the messages of each queue and node, if its last read came to the end. */
+  private static Collection<List<Sighting>> lastReads(History history) {
+    Map<String, List<Sighting>> open = new HashMap<>();
+    Map<String, List<Sighting>> ended = new HashMap<>();
+    for (Op op : history.all(Op.class).filter(Op::isFinalRead).toList()) {
+      String replica = op.node() + " " + op.key();
+      if (op instanceof ScanOp) {
+        ended.remove(replica); // read once more, after a restart: that counts
+        open.computeIfAbsent(replica, any -> new ArrayList<>()).addAll(op.sightings());
+      } else {
+        List<Sighting> read = Objects.requireNonNullElse(open.remove(replica), List.of());
+        if (op.ok()) {
+          ended.putIfAbsent(replica, read);
         }
       }
-      String doubt =
-          cut != null
-              ? "Nothing is wrong as far as the history goes, but it was cut short: " + cut
-              : acknowledged.isEmpty()
-                  ? "No batch was acknowledged, so nothing was tested."
-                  : ended.isEmpty() ? "No queue was read to its end." : null;
-      return anomalies.result(
-          check,
-          doubt,
-          "%d acknowledged batches are stored in one piece.".formatted(acknowledged.size()),
-          acknowledged.size(),
-          start,
-          Map.of(
-              "acknowledged-batches",
-              (long) acknowledged.size(),
-              "partly-stored",
-              (long) partly.size()),
-          faults);
     }
-
-    private void torn(Found found, Sent sent) {
-      Operation drain = found.drain;
-      anomalies.add(
-          AnomalyKind.TORN_BATCH,
-          drain.key(),
-          "Batch %s of %d messages was acknowledged, and %s serves %d of them%s."
-              .formatted(
-                  found.batch,
-                  found.messages,
-                  drain.node(),
-                  found.served,
-                  found.inOnePiece ? "" : ", not at consecutive offsets"),
-          AnomalyDetails.of(found.batch).offset(found.first),
-          sent.acknowledged,
-          drain.withValue("%d messages of it".formatted(found.served)));
-      long stored = sent.acknowledged.index();
-      anomalies.explain(
-          AnomalyKind.TORN_BATCH,
-          faults.explain(
-              AnomalyKind.TORN_BATCH,
-              drain.key(),
-              new Disappearance(
-                  sent.invoked.index(), stored, stored, Long.MAX_VALUE, found.batch)));
-    }
+    return ended.values();
   }
 }

@@ -1,30 +1,27 @@
 package org.ordeal.checks.delivery;
 
-import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.DescribedCheck;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.ClusterEvent;
 import org.ordeal.history.Endings.Ending;
-import org.ordeal.history.LogOperations;
 import org.ordeal.history.Operation;
-import org.ordeal.history.OperationType;
 import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.history.anomaly.AnomalyDetails.DeliveryStage;
-import org.ordeal.history.format.HistorySource;
 import org.ordeal.history.messaging.Feature;
 import org.ordeal.history.messaging.MessageType;
 import org.ordeal.history.typed.History;
+import org.ordeal.history.typed.Op;
+import org.ordeal.history.typed.Op.NemesisOp;
+import org.ordeal.history.typed.Op.PollOp;
+import org.ordeal.history.typed.Op.ScanOp;
+import org.ordeal.history.typed.Op.SendOp;
+import org.ordeal.history.typed.Sighting;
 
 /**
  * {@code delay}: a delayed message is seen after its delay, not before, and not much later.
@@ -72,20 +69,16 @@ public final class DelayCheck extends DescribedCheck {
   }
 
   @Override
-  public CheckResult check(HistorySource history, CheckBudget budget) throws IOException {
-    Pass pass = new Pass();
-    return pass.result(
-        name(),
-        DeliveryHistory.read(
-            History.of(history).topics(MessageType.DELAY), budget, pass.sightings, pass::take));
+  protected CheckResult judge(History history, CheckBudget budget) {
+    Pass pass = new Pass(history.topics(MessageType.DELAY));
+    DeliveryHistory queues = new DeliveryHistory(pass.delayed, budget, pass.anomalies, pass::take);
+    queues.addMisdelivered(String::equals);
+    return pass.result(name(), queues);
   }
 
   private static final class Pass {
-    private final DeliveryAnomalies sightings = new DeliveryAnomalies();
-    private final Destinations destinations = Destinations.ofQueues(sightings);
-    private final Map<String, Operation> invoked = new HashMap<>();
-    private final Map<String, Operation> acknowledged = new LinkedHashMap<>();
-    private final Set<String> seen = new HashSet<>();
+    private final DeliveryAnomalies anomalies = new DeliveryAnomalies();
+    private final History delayed;
     private long disturbedNanos;
     private final Map<String, Long> features = new HashMap<>();
     private long onTime;
@@ -97,11 +90,8 @@ public final class DelayCheck extends DescribedCheck {
 
     private long acrossWrongClocks;
 
-    /** By process: the invocation of its poll. */
-    private final Map<Integer, Operation> polling = new HashMap<>();
-
-    /** By queue and beginning of a long quiet time: the invocation of its last empty poll. */
-    private final Map<String, Map<Long, Operation>> nothing = new HashMap<>();
+    /** By queue and beginning of a long quiet time: its last empty poll. */
+    private final Map<String, Map<Long, PollOp>> nothing = new HashMap<>();
 
     private final WrongClocks clocks = new WrongClocks();
     private final Disturbances faults = new Disturbances();
@@ -109,118 +99,104 @@ public final class DelayCheck extends DescribedCheck {
     /** By due time: when a message last came that was due by then, and held up by a fault. */
     private final TreeMap<Long, Long> backlog = new TreeMap<>(Map.of(Long.MIN_VALUE, 0L));
 
-    void take(Operation operation) {
-      if (operation.byNemesis()) {
-        if (!(ClusterEvent.of(operation) instanceof ClusterEvent.Observation)) {
-          disturbedNanos = operation.time();
+    Pass(History delayed) {
+      this.delayed = delayed;
+    }
+
+    void take(int position) {
+      Op op = delayed.op(position);
+      long now = delayed.line(position).time();
+      if (op instanceof NemesisOp nemesis) {
+        if (!(nemesis.event() instanceof ClusterEvent.Observation)) {
+          disturbedNanos = now;
         }
-        clocks.take(operation);
-        faults.take(operation);
+        clocks.take(op.completion());
+        faults.take(op.completion());
         return;
       }
-      if (faults.within(operation.time(), operation.time())) {
-        disturbedNanos = operation.time();
+      if (faults.within(now, now)) {
+        disturbedNanos = now;
       }
-      boolean ok = operation.type() == OperationType.OK;
-      destinations.take(operation);
-      switch (operation.f()) {
-        case LogOperations.POLL, LogOperations.DRAIN -> {
-          if (ok && operation.value() instanceof List<?> pairs) {
-            pairs.forEach(pair -> seen(operation, pair));
-          }
-          if (operation.f().equals(LogOperations.POLL)) {
-            polled(operation);
-          } else if (drainBeginNanos == 0 && operation.type() == OperationType.INVOKE) {
-            drainBeginNanos = operation.time();
-            disturbedBeforeDrainNanos = disturbedNanos;
-          }
-        }
-        default -> {
-          if (LogOperations.appends(operation.f()) && operation.value() instanceof String value) {
-            if (operation.type() == OperationType.INVOKE) {
-              invoked.put(value, operation);
-            } else if (ok) {
-              acknowledged.put(value, operation);
-            }
-          }
+      if (drainBeginNanos == 0 && op instanceof ScanOp && op.isFinalRead()) {
+        drainBeginNanos = now;
+        disturbedBeforeDrainNanos = disturbedNanos;
+      }
+      if (op.ok() && position == op.completedAt()) {
+        op.sightings().stream()
+            .filter(seen -> seen.equals(delayed.firstSighting(seen.message())))
+            .forEach(this::seen);
+        if (op instanceof PollOp poll
+            && poll.sightings().isEmpty()
+            && poll.startNanos() - disturbedNanos > LATE_BOUND.toNanos()) {
+          nothing.computeIfAbsent(poll.key(), any -> new TreeMap<>()).put(disturbedNanos, poll);
         }
       }
     }
 
-    private void polled(Operation poll) {
-      if (poll.type() == OperationType.INVOKE) {
-        polling.put(poll.process(), poll);
-        return;
-      }
-      Operation invoked = polling.remove(poll.process());
-      if (invoked != null
-          && poll.type() == OperationType.OK
-          && poll.value() instanceof List<?> pairs
-          && pairs.isEmpty()
-          && invoked.time() - disturbedNanos > LATE_BOUND.toNanos()) {
-        nothing
-            .computeIfAbsent(String.valueOf(poll.key()), any -> new TreeMap<>())
-            .put(disturbedNanos, invoked);
-      }
-    }
-
-    private void seen(Operation read, Object entry) {
-      if (!(entry instanceof List<?> pair)
-          || pair.size() != 2
-          || !(pair.get(1) instanceof String value)
-          || !seen.add(value)) {
-        return;
-      }
-      Operation send = invoked.get(value);
+    private void seen(Sighting read) {
+      String value = read.message().value();
+      SendOp send = delayed.send(read.message());
       long delay = delayMillis(value);
-      if (send == null) {
-        sightings.add(
+      if (send == null || send.invokedAt() > read.completedAt()) {
+        anomalies.add(
             AnomalyKind.UNEXPECTED,
             read.key(),
             "Message %s was read, but nobody sent it.".formatted(value),
             AnomalyDetails.of(value),
-            read.withValue(List.of(pair)));
+            read.witness());
         return;
       }
-      if (delay >= 0 && clocks.between(send.time(), read.time())) {
+      if (delay >= 0 && clocks.between(send.startNanos(), read.endNanos())) {
         acrossWrongClocks++;
         return;
       }
       if (delay < 0) {
         return;
       }
-      long due = send.time() + delay * 1_000_000;
-      Operation witness = read.withValue(List.of(pair));
-      if (read.time() < due - EARLY_TOLERANCE.toNanos()) {
-        long earlyMillis = Math.round((due - read.time()) / 1e6);
+      long due = send.startNanos() + delay * 1_000_000;
+
+      if (read.endNanos() < due - EARLY_TOLERANCE.toNanos()) {
+        long earlyMillis = Math.round((due - read.endNanos()) / 1e6);
         String what =
             "was seen %d ms before its delay of %d ms was over".formatted(earlyMillis, delay);
         broken(
-            AnomalyKind.EARLY_DELIVERY, timer(value).earlyMillis(earlyMillis), what, send, witness);
+            AnomalyKind.EARLY_DELIVERY,
+            timer(value).earlyMillis(earlyMillis),
+            what,
+            read,
+            send.invocation(),
+            read.witness());
         return;
       }
-      Operation completed = acknowledged.get(value);
+
       // One whose outcome nobody knows may have been stored at any time.
-      if (completed == null) {
+      if (!send.held() || send.completedAt() > read.completedAt()) {
         return;
       }
-      long dueAtLatest = completed.time() + delay * 1_000_000;
-      if (read.f().equals(LogOperations.DRAIN)) {
-        reportIfMissed(value, pair.get(0), dueAtLatest, send, completed, witness);
+      long dueAtLatest = send.endNanos() + delay * 1_000_000;
+      if (read.isFinal()) {
+        reportIfMissed(send, read, dueAtLatest);
         return;
       }
       long itsTurn = Math.max(dueAtLatest, backlog.floorEntry(dueAtLatest).getValue());
-      long late = read.time() - Math.max(itsTurn, disturbedNanos);
+      long late = read.endNanos() - Math.max(itsTurn, disturbedNanos);
       worstLateNanos =
-          Math.max(worstLateNanos, read.time() - Math.max(dueAtLatest, disturbedNanos));
+          Math.max(worstLateNanos, read.endNanos() - Math.max(dueAtLatest, disturbedNanos));
       if (late > LATE_BOUND.toNanos()) {
         String what = "was seen %s after it was due, in quiet times".formatted(millis(late));
-        broken(AnomalyKind.LATE_DELIVERY, timer(value), what, send, completed, witness);
-      } else if (!reportIfMissed(value, pair.get(0), itsTurn, send, completed, witness)) {
+        broken(
+            AnomalyKind.LATE_DELIVERY,
+            timer(value),
+            what,
+            read,
+            send.invocation(),
+            send.completion(),
+            read.witness());
+      } else if (!reportIfMissed(send, read, itsTurn)) {
         onTime++;
         if (due <= disturbedNanos) {
           backlog.tailMap(due).clear();
-          backlog.put(due, read.time());
+          backlog.put(due, read.endNanos());
         }
         // A level is a number of seconds; the timers of a workload are not.
         Feature used = delay % 1_000 == 0 ? Feature.DELAY_LEVELS : Feature.TIMERS;
@@ -229,36 +205,37 @@ public final class DelayCheck extends DescribedCheck {
     }
 
     /** Reports a message for which a consumer asked in vain, whatever fault came afterwards. */
-    private boolean reportIfMissed(
-        String value,
-        @Nullable Object offset,
-        long dueNanos,
-        Operation send,
-        Operation completed,
-        Operation read) {
-      for (var quiet : nothing.getOrDefault(String.valueOf(read.key()), Map.of()).entrySet()) {
-        Operation poll = quiet.getValue();
-        long late = poll.time() - Math.max(dueNanos, quiet.getKey());
-        if (late > LATE_BOUND.toNanos()
-            && offset instanceof Number there
-            && poll.value() instanceof Number asked
-            && asked.longValue() <= there.longValue()) {
+    private boolean reportIfMissed(SendOp send, Sighting read, long dueNanos) {
+      for (var quiet : nothing.getOrDefault(read.key(), Map.of()).entrySet()) {
+        PollOp poll = quiet.getValue();
+        long late = poll.startNanos() - Math.max(dueNanos, quiet.getKey());
+        if (late > LATE_BOUND.toNanos() && poll.from() <= read.offset()) {
           String what = "was not there %s after it was due, in quiet times".formatted(millis(late));
-          broken(AnomalyKind.LATE_DELIVERY, timer(value), what, send, completed, poll, read);
+          broken(
+              AnomalyKind.LATE_DELIVERY,
+              timer(send.message().value()),
+              what,
+              read,
+              send.invocation(),
+              send.completion(),
+              poll.invocation(),
+              read.witness());
           return true;
         }
       }
       return false;
     }
 
-    /** Reports a message that came at a wrong time; the last witness is the read. */
+    /** Reports a message that came at a wrong time. */
     private void broken(
-        AnomalyKind kind, AnomalyDetails details, String what, Operation... witnesses) {
-      String value = details.message();
-      String key = witnesses[witnesses.length - 1].key();
-      String summary = "Message %s %s.".formatted(value, what);
-      sightings.end(acknowledged.get(value), Ending.broken(kind));
-      sightings.add(kind, key, summary, details, witnesses);
+        AnomalyKind kind,
+        AnomalyDetails details,
+        String what,
+        Sighting read,
+        Operation... witnesses) {
+      anomalies.end(delayed.acknowledgement(read.message()), Ending.broken(kind));
+      anomalies.add(
+          kind, read.key(), "Message %s %s.".formatted(read.message(), what), details, witnesses);
     }
 
     private static AnomalyDetails timer(String value) {
@@ -270,14 +247,16 @@ public final class DelayCheck extends DescribedCheck {
     }
 
     /** Ends the obligation of a message that nobody has seen. */
-    private void absent(DeliveryHistory history, String value, Operation send) {
+    private void absent(DeliveryHistory history, SendOp send) {
+      String value = send.message().value();
       long delay = Math.max(0, delayMillis(value));
-      long due = Math.max(send.time() + delay * 1_000_000, disturbedBeforeDrainNanos);
+      long due = Math.max(send.endNanos() + delay * 1_000_000, disturbedBeforeDrainNanos);
       long latestJudgedSend = drainBeginNanos - LATE_BOUND.toNanos() - delay * 1_000_000;
-      if (clocks.between(Math.max(send.time(), latestJudgedSend), Long.MAX_VALUE)) {
-        history.end(value, Ending.untested("the clock of a node was wrong, so they may come yet"));
+      if (clocks.between(Math.max(send.endNanos(), latestJudgedSend), Long.MAX_VALUE)) {
+        history.end(
+            send.message(), Ending.untested("the clock of a node was wrong, so they may come yet"));
       } else if (due + LATE_BOUND.toNanos() >= drainBeginNanos) {
-        history.end(value, Ending.untested("they were not due long enough to be missed"));
+        history.end(send.message(), Ending.untested("they were not due long enough to be missed"));
       } else {
         history.undelivered(
             AnomalyKind.NEVER_DELIVERED,
@@ -285,13 +264,13 @@ public final class DelayCheck extends DescribedCheck {
             "Message %s was acknowledged, its delay of %d ms was long over, and it is in no queue."
                 .formatted(value, delay),
             timer(value),
-            send);
+            send.completion());
       }
     }
 
-    CheckResult result(String check, DeliveryHistory history) throws IOException {
-      String doubt =
-          history.endHeldMessages((value, send) -> absent(history, value, send)).orElse(null);
+    CheckResult result(String check, DeliveryHistory history) {
+      long acknowledged = delayed.ok(SendOp.class).count();
+      String doubt = history.endHeldMessages(send -> absent(history, send)).orElse(null);
       if (doubt == null && onTime == 0) {
         doubt =
             "No consumer received a delayed message while all clocks were right, so nobody knows when they came.";
@@ -301,14 +280,14 @@ public final class DelayCheck extends DescribedCheck {
           doubt,
           "%d delayed messages came, none early; of %d that were followed, the latest came %s after it was due.%s"
               .formatted(
-                  acknowledged.size(),
+                  acknowledged,
                   onTime,
                   millis(worstLateNanos),
                   acrossWrongClocks == 0
                       ? ""
                       : " %d came while a clock was wrong, or soon after: when they came was not judged."
                           .formatted(acrossWrongClocks)),
-          acknowledged.size(),
+          acknowledged,
           features);
     }
   }

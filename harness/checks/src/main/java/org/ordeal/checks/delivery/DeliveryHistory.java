@@ -1,7 +1,5 @@
 package org.ordeal.checks.delivery;
 
-import java.io.IOException;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -10,11 +8,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.CheckBudget;
-import org.ordeal.checks.delivery.ReceivedOffsets.Place;
+import org.ordeal.checks.DescribedCheck;
 import org.ordeal.checks.explanation.Disappearance;
 import org.ordeal.checks.log.ReplicaDrains;
 import org.ordeal.history.AnomalyKind;
@@ -24,13 +24,19 @@ import org.ordeal.history.LogOperations;
 import org.ordeal.history.MessageCounts;
 import org.ordeal.history.Obligations.State;
 import org.ordeal.history.Operation;
-import org.ordeal.history.OperationStream;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.history.anomaly.AnomalyDetails.ObservedState;
-import org.ordeal.history.format.HistorySource;
-import org.ordeal.history.messaging.DeliveryOperations;
+import org.ordeal.history.messaging.MessageType;
 import org.ordeal.history.messaging.Subscription;
+import org.ordeal.history.typed.History;
+import org.ordeal.history.typed.IndexedMessage;
+import org.ordeal.history.typed.Op;
+import org.ordeal.history.typed.Op.PollOp;
+import org.ordeal.history.typed.Op.SendOp;
+import org.ordeal.history.typed.QueueOffset;
+import org.ordeal.history.typed.ReadPath;
+import org.ordeal.history.typed.Sighting;
 
 /**
  * One reading of a history by a check of deliveries, within its budget of time.
@@ -40,28 +46,14 @@ import org.ordeal.history.messaging.Subscription;
  */
 final class DeliveryHistory {
 
-  private static final int BUDGET_EVERY = 1 << 12;
-
-  private final HistorySource source;
+  private final History history;
   private final CheckBudget budget;
   private final long startNanos = System.nanoTime();
-  private final ReplicaDrains replicas = new ReplicaDrains();
-  private final MessageTimes times = new MessageTimes();
-  private final ReceivedOffsets offsets = new ReceivedOffsets();
-  private final SecondCopies copies = new SecondCopies();
+  private final ReplicaDrains replicas;
   private final DeliveryAnomalies anomalies;
 
-  /** By value: the last operation that gave a consumer a message which no drain has returned. */
-  private final Map<String, Operation> received = new LinkedHashMap<>();
-
-  /** By value: the acknowledgement of its send. */
-  private final Map<String, Operation> acknowledged = new LinkedHashMap<>();
-
-  /** By value: the answer to its sends, if each of them certainly failed. */
-  private final Map<String, Optional<Operation>> refused = new HashMap<>();
-
-  /** By value: the queues and offsets at which drains returned it. */
-  private final Map<String, Set<Place>> stored = new HashMap<>();
+  /** By {@link #identity}: the last receipt of a message that the final read did not return. */
+  private final Map<String, Sighting> received = new LinkedHashMap<>();
 
   /** The queues that anybody has read, or tried to. */
   private final Set<String> keys = new HashSet<>();
@@ -69,122 +61,86 @@ final class DeliveryHistory {
   /** By queue or topic: why it is not known what it has. */
   private final Map<String, Optional<String>> unread = new HashMap<>();
 
-  /** Values of missing messages that the live log of a node holds. */
-  private final Set<String> inLogs = new HashSet<>();
+  /** Whether a broker may be about to deliver what only its log holds. */
+  private boolean pending;
 
   /** Counts of missing messages by where they still are. */
   private final Map<String, Long> whereabouts = new HashMap<>();
 
-  private @Nullable String cut;
-
-  private DeliveryHistory(HistorySource source, CheckBudget budget, DeliveryAnomalies anomalies) {
-    this.source = source;
-    this.budget = budget;
-    this.anomalies = anomalies;
-  }
+  private final @Nullable String cut;
 
   /**
-   * Reads a history.
+   * Replays a history to a check.
    *
    * @param anomalies where missing messages are added later
-   * @param each takes every event in order
+   * @param check takes the position of every event, in order
    */
-  static DeliveryHistory read(
-      HistorySource source,
-      CheckBudget budget,
-      DeliveryAnomalies anomalies,
-      Consumer<Operation> each)
-      throws IOException {
-    DeliveryHistory history = new DeliveryHistory(source, budget, anomalies);
-    history.read(each);
-    return history;
+  DeliveryHistory(
+      History history, CheckBudget budget, DeliveryAnomalies anomalies, IntConsumer check) {
+    this.history = history;
+    this.budget = budget;
+    this.anomalies = anomalies;
+    replicas = new ReplicaDrains(history);
+    cut =
+        budget
+            .replay(history, startNanos, () -> 0, check)
+            .or(() -> DescribedCheck.truncation(history))
+            .orElse(null);
+    history
+        .all(Op.class)
+        .filter(op -> op instanceof PollOp || op.isFinalRead())
+        .forEach(read -> keys.add(read.key()));
+    Set<String> stored = new HashSet<>();
+    receipts()
+        .forEach(
+            seen -> {
+              String value = identity(seen.message());
+              if (seen.isFinal()) {
+                stored.add(value);
+                received.remove(value);
+              } else if (Subscription.groupOf(seen.key()).isEmpty() || !stored.contains(value)) {
+                received.put(value, seen); // Groups go on consuming during the final read.
+              }
+            });
   }
 
-  private void read(Consumer<Operation> each) throws IOException {
-    try (OperationStream operations = source.open()) {
-      for (long position = 0; operations.hasNext(); position++) {
-        Operation operation = operations.next();
-        replicas.take(operation);
-        times.take(operation, position);
-        offsets.take(operation, position);
-        copies.take(operation);
-        follow(operation);
-        each.accept(operation);
-        if (position % BUDGET_EVERY == BUDGET_EVERY - 1 && left().isNegative()) {
-          cut =
-              "After %d events the time of %s was used up.".formatted(position + 1, budget.time());
-          return;
-        }
-      }
-      cut =
-          operations
-              .truncated()
-              .map(told -> "The history was cut short, so that the rest may be missing: " + told)
-              .orElse(null);
-    }
+  private Stream<Sighting> receipts() {
+    return history.sightings().filter(seen -> seen.ok() && isReceipt(seen));
   }
 
-  private void follow(Operation operation) {
-    if (operation.f().equals(LogOperations.POLL) || operation.f().startsWith(LogOperations.DRAIN)) {
-      keys.add(String.valueOf(operation.key()));
-    }
-    if (operation.type() == OperationType.OK && LogOperations.appends(operation.f())) {
-      Object sent = operation.value();
-      acknowledged.put(
-          sent instanceof String alone ? alone : String.valueOf(valueOf(sent)), operation);
-    }
-    if (LogOperations.appends(operation.f()) && operation.value() instanceof String value) {
-      if (operation.type() == OperationType.FAIL) {
-        refused.putIfAbsent(value, Optional.of(operation));
-      } else if (operation.type() != OperationType.INVOKE) {
-        refused.put(value, Optional.empty());
-      }
-    }
-    if (operation.type() != OperationType.OK || !(operation.value() instanceof List<?> messages)) {
-      return;
-    }
-    switch (operation.f()) {
-      case LogOperations.POLL, DeliveryOperations.POP ->
-          messages.forEach(message -> received(operation, message));
-      case DeliveryOperations.CONSUME -> received(operation, messages);
-      case LogOperations.DRAIN -> messages.forEach(message -> returned(operation, message));
-      case LogOperations.FOUND_IN_FILES ->
-          messages.forEach(value -> inLogs.add(String.valueOf(value)));
-      default -> {}
-    }
-  }
-
-  private void received(Operation read, Object message) {
-    String value = identity(message);
-    // Groups go on consuming during the drain.
-    if (value != null
-        && (Subscription.groupOf(read.key()).isEmpty() || !stored.containsKey(value))) {
-      received.put(value, read.withValue(List.of(message)));
-    }
-  }
-
-  private void returned(Operation drain, Object message) {
-    String value = identity(message);
-    if (value != null && ((List<?>) message).get(0) instanceof Number offset) {
-      stored
-          .computeIfAbsent(value, any -> new HashSet<>(2))
-          .add(new Place(String.valueOf(drain.key()), offset.longValue()));
-      received.remove(value);
-    }
+  /** Returns whether a consumer or the final read got the message. */
+  private static boolean isReceipt(Sighting seen) {
+    return seen.path() != ReadPath.READ && seen.path() != ReadPath.ROUND_READ;
   }
 
   /** Clients see different parts of a message, so they describe one damaged message differently. */
-  private static @Nullable String identity(Object message) {
-    String value = valueOf(message);
-    return value == null || !value.contains(LogOperations.DIFFERS_IN)
-        ? value
-        : value.substring(0, value.indexOf(LogOperations.DIFFERS_IN));
+  private static String identity(IndexedMessage message) {
+    int end = message.value().indexOf(LogOperations.DIFFERS_IN);
+    return end < 0 ? message.value() : message.value().substring(0, end);
   }
 
-  static @Nullable String valueOf(@Nullable Object message) {
-    return message instanceof List<?> pair && pair.size() == 2 && pair.get(1) != null
-        ? String.valueOf(pair.get(1))
-        : null;
+  /**
+   * Reports each message that a broker held back and then delivered to a wrong place.
+   *
+   * @param fits tests the key of a send and the key of a read
+   */
+  void addMisdelivered(BiPredicate<String, String> fits) {
+    for (SendOp send : history.all(SendOp.class).filter(one -> !one.key().isEmpty()).toList()) {
+      history
+          .sightings(send.message())
+          .filter(seen -> seen.isDirect() && !fits.test(send.key(), seen.key()))
+          .findFirst()
+          .ifPresent(
+              seen ->
+                  anomalies.add(
+                      AnomalyKind.UNEXPECTED,
+                      seen.key(),
+                      "Message %s was sent to %s and delivered to %s."
+                          .formatted(send.message(), send.key(), seen.key()),
+                      AnomalyDetails.of(send.message().value()),
+                      send.invocation(),
+                      seen.witness()));
+    }
   }
 
   /** Adds what consumers received and no replica has in the end. */
@@ -197,49 +153,82 @@ final class DeliveryHistory {
                 read.key(),
                 "Message %s was received by a consumer and is in no queue.".formatted(value),
                 AnomalyDetails.of(value),
-                read);
+                read.witness());
           }
         });
   }
 
   /** Adds messages that are in a queue although the broker had refused them. */
   private void addRefused() {
-    refused.forEach(
-        (value, refusal) -> {
-          if (refusal.isPresent()
-              && stored.containsKey(value)
-              && !acknowledged.containsKey(value)) {
-            anomalies.add(
-                AnomalyKind.ABORTED_READ,
-                refusal.get().key(),
-                "Message %s is in a queue although its send certainly failed.".formatted(value),
-                AnomalyDetails.of(value),
-                refusal.get());
-          }
-        });
-  }
-
-  /** Adds offsets with two messages, unless the first is reported as gone. */
-  private void addConflicts() {
-    for (ReceivedOffsets.Conflict conflict : offsets.conflicts()) {
-      String first = conflict.first().value();
-      if (unread(conflict.first().read().key()).isPresent() || !received.containsKey(first)) {
-        undone(
-            AnomalyKind.INCONSISTENT_OFFSET,
-            conflict.first().read().key(),
-            "A consumer received %s at offset %d, where %s was read later."
-                .formatted(first, conflict.offset(), conflict.second().value()),
-            AnomalyDetails.of(first).otherMessage(conflict.second().value()),
-            conflict.disappearance(),
-            null,
-            conflict.first().read(),
-            conflict.second().read());
+    for (IndexedMessage message : history.messages()) {
+      SendOp send = history.send(message);
+      if (send != null
+          && history.sends(message).allMatch(one -> one.outcome() == OperationType.FAIL)
+          && history.survived(message)) {
+        anomalies.add(
+            AnomalyKind.ABORTED_READ,
+            send.key(),
+            "Message %s is in a queue although its send certainly failed.".formatted(message),
+            AnomalyDetails.of(message.value()),
+            send.completion());
       }
     }
   }
 
-  private Duration left() {
-    return budget.time().minusNanos(System.nanoTime() - startNanos);
+  /**
+   * Adds offsets at which a consumer received one message and a later read another, unless the
+   * first is reported as gone. A consumer that has passed such an offset never gets the second
+   * message. Pops are left out: a message that comes again has an offset of another queue.
+   */
+  private void addConflicts() {
+    Map<QueueOffset, Sighting> last = new HashMap<>();
+    for (Sighting second :
+        receipts().filter(seen -> seen.path() != ReadPath.POP && seen.offset() >= 0).toList()) {
+      // Final reads are compared with each other as replicas.
+      Sighting first =
+          second.isFinal() ? last.remove(second.place()) : last.put(second.place(), second);
+      if (first != null
+          && !first.message().equals(second.message())
+          && (unread(first.key()).isPresent() || !received.containsKey(first.message().value()))) {
+        undone(
+            AnomalyKind.INCONSISTENT_OFFSET,
+            first.key(),
+            "A consumer received %s at offset %d, where %s was read later."
+                .formatted(first.message(), first.offset(), second.message()),
+            AnomalyDetails.of(first.message().value()).otherMessage(second.message().value()),
+            replaced(first, second),
+            null,
+            first.witness(),
+            second.witness());
+      }
+    }
+  }
+
+  /** Returns the disappearance of a message at whose offset another was read. */
+  static Disappearance replaced(Sighting first, Sighting second) {
+    // A log has a held message twice, and a reading of the log does not tell which copy is left.
+    String sought = MessageType.of(first.key()).isHeld() ? null : first.message().value();
+    int seen = first.completedAt();
+    return new Disappearance(seen, seen, seen, second.completedAt(), sought);
+  }
+
+  /** Returns the disappearance of a message that is not there in the end. */
+  private Disappearance gone(IndexedMessage message) {
+    int sentAt = history.sends(message).mapToInt(Op::invokedAt).min().orElse(0);
+    int storedAt =
+        history.sends(message).filter(Op::ok).mapToInt(Op::completedAt).min().orElse(sentAt);
+    int seenAt =
+        history
+            .sightings(message)
+            .filter(seen -> isReceipt(seen) && history.send(message) != null)
+            .mapToInt(Sighting::completedAt)
+            .max()
+            .orElse(-1);
+    return new Disappearance(sentAt, storedAt, seenAt, Long.MAX_VALUE, message.value());
+  }
+
+  private IndexedMessage subject(AnomalyDetails details) {
+    return history.message(Objects.requireNonNull(details.message()));
   }
 
   /** Returns whether the history was read to its end. */
@@ -260,38 +249,38 @@ final class DeliveryHistory {
   }
 
   /** Ends the obligation of a message, if it was acknowledged. */
-  void end(String value, Ending ending) {
-    anomalies.end(acknowledged.get(value), ending);
+  void end(IndexedMessage message, Ending ending) {
+    anomalies.end(history.acknowledgement(message), ending);
   }
 
   /**
    * Ends the obligations of messages that the broker held back, as far as the queues decide them.
    *
-   * @param absent takes the value and the acknowledgement of each that nobody has seen
+   * @param absent takes the send of each acknowledged message that nobody has seen
    * @return why the history proves nothing of these messages
    */
-  Optional<String> endHeldMessages(BiConsumer<String, Operation> absent) {
-    copies.report(stored, anomalies);
-    acknowledged.forEach(
-        (value, send) -> {
-          Set<Place> places = stored.getOrDefault(value, Set.of());
-          if (places.isEmpty()) {
-            Operation read = received.get(value);
-            Optional<String> why = unread(read == null ? send.key() : read.key());
-            if (why.isPresent()) {
-              end(value, Ending.untested(why.get()));
-            } else if (read == null) {
-              absent.accept(value, send);
-            }
-          } else if (places.stream().anyMatch(at -> unread(at.queue()).isPresent())) {
-            end(value, Ending.untested(MessageCounts.PARTLY_SERVED));
-          } else if (places.stream()
-              .anyMatch(at -> replicas.onEveryReplica(at.queue(), at.offset(), value))) {
-            end(value, Ending.MET);
-          } else {
-            end(value, Ending.broken(AnomalyKind.DIVERGENCE, MessageCounts.PARTLY_SERVED));
-          }
-        });
+  Optional<String> endHeldMessages(Consumer<SendOp> absent) {
+    SecondCopies.report(history, anomalies);
+    for (SendOp send : history.ok(SendOp.class).toList()) {
+      IndexedMessage message = send.message();
+      List<QueueOffset> places = history.finalPlaces(message);
+      if (places.isEmpty()) {
+        Sighting read = received.get(message.value());
+        Optional<String> why = unread(read == null ? send.key() : read.key());
+        if (why.isPresent()) {
+          end(message, Ending.untested(why.get()));
+        } else if (read == null) {
+          absent.accept(send);
+        }
+      } else if (places.stream().anyMatch(at -> unread(at.queue()).isPresent())) {
+        end(message, Ending.untested(MessageCounts.PARTLY_SERVED));
+      } else if (places.stream()
+          .anyMatch(at -> replicas.onEveryReplica(at.queue(), at.offset(), message))) {
+        end(message, Ending.MET);
+      } else {
+        end(message, Ending.broken(AnomalyKind.DIVERGENCE, MessageCounts.PARTLY_SERVED));
+      }
+    }
     return anomalies.untested().or(this::undrained);
   }
 
@@ -302,18 +291,19 @@ final class DeliveryHistory {
       String summary,
       AnomalyDetails details,
       @Nullable Operation... witnesses) {
-    String value = Objects.requireNonNull(details.message());
-    Disappearance gone = times.of(value);
-    if (!stored.containsKey(value) && replicas.mayHaveExpired(gone.sentAt())) {
-      end(value, Ending.of(State.EXPIRED, "older than the retention time"));
+    IndexedMessage message = subject(details);
+    Disappearance gone = gone(message);
+    if (!history.survived(message) && replicas.mayHaveExpired(gone.sentAt())) {
+      end(message, Ending.of(State.EXPIRED, "older than the retention time"));
       return;
     }
     anomalies.add(kind, key, summary, details, witnesses);
-    if (!stored.containsKey(value) && unread(key).isEmpty()) {
-      end(value, Ending.broken(kind, AnomalyKind.LOST.id()));
+    if (!history.survived(message) && unread(key).isEmpty()) {
+      end(message, Ending.broken(kind, AnomalyKind.LOST.id()));
     }
-    anomalies.explain(kind, replicas.faults().explain(kind, key, gone), acknowledged.get(value));
-    if (gone.presentAt() >= 0 && !received.containsKey(value)) {
+    anomalies.explain(
+        kind, replicas.faults().explain(kind, key, gone), history.acknowledgement(message));
+    if (gone.presentAt() >= 0 && !received.containsKey(message.value())) {
       whereabouts.merge(kind.inQueue(), 1L, Long::sum);
     }
   }
@@ -325,10 +315,10 @@ final class DeliveryHistory {
       String summary,
       AnomalyDetails details,
       @Nullable Operation... witnesses) {
-    String value = Objects.requireNonNull(details.message());
-    if (inLogs.contains(value)) {
+    IndexedMessage message = subject(details);
+    if (message.inFiles() && !pending) {
       whereabouts.merge(kind.inLog(), 1L, Long::sum);
-      end(value, Ending.broken(kind, AnomalyKind.UNREADABLE.id()));
+      end(message, Ending.broken(kind, AnomalyKind.UNREADABLE.id()));
       anomalies.add(
           kind,
           key,
@@ -351,7 +341,7 @@ final class DeliveryHistory {
       @Nullable Operation... witnesses) {
     anomalies.add(kind, key, summary, details, witnesses);
     anomalies.explain(kind, replicas.faults().explain(kind, key, gone), broken);
-    if (kind == AnomalyKind.NEVER_DELIVERED && stored.containsKey(details.message())) {
+    if (kind == AnomalyKind.NEVER_DELIVERED && history.survived(subject(details))) {
       whereabouts.merge(kind.inQueue(), 1L, Long::sum);
     }
   }
@@ -364,22 +354,24 @@ final class DeliveryHistory {
    * @param extra further counts, of things that are no anomalies
    */
   CheckResult result(
-      String check, @Nullable String doubt, String passed, long operations, Map<String, Long> extra)
-      throws IOException {
-    if (doubt != null) {
-      inLogs.clear(); // The broker may be about to deliver them again.
-    }
+      String check,
+      @Nullable String doubt,
+      String passed,
+      long operations,
+      Map<String, Long> extra) {
+    pending = doubt != null;
     addGone();
     addRefused();
     addConflicts();
     String undecided = cut != null ? cut : doubt;
-    if (!replicas.compare(left()) && undecided == null) {
-      undecided = "The time of %s was used up.".formatted(budget.time());
+    if (!replicas.compare(budget.deadline(startNanos)) && undecided == null) {
+      undecided = budget.timeIsUp();
     }
-    anomalies.addAll(replicas.differences(), replicas.anomalies(source));
+    anomalies.addAll(replicas.differences(), replicas.anomalies());
     Map<String, Long> counts = new HashMap<>(extra);
     counts.putAll(whereabouts);
-    stored.values().stream()
+    history.messages().stream()
+        .map(history::finalPlaces)
         .filter(places -> places.size() > 1)
         .forEach(places -> counts.merge(MessageCounts.SECOND_COPIES, 1L, Long::sum));
     Long twice = counts.get(MessageCounts.SECOND_COPIES);

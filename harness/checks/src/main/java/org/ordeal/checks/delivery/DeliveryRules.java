@@ -11,17 +11,18 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.delivery.GroupModel.Delivery;
 import org.ordeal.checks.delivery.GroupModel.Group;
 import org.ordeal.checks.delivery.GroupModel.Step;
-import org.ordeal.checks.delivery.SentMessages.Message;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Endings.Ending;
 import org.ordeal.history.Obligations.State;
 import org.ordeal.history.Operation;
 import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.history.anomaly.AnomalyDetails.DeliveryStage;
-import org.ordeal.history.messaging.DeliveryOperations;
 import org.ordeal.history.messaging.Feature;
 import org.ordeal.history.messaging.Subscription;
 import org.ordeal.history.messaging.Subscription.Kind;
+import org.ordeal.history.typed.Op.HideOp;
+import org.ordeal.history.typed.Op.PopOp;
+import org.ordeal.history.typed.Op.ResetOp;
 
 /**
  * Judges one consumer group: which messages must come, when, in which order, and which may come
@@ -61,7 +62,7 @@ final class DeliveryRules {
   /** Late messages that make a failure: a single one may have slipped in before a poll waited. */
   private static final int LATE_MESSAGES = 3;
 
-  private record Late(Message message, String what, @Nullable Operation shown) {}
+  private record Late(QueuedMessage message, String what, @Nullable Operation shown) {}
 
   private final GroupModel model;
   private final Group group;
@@ -100,7 +101,7 @@ final class DeliveryRules {
   /** Returns the number of things that the group has yet to show. */
   long awaited() {
     long awaited = 0;
-    for (Message message : model.messages.all()) {
+    for (QueuedMessage message : model.messages.values()) {
       Delivery delivery = group.deliveries.get(message);
       boolean hidden =
           delivery != null
@@ -114,13 +115,13 @@ final class DeliveryRules {
   }
 
   /** A send without an answer may be stored at any time, even as the group comes to the end. */
-  private boolean isOffered(Message message) {
-    return model.messages.offers(message)
+  private boolean isOffered(QueuedMessage message) {
+    return message.offered
         && (message.acknowledgement != null
             || message.visibleNanos <= model.now - (model.settled ? HELD : 0));
   }
 
-  private boolean isOwed(Message message) {
+  private boolean isOwed(QueuedMessage message) {
     if ((group.joins.isEmpty() && !subscription.group().isEmpty())
         || !isOffered(message)
         || group.spent.contains(message)
@@ -135,26 +136,26 @@ final class DeliveryRules {
     TreeSet<Long> times = arrivals.get(message.queue);
     return !subscription.fromEnd()
         || (times != null
-            && times.first() < message.send.time()
+            && times.first() < message.send.startNanos()
             && group.joins.stream()
                 .skip(1)
-                .noneMatch(join -> join.nanos() + PROMPT > message.send.time()));
+                .noneMatch(join -> join.nanos() + PROMPT > message.send.startNanos()));
   }
 
   /** A reset skips what a group that lags has not come to, but not what it had passed over. */
-  private boolean mayBeSkippedByReset(Message message) {
+  private boolean mayBeSkippedByReset(QueuedMessage message) {
     return group.resets.stream()
         .filter(
             reset ->
-                message.send.time() < reset.target() + TOLERANCE
-                    || model.clocks.between(message.send.time(), reset.nanos()))
+                message.send.startNanos() < reset.targetNanos() + TOLERANCE
+                    || model.clocks.between(message.send.startNanos(), reset.endNanos()))
         .findFirst()
-        .filter(reset -> !wasPassedOver(message, reset.begun().time() - REBALANCING))
+        .filter(reset -> !wasPassedOver(message, reset.startNanos() - REBALANCING))
         .isPresent();
   }
 
   /** Returns whether a later message of the queue came by a time, and no fault broke its batch. */
-  private boolean wasPassedOver(Message message, long by) {
+  private boolean wasPassedOver(QueuedMessage message, long by) {
     return group.deliveries.entrySet().stream()
         .filter(one -> one.getKey().offset > message.offset)
         .filter(one -> one.getKey().queue.equals(message.queue) && one.getKey().copies.size() == 1)
@@ -164,16 +165,16 @@ final class DeliveryRules {
   }
 
   /** Returns whether a message came long after the start, and its queue has delivered nothing. */
-  private boolean isInSilentQueue(Message message) {
+  private boolean isInSilentQueue(QueuedMessage message) {
     return !arrivals.containsKey(message.queue)
         && isOffered(message)
         && subscription.wants(message.value, message.send.key())
-        && group.joins.stream().allMatch(join -> join.nanos() + PROMPT < message.send.time());
+        && group.joins.stream().allMatch(join -> join.nanos() + PROMPT < message.send.startNanos());
   }
 
   /** Judges every message, and returns why that proves nothing; null if it does. */
   @Nullable String judge(DeliveryHistory history, Map<String, Long> sums) {
-    for (Message message : model.messages.all()) {
+    for (QueuedMessage message : model.messages.values()) {
       Delivery delivery = group.deliveries.get(message);
       if (delivery != null) {
         tally(delivery);
@@ -201,7 +202,8 @@ final class DeliveryRules {
     if (counted("finished") == 0) {
       return "No message was consumed by %s, so nothing was tested.".formatted(name);
     }
-    if (subscription.fromEnd() && model.messages.all().stream().anyMatch(this::isInSilentQueue)) {
+    if (subscription.fromEnd()
+        && model.messages.values().stream().anyMatch(this::isInSilentQueue)) {
       return "A queue with new messages gave none to %s, so nobody knows where it began."
           .formatted(name);
     }
@@ -227,7 +229,7 @@ final class DeliveryRules {
     count("dead-letters", delivery.deadLetter != null);
     count("retried", !delivery.steps.get(0).ok() && delivery.last().ok());
     for (Step step : delivery.steps) {
-      count(step.is(DeliveryOperations.HIDE) ? Feature.INVISIBLE_TIME.label() : "deliveries", true);
+      count(step.is(HideOp.class) ? Feature.INVISIBLE_TIME.label() : "deliveries", true);
     }
   }
 
@@ -255,21 +257,23 @@ final class DeliveryRules {
     return counts.getOrDefault(what, 0L);
   }
 
-  private void report(AnomalyKind kind, Message message, String what, @Nullable Operation shown) {
+  private void report(
+      AnomalyKind kind, QueuedMessage message, String what, @Nullable Operation shown) {
     anomalies.add(
         kind, message.queue, sentence(message, what), details(message), message.witness(), shown);
   }
 
-  private AnomalyDetails details(Message message) {
+  private AnomalyDetails details(QueuedMessage message) {
     return AnomalyDetails.of(message.value).group(name).with("consumer", subscription.kind());
   }
 
-  private String sentence(Message message, String what) {
+  private String sentence(QueuedMessage message, String what) {
     return "Message %s %s.".formatted(message.value, what.formatted(name));
   }
 
   /** A message must come until the group has finished it, and once more after a reset. */
-  private void complete(Message message, @Nullable Delivery delivery, DeliveryHistory history) {
+  private void complete(
+      QueuedMessage message, @Nullable Delivery delivery, DeliveryHistory history) {
     long reached = furthest.getOrDefault(message.queue, -1L);
     boolean passedOver = subscription.kind().isOrderly() && message.offset < reached;
     if (!history.whole() || !(model.settled || passedOver)) {
@@ -284,16 +288,16 @@ final class DeliveryRules {
           details(message).stage(DeliveryStage.FIRST_DELIVERY),
           message.witness());
     } else if (delivery.finished) {
-      Step reset = skippedReset(message, delivery);
-      if (reset != null && reset.nanos() + PROMPT < model.now) {
+      ResetOp reset = skippedReset(message, delivery);
+      if (reset != null && reset.endNanos() + PROMPT < model.now) {
         report(
             AnomalyKind.NEVER_DELIVERED,
             message,
             "did not come again after the offsets of %s were reset",
-            reset.ended());
+            reset.completion());
       }
     } else if (model.clocks.between(
-        Math.max(delivery.last().begun().time(), model.now - 2 * RETRY_PROMPT), Long.MAX_VALUE)) {
+        Math.max(delivery.last().startNanos(), model.now - 2 * RETRY_PROMPT), Long.MAX_VALUE)) {
       undecided++;
     } else {
       Step last = delivery.last();
@@ -311,14 +315,14 @@ final class DeliveryRules {
   }
 
   /** Returns an undisturbed reset that went back before a message, and did not bring it again. */
-  private @Nullable Step skippedReset(Message message, Delivery delivery) {
-    for (Step reset : group.resets) {
-      long at = reset.begun().time();
+  private @Nullable ResetOp skippedReset(QueuedMessage message, Delivery delivery) {
+    for (ResetOp reset : group.resets) {
+      long at = reset.startNanos();
       if (reset.ok()
           && delivery.last().nanos() < at
-          && message.send.time() > reset.target() + TOLERANCE
-          && isCalm(at, reset.nanos() + PROMPT)
-          && !model.clocks.between(message.send.time(), at)) {
+          && message.send.startNanos() > reset.targetNanos() + TOLERANCE
+          && isCalm(at, reset.endNanos() + PROMPT)
+          && !model.clocks.between(message.send.startNanos(), at)) {
         return reset;
       }
     }
@@ -330,7 +334,7 @@ final class DeliveryRules {
   }
 
   /** A calm group that gets nothing else from a queue must get a message soon. */
-  private void timely(Message message, @Nullable Delivery delivery) {
+  private void timely(QueuedMessage message, @Nullable Delivery delivery) {
     if (group.joins.isEmpty() || message.visibleNanos > model.now) {
       return;
     }
@@ -362,14 +366,14 @@ final class DeliveryRules {
   /**
    * A calm group gets its first retry soon after the delay. Later delays are the broker's choice.
    */
-  private void timelyRetry(Message message, Delivery delivery) {
+  private void timelyRetry(QueuedMessage message, Delivery delivery) {
     if (delivery.steps.size() < 2 || delivery.split || subscription.retryMillis() == 0) {
       return;
     }
     Step first = delivery.steps.get(0);
     Step again = delivery.steps.get(1);
     long due = first.nanos() + subscription.retryMillis() * 1_000_000;
-    if ((first.is(DeliveryOperations.POP) || !first.ok())
+    if ((first.is(PopOp.class) || !first.ok())
         && again.nanos() > due + RETRY_PROMPT
         && isCalm(first.nanos(), due + RETRY_PROMPT)
         && !model.overload.within(first.nanos(), due + RETRY_PROMPT)
@@ -380,7 +384,7 @@ final class DeliveryRules {
   }
 
   /** A dead letter is one as soon as its last retry has failed, and not before. */
-  private void deadLetter(Message message, Delivery delivery) {
+  private void deadLetter(QueuedMessage message, Delivery delivery) {
     Operation dead = delivery.deadLetter;
     if (dead == null) {
       return;
@@ -416,8 +420,8 @@ final class DeliveryRules {
    * Returns whether no attempt at a message can have been lost to an earlier fault. Pops get lost
    * long after one, but each hides its message for seconds.
    */
-  private boolean showsEveryAttempt(Message message, long until) {
-    long sent = message.send.time();
+  private boolean showsEveryAttempt(QueuedMessage message, long until) {
+    long sent = message.send.startNanos();
     return !model.faults.within(sent - GroupsCheck.AFTERMATH.toNanos(), until)
         && (subscription.kind() == Kind.PUSH || until - sent < LEAST_HIDDEN);
   }
@@ -430,8 +434,8 @@ final class DeliveryRules {
   }
 
   /** An orderly group gets a message only when it is done with the one before. */
-  private void order(Message message, Delivery delivery) {
-    Message before = message.before;
+  private void order(QueuedMessage message, Delivery delivery) {
+    QueuedMessage before = message.before;
     while (before != null && !subscription.wants(before.value, before.send.key())) {
       before = before.before;
     }
@@ -441,15 +445,15 @@ final class DeliveryRules {
     Step first = delivery.steps.get(0);
     Delivery earlier = group.deliveries.get(before);
     Step done = earlier == null ? null : finishing(earlier.steps);
-    if (done == null ? isOwed(before) : done.endedAt() > first.begunAt()) {
+    if (done == null ? isOwed(before) : done.completedAt() > first.invokedAt()) {
       anomalies.add(
           AnomalyKind.ORDER_VIOLATION,
-          first.begun().key(),
+          first.key(),
           "Message %s was handed out before %s was consumed, which the same process had sent to the same queue before it."
               .formatted(message.value, before.value),
           details(message).with("before", before.value),
           before.acknowledgement,
-          first.begun());
+          first.invocation());
     }
   }
 
@@ -467,14 +471,14 @@ final class DeliveryRules {
    * A message that was finished comes again only if the group's offset may not have passed it at a
    * fault or a change of members. One that failed waits for its retry.
    */
-  private void consumedAgain(Message message, Delivery delivery, DeliveryHistory history) {
+  private void consumedAgain(QueuedMessage message, Delivery delivery, DeliveryHistory history) {
     Step done = finishing(delivery.steps);
     int repeats = 0;
     // A history without joins does not tell when members changed.
     for (int i = 1; i < delivery.steps.size() && !group.joins.isEmpty(); i++) {
       Step again = delivery.steps.get(i);
       Step before = delivery.steps.get(i - 1);
-      boolean repeat = done != null && done.endedAt() < again.endedAt();
+      boolean repeat = done != null && done.completedAt() < again.completedAt();
       if (!repeat
           && again.nanos() >= before.nanos() + subscription.retryMillis() * 1_000_000 - TOLERANCE) {
         continue;
@@ -482,7 +486,8 @@ final class DeliveryRules {
       count(
           "replayed",
           group.resets.stream()
-              .anyMatch(r -> r.ok() && before.nanos() < r.nanos() && r.nanos() < again.nanos()));
+              .anyMatch(
+                  r -> r.ok() && before.nanos() < r.endNanos() && r.endNanos() < again.nanos()));
       if (again.ok() && isTooOften(++repeats, message, delivery, again)) {
         redelivered(message, TOO_OFTEN, before, null, again, history);
         return;
@@ -504,14 +509,14 @@ final class DeliveryRules {
             AnomalyKind.EARLY_DELIVERY,
             message,
             "was retried by %s before its delay was over",
-            again.ended());
+            again.completion());
         return;
       }
     }
   }
 
   /** Each disturbance explains a further repeat, and one for each rebalancing while it lasts. */
-  private boolean isTooOften(int repeats, Message message, Delivery delivery, Step again) {
+  private boolean isTooOften(int repeats, QueuedMessage message, Delivery delivery, Step again) {
     long from = delivery.steps.get(0).nanos() - UNCOMMITTED;
     long causes =
         model.faults.periods(from, again.nanos(), REBALANCING)
@@ -530,7 +535,7 @@ final class DeliveryRules {
   }
 
   private boolean isExposed(Step first, Step again) {
-    long committed = Math.min(first.ended().time() + UNCOMMITTED, again.ended().time());
+    long committed = Math.min(first.endNanos() + UNCOMMITTED, again.endNanos());
     long retry = first.ok() ? 0 : subscription.retryMillis() * 1_000_000 * subscription.retries();
     return !isCalm(first.nanos(), committed)
         || group.changes.within(
@@ -538,11 +543,11 @@ final class DeliveryRules {
   }
 
   /** A popped message comes again only when its time is over, and if it was not acknowledged. */
-  private void poppedAgain(Message message, Delivery delivery, DeliveryHistory history) {
+  private void poppedAgain(QueuedMessage message, Delivery delivery, DeliveryHistory history) {
     Step acknowledged = delivery.acknowledgement;
     testedPops |= !mayComeTwice(message, delivery.steps.get(0), false);
     if (acknowledged != null && model.settled && history.whole()) {
-      anomalies.end(acknowledged.ended(), Ending.MET);
+      anomalies.end(acknowledged.completion(), Ending.MET);
     }
     int pops = 1;
     int repeats = 0;
@@ -550,11 +555,11 @@ final class DeliveryRules {
     for (int i = 1; i < delivery.steps.size(); i++) {
       Step again = delivery.steps.get(i);
       Step before = delivery.steps.get(i - 1);
-      if (again.is(DeliveryOperations.HIDE)) {
+      if (again.is(HideOp.class)) {
         continue;
       }
-      boolean retried = pops++ > 1 || model.clocks.between(before.begun().time(), again.nanos());
-      boolean done = acknowledged != null && acknowledged.nanos() < again.begun().time();
+      boolean retried = pops++ > 1 || model.clocks.between(before.startNanos(), again.nanos());
+      boolean done = acknowledged != null && acknowledged.nanos() < again.startNanos();
       Step undone = done && acknowledged != null ? acknowledged : before;
       boolean twice = mayComeTwice(message, popped, retried);
       popped = again;
@@ -567,10 +572,11 @@ final class DeliveryRules {
       } else if (delivery.split
           || message.copies.size() > 1
           || twice
-          || model.clocks.between(undone.begun().time(), again.nanos())) {
+          || model.clocks.between(undone.startNanos(), again.nanos())) {
         count("repeated", true);
         anomalies.end(
-            undone.ended(), Ending.of(State.WAIVED, "a pop got no answer, or a clock was wrong"));
+            undone.completion(),
+            Ending.of(State.WAIVED, "a pop got no answer, or a clock was wrong"));
       } else {
         String what = done ? "had been acknowledged" : "was still hidden by another pop";
         redelivered(
@@ -586,7 +592,7 @@ final class DeliveryRules {
   }
 
   private void redelivered(
-      Message message,
+      QueuedMessage message,
       String what,
       Step before,
       @Nullable Step acknowledged,
@@ -595,13 +601,13 @@ final class DeliveryRules {
     Step undone = acknowledged == null ? before : acknowledged;
     history.undone(
         AnomalyKind.REDELIVERED,
-        again.ended().key(),
+        again.key(),
         sentence(message, what),
         details(message),
-        undone.goneAt(again.endedAt()),
-        undone.ended(),
+        undone.goneAt(again.completedAt()),
+        undone.completion(),
         before.witness(message),
-        acknowledged == null ? null : acknowledged.ended(),
+        acknowledged == null ? null : acknowledged.completion(),
         again.witness(message));
   }
 
@@ -611,16 +617,16 @@ final class DeliveryRules {
    *
    * @param retried whether it may have been in the retry queue, from which every pop takes
    */
-  private boolean mayComeTwice(Message message, Step delivered, boolean retried) {
+  private boolean mayComeTwice(QueuedMessage message, Step delivered, boolean retried) {
     long aftermath = GroupsCheck.AFTERMATH.toNanos();
     for (Step pop : group.unanswered) {
-      long until = pop.endedAt() == pop.begunAt() ? pop.nanos() + HELD : pop.nanos() + aftermath;
-      if (pop.begun().time() < delivered.nanos()
-          && until > message.send.time()
-          && (retried
-              || (message.queue + "-").startsWith(Subscription.placeOf(pop.begun().key()) + "-"))
+      long until =
+          pop.completedAt() == pop.invokedAt() ? pop.nanos() + HELD : pop.nanos() + aftermath;
+      if (pop.startNanos() < delivered.nanos()
+          && until > message.send.startNanos()
+          && (retried || (message.queue + "-").startsWith(Subscription.placeOf(pop.key()) + "-"))
           && model.faults.within(
-              Math.max(pop.begun().time(), message.send.time()) - aftermath, until)) {
+              Math.max(pop.startNanos(), message.send.startNanos()) - aftermath, until)) {
         return true;
       }
     }

@@ -1,6 +1,7 @@
 package org.ordeal.checks.delivery;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.HashMap;
 import java.util.Map;
 import org.ordeal.checks.CheckBudget;
@@ -14,7 +15,7 @@ import org.ordeal.history.Operation;
 import org.ordeal.history.OperationStream;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.anomaly.AnomalyDetails;
-import org.ordeal.history.format.HistorySource;
+import org.ordeal.history.typed.History;
 
 /**
  * {@code displacement}: what a client was told of its own message holds when it looks. An operation
@@ -35,10 +36,10 @@ public final class DisplacementCheck extends DescribedCheck {
   }
 
   @Override
-  public CheckResult check(HistorySource history, CheckBudget budget) throws IOException {
+  protected CheckResult judge(History history, CheckBudget budget) {
     long start = System.nanoTime();
     DeliveryAnomalies sightings = new DeliveryAnomalies();
-    ReplicaDrains replicas = new ReplicaDrains();
+    ReplicaDrains replicas = new ReplicaDrains(history);
     FaultTimeline faults = replicas.faults();
     Map<Integer, Operation> open = new HashMap<>();
     Map<Integer, Long> invokedAt = new HashMap<>();
@@ -47,7 +48,7 @@ public final class DisplacementCheck extends DescribedCheck {
     try (OperationStream operations = history.open()) {
       for (long position = 0; operations.hasNext(); position++) {
         Operation operation = operations.next();
-        replicas.take(operation);
+
         if (operation.byNemesis()) {
           continue;
         }
@@ -77,11 +78,13 @@ public final class DisplacementCheck extends DescribedCheck {
         ok += operation.type() == OperationType.OK ? 1 : 0;
       }
       doubt = operations.truncated().map(told -> "The history was cut short: " + told).orElse(null);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
-    if (!replicas.compare(budget.time().minusNanos(System.nanoTime() - start)) && doubt == null) {
+    if (!replicas.compare(budget.deadline(start)) && doubt == null) {
       doubt = "The time of %s was used up.".formatted(budget.time());
     }
-    sightings.addAll(replicas.differences(), replicas.anomalies(history));
+    sightings.addAll(replicas.differences(), replicas.anomalies());
     return sightings.result(
         name(),
         ok == 0 ? "Nothing was acknowledged, so nothing was tested." : doubt,

@@ -8,18 +8,33 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.ordeal.checks.delivery.SentMessages.Message;
 import org.ordeal.checks.explanation.Disappearance;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.ClusterEvent;
-import org.ordeal.history.LogOperations;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.anomaly.AnomalyDetails;
-import org.ordeal.history.messaging.DeliveryOperations;
 import org.ordeal.history.messaging.Subscription;
 import org.ordeal.history.messaging.Subscription.Filter;
 import org.ordeal.history.messaging.Subscription.Kind;
+import org.ordeal.history.typed.History;
+import org.ordeal.history.typed.IndexedMessage;
+import org.ordeal.history.typed.Op;
+import org.ordeal.history.typed.Op.AckOp;
+import org.ordeal.history.typed.Op.ConsumeOp;
+import org.ordeal.history.typed.Op.DeadLetterOp;
+import org.ordeal.history.typed.Op.HideOp;
+import org.ordeal.history.typed.Op.JoinOp;
+import org.ordeal.history.typed.Op.LeaveOp;
+import org.ordeal.history.typed.Op.LockOp;
+import org.ordeal.history.typed.Op.NemesisOp;
+import org.ordeal.history.typed.Op.PopOp;
+import org.ordeal.history.typed.Op.ResetOp;
+import org.ordeal.history.typed.Op.SendOp;
+import org.ordeal.history.typed.Op.SettleOp;
+import org.ordeal.history.typed.OpSpan;
+import org.ordeal.history.typed.Recorded;
+import org.ordeal.history.typed.Sighting;
 
 /**
  * What the consumer groups of a history have done with each message, up to the moment at which they
@@ -29,49 +44,48 @@ final class GroupModel {
 
   static final long SECOND = 1_000_000_000L;
 
-  /** An operation of a consumer, with the positions of its two events in the history. */
-  record Step(Operation begun, long begunAt, Operation ended, long endedAt) {
-
-    boolean ok() {
-      return ended.type() == OperationType.OK;
+  /** An operation of a consumer. */
+  record Step(Op op) implements Recorded {
+    @Override
+    public OpSpan span() {
+      return op.span();
     }
 
-    boolean is(String f) {
-      return begun.f().equals(f);
+    boolean is(Class<? extends Op> type) {
+      return type.isInstance(op);
     }
 
     /** Returns whether a push consumer got the message from its retry topic, without an offset. */
     boolean isRetry() {
-      return begun.value() instanceof List<?> pair && Long.valueOf(-1).equals(pair.get(0));
+      return op instanceof ConsumeOp && op.sightings().get(0).offset() == -1;
     }
 
     /** Returns when the consumer got the message. */
     long nanos() {
-      return is(DeliveryOperations.CONSUME) ? begun.time() : ended.time();
+      return op instanceof ConsumeOp ? startNanos() : endNanos();
     }
 
     /** Returns the earliest moment at which a message that it has hidden may come again. */
     long hiddenUntil() {
-      Object asked = begun.value() instanceof List<?> pair ? pair.get(1) : begun.value();
-      return begun.time() + (asked instanceof Long millis ? millis * 1_000_000 : 0);
-    }
-
-    /** Returns the time to which a reset goes back. */
-    long target() {
-      return 2 * begun.time() - hiddenUntil();
+      long millis =
+          op instanceof PopOp pop
+              ? pop.invisibleMillis()
+              : op instanceof HideOp hide ? hide.invisibleMillis() : 0;
+      return startNanos() + millis * 1_000_000;
     }
 
     /** Returns its disappearance: a fault may undo what is not on disk, or not copied. */
     Disappearance goneAt(long position) {
-      return new Disappearance(begunAt, endedAt, endedAt, position);
+      return new Disappearance(invokedAt(), completedAt(), completedAt(), position);
     }
 
     /** Returns its end with one message only, so that a witness can be read. */
-    Operation witness(Message message) {
-      return is(DeliveryOperations.POP) && ended.value() instanceof List<?> pairs
-          ? ended.withValue(
-              pairs.stream().filter(p -> message.value.equals(DeliveryHistory.valueOf(p))).toList())
-          : ended;
+    Operation witness(QueuedMessage message) {
+      return op.sightings().stream()
+          .filter(seen -> op instanceof PopOp && seen.message().equals(message.send.message()))
+          .map(Sighting::witness)
+          .findFirst()
+          .orElse(completion());
     }
   }
 
@@ -93,7 +107,7 @@ final class GroupModel {
 
     @Nullable Step lastOf(int process) {
       return steps.stream()
-          .filter(s -> s.begun.process() == process)
+          .filter(s -> s.invocation().process() == process)
           .reduce((a, b) -> b)
           .orElse(null);
     }
@@ -103,9 +117,9 @@ final class GroupModel {
      * and the answer to the next pop overtakes it.
      */
     int placeOf(Step step, long sentNanos) {
-      long hiddenUntil = step.hiddenUntil() + Math.max(0, sentNanos - step.begun.time());
+      long hiddenUntil = step.hiddenUntil() + Math.max(0, sentNanos - step.startNanos());
       int last = steps.size() - 1;
-      while (last >= 0 && !steps.get(last).is(DeliveryOperations.POP)) {
+      while (last >= 0 && !steps.get(last).is(PopOp.class)) {
         last--;
       }
       boolean overtaken =
@@ -123,13 +137,13 @@ final class GroupModel {
   /** One consumer group. */
   static final class Group {
     final Subscription subscription;
-    final Map<Message, Delivery> deliveries = new LinkedHashMap<>();
+    final Map<QueuedMessage, Delivery> deliveries = new LinkedHashMap<>();
 
     /** Members that joined or left. */
     final TimeSpans changes = new TimeSpans();
 
     final List<Step> joins = new ArrayList<>();
-    final List<Step> resets = new ArrayList<>();
+    final List<ResetOp> resets = new ArrayList<>();
 
     /** Pops that got no answer, and may have taken messages all the same. */
     final List<Step> unanswered = new ArrayList<>();
@@ -138,7 +152,7 @@ final class GroupModel {
     final Map<String, Step> lastConsumed = new HashMap<>();
 
     /** Dead letters that no listener got: see {@link #mayHaveSpent}. */
-    final List<Message> spent = new ArrayList<>();
+    final List<QueuedMessage> spent = new ArrayList<>();
 
     long leaves;
 
@@ -147,7 +161,7 @@ final class GroupModel {
     }
   }
 
-  final SentMessages messages = new SentMessages();
+  final Map<IndexedMessage, QueuedMessage> messages;
   final Map<String, Group> groups = new LinkedHashMap<>();
 
   /** Faults, changes of roles, recoveries, and time-outs. */
@@ -173,58 +187,54 @@ final class GroupModel {
   private final DeliveryAnomalies anomalies;
   private final Predicate<Kind> judged;
   private final Map<String, Kind> kinds = new HashMap<>();
-  private final Map<Integer, Step> open = new HashMap<>();
+  private final History history;
 
-  private long position = -1;
+  /** The position of the last event that counts. */
+  private int last = -1;
 
   /** Makes a model of the groups of some kinds. */
-  GroupModel(DeliveryAnomalies anomalies, Predicate<Kind> judged) {
+  GroupModel(History history, DeliveryAnomalies anomalies, Predicate<Kind> judged) {
+    this.history = history;
+    this.messages = QueuedMessage.of(history);
     this.anomalies = anomalies;
     this.judged = judged;
     this.leases = new Leases(anomalies);
   }
 
-  void take(Operation event) {
-    position++;
-    if (!event.byNemesis()) {
-      messages.take(event);
-    }
+  void take(int position) {
     if (settled) {
       return;
     }
-    now = event.time();
-    if (event.byNemesis()) {
-      disturb(event);
-    } else if (event.type() == OperationType.INVOKE) {
-      open.put(event.process(), new Step(event, position, event, position));
-      begin(event);
+    last = position;
+    now = history.line(position).time();
+    Op op = history.op(position);
+    if (op instanceof NemesisOp nemesis) {
+      disturb(nemesis);
+    } else if (position == op.invokedAt()) {
+      begin(op);
     } else {
-      Step begun = open.remove(event.process());
-      if (begun != null) {
-        end(new Step(begun.begun, begun.begunAt, event, position));
-      }
+      end(op);
     }
   }
 
-  private void disturb(Operation event) {
-    clocks.take(event);
-    faults.take(event);
-    injected.take(event);
-    if (ClusterEvent.of(event) instanceof ClusterEvent.FaultChanged change) {
+  private void disturb(NemesisOp op) {
+    clocks.take(op.completion());
+    faults.take(op.completion());
+    injected.take(op.completion());
+    if (op.event() instanceof ClusterEvent.FaultChanged change) {
       leases.fault(change);
     }
   }
 
-  private void begin(Operation event) {
-    String name = String.valueOf(event.key());
-    if (event.f().equals(DeliveryOperations.JOIN)) {
-      add(Subscription.of(name, event.value()));
-    } else if (event.f().equals(DeliveryOperations.ACKNOWLEDGE)) {
-      Delivery delivery = delivery(group(event), event.value());
+  private void begin(Op op) {
+    if (op instanceof JoinOp join) {
+      add(join.subscription());
+    } else if (op instanceof AckOp ack) {
+      Delivery delivery = delivery(ack, ack.message());
       // One who had popped it before the last pop has a receipt that counts no more. A process that
       // nobody knows may be the successor of the one that popped it.
       if (delivery != null) {
-        Step own = delivery.lastOf(event.process());
+        Step own = delivery.lastOf(op.invocation().process());
         delivery.finished |= own == null || own.equals(delivery.last());
       }
     }
@@ -243,74 +253,78 @@ final class GroupModel {
   }
 
   /** Returns the group of a consumer's operation, if it is judged. */
-  private @Nullable Group group(Operation event) {
-    String name = Subscription.groupOf(event.key());
+  private @Nullable Group group(Op op) {
+    String name = Subscription.groupOf(op.key());
     if (name.isEmpty()) {
-      addNameless(event.f().equals(DeliveryOperations.CONSUME) ? Kind.ORDERLY : Kind.POP);
+      addNameless(op instanceof ConsumeOp ? Kind.ORDERLY : Kind.POP);
     } else if (!kinds.containsKey(name)) {
       stranger = name;
     }
     return groups.get(name);
   }
 
-  private @Nullable Delivery delivery(@Nullable Group group, @Nullable Object value) {
-    return group == null ? null : group.deliveries.get(messages.get(String.valueOf(value)));
+  private @Nullable Delivery delivery(Op op, IndexedMessage message) {
+    Group group = group(op);
+    return group == null ? null : group.deliveries.get(messages.get(message));
   }
 
-  private void end(Step step) {
-    switch (step.begun.f()) {
-      case DeliveryOperations.CONSUME -> consumed(step);
-      case DeliveryOperations.POP -> popped(step);
-      case DeliveryOperations.ACKNOWLEDGE -> acknowledged(step);
-      case DeliveryOperations.HIDE -> hidden(step);
-      case DeliveryOperations.SETTLE -> settled = step.ok();
-      case DeliveryOperations.JOIN,
-          DeliveryOperations.LEAVE,
-          DeliveryOperations.RESET,
-          DeliveryOperations.DEAD_LETTER -> {
-        Group group = groups.get(step.begun.key());
-        if (group != null) {
-          ofGroup(group, step);
-        }
-      }
-      case LogOperations.SEND -> sent(step);
-      default -> {
-        if (judged.test(Kind.ORDERLY)) {
-          leases.end(step.begun, step.ended);
-        }
-      }
+  private void end(Op op) {
+    Step step = new Step(op);
+    Group named = groups.get(op.key());
+    if (op instanceof ConsumeOp) {
+      consumed(step);
+    } else if (op instanceof PopOp) {
+      popped(step);
+    } else if (op instanceof AckOp ack) {
+      acknowledged(step, delivery(op, ack.message()));
+    } else if (op instanceof HideOp hide) {
+      hidden(step, delivery(op, hide.message()));
+    } else if (op instanceof SettleOp) {
+      settled = op.ok();
+    } else if (op instanceof SendOp) {
+      sent(step);
+    } else if (op instanceof LockOp lock && judged.test(Kind.ORDERLY)) {
+      leases.end(lock);
+    } else if (named != null && op instanceof DeadLetterOp dead) {
+      deadLetter(named, dead);
+    } else if (named != null
+        && (op instanceof JoinOp || op instanceof LeaveOp || op instanceof ResetOp)) {
+      changed(named, step);
     }
   }
 
   /** A client closes a connection on which a request timed out, and so leaves its groups. */
   private void sent(Step step) {
-    if (step.ended.time() - step.begun.time() > SECOND) {
-      (step.ok() ? overload : faults).add(step.begun.time(), step.ended.time());
+    if (step.endNanos() - step.startNanos() > SECOND) {
+      (step.ok() ? overload : faults).add(step.startNanos(), step.endNanos());
     }
   }
 
-  private void ofGroup(Group group, Step step) {
-    if (step.is(DeliveryOperations.DEAD_LETTER)) {
-      String value = String.valueOf(step.ended.value());
-      Message message = messages.get(value);
-      Delivery delivery = group.deliveries.get(message);
-      if (delivery == null
-          && message != null
-          && mayHaveSpent(group.subscription, message, now)
-          && !passedOver(group, message)) {
-        group.spent.add(message);
-      } else if (delivery == null) {
-        unexpected(step.ended, value, "is a dead letter of a group that never had it");
-      } else if (delivery.deadLetter == null) {
-        delivery.deadLetter = step.ended;
-        delivery.finished = true;
-      }
-      return;
+  private void deadLetter(Group group, DeadLetterOp dead) {
+    QueuedMessage message = messages.get(dead.message());
+    Delivery delivery = group.deliveries.get(message);
+    if (delivery == null
+        && message != null
+        && message.send.startNanos() <= now
+        && mayHaveSpent(group.subscription, message, now)
+        && !passedOver(group, message)) {
+      group.spent.add(message);
+    } else if (delivery == null) {
+      unexpected(
+          dead.completion(),
+          dead.message().value(),
+          "is a dead letter of a group that never had it");
+    } else if (delivery.deadLetter == null) {
+      delivery.deadLetter = dead.completion();
+      delivery.finished = true;
     }
-    group.changes.add(step.begun.time(), step.ended.time());
-    if (step.is(DeliveryOperations.RESET)) {
-      group.resets.add(step);
-    } else if (step.ok() && step.is(DeliveryOperations.JOIN)) {
+  }
+
+  private void changed(Group group, Step step) {
+    group.changes.add(step.startNanos(), step.endNanos());
+    if (step.op instanceof ResetOp reset) {
+      group.resets.add(reset);
+    } else if (step.ok() && step.is(JoinOp.class)) {
       group.joins.add(step);
     } else if (step.ok()) {
       group.leaves++;
@@ -318,9 +332,9 @@ final class GroupModel {
   }
 
   /** Returns whether a fault may have used up attempts: a pop counts even if its answer is lost. */
-  boolean mayHaveSpent(Subscription by, Message message, long until) {
+  boolean mayHaveSpent(Subscription by, QueuedMessage message, long until) {
     boolean popped = by.kind() == Kind.PUSH_POP && by.wants(message.value, message.send.key());
-    return popped && faults.within(message.send.time(), until);
+    return popped && faults.within(message.send.startNanos(), until);
   }
 
   /**
@@ -328,11 +342,12 @@ final class GroupModel {
    * this one was due. Its first attempt came before that, so no later fault explains the loss of
    * it.
    */
-  private boolean passedOver(Group group, Message message) {
-    long from = message.send.time() - DeliveryRules.HELD;
+  private boolean passedOver(Group group, QueuedMessage message) {
+    long from = message.send.startNanos() - DeliveryRules.HELD;
     return group.deliveries.entrySet().stream()
         .filter(other -> other.getKey().queue.equals(message.queue))
-        .filter(other -> other.getKey().send.time() - DeliveryRules.PROMPT > message.visibleNanos)
+        .filter(
+            other -> other.getKey().send.startNanos() - DeliveryRules.PROMPT > message.visibleNanos)
         .findFirst()
         .map(other -> other.getValue().steps.get(0).nanos())
         .filter(at -> !faults.within(from, at) && !overload.within(from, at))
@@ -341,28 +356,28 @@ final class GroupModel {
   }
 
   private void consumed(Step step) {
-    messages.seen(step.begun, step.begun.value());
-    Group group = group(step.begun);
-    Delivery delivery = group == null ? null : received(group, step, step.begun.value());
+
+    Group group = group(step.op);
+    Delivery delivery = group == null ? null : received(group, step, step.op.sightings().get(0));
     if (group == null || delivery == null) {
       return;
     }
     delivery.finished |= step.ok();
     // One that never gives its message back was killed, which proves nothing.
-    Step other = group.lastConsumed.put(String.valueOf(step.begun.key()), step);
+    Step other = group.lastConsumed.put(step.key(), step);
     Kind kind = group.subscription.kind();
     if (kind.isOrderly()
         && other != null
-        && other.endedAt > step.begunAt
+        && other.completedAt() > step.invokedAt()
         && !(kind == Kind.ORDERLY_POP && mayHaveLapsed(other, step))) {
       anomalies.add(
           AnomalyKind.DOUBLE_OWNERSHIP,
-          step.begun.key(),
+          step.key(),
           "Processes %d and %d had messages of one queue in hand at the same time."
-              .formatted(other.begun.process(), step.begun.process()),
+              .formatted(other.invocation().process(), step.invocation().process()),
           AnomalyDetails.NONE,
-          other.begun,
-          step.begun);
+          other.invocation(),
+          step.invocation());
     }
   }
 
@@ -378,37 +393,33 @@ final class GroupModel {
         Math.abs(one.nanos() - other.nanos()) > SECOND || overload.within(poppedBy, metAt);
     boolean old =
         Stream.of(one, other)
-            .map(step -> messages.get(DeliveryHistory.valueOf(step.begun.value())))
-            .anyMatch(message -> message != null && message.send.time() <= poppedBy);
+            .map(step -> messages.get(step.op.sightings().get(0).message()))
+            .anyMatch(message -> message != null && message.send.startNanos() <= poppedBy);
     return faults.within(now - 60 * SECOND, now) || (slow && old);
   }
 
   private void popped(Step step) {
-    Group group = group(step.begun);
+    Group group = group(step.op);
     if (group != null && !step.ok()) {
       group.unanswered.add(step);
-    } else if (group != null && step.ended.value() instanceof List<?> pairs) {
-      pairs.forEach(pair -> received(group, step, pair));
+    } else if (group != null) {
+      step.op.sightings().forEach(seen -> received(group, step, seen));
     }
   }
 
-  private @Nullable Delivery received(Group group, Step step, @Nullable Object pair) {
-    String value = String.valueOf(DeliveryHistory.valueOf(pair));
-    Message message = messages.get(value);
-    Operation read =
-        step.is(DeliveryOperations.POP)
-            ? step.ended.withValue(List.of(String.valueOf(pair)))
-            : step.ended;
-    if (message == null || message.send.time() > step.nanos()) {
-      unexpected(read, value, "was delivered, but nobody had sent it");
+  private @Nullable Delivery received(Group group, Step step, Sighting seen) {
+    String value = seen.message().value();
+    QueuedMessage message = messages.get(seen.message());
+    if (message == null || message.send.startNanos() > step.nanos()) {
+      unexpected(seen.witness(), value, "was delivered, but nobody had sent it");
       return null;
     }
     if (!group.subscription.wants(value, message.send.key())) {
-      unexpected(read, value, "was delivered to a group that has not subscribed to it");
+      unexpected(seen.witness(), value, "was delivered to a group that has not subscribed to it");
       return null;
     }
     Delivery delivery = group.deliveries.computeIfAbsent(message, any -> new Delivery());
-    delivery.steps.add(delivery.placeOf(step, message.send.time()), step);
+    delivery.steps.add(delivery.placeOf(step, message.send.startNanos()), step);
     return delivery;
   }
 
@@ -417,8 +428,7 @@ final class GroupModel {
     anomalies.add(AnomalyKind.UNEXPECTED, read.key(), summary, AnomalyDetails.of(value), read);
   }
 
-  private void acknowledged(Step step) {
-    Delivery delivery = delivery(group(step.begun), step.begun.value());
+  private void acknowledged(Step step, @Nullable Delivery delivery) {
     if (delivery == null || !step.ok()) {
       return;
     }
@@ -426,13 +436,11 @@ final class GroupModel {
     if (inTime(delivery, step) && delivery.acknowledgement == null) {
       delivery.acknowledgement = step;
     } else {
-      anomalies.end(step.ended, DeliveryRules.TOO_LATE);
+      anomalies.end(step.completion(), DeliveryRules.TOO_LATE);
     }
   }
 
-  private void hidden(Step step) {
-    Object value = step.begun.value() instanceof List<?> pair ? pair.get(0) : null;
-    Delivery delivery = delivery(group(step.begun), value);
+  private void hidden(Step step, @Nullable Delivery delivery) {
     if (delivery != null && step.ok() && inTime(delivery, step)) {
       delivery.steps.add(step);
     } else if (delivery != null) {
@@ -441,8 +449,8 @@ final class GroupModel {
   }
 
   private static boolean inTime(Delivery delivery, Step step) {
-    Step held = delivery.lastOf(step.begun.process());
-    return held != null && step.ended.time() < held.hiddenUntil();
+    Step held = delivery.lastOf(step.invocation().process());
+    return held != null && step.endNanos() < held.hiddenUntil();
   }
 
   /** Takes the pops that are still open for unanswered. Call it once, at the end. */
@@ -450,10 +458,13 @@ final class GroupModel {
     if (kinds.isEmpty() && stranger == null) {
       addNameless(judged.test(Kind.ORDERLY) ? Kind.ORDERLY : Kind.POP);
     }
-    for (Step step : open.values()) {
-      Group group = step.is(DeliveryOperations.POP) ? group(step.begun) : null;
+    for (PopOp pop : history.all(PopOp.class).filter(op -> op.invokedAt() <= last).toList()) {
+      Group group =
+          pop.completedAt() > last || pop.outcome() == OperationType.INVOKE ? group(pop) : null;
       if (group != null) {
-        group.unanswered.add(step);
+        OpSpan open =
+            new OpSpan(pop.invocation(), pop.invokedAt(), pop.invocation(), pop.invokedAt());
+        group.unanswered.add(new Step(new PopOp(open, pop.invisibleMillis(), List.of())));
       }
     }
   }

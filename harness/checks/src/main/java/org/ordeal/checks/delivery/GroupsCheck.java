@@ -1,20 +1,17 @@
 package org.ordeal.checks.delivery;
 
-import java.io.IOException;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.Map;
 import java.util.Set;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.DescribedCheck;
 import org.ordeal.history.CheckResult;
-import org.ordeal.history.Operation;
-import org.ordeal.history.format.HistorySource;
 import org.ordeal.history.messaging.Feature;
 import org.ordeal.history.messaging.Subscription;
 import org.ordeal.history.messaging.Subscription.Kind;
+import org.ordeal.history.typed.History;
 
 /**
  * {@code deliveries}: each consumer group gets the messages of its {@link Subscription}. {@code
@@ -86,10 +83,10 @@ public class GroupsCheck extends DescribedCheck {
   }
 
   /** Returns how much the groups of a history have yet to show; at 0 they have settled. */
-  public static long awaited(Iterator<Operation> history) {
+  public static long awaited(History history) {
     DeliveryAnomalies ignored = new DeliveryAnomalies();
-    GroupModel model = new GroupModel(ignored, kind -> true);
-    history.forEachRemaining(model::take);
+    GroupModel model = new GroupModel(history, ignored, kind -> true);
+    history.positions().forEach(model::take);
     return model.settled
         ? 0
         : model.groups.values().stream()
@@ -98,10 +95,10 @@ public class GroupsCheck extends DescribedCheck {
   }
 
   @Override
-  public final CheckResult check(HistorySource source, CheckBudget budget) throws IOException {
+  protected final CheckResult judge(History source, CheckBudget budget) {
     DeliveryAnomalies anomalies = new DeliveryAnomalies();
-    GroupModel model = new GroupModel(anomalies, kinds::contains);
-    DeliveryHistory history = DeliveryHistory.read(source, budget, anomalies, model::take);
+    GroupModel model = new GroupModel(source, anomalies, kinds::contains);
+    DeliveryHistory history = new DeliveryHistory(source, budget, anomalies, model::take);
     model.close();
     Map<String, Long> counts = new HashMap<>();
     String doubt = model.groups.isEmpty() ? "Nothing was consumed, so nothing was tested." : null;

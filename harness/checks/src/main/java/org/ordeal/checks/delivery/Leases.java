@@ -3,17 +3,15 @@ package org.ordeal.checks.delivery;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.ClusterEvent;
 import org.ordeal.history.ClusterEvent.FaultChanged;
 import org.ordeal.history.Endings.Ending;
-import org.ordeal.history.Operation;
-import org.ordeal.history.OperationType;
 import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.history.messaging.DeliveryOperations;
+import org.ordeal.history.typed.Op.LockOp;
 
 /**
  * Finds locks of queues that were granted while another owner could rely on its own. Reads {@link
@@ -27,12 +25,10 @@ final class Leases {
   /** Time for which Apache's client consumes after it was granted a lock; brokers keep it 60 s. */
   private static final Duration RELIED_ON = Duration.ofSeconds(30);
 
-  private record Lock(String queue, Object group) {}
-
-  private record Lease(Object owner, Operation asked, Operation granted) {}
+  private record Lock(String queue, String group) {}
 
   private final DeliveryAnomalies anomalies;
-  private final Map<Lock, Lease> leases = new HashMap<>();
+  private final Map<Lock, LockOp> leases = new HashMap<>();
 
   /** Names and numbers of the faults in force that take data from a disk. */
   private final Set<String> forgetting = new HashSet<>();
@@ -61,33 +57,24 @@ final class Leases {
   }
 
   /** Takes an operation of a client when it has ended. */
-  void end(Operation request, Operation answer) {
-    String queue = request.key();
-    boolean unlocks = request.f().equals(DeliveryOperations.UNLOCK);
-    if (queue == null
-        || !(unlocks || request.f().equals(DeliveryOperations.LOCK))
-        || !(request.value() instanceof List<?> names && names.size() == 2)) {
-      return;
-    }
-    Lock lock = new Lock(queue, names.get(0));
-    Object owner = names.get(1);
-    Lease held = leases.get(lock);
-    boolean own = held != null && held.owner.equals(owner);
-    boolean answered = answer.type() == OperationType.OK;
+  void end(LockOp op) {
+    Lock lock = new Lock(op.key(), op.group());
+    LockOp held = leases.get(lock);
+    boolean own = held != null && held.owner().equals(op.owner());
     asked = true;
-    contested |= !unlocks && answered && held != null && !own;
-    if (!unlocks && answered && Boolean.TRUE.equals(answer.value())) {
-      if (held != null && !own && answer.time() - held.asked.time() < RELIED_ON.toNanos()) {
-        anomalies.end(held.granted, Ending.broken(AnomalyKind.DOUBLE_OWNERSHIP));
-        report(queue, held, owner, answer);
+    contested |= !op.releases() && op.ok() && held != null && !own;
+    if (op.granted()) {
+      if (held != null && !own && op.endNanos() - held.startNanos() < RELIED_ON.toNanos()) {
+        anomalies.end(held.completion(), Ending.broken(AnomalyKind.DOUBLE_OWNERSHIP));
+        report(held, op);
       }
       if (forgetting.isEmpty()) {
-        leases.put(lock, new Lease(owner, request, answer));
+        leases.put(lock, op);
       }
-    } else if (own && (unlocks || answered)) {
+    } else if (own && (op.releases() || op.ok())) {
       leases.remove(lock);
-    } else if (held != null && !unlocks && answered) {
-      anomalies.end(held.granted, Ending.MET);
+    } else if (held != null && !op.releases() && op.ok()) {
+      anomalies.end(held.completion(), Ending.MET);
     }
   }
 
@@ -100,13 +87,14 @@ final class Leases {
     return asked && !contested;
   }
 
-  private void report(String queue, Lease held, Object owner, Operation granted) {
+  private void report(LockOp held, LockOp second) {
     anomalies.add(
         AnomalyKind.DOUBLE_OWNERSHIP,
-        queue,
-        "The lock of a queue was granted to %s while %s had it.".formatted(owner, held.owner),
+        second.key(),
+        "The lock of a queue was granted to %s while %s had it."
+            .formatted(second.owner(), held.owner()),
         AnomalyDetails.NONE,
-        held.granted,
-        granted);
+        held.completion(),
+        second.completion());
   }
 }

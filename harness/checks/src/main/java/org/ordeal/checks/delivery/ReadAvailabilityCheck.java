@@ -1,6 +1,5 @@
 package org.ordeal.checks.delivery;
 
-import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -20,10 +19,11 @@ import org.ordeal.history.ClusterEvent.RoleChanged;
 import org.ordeal.history.ClusterEvent.RolesUnknown;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.Operation;
-import org.ordeal.history.OperationType;
 import org.ordeal.history.anomaly.AnomalyDetails;
-import org.ordeal.history.format.HistoryReader;
-import org.ordeal.history.format.HistorySource;
+import org.ordeal.history.typed.History;
+import org.ordeal.history.typed.Op;
+import org.ordeal.history.typed.Op.NemesisOp;
+import org.ordeal.history.typed.Op.PollOp;
 
 /**
  * {@code read-availability}: while the master of a group is down and another replica is up,
@@ -48,11 +48,11 @@ public final class ReadAvailabilityCheck extends DescribedCheck {
   }
 
   @Override
-  public CheckResult check(HistorySource history, CheckBudget budget) throws IOException {
+  protected CheckResult judge(History history, CheckBudget budget) {
     long start = System.nanoTime();
     Pass pass = new Pass();
-    String cut = HistoryReader.readAll(history, (event, at) -> pass.take(event)).orElse(null);
-    return pass.result(name(), cut, start);
+    history.all(Op.class).forEach(pass::take);
+    return pass.result(name(), truncation(history).orElse(null), start);
   }
 
   /** The brokers of one group and the reads of its queues. */
@@ -100,20 +100,16 @@ public final class ReadAvailabilityCheck extends DescribedCheck {
     private long readsWithoutMaster;
     private long nanosWithoutMaster;
 
-    void take(Operation operation) {
-      lastNanos = operation.time();
-      if (operation.byNemesis()) {
-        event(operation);
-      } else if (operation.f().equals(LogOperations.POLL)
-          && operation.type() == OperationType.OK
-          && operation.value() instanceof List<?> messages
-          && !messages.isEmpty()) {
-        read(operation);
+    void take(Op op) {
+      lastNanos = op.endNanos();
+      if (op instanceof NemesisOp nemesis) {
+        event(op.completion(), nemesis.event());
+      } else if (op instanceof PollOp poll && !poll.sightings().isEmpty()) {
+        read(poll);
       }
     }
 
-    private void event(Operation operation) {
-      ClusterEvent event = ClusterEvent.of(operation);
+    private void event(Operation operation, ClusterEvent event) {
       if (event instanceof RolesUnknown || event instanceof ClusterEvent.Foreign) {
         return;
       }
@@ -149,8 +145,8 @@ public final class ReadAvailabilityCheck extends DescribedCheck {
       group.survivors.clear();
     }
 
-    private void read(Operation poll) {
-      String queue = String.valueOf(poll.key());
+    private void read(PollOp poll) {
+      String queue = poll.key();
       reads++;
       String own = LogOperations.groupOf(queue, groups.keySet()).orElse(null);
       for (Group group : groups.values()) {
@@ -158,11 +154,11 @@ public final class ReadAvailabilityCheck extends DescribedCheck {
           if (group.masterlessNanos >= 0) {
             if (group.survivors.contains(poll.node())) {
               readsWithoutMaster++;
-              group.firstReadNanos.putIfAbsent(queue, poll.time());
+              group.firstReadNanos.putIfAbsent(queue, poll.endNanos());
             }
-            gap(group, queue, poll.time());
+            gap(group, queue, poll.endNanos());
           }
-          group.served.put(queue, poll.time());
+          group.served.put(queue, poll.endNanos());
         }
       }
     }
@@ -196,7 +192,7 @@ public final class ReadAvailabilityCheck extends DescribedCheck {
       }
       String doubt = null;
       if (cut != null) {
-        doubt = "Nothing is wrong as far as the history goes, but it was cut short: " + cut;
+        doubt = cut;
       } else if (reads == 0) {
         doubt = "No message was received, so nothing was tested.";
       } else if (groups.values().stream().noneMatch(Group::tested)) {

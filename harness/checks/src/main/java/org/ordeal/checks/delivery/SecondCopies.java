@@ -1,22 +1,21 @@
 package org.ordeal.checks.delivery;
 
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.ordeal.checks.delivery.ReceivedOffsets.Place;
 import org.ordeal.history.AnomalyKind;
-import org.ordeal.history.LogOperations;
-import org.ordeal.history.Operation;
 import org.ordeal.history.anomaly.AnomalyDetails;
+import org.ordeal.history.typed.History;
+import org.ordeal.history.typed.IndexedMessage;
+import org.ordeal.history.typed.Op;
+import org.ordeal.history.typed.Sighting;
 
 /**
  * Bounds the second copies of messages that a broker held back. A broker first delivers such a
  * message to its queue and then stores its progress, so a fault in between makes a copy. It cannot
- * once the broker has gone on delivering for {@link #STORED_AFTER} seconds. Not thread-safe.
+ * once the broker has gone on delivering for {@link #STORED_AFTER} seconds.
  */
 final class SecondCopies {
   /** A system that stores its progress at longer intervals, as Apache RocketMQ, declares that. */
@@ -30,79 +29,56 @@ final class SecondCopies {
    *
    * @param worked seconds so far in which a message came to its topic, on its brokers
    */
-  private record Copy(Place place, Operation read, long worked) {}
+  private record Copy(Sighting seen, long worked) {}
 
-  private final Disturbances faults = new Disturbances();
-  private final Map<String, Long> sent = new HashMap<>();
-  private final Map<String, List<Copy>> copies = new LinkedHashMap<>();
-  private final Map<String, Long> highest = new HashMap<>();
+  private SecondCopies() {}
 
-  /** By topic and broker group. */
-  private final Map<String, Set<Long>> workingSeconds = new HashMap<>();
-
-  /** Takes the next event of the history. */
-  void take(Operation event) {
-    if (event.byNemesis()) {
-      faults.take(event);
-    } else if (LogOperations.appends(event.f()) && event.value() instanceof String value) {
-      sent.putIfAbsent(value, event.time());
-    } else if ((event.f().equals(LogOperations.POLL) || event.f().equals(LogOperations.DRAIN))
-        && event.value() instanceof List<?> pairs) {
-      pairs.forEach(pair -> seen(event, pair));
-    }
-  }
-
-  private void seen(Operation read, Object entry) {
-    String value = DeliveryHistory.valueOf(entry);
-    if (value == null || !(((List<?>) entry).get(0) instanceof Long offset)) {
-      return;
-    }
-    Place place = new Place(String.valueOf(read.key()), offset);
-    List<Copy> own = copies.computeIfAbsent(value, any -> new ArrayList<>(1));
-    if (own.stream().noneMatch(copy -> copy.place.equals(place))) {
+  /** Reports each message with a copy that the final read returned and no fault explains. */
+  static void report(History history, DeliveryAnomalies anomalies) {
+    Disturbances faults = new Disturbances();
+    history.events().forEach(op -> faults.take(op.completion()));
+    Map<IndexedMessage, Copy> previous = new HashMap<>();
+    Set<IndexedMessage> reported = new HashSet<>();
+    Map<String, Long> highest = new HashMap<>();
+    Map<String, Set<Long>> workingSeconds = new HashMap<>(); // by topic and broker group
+    Set<List<Object>> copies = new HashSet<>();
+    for (Sighting seen : history.sightings().filter(Sighting::isDirect).toList()) {
+      IndexedMessage message = seen.message();
+      if (!copies.add(List.of(message, seen.place()))) {
+        continue;
+      }
       Set<Long> working =
           workingSeconds.computeIfAbsent(
-              place.queue().replaceFirst("-\\d+$", ""), any -> new HashSet<>());
-      // A drain, or a reader that was ahead of a shortened queue, sees a copy long after it came.
-      boolean inTime =
-          read.f().equals(LogOperations.POLL) && offset > highest.getOrDefault(place.queue(), -1L);
-      highest.merge(place.queue(), offset, Math::max);
-      if (!faults.within(read.time(), read.time())) {
-        working.add(read.time() / GroupModel.SECOND);
+              seen.key().replaceFirst("-\\d+$", ""), any -> new HashSet<>());
+      // The final read, or a reader ahead of a shortened queue, sees a copy long after it came.
+      boolean inTime = !seen.isFinal() && seen.offset() > highest.getOrDefault(seen.key(), -1L);
+      highest.merge(seen.key(), seen.offset(), Math::max);
+      if (!faults.within(seen.endNanos(), seen.endNanos())) {
+        working.add(seen.endNanos() / GroupModel.SECOND);
       }
-      own.add(new Copy(place, read.withValue(List.of(entry)), inTime ? working.size() : -1));
+      Copy second = new Copy(seen, inTime ? working.size() : -1);
+      Copy first =
+          history.finalPlaces(message).contains(seen.place())
+              ? previous.put(message, second)
+              : null;
+      if (first == null) {
+        continue;
+      }
+      long sent = history.sends(message).mapToLong(Op::startNanos).min().orElse(0);
+      boolean unexplained =
+          !faults.within(sent - AFTERMATH * GroupModel.SECOND, seen.endNanos())
+              || (first.worked >= 0 && second.worked - first.worked > STORED_AFTER);
+      if (unexplained && reported.add(message)) {
+        long seconds = (seen.endNanos() - first.seen.endNanos()) / GroupModel.SECOND;
+        anomalies.add(
+            AnomalyKind.DUPLICATE,
+            seen.key(),
+            "Message %s came to its queue again after %d s, and no fault explains that."
+                .formatted(message, seconds),
+            AnomalyDetails.of(message.value()),
+            first.seen.witness(),
+            seen.witness());
+      }
     }
-  }
-
-  /**
-   * Reports each message with a copy that no fault explains.
-   *
-   * @param stored by value: the places that the drain has returned
-   */
-  void report(Map<String, Set<Place>> stored, DeliveryAnomalies anomalies) {
-    copies.forEach(
-        (value, all) -> {
-          all.removeIf(copy -> !stored.getOrDefault(value, Set.of()).contains(copy.place));
-          for (int i = 1; i < all.size(); i++) {
-            Copy first = all.get(i - 1);
-            Copy second = all.get(i);
-            long from = sent.getOrDefault(value, 0L) - AFTERMATH * GroupModel.SECOND;
-            if (!faults.within(from, second.read.time())
-                || (first.worked >= 0 && second.worked - first.worked > STORED_AFTER)) {
-              String summary =
-                  "Message %s came to its queue again after %d s, and no fault explains that."
-                      .formatted(
-                          value, (second.read.time() - first.read.time()) / GroupModel.SECOND);
-              anomalies.add(
-                  AnomalyKind.DUPLICATE,
-                  second.read.key(),
-                  summary,
-                  AnomalyDetails.of(value),
-                  first.read,
-                  second.read);
-              return;
-            }
-          }
-        });
   }
 }

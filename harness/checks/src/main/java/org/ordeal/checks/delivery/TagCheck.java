@@ -1,9 +1,6 @@
 package org.ordeal.checks.delivery;
 
-import java.io.IOException;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.ordeal.checks.CheckBudget;
@@ -12,11 +9,11 @@ import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.Operation;
-import org.ordeal.history.OperationStream;
-import org.ordeal.history.OperationType;
 import org.ordeal.history.anomaly.AnomalyDetails;
-import org.ordeal.history.format.HistoryReader;
-import org.ordeal.history.format.HistorySource;
+import org.ordeal.history.typed.History;
+import org.ordeal.history.typed.IndexedMessage;
+import org.ordeal.history.typed.Op.ScanOp;
+import org.ordeal.history.typed.Sighting;
 
 /**
  * {@code tags}: a message that a replica serves also reaches the consumer of its tag there. The
@@ -30,59 +27,26 @@ public final class TagCheck extends DescribedCheck {
   }
 
   @Override
-  public CheckResult check(HistorySource history, CheckBudget budget) throws IOException {
+  protected CheckResult judge(History history, CheckBudget budget) {
     long start = System.nanoTime();
-    Map<Object, Operation> skipped = new LinkedHashMap<>();
-    HistoryReader.readAll(history, (read, at) -> noteSkipped(read, skipped));
-    Map<Object, Operation> acknowledged = new LinkedHashMap<>();
-    // The commands of a register are messages too, but are not recorded as sends.
-    Set<Object> sent = new HashSet<>();
-    if (!skipped.isEmpty()) {
-      try (OperationStream operations = history.open()) {
-        while (operations.hasNext()) {
-          Operation send = operations.next();
-          Object value =
-              send.value() instanceof List<?> l && l.size() == 2 ? l.get(1) : send.value();
-          if (LogOperations.appends(send.f()) && value != null && skipped.containsKey(value)) {
-            sent.add(value);
-            if (send.type() == OperationType.OK) {
-              acknowledged.put(value, send);
-            }
-          }
-        }
+    DeliveryAnomalies anomalies = new DeliveryAnomalies();
+    Set<IndexedMessage> skipped = new HashSet<>();
+    for (Sighting seen : history.ok(ScanOp.class).flatMap(ScanOp::skippedByTag).toList()) {
+      IndexedMessage message = seen.message();
+      Operation acknowledgement = history.acknowledgement(message);
+      // A workload may store messages that it does not record as sends.
+      if (skipped.add(message) && (acknowledgement != null || history.send(message) == null)) {
+        anomalies.add(
+            AnomalyKind.SKIPPED_BY_TAG,
+            seen.key(),
+            "%s serves the message %s of %s, but not to the consumer of its tag."
+                .formatted(seen.node(), message, seen.key()),
+            AnomalyDetails.of(message.value()).node(seen.node()),
+            acknowledgement,
+            seen.witness());
       }
     }
-    DeliveryAnomalies anomalies = new DeliveryAnomalies();
-    skipped.forEach(
-        (value, read) -> {
-          if (acknowledged.containsKey(value) || !sent.contains(value)) {
-            anomalies.add(
-                AnomalyKind.SKIPPED_BY_TAG,
-                read.key(),
-                "%s serves the message %s of %s, but not to the consumer of its tag."
-                    .formatted(read.node(), value, read.key()),
-                AnomalyDetails.of(value).node(read.node()),
-                acknowledged.get(value),
-                read);
-          }
-        });
     return anomalies.result(
         name(), null, "No acknowledged message was skipped.", skipped.size(), start, Map.of());
-  }
-
-  /** Adds the messages that a read names as skipped, each with that read cut down to it. */
-  private static void noteSkipped(Operation read, Map<Object, Operation> skipped) {
-    String note = read.error();
-    if (note != null
-        && note.startsWith(LogOperations.SKIPPED_BY_TAG)
-        && read.value() instanceof List<?> pairs) {
-      List<String> offsets =
-          List.of(note.substring(LogOperations.SKIPPED_BY_TAG.length()).split(" "));
-      for (Object entry : pairs) {
-        if (entry instanceof List<?> pair && offsets.contains(String.valueOf(pair.get(0)))) {
-          skipped.putIfAbsent(pair.get(1), read.withValue(List.of(pair)));
-        }
-      }
-    }
   }
 }

@@ -1,27 +1,31 @@
 package org.ordeal.checks.delivery;
 
-import java.io.IOException;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
+import static org.ordeal.history.typed.Op.TransactionDecision.COMMIT;
+import static org.ordeal.history.typed.Op.TransactionDecision.ROLLBACK;
+
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.DescribedCheck;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.Endings.Ending;
-import org.ordeal.history.LogOperations;
 import org.ordeal.history.Obligations.State;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.anomaly.AnomalyDetails;
-import org.ordeal.history.format.HistorySource;
 import org.ordeal.history.messaging.DeliveryOperations;
 import org.ordeal.history.messaging.MessageType;
 import org.ordeal.history.typed.History;
+import org.ordeal.history.typed.IndexedMessage;
+import org.ordeal.history.typed.Op;
+import org.ordeal.history.typed.Op.DecisionOp;
+import org.ordeal.history.typed.Op.SendOp;
+import org.ordeal.history.typed.Op.SettleOp;
+import org.ordeal.history.typed.Op.TransactionDecision;
+import org.ordeal.history.typed.Sighting;
 
 /**
  * {@code transactions}: a transactional message is seen just if its transaction was committed.
@@ -47,6 +51,9 @@ import org.ordeal.history.typed.History;
  */
 public final class TransactionCheck extends DescribedCheck {
 
+  /** Topic, broker and number. A queue with another name does not tell its topic. */
+  private static final Pattern QUEUE = Pattern.compile(".+-.+-\\d+");
+
   public TransactionCheck() {
     super(
         "transactions",
@@ -54,193 +61,124 @@ public final class TransactionCheck extends DescribedCheck {
   }
 
   @Override
-  public CheckResult check(HistorySource history, CheckBudget budget) throws IOException {
-    Pass pass = new Pass();
-    return pass.result(
+  protected CheckResult judge(History all, CheckBudget budget) {
+    History history = all.topics(MessageType.TRANSACTION);
+    DeliveryAnomalies anomalies = new DeliveryAnomalies();
+    DeliveryHistory queues = new DeliveryHistory(history, budget, anomalies, position -> {});
+    queues.addMisdelivered(
+        (topic, queue) -> (queue + "-").startsWith(topic + "-") || !QUEUE.matcher(queue).matches());
+    history.sightings().filter(Sighting::isDirect).forEach(one -> seen(history, one, anomalies));
+    boolean settled = history.ok(SettleOp.class).findAny().isPresent();
+    if (settled) {
+      askedAbout(history, queues);
+    }
+
+    String doubt = queues.endHeldMessages(half -> absent(queues, half, settled)).orElse(null);
+    long asked = history.all(DecisionOp.class).filter(DecisionOp::asked).count();
+    var decisions = history.all(DecisionOp.class).map(DecisionOp::decision).distinct().toList();
+    if (!settled) {
+      doubt = "Nobody waited for the broker to ask after its open transactions.";
+    } else if (doubt == null && (!decisions.containsAll(List.of(COMMIT, ROLLBACK)) || asked == 0)) {
+      doubt = "No transaction was committed, or none rolled back, or the broker asked about none.";
+    }
+    long acknowledged = history.ok(SendOp.class).count();
+    long seen =
+        history.messages().stream().filter(one -> history.firstSighting(one) != null).count();
+    return queues.result(
         name(),
-        DeliveryHistory.read(
-            History.of(history).topics(MessageType.TRANSACTION),
-            budget,
-            pass.sightings,
-            pass::take));
+        doubt,
+        "%d transactions were acknowledged; %d messages were seen, all of them committed; no committed one is missing; the broker asked %d times."
+            .formatted(acknowledged, seen, asked),
+        acknowledged,
+        Map.of("asked", asked));
   }
 
-  private static final class Pass {
-    private final DeliveryAnomalies sightings = new DeliveryAnomalies();
-    private final Destinations destinations = Destinations.ofTopics(sightings);
-    private final Map<String, Operation> acknowledged = new LinkedHashMap<>();
-    private final Map<String, Operation> committed = new HashMap<>();
-    private final Map<String, Operation> rolledBack = new HashMap<>();
-    private final Set<String> seen = new HashSet<>();
-    private final Disturbances faults = new Disturbances();
+  /** Returns the first invocation that told a decision before a position; null for none. */
+  private static @Nullable Operation told(
+      IndexedMessage message, TransactionDecision decision, int before) {
+    return message
+        .decided(decision)
+        .filter(op -> op.invokedAt() < before)
+        .map(Op::invocation)
+        .findFirst()
+        .orElse(null);
+  }
 
-    /** By value: the send of a half message that got no answer. */
-    private final Map<String, Operation> unanswered = new LinkedHashMap<>();
-
-    /** By value: the last commit that the broker had asked for. */
-    private final Map<String, Operation> askedCommits = new HashMap<>();
-
-    private boolean settled;
-    private long settledNanos;
-    private long asked;
-
-    void take(Operation operation) {
-      if (operation.byNemesis()) {
-        faults.take(operation);
-        return;
-      }
-      destinations.take(operation);
-      switch (operation.f()) {
-        case DeliveryOperations.END, DeliveryOperations.ANSWER -> {
-          if (operation.type() == OperationType.INVOKE) {
-            decided(operation);
-          }
-        }
-        case DeliveryOperations.SETTLE -> {
-          settled |= operation.type() == OperationType.OK;
-          settledNanos = operation.time();
-        }
-        case LogOperations.POLL, LogOperations.DRAIN -> {
-          if (operation.type() == OperationType.OK) {
-            seen(operation);
-          }
-        }
-        default -> {
-          if (LogOperations.appends(operation.f()) && operation.value() instanceof String value) {
-            if (operation.type() == OperationType.OK) {
-              acknowledged.put(value, operation);
-            } else if (operation.type() == OperationType.INFO) {
-              unanswered.put(value, operation);
-            }
-          }
-        }
-      }
+  private static void seen(History history, Sighting seen, DeliveryAnomalies anomalies) {
+    IndexedMessage message = seen.message();
+    Operation rollback = told(message, ROLLBACK, seen.completedAt());
+    if (rollback == null
+        && (told(message, COMMIT, seen.completedAt()) != null
+            || !seen.equals(history.firstSighting(message)))) {
+      return;
     }
+    AnomalyKind kind =
+        rollback == null ? AnomalyKind.UNCOMMITTED_VISIBLE : AnomalyKind.ROLLED_BACK_VISIBLE;
+    String why =
+        rollback == null
+            ? "before anybody had said that it is committed"
+            : "though it was rolled back";
+    anomalies.end(history.acknowledgement(message), Ending.broken(kind));
+    anomalies.add(
+        kind,
+        seen.key(),
+        "Message %s was seen %s.".formatted(message, why),
+        AnomalyDetails.of(message.value()),
+        rollback == null ? history.acknowledgement(message) : rollback,
+        seen.witness());
+  }
 
-    private void decided(Operation operation) {
-      if (!(operation.value() instanceof List<?> pair)
-          || pair.size() != 2
-          || !(pair.get(0) instanceof String value)) {
-        return;
-      }
-      asked += operation.f().equals(DeliveryOperations.ANSWER) ? 1 : 0;
-      if (DeliveryOperations.COMMIT.equals(pair.get(1))) {
-        committed.putIfAbsent(value, operation);
-        if (operation.f().equals(DeliveryOperations.ANSWER)) {
-          askedCommits.put(value, operation);
-        }
-      } else if (DeliveryOperations.ROLLBACK.equals(pair.get(1))) {
-        rolledBack.putIfAbsent(value, operation);
-      }
+  /** Ends the obligation of a half message that nobody has seen. */
+  private static void absent(DeliveryHistory queues, SendOp half, boolean settled) {
+    IndexedMessage message = half.message();
+    Operation commit = told(message, COMMIT, Integer.MAX_VALUE);
+    if (commit == null && told(message, ROLLBACK, Integer.MAX_VALUE) != null) {
+      queues.end(message, Ending.of(State.MET, "rolled back"));
+    } else if (!settled) {
+      queues.end(message, Ending.untested("nobody waited long enough for the broker to ask"));
+    } else if (commit == null) {
+      missing(
+          queues, half, null, "acknowledged and left open, and the broker never asked about it");
+    } else {
+      missing(queues, half, commit, "acknowledged and committed, and is in no queue");
     }
+  }
 
-    private void seen(Operation operation) {
-      if (!(operation.value() instanceof List<?> pairs)) {
-        return;
-      }
-      for (Object entry : pairs) {
-        if (entry instanceof List<?> pair
-            && pair.size() == 2
-            && pair.get(1) instanceof String value) {
-          boolean first = seen.add(value);
-          Operation rollback = rolledBack.get(value);
-          if (rollback != null) {
-            report(
-                AnomalyKind.ROLLED_BACK_VISIBLE,
-                value,
-                "though it was rolled back",
-                operation,
-                pair,
-                rollback);
-          } else if (first && !committed.containsKey(value)) {
-            report(
-                AnomalyKind.UNCOMMITTED_VISIBLE,
-                value,
-                "before anybody had said that it is committed",
-                operation,
-                pair,
-                acknowledged.get(value));
-          }
+  /**
+   * Judges half messages whose send got no answer. A question with no fault near shows that the
+   * broker has the message, as an acknowledgement would.
+   */
+  private static void askedAbout(History history, DeliveryHistory queues) {
+    Disturbances faults = new Disturbances();
+    history.events().forEach(op -> faults.take(op.completion()));
+    long settledNanos = history.all(SettleOp.class).mapToLong(Op::endNanos).max().orElse(0);
+    for (SendOp half :
+        history.all(SendOp.class).filter(op -> op.outcome() == OperationType.INFO).toList()) {
+      DecisionOp commit =
+          half.message().decided(COMMIT).filter(DecisionOp::asked).reduce((a, b) -> b).orElse(null);
+      if (commit != null
+          && history.firstSighting(half.message()) == null
+          && queues.unread(half.key()).isEmpty()) {
+        long storedBy = commit.startNanos() + GroupsCheck.AFTERMATH.toNanos();
+        if (storedBy < settledNanos && !faults.within(commit.startNanos(), storedBy)) {
+          missing(
+              queues,
+              half,
+              commit.invocation(),
+              "committed when the broker asked, and is in no queue");
         }
       }
     }
+  }
 
-    private void report(
-        AnomalyKind name,
-        String value,
-        String why,
-        Operation read,
-        List<?> pair,
-        @Nullable Operation witness) {
-      sightings.end(acknowledged.get(value), Ending.broken(name));
-      sightings.add(
-          name,
-          read.key(),
-          "Message %s was seen %s.".formatted(value, why),
-          AnomalyDetails.of(value),
-          witness,
-          read.withValue(List.of(pair)));
-    }
-
-    /** Ends the obligation of a half message that nobody has seen. */
-    private void absent(DeliveryHistory history, String value, Operation half) {
-      Operation commit = committed.get(value);
-      if (commit == null && rolledBack.containsKey(value)) {
-        history.end(value, Ending.of(State.MET, "rolled back"));
-      } else if (!settled) {
-        history.end(value, Ending.untested("nobody waited long enough for the broker to ask"));
-      } else {
-        history.undelivered(
-            commit == null ? AnomalyKind.NEVER_ASKED : AnomalyKind.COMMITTED_MISSING,
-            half.key(),
-            (commit == null
-                    ? "Message %s was acknowledged and left open, and the broker never asked about it."
-                    : "Message %s was acknowledged and committed, and is in no queue.")
-                .formatted(value),
-            AnomalyDetails.of(value),
-            half,
-            commit);
-      }
-    }
-
-    /** A question in a calm time shows that the broker has a half message, as an answer would. */
-    private void askedAbout(DeliveryHistory history, String value, Operation half) {
-      Operation commit = askedCommits.get(value);
-      if (commit == null
-          || !settled
-          || seen.contains(value)
-          || history.unread(half.key()).isPresent()) {
-        return;
-      }
-      long storedBy = commit.time() + GroupsCheck.AFTERMATH.toNanos();
-      if (storedBy < settledNanos && !faults.within(commit.time(), storedBy)) {
-        history.undelivered(
-            AnomalyKind.COMMITTED_MISSING,
-            half.key(),
-            "Message %s was committed when the broker asked, and is in no queue.".formatted(value),
-            AnomalyDetails.of(value),
-            half,
-            commit);
-      }
-    }
-
-    CheckResult result(String check, DeliveryHistory history) throws IOException {
-      unanswered.forEach((value, half) -> askedAbout(history, value, half));
-      String doubt =
-          history.endHeldMessages((value, half) -> absent(history, value, half)).orElse(null);
-      if (!settled) {
-        doubt = "Nobody waited for the broker to ask after its open transactions.";
-      } else if (doubt == null && (committed.isEmpty() || rolledBack.isEmpty() || asked == 0)) {
-        doubt =
-            "No transaction was committed, or none rolled back, or the broker asked about none.";
-      }
-      return history.result(
-          check,
-          doubt,
-          "%d transactions were acknowledged; %d messages were seen, all of them committed; no committed one is missing; the broker asked %d times."
-              .formatted(acknowledged.size(), seen.size(), asked),
-          acknowledged.size(),
-          Map.of("asked", asked));
-    }
+  private static void missing(
+      DeliveryHistory queues, SendOp half, @Nullable Operation commit, String what) {
+    queues.undelivered(
+        commit == null ? AnomalyKind.NEVER_ASKED : AnomalyKind.COMMITTED_MISSING,
+        half.key(),
+        "Message %s was %s.".formatted(half.message(), what),
+        AnomalyDetails.of(half.message().value()),
+        half.completion(),
+        commit);
   }
 }

@@ -27,6 +27,7 @@ import org.ordeal.history.LogOperations;
 import org.ordeal.history.LossCause;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
+import org.ordeal.history.typed.History;
 
 /**
  * The faults of a history, which of them can explain that something is gone, and by which facts.
@@ -69,6 +70,17 @@ public final class FaultTimeline {
 
   /** The age of what a fault is assumed to take, if nobody can read the logs. */
   private @Nullable Duration assumed;
+
+  /** Returns the timeline of a whole history. Its checks share it, so nobody may add events. */
+  public static FaultTimeline of(History history) {
+    return history.shared(
+        FaultTimeline.class,
+        all -> {
+          FaultTimeline faults = new FaultTimeline();
+          all.forEach(faults::take);
+          return faults;
+        });
+  }
 
   /** Takes the next event. */
   public void take(Operation operation, long position) {

@@ -1,25 +1,19 @@
 package org.ordeal.checks.log;
 
-import static org.ordeal.checks.log.CompletionReader.whole;
-
-import java.io.IOException;
-import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.DescribedCheck;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
-import org.ordeal.history.LogOperations;
-import org.ordeal.history.Operation;
-import org.ordeal.history.OperationStream;
-import org.ordeal.history.OperationType;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.anomaly.AnomalyDetails;
-import org.ordeal.history.format.HistorySource;
+import org.ordeal.history.typed.History;
+import org.ordeal.history.typed.Op;
+import org.ordeal.history.typed.Op.CommitOp;
+import org.ordeal.history.typed.Op.CommittedOp;
+import org.ordeal.history.typed.Op.PollOp;
+import org.ordeal.history.typed.Sighting;
 
 /**
  * {@code consumption}: what a consumer of a queue is served by its {@code poll}s, and what the
@@ -47,136 +41,30 @@ public final class ConsumptionCheck extends DescribedCheck {
             + " committed.");
   }
 
-  private static final Set<String> JUDGED =
-      Set.of(LogOperations.POLL, LogOperations.COMMIT, LogOperations.COMMITTED);
-
-  private record Open(String key, @Nullable Object asked, int position) {}
-
   /** Bytes that one offset in a set takes, roughly. */
   private static final long BYTES_PER_OFFSET = 64;
 
-  private static final int BUDGET_EVERY = 1 << 12;
-
   @Override
-  public CheckResult check(HistorySource history, CheckBudget budget) throws IOException {
+  protected CheckResult judge(History history, CheckBudget budget) {
     long start = System.nanoTime();
-    Pass pass = new Pass();
-    Optional<String> undecided = Optional.empty();
-    try (OperationStream operations = history.open()) {
-      while (undecided.isEmpty() && operations.hasNext()) {
-        pass.take(operations.next());
-        if (pass.position % BUDGET_EVERY == 0) {
-          long bytes = pass.offsets.size() * BYTES_PER_OFFSET;
-          undecided = Optional.ofNullable(LogAnalysis.spent(pass.position, bytes, budget, start));
-        }
-      }
-      if (undecided.isEmpty()) {
-        undecided = operations.truncated().map(ConsumptionCheck::cutShort);
-      }
-    } catch (OutOfMemoryError e) {
-      pass.offsets.clear();
-      undecided = Optional.of("The heap of this process is too small for this history.");
-    }
-    return result(history, pass, undecided, start);
-  }
-
-  private static String cutShort(String told) {
-    return "Nothing is wrong as far as the history goes, but it was cut short: " + told;
-  }
-
-  /** One reading of a history. */
-  private static final class Pass {
-    private final LogAnomalies findings = new LogAnomalies();
-    private final Map<Integer, Open> open = new HashMap<>();
-
-    private final GroupOffsets offsets = new GroupOffsets(findings);
-    private long received;
-    private int position;
-    private long polls;
-    private long answers;
-
-    void take(Operation operation) {
-      offsets.take(operation, position);
-      if (!operation.byNemesis()) {
-        if (operation.type() == OperationType.INVOKE) {
-          invoked(operation);
-        } else {
-          Open invoked = open.remove(operation.process());
-          if (invoked != null && operation.type() == OperationType.OK) {
-            answered(operation, invoked);
-          }
-        }
-      }
-      position++;
-    }
-
-    private void invoked(Operation operation) {
-      if (!JUDGED.contains(operation.f())) {
-        return;
-      }
-      String key = LogPass.keyOf(operation);
-      open.put(operation.process(), new Open(key, operation.value(), position));
-      if (operation.f().equals(LogOperations.COMMIT)) {
-        offsets.tried(key, whole(operation.value(), operation));
-      }
-    }
-
-    private void answered(Operation operation, Open invoked) {
-      if (operation.f().equals(LogOperations.POLL)) {
-        polls++;
-        received += polled(findings, invoked, operation, position);
-      } else if (operation.f().equals(LogOperations.COMMITTED)) {
-        answers++;
-        long offset = operation.value() == null ? 0 : whole(operation.value(), operation);
-        offsets.answered(invoked.key, offset, invoked.position, position, operation.node());
-      } else if (operation.f().equals(LogOperations.COMMIT)) {
-        offsets.acknowledged(
-            invoked.key, whole(invoked.asked, operation), invoked.position, position, operation);
-      }
-    }
-  }
-
-  /** Returns how many messages a poll received. */
-  private static int polled(
-      LogAnomalies findings, Open invoked, Operation operation, int position) {
-    String key = invoked.key;
-    List<?> pairs = CompletionReader.list(operation.value(), operation);
-    long expected = whole(invoked.asked, operation);
-    for (Object entry : pairs) {
-      long offset = CompletionReader.pair(entry, operation).offset();
-      long wanted = expected;
-      if (offset < wanted) {
-        findings.add(
-            AnomalyKind.NONMONOTONIC_POLL,
-            key,
-            AnomalyDetails.NONE.offset(offset).with("expected", wanted),
-            () -> "A poll returned offset %d where %d was to come next.".formatted(offset, wanted),
-            invoked.position,
-            position);
-      } else if (offset > wanted) {
-        findings.add(
-            AnomalyKind.POLL_SKIP,
-            key,
-            AnomalyDetails.NONE.offset(offset).with("expected", wanted),
-            () ->
-                "A poll returned offset %d where %d was to come next: %d were left out."
-                    .formatted(offset, wanted, offset - wanted),
-            invoked.position,
-            position);
-      }
-      expected = offset + 1;
-    }
-    return pairs.size();
-  }
-
-  private CheckResult result(HistorySource history, Pass pass, Optional<String> cut, long start)
-      throws IOException {
-    Optional<String> undecided = cut.or(pass.offsets::doubt);
-    LogAnomalies findings = pass.findings;
-    long polls = pass.polls;
-    long answers = pass.answers;
+    LogAnomalies findings = new LogAnomalies(history);
+    GroupOffsets offsets = new GroupOffsets(findings);
+    Optional<String> undecided =
+        budget
+            .replay(
+                history,
+                start,
+                () -> offsets.size() * BYTES_PER_OFFSET,
+                at -> take(history, at, offsets))
+            .or(() -> truncation(history))
+            .or(offsets::doubt);
+    history.ok(PollOp.class).forEach(poll -> polled(findings, poll));
+    long polls = history.ok(PollOp.class).count();
+    long answers = history.ok(CommittedOp.class).count();
     boolean amiss = !findings.counts().isEmpty();
-    boolean decided = undecided.isEmpty() && pass.received > 0;
+    boolean decided =
+        undecided.isEmpty()
+            && history.ok(PollOp.class).anyMatch(poll -> !poll.sightings().isEmpty());
     Verdict verdict = amiss ? Verdict.FAIL : decided ? Verdict.PASS : Verdict.UNKNOWN;
     String reason =
         switch (verdict) {
@@ -198,11 +86,53 @@ public final class ConsumptionCheck extends DescribedCheck {
         polls + answers,
         (System.nanoTime() - start) / 1e9,
         findings.counts(),
-        findings.anomalies(history),
+        findings.anomalies(),
         Map.of(),
-        findings.explanations(pass.offsets.faults()),
+        findings.explanations(offsets.faults()),
         findings.occurrences(),
         undecided.orElse(null),
         findings.endings);
+  }
+
+  private static void take(History history, int position, GroupOffsets offsets) {
+    offsets.take(history.line(position), position);
+    Op op = history.op(position);
+    boolean answered = op.ok() && position == op.completedAt();
+    if (op instanceof CommitOp commit && position == op.invokedAt()) {
+      offsets.tried(LogPass.keyOf(op), commit.offset());
+    } else if (op instanceof CommitOp commit && answered) {
+      offsets.acknowledged(commit);
+    } else if (op instanceof CommittedOp told && answered) {
+      offsets.answered(LogPass.keyOf(op), told.offset(), op.invokedAt(), position, op.node());
+    }
+  }
+
+  private static void polled(LogAnomalies findings, PollOp poll) {
+    String key = LogPass.keyOf(poll);
+    long expected = poll.from();
+    for (Sighting seen : poll.sightings()) {
+      long offset = seen.offset();
+      long wanted = expected;
+      if (offset < wanted) {
+        findings.add(
+            AnomalyKind.NONMONOTONIC_POLL,
+            key,
+            AnomalyDetails.NONE.offset(offset).with("expected", wanted),
+            () -> "A poll returned offset %d where %d was to come next.".formatted(offset, wanted),
+            poll.invokedAt(),
+            poll.completedAt());
+      } else if (offset > wanted) {
+        findings.add(
+            AnomalyKind.POLL_SKIP,
+            key,
+            AnomalyDetails.NONE.offset(offset).with("expected", wanted),
+            () ->
+                "A poll returned offset %d where %d was to come next: %d were left out."
+                    .formatted(offset, wanted, offset - wanted),
+            poll.invokedAt(),
+            poll.completedAt());
+      }
+      expected = offset + 1;
+    }
   }
 }

@@ -6,11 +6,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.ordeal.checks.explanation.Disappearance;
-import org.ordeal.checks.log.Copies.Ending;
-import org.ordeal.checks.log.Copies.Place;
-import org.ordeal.checks.log.Copies.Send;
 import org.ordeal.history.AnomalyKind;
+import org.ordeal.history.OperationType;
 import org.ordeal.history.anomaly.AnomalyDetails;
+import org.ordeal.history.typed.Op.SendOp;
+import org.ordeal.history.typed.QueueOffset;
 
 /**
  * Verdict on all sends of one value together: a client may send a value again, and then as many
@@ -30,26 +30,26 @@ final class CopiesVerdict {
 
   /** Adds everything to the findings. */
   void judge() {
-    pass.copies.sends().forEach(this::judge);
+    pass.resent.forEach(value -> judge(value, pass.sends(value)));
   }
 
   /** In one pass over sends and places, since a value may have any number of either. */
-  private void judge(int value, List<Send> sends) {
-    Map<Integer, Long> possible = new HashMap<>();
-    Map<Place, Send> answers = new HashMap<>();
-    for (Send send : sends) {
-      possible.merge(send.queue, send.ending == Ending.FAILED ? 0L : 1L, Long::sum);
-      if (send.ending == Ending.ACKNOWLEDGED) {
+  private void judge(int value, List<SendOp> sends) {
+    Map<String, Long> possible = new HashMap<>();
+    Map<QueueOffset, SendOp> answers = new HashMap<>();
+    for (SendOp send : sends) {
+      possible.merge(send.key(), send.outcome() == OperationType.FAIL ? 0L : 1L, Long::sum);
+      if (send.ok()) {
         judgeOrder(value, send);
-        Send before = answers.put(new Place(send.queue, send.offset), send);
+        SendOp before = answers.put(new QueueOffset(send.key(), send.offset()), send);
         if (before != null) {
           sameOffset(value, before, send);
         }
       }
     }
-    Map<Integer, List<Place>> byQueue = new LinkedHashMap<>();
+    Map<String, List<QueueOffset>> byQueue = new LinkedHashMap<>();
     boolean first = true;
-    for (Place place : pass.copies.places(values, value)) {
+    for (QueueOffset place : pass.places(value)) {
       if (possible.containsKey(place.queue())) {
         byQueue.computeIfAbsent(place.queue(), queue -> new ArrayList<>()).add(place);
       } else if (!first) { // The first place of all is judged with those of all other values.
@@ -58,12 +58,11 @@ final class CopiesVerdict {
       first = false;
     }
     byQueue.forEach(
-        (queue, there) ->
-            judgePlaces(value, pass.queueList.get(queue), there, possible.getOrDefault(queue, 0L)));
+        (queue, there) -> judgePlaces(value, queue, there, possible.getOrDefault(queue, 0L)));
   }
 
-  private void elsewhere(int value, Place place) {
-    String key = pass.queueList.get(place.queue()).key;
+  private void elsewhere(int value, QueueOffset place) {
+    String key = place.queue();
     findings.add(
         AnomalyKind.UNEXPECTED,
         key,
@@ -75,7 +74,7 @@ final class CopiesVerdict {
         values.seenAt[value]);
   }
 
-  private void judgePlaces(int value, QueueLog queue, List<Place> there, long possible) {
+  private void judgePlaces(int value, String queue, List<QueueOffset> there, long possible) {
     if (there.size() <= possible) {
       return;
     }
@@ -84,7 +83,7 @@ final class CopiesVerdict {
         AnomalyDetails.of(values.value(value)).offset(offset).with("copies", there.size());
     findings.add(
         possible == 0 ? AnomalyKind.ABORTED_READ : AnomalyKind.DUPLICATE,
-        queue.key,
+        queue,
         details,
         () ->
             possible == 0
@@ -97,12 +96,12 @@ final class CopiesVerdict {
   }
 
   /** As for values that were sent once: an offset is beyond all acknowledged before the send. */
-  private void judgeOrder(int value, Send send) {
-    if (send.offset > send.after) {
+  private void judgeOrder(int value, SendOp send) {
+    if (send.offset() > pass.after(send)) {
       return;
     }
-    QueueLog queue = pass.queueList.get(send.queue);
-    int before = queue.told.value(send.after);
+    QueueLog queue = pass.queue(send);
+    int before = queue.told.value(pass.after(send));
     if (before == OffsetTable.NOTHING) {
       return;
     }
@@ -110,49 +109,54 @@ final class CopiesVerdict {
         AnomalyKind.NONMONOTONIC_OFFSET,
         queue.key,
         AnomalyDetails.of(values.value(value))
-            .offset(send.offset)
-            .with("earlierOffset", send.after),
+            .offset(send.offset())
+            .with("earlierOffset", pass.after(send)),
         () ->
             "A send of %s got offset %d, though %s had been acknowledged at offset %d before it."
-                .formatted(values.value(value), send.offset, values.value(before), send.after),
-        queue.told.position(send.after),
-        send.sentAt,
-        send.endedAt);
-    int toldAt = queue.told.position(send.after);
+                .formatted(
+                    values.value(value), send.offset(), values.value(before), pass.after(send)),
+        queue.told.position(pass.after(send)),
+        send.invokedAt(),
+        send.completedAt());
+    int toldAt = queue.told.position(pass.after(send));
     findings.explain(
         AnomalyKind.NONMONOTONIC_OFFSET,
         pass.faults.explain(
             AnomalyKind.NONMONOTONIC_OFFSET,
             queue.key,
-            new Disappearance(values.sentAt[before], toldAt, toldAt, send.endedAt)
+            new Disappearance(values.sentAt[before], toldAt, toldAt, send.completedAt())
                 .of(values.value(before))));
   }
 
   /** Two sends are two messages, so they cannot have one place. */
-  private void sameOffset(int value, Send one, Send other) {
-    QueueLog queue = pass.queueList.get(one.queue);
-    if (!queue.inconsistent.add(one.offset)) {
+  private void sameOffset(int value, SendOp one, SendOp other) {
+    QueueLog queue = pass.queue(one);
+    if (!queue.inconsistent.add(one.offset())) {
       return;
     }
     findings.add(
         AnomalyKind.INCONSISTENT_OFFSET,
         queue.key,
-        AnomalyDetails.of(values.value(value)).offset(one.offset),
+        AnomalyDetails.of(values.value(value)).offset(one.offset()),
         () ->
             "Two sends of %s were both acknowledged at offset %d."
-                .formatted(values.value(value), one.offset),
-        one.sentAt,
-        one.endedAt,
-        other.sentAt,
-        other.endedAt);
-    Send first = one.endedAt < other.endedAt ? one : other;
-    Send second = one.endedAt < other.endedAt ? other : one;
+                .formatted(values.value(value), one.offset()),
+        one.invokedAt(),
+        one.completedAt(),
+        other.invokedAt(),
+        other.completedAt());
+    SendOp first = one.completedAt() < other.completedAt() ? one : other;
+    SendOp second = one.completedAt() < other.completedAt() ? other : one;
     findings.explain(
         AnomalyKind.INCONSISTENT_OFFSET,
         pass.faults.explain(
             AnomalyKind.INCONSISTENT_OFFSET,
             queue.key,
-            new Disappearance(first.sentAt, first.endedAt, first.endedAt, second.endedAt)
+            new Disappearance(
+                    first.invokedAt(),
+                    first.completedAt(),
+                    first.completedAt(),
+                    second.completedAt())
                 .of(values.value(value))));
   }
 }

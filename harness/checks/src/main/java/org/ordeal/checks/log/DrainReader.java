@@ -1,22 +1,21 @@
 package org.ordeal.checks.log;
 
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.Objects;
 import org.ordeal.history.LogOperations;
-import org.ordeal.history.Operation;
-import org.ordeal.history.OperationType;
+import org.ordeal.history.typed.Op.OffsetRange;
+import org.ordeal.history.typed.Op.ScanEndOp;
+import org.ordeal.history.typed.Op.ScanOp;
+import org.ordeal.history.typed.Sighting;
 
 /** Takes what the nodes returned after the load. */
 record DrainReader(ValueRecords values, OffsetAssignments places) {
 
   /** Takes messages that a node returned. */
-  void returned(Operation operation, QueueLog queue, String node, int position) {
-    QueueLog.NodeDrain drain = drain(queue, node);
-    for (Object entry : CompletionReader.list(operation.value(), operation)) {
-      CompletionReader.Pair pair = CompletionReader.pair(entry, operation);
-      if (pair.value() != null) {
-        returned(queue, drain, pair.offset(), values.number(pair.value()), position);
-      }
+  void returned(ScanOp scan, QueueLog queue) {
+    QueueLog.NodeDrain drain = drain(queue, scan.node());
+    for (Sighting seen : scan.sightings()) {
+      returned(queue, drain, seen.offset(), seen.message().number(), seen.completedAt());
     }
   }
 
@@ -29,8 +28,7 @@ record DrainReader(ValueRecords values, OffsetAssignments places) {
   private void returned(
       QueueLog queue, QueueLog.NodeDrain drain, long offset, int value, int position) {
     values.set(value, ValueRecords.DRAINED);
-    byte round = (byte) Math.min(drain.rounds, QueueLog.MOST_ROUNDS - 1);
-    values.round[value] = (byte) Math.min(values.round[value], round);
+    values.round[value] = Math.min(values.round[value], drain.rounds);
     places.seen(queue, offset, value, position);
     if (drain.values.value(offset) == OffsetTable.NOTHING) {
       drain.values.put(offset, value, position);
@@ -46,39 +44,27 @@ record DrainReader(ValueRecords values, OffsetAssignments places) {
     }
   }
 
-  /**
-   * Takes the end of a drain.
-   *
-   * @param named first offset and end as the node names them, or null where that was not recorded
-   */
-  void ended(
-      Operation operation, QueueLog queue, String node, @Nullable Object named, int position) {
-    QueueLog.NodeDrain drain = drain(queue, node);
+  /** Takes the end of the read of one replica. */
+  void ended(ScanEndOp end, QueueLog queue) {
+    QueueLog.NodeDrain drain = drain(queue, end.node());
     drain.ended = true;
-    drain.complete = operation.type() == OperationType.OK;
-    drain.endedAt = position;
-    if (!drain.complete) {
-      String error = operation.error() == null ? "no reason given" : operation.error();
-      drain.endsShort = error.startsWith(LogOperations.ENDS_SHORT);
-      drain.failure = drain.endsShort ? error.substring(LogOperations.ENDS_SHORT.length()) : error;
+    drain.complete = end.ok();
+    drain.endedAt = end.completedAt();
+    if (!end.ok()) {
+      drain.endsShort = end.endsShort();
+      drain.failure =
+          end.error().isEmpty()
+              ? "no reason given"
+              : end.error().replace(LogOperations.ENDS_SHORT, "");
       return;
     }
-    List<?> read = ends(operation.value(), operation);
-    drain.min = CompletionReader.whole(read.get(0), operation);
-    long end = CompletionReader.whole(read.get(1), operation);
-    drain.named =
-        named == null
-            ? end
-            : Math.max(end, CompletionReader.whole(ends(named, operation).get(1), operation));
+    OffsetRange served = end.served();
+    if (served == null) {
+      throw LogPass.unfit(end, "names no offsets");
+    }
+    drain.min = served.first();
+    drain.named = Math.max(served.end(), Objects.requireNonNullElse(end.named(), served).end());
     drain.failure = null;
     drain.rounds++;
-  }
-
-  private static List<?> ends(@Nullable Object value, Operation operation) {
-    List<?> ends = CompletionReader.list(value, operation);
-    if (ends.size() != 2) {
-      throw CompletionReader.malformed(operation);
-    }
-    return ends;
   }
 }

@@ -1,10 +1,8 @@
 package org.ordeal.checks.log;
 
-import java.io.IOException;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.DescribedCheck;
 import org.ordeal.history.CheckResult;
-import org.ordeal.history.format.HistorySource;
 import org.ordeal.history.typed.History;
 
 /**
@@ -21,7 +19,7 @@ public final class DurabilityCheck extends DescribedCheck {
   }
 
   @Override
-  public CheckResult check(HistorySource history, CheckBudget budget) throws IOException {
-    return new LogAnalysis(name(), true).run(History.of(history).withoutHeld(), budget);
+  protected CheckResult judge(History history, CheckBudget budget) {
+    return new LogAnalysis(name(), true).run(history.withoutHeld(), budget);
   }
 }

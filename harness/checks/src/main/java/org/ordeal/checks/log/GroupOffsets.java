@@ -18,6 +18,7 @@ import org.ordeal.history.Endings.Ending;
 import org.ordeal.history.Obligations.State;
 import org.ordeal.history.Operation;
 import org.ordeal.history.anomaly.AnomalyDetails;
+import org.ordeal.history.typed.Op.CommitOp;
 
 /**
  * Committed offsets of one consumer group, by queue. A commit is met when a broker names its offset
@@ -39,8 +40,6 @@ final class GroupOffsets {
   private static final Ending NOT_STORED_YET =
       Ending.of(State.WAIVED, "the master ended or was replaced before they had to be stored");
 
-  private record Commit(long offset, int invokedAt, int position, Operation answer) {}
-
   private static final class Committed {
     final Set<Long> tried = new HashSet<>();
 
@@ -48,7 +47,7 @@ final class GroupOffsets {
     final Map<Long, Integer> unanswered = new HashMap<>();
 
     /** The acknowledged commits that nothing has undone, with rising offsets. */
-    final List<Commit> standing = new ArrayList<>();
+    final List<CommitOp> standing = new ArrayList<>();
 
     /** How many of them the master has written, its slaves have copied, and it has confirmed. */
     int stored;
@@ -63,16 +62,16 @@ final class GroupOffsets {
     /**
      * Removes and returns the commits beyond an offset that were acknowledged before a position.
      */
-    List<Commit> beyond(long offset, int before) {
+    List<CommitOp> beyond(long offset, int before) {
       int to = standing.size();
-      while (to > 0 && standing.get(to - 1).position > before) {
+      while (to > 0 && standing.get(to - 1).completedAt() > before) {
         to--;
       }
       int from = to;
-      while (from > 0 && standing.get(from - 1).offset > offset) {
+      while (from > 0 && standing.get(from - 1).offset() > offset) {
         from--;
       }
-      List<Commit> removed = List.copyOf(standing.subList(from, to));
+      List<CommitOp> removed = List.copyOf(standing.subList(from, to));
       standing.subList(from, to).clear();
       stored = Math.min(stored, standing.size());
       copied = Math.min(copied, stored);
@@ -114,10 +113,6 @@ final class GroupOffsets {
     return size;
   }
 
-  void clear() {
-    queues.clear();
-  }
-
   /** Returns the faults so far. */
   FaultTimeline faults() {
     return faults;
@@ -147,7 +142,7 @@ final class GroupOffsets {
   /** Counts as written what has stood long enough since the last disturbance. */
   private void store(Committed committed) {
     for (int i = committed.copied; inForce.isEmpty() && i < committed.standing.size(); i++) {
-      long nanos = committed.standing.get(i).answer.time();
+      long nanos = committed.standing.get(i).completion().time();
       if (nanos >= disturbedNanos && nowNanos - nanos >= STORED_AFTER.toNanos()) {
         committed.stored = i + 1;
         committed.copied = nowNanos - nanos >= COPIED_AFTER.toNanos() ? i + 1 : committed.copied;
@@ -164,13 +159,15 @@ final class GroupOffsets {
     queue(key).unanswered.merge(offset, 1, Integer::sum);
   }
 
-  void acknowledged(String key, long offset, int invokedAt, int position, Operation answer) {
-    Committed committed = queue(key);
+  void acknowledged(CommitOp commit) {
+    long offset = commit.offset();
+    int position = commit.completedAt();
+    Committed committed = queue(commit.key());
     committed.unanswered.remove(offset);
     committed
         .beyond(offset, position)
         .forEach(later -> end(later, Ending.of(State.EXPIRED, "the group itself went back")));
-    committed.standing.add(new Commit(offset, invokedAt, position, answer));
+    committed.standing.add(commit);
     committed.presentAt = position;
   }
 
@@ -195,10 +192,10 @@ final class GroupOffsets {
     store(committed);
     int stored = committed.stored;
     int copied = committed.copied;
-    List<Commit> undone = committed.beyond(offset, invokedAt);
+    List<CommitOp> undone = committed.beyond(offset, invokedAt);
     for (; committed.confirmed < committed.standing.size(); committed.confirmed++) {
-      Commit kept = committed.standing.get(committed.confirmed);
-      if (kept.offset > offset) {
+      CommitOp kept = committed.standing.get(committed.confirmed);
+      if (kept.offset() > offset) {
         break;
       }
       end(kept, Ending.MET);
@@ -209,24 +206,26 @@ final class GroupOffsets {
       committed.unanswered.merge(offset, -1, Integer::sum);
       undone.forEach(commit -> end(commit, Ending.of(State.EXPIRED, "an older commit came late")));
     } else {
-      Commit last = undone.get(undone.size() - 1);
+      CommitOp last = undone.get(undone.size() - 1);
       boolean owed =
-          Objects.equals(node, last.answer.node())
-              ? committed.stored < stored || !faults.forgot(String.valueOf(node), last.position)
+          Objects.equals(node, last.node())
+              ? committed.stored < stored
+                  || !faults.forgot(String.valueOf(node), last.completedAt())
               : committed.copied < copied;
       wentBack(key, offset, undone, owed, invokedAt, position);
     }
   }
 
   private void wentBack(
-      String key, long offset, List<Commit> undone, boolean stored, int invokedAt, int position) {
+      String key, long offset, List<CommitOp> undone, boolean stored, int invokedAt, int position) {
     AnomalyKind kind = AnomalyKind.GROUP_OFFSET_REGRESSION;
-    Commit first = undone.get(0);
+    CommitOp first = undone.get(0);
     var explaining =
         faults.explain(
             kind,
             key,
-            new Disappearance(first.invokedAt, first.position, queue(key).presentAt, position));
+            new Disappearance(
+                first.invokedAt(), first.completedAt(), queue(key).presentAt, position));
     if (!stored && !explaining.isEmpty()) {
       undone.forEach(commit -> end(commit, NOT_STORED_YET));
       if (offset == 0) {
@@ -242,16 +241,17 @@ final class GroupOffsets {
             offset == 0
                 ? "The group has no offset any more, though one had been committed."
                 : "The group's offset in %s went back to %d, though %d had been committed."
-                    .formatted(key, offset, undone.get(undone.size() - 1).offset),
-        first.invokedAt,
-        first.position,
+                    .formatted(key, offset, undone.get(undone.size() - 1).offset()),
+        first.invokedAt(),
+        first.completedAt(),
         invokedAt,
         position);
     undone.forEach(commit -> end(commit, Ending.broken(kind)));
-    findings.explain(kind, explaining, undone.stream().mapToLong(c -> c.answer.index()).toArray());
+    findings.explain(
+        kind, explaining, undone.stream().mapToLong(c -> c.completion().index()).toArray());
   }
 
-  private void end(Commit commit, Ending ending) {
-    findings.endings.end(commit.answer.index(), ending);
+  private void end(CommitOp commit, Ending ending) {
+    findings.endings.end(commit.completion().index(), ending);
   }
 }

@@ -1,68 +1,40 @@
 package org.ordeal.checks.log;
 
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.CheckBudget;
+import org.ordeal.checks.DescribedCheck;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.MessageCounts;
-import org.ordeal.history.Operation;
-import org.ordeal.history.OperationStream;
 import org.ordeal.history.Verdict;
-import org.ordeal.history.format.HistorySource;
+import org.ordeal.history.typed.History;
 
 /** Runs the pass and turns what it found into a result. */
-public record LogAnalysis(String check, boolean drainRequired) {
+record LogAnalysis(String check, boolean drainRequired) {
 
-  private static final int BUDGET_EVERY = 1 << 12;
-
-  CheckResult run(HistorySource history, CheckBudget budget) throws IOException {
+  CheckResult run(History history, CheckBudget budget) {
     long start = System.nanoTime();
-    LogPass pass = new LogPass(new LogAnomalies());
-    try {
-      return run(history, budget, pass, start);
-    } catch (OutOfMemoryError e) {
-      String reason = "The heap of this process is too small for this history.";
-      return undecided(new LogPass(new LogAnomalies()), start, reason);
-    }
-  }
-
-  private CheckResult run(HistorySource history, CheckBudget budget, LogPass pass, long start)
-      throws IOException {
+    LogPass pass = new LogPass(history);
     LogAnomalies findings = pass.findings;
-    String spent = null;
-    Optional<String> truncated;
-    try (OperationStream operations = history.open()) {
-      while (spent == null && operations.hasNext()) {
-        Operation operation = operations.next();
-        pass.take(operation);
-        if (pass.positions() % BUDGET_EVERY == 0) {
-          spent = spent(pass.positions(), pass.bytes(), budget, start);
-        }
-      }
-      truncated = spent == null ? operations.truncated() : Optional.empty();
-    }
+    String spent = budget.replay(history, start, pass::bytes, pass::take).orElse(null);
+    Optional<String> truncated = DescribedCheck.truncation(history);
     if (spent != null) {
       return undecided(pass, start, spent);
     }
     DrainCoverage coverage = new DrainCoverage(pass.queueList);
-    LogVerdict judge = new LogVerdict(pass, coverage, start + nanos(budget));
+    LogVerdict judge = new LogVerdict(pass, coverage, budget.deadline(start));
     boolean whole = judge.judge();
     List<QueueLog> undrained = undrained(pass, coverage);
     Verdict verdict = verdict(pass, undrained);
     if (!whole && verdict == Verdict.PASS) {
-      return undecided(pass, start, timeIsUp(pass.positions(), budget));
+      return undecided(pass, start, budget.timeIsUp());
     }
     if (verdict == Verdict.PASS && truncated.isPresent()) {
-      return undecided(
-          pass,
-          start,
-          "Nothing is wrong as far as the history goes, but it was cut short: " + truncated.get());
+      return undecided(pass, start, truncated.get());
     }
     String reason =
         reason(pass, verdict, coverage, undrained) + truncated.map(text -> " " + text).orElse("");
@@ -73,7 +45,7 @@ public record LogAnalysis(String check, boolean drainRequired) {
         pass.judged(),
         seconds(start),
         findings.counts(),
-        findings.anomalies(history),
+        findings.anomalies(),
         details(pass, judge),
         findings.explanations(pass.faults),
         findings.occurrences(),
@@ -89,7 +61,7 @@ public record LogAnalysis(String check, boolean drainRequired) {
       boolean whole,
       CheckBudget budget) {
     if (!whole) {
-      return timeIsUp(pass.positions(), budget);
+      return budget.timeIsUp();
     }
     long undecided = pass.findings.count(MessageCounts.UNDECIDED);
     if (undecided > 0 && undrained.isEmpty()) {
@@ -97,25 +69,6 @@ public record LogAnalysis(String check, boolean drainRequired) {
           .formatted(undecided);
     }
     return undecided > 0 ? reason(pass, Verdict.UNKNOWN, coverage, undrained) : null;
-  }
-
-  /** Returns a sentence where the time or the memory is used up after so many events. */
-  public static @Nullable String spent(long events, long bytes, CheckBudget budget, long start) {
-    if (System.nanoTime() - start > nanos(budget)) {
-      return timeIsUp(events, budget);
-    }
-    return bytes > budget.bytes()
-        ? "After %d events the memory of %d bytes was used up.".formatted(events, budget.bytes())
-        : null;
-  }
-
-  /** A quarter of what can be counted, so that a sum does not overflow: 73 years. */
-  private static long nanos(CheckBudget budget) {
-    return Math.min(TimeUnit.NANOSECONDS.convert(budget.time()), Long.MAX_VALUE / 4);
-  }
-
-  private static String timeIsUp(long events, CheckBudget budget) {
-    return "After %d events the time of %s was used up.".formatted(events, budget.time());
   }
 
   private CheckResult undecided(LogPass pass, long start, String reason) {

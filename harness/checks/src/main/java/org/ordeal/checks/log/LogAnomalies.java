@@ -1,18 +1,11 @@
 package org.ordeal.checks.log;
 
-import com.carrotsearch.hppc.LongArrayList;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.EnumMap;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableSet;
-import java.util.Objects;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.explanation.Explanations;
@@ -25,9 +18,10 @@ import org.ordeal.history.Endings;
 import org.ordeal.history.Explanation;
 import org.ordeal.history.Occurrences;
 import org.ordeal.history.Operation;
-import org.ordeal.history.OperationStream;
 import org.ordeal.history.anomaly.AnomalyDetails;
-import org.ordeal.history.format.HistorySource;
+import org.ordeal.history.typed.History;
+import org.ordeal.history.typed.Op;
+import org.ordeal.history.typed.Sighting;
 
 /**
  * Counts anomalies by name, and keeps the first of each name with the positions of its witnesses.
@@ -39,20 +33,16 @@ final class LogAnomalies {
 
   private final Map<String, Long> counts = new TreeMap<>();
   private final Map<String, Long> consequences = new TreeMap<>();
-  private final Map<AnomalyKind, List<Kept>> kept = new LinkedHashMap<>();
+  private final Map<AnomalyKind, List<Anomaly>> kept = new LinkedHashMap<>();
   private final Explanations explanations = new Explanations();
   private final OccurrenceTimes times = new OccurrenceTimes();
   final Endings endings = new Endings();
 
-  /** Positions of the last witnesses of all occurrences whose time counts. */
-  private final Map<AnomalyKind, LongArrayList> shown = new EnumMap<>(AnomalyKind.class);
+  private final History history;
 
-  private record Kept(
-      AnomalyKind name,
-      String key,
-      String summary,
-      TreeSet<Integer> positions,
-      AnomalyDetails details) {}
+  LogAnomalies(History history) {
+    this.history = history;
+  }
 
   /**
    * Notes an anomaly.
@@ -67,16 +57,15 @@ final class LogAnomalies {
       Supplier<String> summary,
       int... positions) {
     counts.merge(name.id(), 1L, Long::sum);
-    if (Occurrences.timed(name)) {
-      shown
-          .computeIfAbsent(name, n -> new LongArrayList())
-          .add(Arrays.stream(positions).max().orElse(ValueRecords.NONE));
+    int[] shown = Arrays.stream(positions).filter(at -> at >= 0).sorted().distinct().toArray();
+    if (shown.length > 0) {
+      times.add(name, history.line(shown[shown.length - 1]));
     }
-    List<Kept> ofName = kept.computeIfAbsent(name, n -> new ArrayList<>());
+    List<Anomaly> ofName = kept.computeIfAbsent(name, n -> new ArrayList<>());
     if (ofName.size() < KEPT) {
-      TreeSet<Integer> witnesses = new TreeSet<>();
-      Arrays.stream(positions).filter(position -> position >= 0).forEach(witnesses::add);
-      ofName.add(new Kept(name, key, summary.get(), witnesses, details));
+      List<Operation> witnesses =
+          Arrays.stream(shown).mapToObj(at -> witness(at, details.offset())).toList();
+      ofName.add(new Anomaly(name, key, summary.get(), witnesses, details));
     }
   }
 
@@ -131,71 +120,26 @@ final class LogAnomalies {
     return counts;
   }
 
-  /** Returns when anomalies showed, once {@link #anomalies} has read the history. */
+  /** Returns when anomalies showed. */
   List<Occurrences> occurrences() {
     return times.list();
   }
 
-  /** Reads the witnesses from the history; call it once. */
-  List<Anomaly> anomalies(HistorySource history) throws IOException {
-    TreeSet<Integer> wanted = new TreeSet<>();
-    kept.values().forEach(list -> list.forEach(anomaly -> wanted.addAll(anomaly.positions)));
-    Map<Long, List<AnomalyKind>> timed = new HashMap<>();
-    shown.forEach(
-        (kind, positions) -> {
-          for (int i = 0; i < positions.size(); i++) {
-            timed.computeIfAbsent(positions.get(i), p -> new ArrayList<>()).add(kind);
-          }
-        });
-    Map<Integer, Operation> found = fetch(history, wanted, timed);
-    List<Anomaly> anomalies = new ArrayList<>();
-    for (List<Kept> ofName : kept.values()) {
-      for (Kept anomaly : ofName) {
-        List<Operation> operations =
-            anomaly.positions.stream()
-                .map(found::get)
-                .filter(Objects::nonNull)
-                .map(operation -> trim(operation, anomaly.details.offset()))
-                .toList();
-        anomalies.add(
-            new Anomaly(anomaly.name, anomaly.key, anomaly.summary, operations, anomaly.details));
-      }
-    }
-    return anomalies;
-  }
-
-  private Map<Integer, Operation> fetch(
-      HistorySource history, NavigableSet<Integer> wanted, Map<Long, List<AnomalyKind>> timed)
-      throws IOException {
-    Map<Integer, Operation> found = new HashMap<>();
-    if (wanted.isEmpty()) {
-      return found;
-    }
-    long last = timed.keySet().stream().mapToLong(Long::longValue).max().orElse(0);
-    last = Math.max(last, wanted.last());
-    try (OperationStream operations = history.open()) {
-      for (int position = 0; position <= last && operations.hasNext(); position++) {
-        Operation operation = operations.next();
-        if (wanted.contains(position)) {
-          found.put(position, operation);
-        }
-        timed.getOrDefault((long) position, List.of()).forEach(kind -> times.add(kind, operation));
-      }
-    }
-    return found;
+  /** Returns the anomalies that were kept. */
+  List<Anomaly> anomalies() {
+    return kept.values().stream().flatMap(List::stream).toList();
   }
 
   /** Of a drain or a poll with hundreds of messages only the one that matters. */
-  private static Operation trim(Operation operation, @Nullable Long offset) {
-    if (!(operation.value() instanceof List<?> list) || list.size() <= 2 || offset == null) {
-      return operation;
-    }
-    List<Object> matching = new ArrayList<>();
-    for (Object entry : list) {
-      if (entry instanceof List<?> pair && !pair.isEmpty() && offset.equals(pair.get(0))) {
-        matching.add(pair);
-      }
-    }
-    return operation.withValue(matching);
+  private Operation witness(int position, @Nullable Long offset) {
+    Op op = history.op(position);
+    return position != op.completedAt() || op.sightings().size() <= 2 || offset == null
+        ? history.line(position)
+        : op.completion()
+            .withValue(
+                op.sightings().stream()
+                    .filter(seen -> seen.offset() == offset)
+                    .map(Sighting::pair)
+                    .toList());
   }
 }

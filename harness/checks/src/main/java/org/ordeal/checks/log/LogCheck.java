@@ -1,10 +1,9 @@
 package org.ordeal.checks.log;
 
-import java.io.IOException;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.DescribedCheck;
 import org.ordeal.history.CheckResult;
-import org.ordeal.history.format.HistorySource;
+import org.ordeal.history.typed.History;
 
 /**
  * {@code log}: every anomaly of queues seen as logs. Losses are looked for where the history has a
@@ -19,7 +18,7 @@ public final class LogCheck extends DescribedCheck {
   }
 
   @Override
-  public CheckResult check(HistorySource history, CheckBudget budget) throws IOException {
+  protected CheckResult judge(History history, CheckBudget budget) {
     return new LogAnalysis(name(), false).run(history, budget);
   }
 }

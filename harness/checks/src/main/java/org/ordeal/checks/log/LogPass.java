@@ -3,10 +3,10 @@ package org.ordeal.checks.log;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.explanation.Disappearance;
@@ -14,9 +14,21 @@ import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.checks.explanation.Suspects;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.LogOperations;
-import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.anomaly.AnomalyDetails;
+import org.ordeal.history.typed.History;
+import org.ordeal.history.typed.Op;
+import org.ordeal.history.typed.Op.FileSearchOp;
+import org.ordeal.history.typed.Op.GenericOp;
+import org.ordeal.history.typed.Op.MaxOffsetOp;
+import org.ordeal.history.typed.Op.PollOp;
+import org.ordeal.history.typed.Op.ReadOp;
+import org.ordeal.history.typed.Op.ScanEndOp;
+import org.ordeal.history.typed.Op.ScanOp;
+import org.ordeal.history.typed.Op.SendOp;
+import org.ordeal.history.typed.QueueOffset;
+import org.ordeal.history.typed.ReadPath;
+import org.ordeal.history.typed.Sighting;
 
 /**
  * The pass over the history: fills the tables, and finds what can be found on the way, namely what
@@ -24,59 +36,40 @@ import org.ordeal.history.anomaly.AnomalyDetails;
  */
 final class LogPass {
 
-  private static final Set<String> KNOWN =
-      Set.of(
-          LogOperations.SEND,
-          LogOperations.APPEND,
-          LogOperations.READ,
-          LogOperations.MAX_OFFSET,
-          LogOperations.POLL,
-          LogOperations.DRAIN,
-          LogOperations.DRAIN_END,
-          LogOperations.FOUND_IN_FILES);
-
-  /** An operation under way; {@code proof} is what had been proved when it was invoked. */
-  private record Open(
-      String f,
-      QueueLog queue,
-      int value,
-      int position,
-      @Nullable EndProof proof,
-      String node,
-      @Nullable Object asked) {}
-
-  final ValueRecords values = new ValueRecords();
+  final History history;
+  final ValueRecords values;
   final LogAnomalies findings;
   final FaultTimeline faults = new FaultTimeline();
   final Expiry expiry = new Expiry();
-  final Copies copies = new Copies();
+
   final PossibleConsequences consequences = new PossibleConsequences();
   final Map<String, QueueLog> queues = new LinkedHashMap<>();
   final List<QueueLog> queueList = new ArrayList<>();
   private final OffsetAssignments places;
   private final DrainReader drains;
-  private final Map<Integer, Open> open = new HashMap<>();
 
-  /** By position at which it changes: the index of an event less its position. */
-  private final TreeMap<Integer, Long> skipped = new TreeMap<>(Map.of(0, 0L));
+  /** By position of the invocation of an open read: what had been proved by then. */
+  private final Map<Integer, @Nullable EndProof> proved = new HashMap<>();
 
-  private int position = -1;
+  /** By position of a repeated send: the largest offset acknowledged in its queue before. */
+  private final Map<Integer, Long> resentAfter = new HashMap<>();
+
+  /** The messages that were sent more than once. */
+  final Set<Integer> resent = new LinkedHashSet<>();
+
   private long judged;
 
-  LogPass(LogAnomalies findings) {
-    this.findings = findings;
-    this.places = new OffsetAssignments(values, findings, consequences, faults, copies, queueList);
+  LogPass(History history) {
+    this.history = history;
+    this.findings = new LogAnomalies(history);
+    this.values = new ValueRecords(List.copyOf(history.messages()));
+    this.places = new OffsetAssignments(values, findings, consequences, faults, queueList);
     this.drains = new DrainReader(values, places);
-  }
-
-  /** Events taken so far. */
-  int positions() {
-    return position + 1;
   }
 
   /** Returns the index of the event at a position. */
   long index(int at) {
-    return at + skipped.floorEntry(at).getValue();
+    return history.line(at).index();
   }
 
   /** Operations on queues. */
@@ -86,7 +79,7 @@ final class LogPass {
 
   /** Bytes that the tables take, roughly. */
   long bytes() {
-    long bytes = values.bytes() + copies.bytes() + consequences.bytes();
+    long bytes = values.bytes() + consequences.bytes();
     for (QueueLog queue : queueList) {
       bytes += queue.told.bytes() + queue.retold.bytes();
       for (QueueLog.NodeDrain drain : queue.drains.values()) {
@@ -96,53 +89,70 @@ final class LogPass {
     return bytes;
   }
 
-  /** Takes the next event. */
-  void take(Operation operation) {
-    position = Math.addExact(position, 1);
-    if (operation.index() != index(position)) {
-      skipped.put(position, operation.index() - position);
+  /** Takes the event at the next position. */
+  void take(int position) {
+    skip(position);
+    Op op = history.op(position);
+    if (op instanceof GenericOp other && other.name().equals(LogOperations.READ)) {
+      throw unfit(op, "asks for no offset");
     }
-    faults.take(operation, position);
-    expiry.take(operation, position);
-    if (operation.byNemesis() || !KNOWN.contains(operation.f())) {
+    if (!(op instanceof SendOp
+        || op instanceof ReadOp
+        || op instanceof MaxOffsetOp
+        || op instanceof PollOp
+        || op instanceof FileSearchOp
+        || op.isFinalRead())) {
       return;
     }
-    if (operation.type() == OperationType.INVOKE) {
-      invoke(operation, queue(keyOf(operation)));
-      return;
-    }
-    Open invoked = open.remove(operation.process());
-    if (invoked != null) {
-      complete(operation, invoked);
+    if (position == op.invokedAt()) {
+      invoke(op, queue(op));
+    } else {
+      complete(op, queue(op));
     }
   }
 
-  /** Takes the next event where only faults and drains count. */
-  void takeDrain(Operation operation) {
-    if (operation.f().equals(LogOperations.DRAIN)
-        || operation.f().equals(LogOperations.DRAIN_END)) {
-      take(operation);
-    } else {
-      position = Math.addExact(position, 1);
-      faults.take(operation, position);
-      expiry.take(operation, position);
-    }
+  /** Passes over the event at the next position, unless it is the nemesis's. */
+  void skip(int position) {
+    faults.take(history.line(position), position);
+    expiry.take(history.line(position), position);
   }
 
   /** Rejects an operation that names no queue: it would otherwise be ignored silently. */
-  static String keyOf(Operation operation) {
-    String key = operation.key();
-    if (key == null) {
-      throw new IllegalArgumentException(
-          "The %s at index %d names no queue: its key is missing."
-              .formatted(operation.f(), operation.index()));
+  static String keyOf(Op op) {
+    if (op.key().isEmpty()) {
+      throw unfit(op, "names no queue: its key is missing");
     }
-    return key;
+    return op.key();
   }
 
-  private QueueLog queue(String key) {
+  /** Returns the error for a well-formed operation that the model of a log cannot judge. */
+  static IllegalArgumentException unfit(Op op, String why) {
+    return new IllegalArgumentException(
+        "The %s at index %d %s.".formatted(op.invocation().f(), op.invocation().index(), why));
+  }
+
+  List<SendOp> sends(int value) {
+    return history.sends(values.messages.get(value)).toList();
+  }
+
+  /** Returns the largest offset that was acknowledged in the queue of a send before it. */
+  long after(SendOp send) {
+    return resentAfter.getOrDefault(send.invokedAt(), values.after[send.message().number()]);
+  }
+
+  /** Returns every place at which a message was read from a log, in order of the first read. */
+  List<QueueOffset> places(int value) {
+    return history
+        .sightings(values.messages.get(value))
+        .filter(seen -> seen.isDirect() || seen.path() == ReadPath.READ)
+        .map(seen -> new QueueOffset(seen.key(), seen.offset()))
+        .distinct()
+        .toList();
+  }
+
+  QueueLog queue(Op op) {
     return queues.computeIfAbsent(
-        key,
+        keyOf(op),
         name -> {
           QueueLog queue = new QueueLog(queueList.size(), name);
           queueList.add(queue);
@@ -150,197 +160,137 @@ final class LogPass {
         });
   }
 
-  private void invoke(Operation operation, QueueLog queue) {
+  private void invoke(Op op, QueueLog queue) {
     judged++;
-    int value = ValueRecords.NONE;
-    if (LogOperations.appends(operation.f())) {
-      value = values.number(required(operation.value(), operation));
+    if (op instanceof SendOp send) {
+      int value = send.message().number();
       if (values.has(value, ValueRecords.SENT)) {
         values.set(value, ValueRecords.SENT_TWICE);
-        copies.sentAgain(values, value, queue.number, position, queue.highestAcknowledged);
+        resent.add(value);
+        resentAfter.put(send.invokedAt(), queue.highestAcknowledged);
       } else {
         values.set(value, ValueRecords.SENT);
-        values.sentAt[value] = position;
+        values.sentAt[value] = send.invokedAt();
         values.after[value] = queue.highestAcknowledged;
         values.queue[value] = queue.number;
       }
-    }
-    String node = operation.node() == null ? "" : operation.node();
-    if (operation.f().equals(LogOperations.DRAIN)
-        || operation.f().equals(LogOperations.DRAIN_END)) {
-      queue.drains.computeIfAbsent(node, QueueLog.NodeDrain::new);
-    }
-    open.put(
-        operation.process(),
-        new Open(
-            operation.f(),
-            queue,
-            value,
-            position,
-            queue.proof,
-            node,
-            asks(operation.f()) ? operation.value() : null));
-  }
-
-  /** Returns whether the value of an invocation says what the completion is compared with. */
-  private static boolean asks(String f) {
-    return f.equals(LogOperations.READ) || f.equals(LogOperations.DRAIN_END);
-  }
-
-  private static Object required(@Nullable Object value, Operation operation) {
-    if (value == null) {
-      throw new IllegalArgumentException(
-          "The send at index %d has no value; a log is checked by unique values."
-              .formatted(operation.index()));
-    }
-    return value;
-  }
-
-  private void complete(Operation operation, Open invoked) {
-    switch (invoked.f) {
-      case LogOperations.SEND, LogOperations.APPEND -> sent(operation, invoked);
-      case LogOperations.DRAIN_END ->
-          drains.ended(operation, invoked.queue, invoked.node, invoked.asked, position);
-      default -> {
-        if (operation.type() == OperationType.OK) {
-          answered(operation, invoked);
-        }
-      }
+    } else if (op.isFinalRead()) {
+      queue.drains.computeIfAbsent(op.node(), QueueLog.NodeDrain::new);
+    } else {
+      proved.put(op.invokedAt(), queue.proof);
     }
   }
 
-  private void sent(Operation operation, Open invoked) {
-    int value = invoked.value;
-    values.endedAt[value] = position;
-    switch (operation.type()) {
-      case OK -> {
-        CompletionReader.Pair pair = CompletionReader.pair(operation.value(), operation);
-        long offset = pair.offset();
-        acknowledgedOtherwise(invoked, pair);
-        copies.ended(invoked.position, Copies.Ending.ACKNOWLEDGED, offset, position);
-        values.set(value, ValueRecords.ACKNOWLEDGED);
-        values.ackOffset[value] = offset;
-        places.toldBy(operation.node(), invoked.queue, offset, value);
-        places.told(invoked.queue, offset, value, position);
-        invoked.queue.prove(offset + 1, invoked.position, position);
-        invoked.queue.highestAcknowledged = Math.max(invoked.queue.highestAcknowledged, offset);
-      }
-      case FAIL -> {
-        copies.ended(invoked.position, Copies.Ending.FAILED, ValueRecords.NONE, position);
-        values.set(value, ValueRecords.FAILED);
-      }
-      default -> {
-        copies.ended(invoked.position, Copies.Ending.INDETERMINATE, ValueRecords.NONE, position);
-        String error = operation.error();
-        values.set(
-            value,
-            error != null && error.startsWith(LogOperations.WEAKER)
-                ? ValueRecords.WEAKER
-                : ValueRecords.INFO);
-      }
+  private void complete(Op op, QueueLog queue) {
+    EndProof before = proved.remove(op.invokedAt());
+    if (op instanceof SendOp send) {
+      sent(send, queue);
+    } else if (op instanceof ScanEndOp end) {
+      drains.ended(end, queue);
+    } else if (op instanceof ScanOp scan && op.ok()) {
+      drains.returned(scan, queue);
+    } else if (op instanceof ReadOp read && op.ok()) {
+      read(read, queue, before);
+    } else if (op instanceof MaxOffsetOp max && op.ok()) {
+      maxOffset(max, queue, before);
+    } else if (op instanceof FileSearchOp search) {
+      search.found().forEach(message -> values.set(message.number(), ValueRecords.IN_FILES));
+    } else {
+      op.sightings().forEach(seen -> consumed(queue, seen));
+    }
+  }
+
+  private void sent(SendOp send, QueueLog queue) {
+    int value = send.message().number();
+    values.endedAt[value] = send.completedAt();
+    if (send.held()) {
+      throw unfit(send, "was acknowledged without an offset");
+    } else if (send.ok()) {
+      long offset = send.offset();
+      acknowledgedOtherwise(send);
+      values.set(value, ValueRecords.ACKNOWLEDGED);
+      values.ackOffset[value] = offset;
+      places.toldBy(send.completion().node(), queue, offset, value);
+      places.told(queue, offset, value, send.completedAt());
+      queue.prove(offset + 1, send.invokedAt(), send.completedAt());
+      queue.highestAcknowledged = Math.max(queue.highestAcknowledged, offset);
+    } else if (send.outcome() == OperationType.FAIL) {
+      values.set(value, ValueRecords.FAILED);
+    } else if (send.weaklyAcknowledged()) {
+      values.set(value, ValueRecords.WEAKER);
     }
   }
 
   /** An acknowledgement names the message that was sent, and a place that a queue can have. */
-  private void acknowledgedOtherwise(Open invoked, CompletionReader.Pair pair) {
-    boolean other = pair.value() != null && values.number(pair.value()) != invoked.value;
-    if (!other && pair.offset() >= 0) {
+  private void acknowledgedOtherwise(SendOp send) {
+    boolean other = !send.acknowledgedAs().equals(send.message());
+    if (!other && send.offset() >= 0) {
       return;
     }
     findings.add(
         AnomalyKind.INCONSISTENT_OFFSET,
-        invoked.queue.key,
-        AnomalyDetails.of(values.value(invoked.value)).offset(pair.offset()),
+        send.key(),
+        AnomalyDetails.of(send.message().recorded()).offset(send.offset()),
         () ->
             other
                 ? "The send of %s was acknowledged as %s at offset %d."
-                    .formatted(values.value(invoked.value), pair.value(), pair.offset())
+                    .formatted(send.message(), send.acknowledgedAs(), send.offset())
                 : "%s was acknowledged at offset %d, which no queue has."
-                    .formatted(values.value(invoked.value), pair.offset()),
-        invoked.position,
-        position);
+                    .formatted(send.message(), send.offset()),
+        send.invokedAt(),
+        send.completedAt());
   }
 
-  private void answered(Operation operation, Open invoked) {
-    QueueLog queue = invoked.queue;
-    switch (invoked.f) {
-      case LogOperations.READ -> {
-        CompletionReader.Pair pair = CompletionReader.pair(operation.value(), operation);
-        if (elsewhere(invoked, pair.offset())) {
-          findings.add(
-              AnomalyKind.INCONSISTENT_OFFSET,
-              queue.key,
-              AnomalyDetails.NONE.offset(pair.offset()),
-              () ->
-                  "A read was answered with offset %d, which it had not asked for."
-                      .formatted(pair.offset()),
-              invoked.position,
-              position);
-        }
-        if (pair.value() == null) {
-          EndProof proof = EndProof.beyond(invoked.proof, pair.offset());
-          if (proof != null) {
-            shorter(
-                AnomalyKind.STALE_READ,
-                invoked,
-                pair.offset(),
-                proof,
-                AnomalyDetails.NONE.offset(pair.offset()).with("provenEnd", proof.end()),
-                () ->
-                    "A read of offset %d returned no message, though an operation that proves offset %d to exist had completed before it was invoked."
-                        .formatted(pair.offset(), proof.end() - 1));
-          }
-        } else {
-          consumed(queue, pair, operation.node());
-          queue.prove(pair.offset() + 1, invoked.position, position);
-        }
-      }
-      case LogOperations.MAX_OFFSET -> {
-        long end = CompletionReader.whole(operation.value(), operation);
-        EndProof proof = EndProof.beyond(invoked.proof, end);
-        if (proof != null) {
-          shorter(
-              AnomalyKind.END_OFFSET_REGRESSION,
-              invoked,
-              end,
-              proof,
-              AnomalyDetails.NONE.with("maxOffset", end).with("provenEnd", proof.end()),
-              () ->
-                  "The end was said to be %d, though an operation that proves an end of %d had completed before the question."
-                      .formatted(end, proof.end()));
-        }
-        queue.prove(end, invoked.position, position);
-      }
-      case LogOperations.POLL -> {
-        for (Object entry : CompletionReader.list(operation.value(), operation)) {
-          CompletionReader.Pair pair = CompletionReader.pair(entry, operation);
-          if (pair.value() != null) {
-            consumed(queue, pair, operation.node());
-            queue.prove(pair.offset() + 1, invoked.position, position);
-          }
-        }
-      }
-      case LogOperations.DRAIN -> drains.returned(operation, invoked.queue, invoked.node, position);
-      default -> {
-        for (Object value : CompletionReader.list(operation.value(), operation)) {
-          values.set(values.number(required(value, operation)), ValueRecords.IN_FILES);
-        }
-      }
+  private void read(ReadOp read, QueueLog queue, @Nullable EndProof before) {
+    long offset = read.offset();
+    if (read.asked() != offset) {
+      findings.add(
+          AnomalyKind.INCONSISTENT_OFFSET,
+          queue.key,
+          AnomalyDetails.NONE.offset(offset),
+          () -> "A read was answered with offset %d, which it had not asked for.".formatted(offset),
+          read.invokedAt(),
+          read.completedAt());
     }
+    EndProof proof = EndProof.beyond(before, offset);
+    if (read.sightings().isEmpty() && proof != null) {
+      shorter(
+          AnomalyKind.STALE_READ,
+          read,
+          offset,
+          proof,
+          AnomalyDetails.NONE.offset(offset).with("provenEnd", proof.end()),
+          () ->
+              "A read of offset %d returned no message, though an operation that proves offset %d to exist had completed before it was invoked."
+                  .formatted(offset, proof.end() - 1));
+    }
+    read.sightings().forEach(seen -> consumed(queue, seen));
   }
 
-  private static boolean elsewhere(Open invoked, long offset) {
-    Object asked =
-        invoked.asked instanceof List<?> list && !list.isEmpty() ? list.get(0) : invoked.asked;
-    return asked instanceof Long wanted && wanted != offset;
+  private void maxOffset(MaxOffsetOp max, QueueLog queue, @Nullable EndProof before) {
+    long end = max.end();
+    EndProof proof = EndProof.beyond(before, end);
+    if (proof != null) {
+      shorter(
+          AnomalyKind.END_OFFSET_REGRESSION,
+          max,
+          end,
+          proof,
+          AnomalyDetails.NONE.with("maxOffset", end).with("provenEnd", proof.end()),
+          () ->
+              "The end was said to be %d, though an operation that proves an end of %d had completed before the question."
+                  .formatted(end, proof.end()));
+    }
+    queue.prove(end, max.invokedAt(), max.completedAt());
   }
 
-  private void consumed(QueueLog queue, CompletionReader.Pair pair, @Nullable String node) {
-    int value = values.number(java.util.Objects.requireNonNull(pair.value()));
+  private void consumed(QueueLog queue, Sighting seen) {
+    int value = seen.message().number();
     values.set(value, ValueRecords.CONSUMED);
-    places.toldBy(node, queue, pair.offset(), value);
-    places.seen(queue, pair.offset(), value, position);
-    places.told(queue, pair.offset(), value, position);
+    places.toldBy(seen.completion().node(), queue, seen.offset(), value);
+    places.seen(queue, seen.offset(), value, seen.completedAt());
+    places.told(queue, seen.offset(), value, seen.completedAt());
+    queue.prove(seen.offset() + 1, seen.invokedAt(), seen.completedAt());
   }
 
   /** Returns when a value was there that is gone in the end. */
@@ -361,22 +311,23 @@ final class LogPass {
 
   private void shorter(
       AnomalyKind kind,
-      Open invoked,
+      Op read,
       long offset,
       EndProof proof,
       AnomalyDetails details,
       Supplier<String> summary) {
+    int position = read.completedAt();
     consequences.add(
         new PossibleConsequences.Candidate(
             kind,
-            invoked.queue.key,
-            invoked.queue.latestValue(offset),
+            queue(read).key,
+            queue(read).latestValue(offset),
             OffsetTable.NOTHING,
-            explainShorter(kind, invoked.queue, offset, proof, position),
+            explainShorter(kind, queue(read), offset, proof, position),
             position,
             details,
             summary,
-            List.of(proof.position(), invoked.position, position)));
+            List.of(proof.position(), read.invokedAt(), position)));
   }
 
   /**

@@ -127,7 +127,7 @@ final class LogVerdict {
                   .formatted(values.value(value), values.seenOffset[value]),
           values.seenAt[value],
           values.sentAt[value]);
-    } else if (!pass.copies.sentTo(values, value, values.seenQueue[value])) {
+    } else if (pass.sends(value).stream().noneMatch(send -> send.key().equals(key))) {
       String sentTo = pass.queueList.get(values.queue[value]).key;
       findings.add(
           AnomalyKind.UNEXPECTED,

@@ -8,13 +8,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.explanation.Disappearance;
-import org.ordeal.checks.log.Copies.Place;
-import org.ordeal.checks.log.Copies.Send;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Endings.Ending;
 import org.ordeal.history.MessageCounts;
 import org.ordeal.history.Obligations.State;
 import org.ordeal.history.anomaly.AnomalyDetails;
+import org.ordeal.history.typed.Op.SendOp;
+import org.ordeal.history.typed.QueueOffset;
 
 /**
  * Accounts for every message that was sent: counts the outcomes of the sends and puts each
@@ -181,10 +181,10 @@ final class MessageAccounts {
     }
     boolean moved = values.seen(value) && values.seenOffset[value] != offset;
     return (moved || values.has(value, ValueRecords.DUPLICATE))
-        && pass.copies.places(values, value).stream()
+        && pass.places(value).stream()
             .anyMatch(
                 place ->
-                    place.queue() == queue.number && drain.values.value(place.offset()) == value);
+                    place.queue().equals(queue.key) && drain.values.value(place.offset()) == value);
   }
 
   /** Adds what is lost, unreadable or was read and is gone. */
@@ -206,7 +206,7 @@ final class MessageAccounts {
         }
       }
     }
-    pass.copies.sends().forEach(this::copies);
+    pass.resent.forEach(value -> copies(value, pass.sends(value)));
     for (MessageClass found : MessageClass.values()) {
       if (!gone(found) && (found != MessageClass.EXPIRED || sizes.containsKey(found))) {
         findings.count(found.count(), sizes.getOrDefault(found, 0L));
@@ -257,53 +257,53 @@ final class MessageAccounts {
   }
 
   /** Accounts for the sends of a value that was sent more than once: each is a message. */
-  private void copies(int value, List<Send> sends) {
-    Set<Place> taken = new HashSet<>();
-    for (Send send : sends) {
+  private void copies(int value, List<SendOp> sends) {
+    Set<QueueOffset> taken = new HashSet<>();
+    for (SendOp send : sends) {
       findings.count("attempted", 1);
-      switch (send.ending) {
-        case ACKNOWLEDGED -> {
-          QueueLog queue = pass.queueList.get(send.queue);
-          boolean first = taken.add(new Place(send.queue, send.offset));
+      switch (send.outcome()) {
+        case OK -> {
+          QueueLog queue = pass.queue(send);
+          boolean first = taken.add(new QueueOffset(send.key(), send.offset()));
           long serving =
               queue.drains.values().stream()
-                  .filter(drain -> drain.values.value(send.offset) == value)
+                  .filter(drain -> drain.values.value(send.offset()) == value)
                   .count();
           MessageClass found = classOf(queue, value, first ? (int) serving : 0);
-          account(found, queue, send.endedAt);
+          account(found, queue, send.completedAt());
           if (gone(found)) {
             copyMissing(value, queue, send, found);
           }
         }
-        case FAILED -> findings.count("failed", 1);
+        case FAIL -> findings.count("failed", 1);
         default -> findings.count("indeterminate", 1);
       }
     }
-    if (sends.stream().noneMatch(send -> send.ending == Copies.Ending.ACKNOWLEDGED)
-        && values.seen(value)) {
+    if (sends.stream().noneMatch(send -> send.ok()) && values.seen(value)) {
       findings.count("unseen-recovered", 1);
     }
   }
 
-  private void copyMissing(int value, QueueLog queue, Send send, MessageClass found) {
+  private void copyMissing(int value, QueueLog queue, SendOp send, MessageClass found) {
     AnomalyKind kind = found == MessageClass.LOST ? AnomalyKind.LOST : AnomalyKind.UNREADABLE;
     findings.add(
         kind,
         queue.key,
-        AnomalyDetails.of(values.value(value)).offset(send.offset),
+        AnomalyDetails.of(values.value(value)).offset(send.offset()),
         () ->
             "%s was sent more than once; the copy that was acknowledged at offset %d is not there at the end."
-                .formatted(values.value(value), send.offset),
-        send.sentAt,
-        send.endedAt);
+                .formatted(values.value(value), send.offset()),
+        send.invokedAt(),
+        send.completedAt());
     findings.explain(
         kind,
         pass.faults.explain(
             kind,
             queue.key,
-            new Disappearance(send.sentAt, send.endedAt, send.endedAt, Long.MAX_VALUE)
+            new Disappearance(
+                    send.invokedAt(), send.completedAt(), send.completedAt(), Long.MAX_VALUE)
                 .of(values.value(value))),
-        pass.index(send.endedAt));
+        pass.index(send.completedAt()));
   }
 
   /** Returns how many acknowledged messages are undecided, by reason. */

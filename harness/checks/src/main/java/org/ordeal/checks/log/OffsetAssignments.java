@@ -21,7 +21,6 @@ record OffsetAssignments(
     LogAnomalies findings,
     PossibleConsequences consequences,
     FaultTimeline faults,
-    Copies copies,
     List<QueueLog> queues) {
 
   /** Notes the node that is about to tell of a value at an offset, during the load. */
@@ -107,7 +106,7 @@ record OffsetAssignments(
     if (values.seenOffset[value] == offset && values.seenQueue[value] == queue.number) {
       return;
     }
-    copies.seenAt(value, queue.number, offset);
+
     if (values.has(value, ValueRecords.DUPLICATE)) {
       return;
     }

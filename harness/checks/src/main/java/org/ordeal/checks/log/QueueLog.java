@@ -9,9 +9,6 @@ import org.jspecify.annotations.Nullable;
 /** History of one queue. */
 final class QueueLog {
 
-  /** Later rounds of drains are not told apart. */
-  static final int MOST_ROUNDS = 100;
-
   final int number;
   final String key;
 

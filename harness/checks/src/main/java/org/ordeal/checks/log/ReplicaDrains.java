@@ -1,7 +1,5 @@
 package org.ordeal.checks.log;
 
-import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -9,25 +7,36 @@ import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.history.Anomaly;
-import org.ordeal.history.Operation;
-import org.ordeal.history.format.HistorySource;
+import org.ordeal.history.typed.History;
+import org.ordeal.history.typed.IndexedMessage;
 
 /**
  * Drains of a history, for checks whose messages are no plain log: tells whether every replica was
  * read to its end, and how they differ.
  *
- * <p>Takes every event in order. Not thread-safe.
+ * <p>Not thread-safe.
  */
 public final class ReplicaDrains {
 
-  private final LogPass pass = new LogPass(new LogAnomalies());
+  private final LogPass pass;
 
   /** Apart from those of the pass: a message that is delivered twice is no difference. */
-  private final LogAnomalies differences = new LogAnomalies();
+  private final LogAnomalies differences;
 
-  /** Takes the next event. */
-  public void take(Operation operation) {
-    pass.takeDrain(operation);
+  /** Reads the final read of a history. */
+  public ReplicaDrains(History history) {
+    pass = new LogPass(history);
+    differences = new LogAnomalies(history);
+    history
+        .positions()
+        .forEach(
+            at -> {
+              if (history.op(at).isFinalRead()) {
+                pass.take(at);
+              } else {
+                pass.skip(at);
+              }
+            });
   }
 
   /** Returns the faults so far. */
@@ -61,9 +70,9 @@ public final class ReplicaDrains {
   }
 
   /** Returns whether each replica of a queue returned a value at an offset in its last drain. */
-  public boolean onEveryReplica(String queue, long offset, Object value) {
+  public boolean onEveryReplica(String queue, long offset, IndexedMessage message) {
     QueueLog log = pass.queues.get(queue);
-    int number = pass.values.number(value);
+    int number = message.number();
     return log != null
         && log.drains.values().stream()
             .allMatch(
@@ -89,10 +98,8 @@ public final class ReplicaDrains {
    *
    * @return whether the time sufficed
    */
-  public boolean compare(Duration time) {
-    long nanos = Math.min(time.toNanos(), Long.MAX_VALUE / 4);
-    ReplicaComparison comparison =
-        new ReplicaComparison(pass, differences, System.nanoTime() + nanos);
+  public boolean compare(long deadlineNanos) {
+    ReplicaComparison comparison = new ReplicaComparison(pass, differences, deadlineNanos);
     pass.queueList.forEach(comparison::compare);
     return !comparison.outOfTime();
   }
@@ -103,7 +110,7 @@ public final class ReplicaDrains {
   }
 
   /** Returns the differences with their witnesses. */
-  public List<Anomaly> anomalies(HistorySource history) throws IOException {
-    return differences.anomalies(history);
+  public List<Anomaly> anomalies() {
+    return differences.anomalies();
   }
 }

@@ -1,14 +1,13 @@
 package org.ordeal.checks.metadata;
 
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.DescribedCheck;
@@ -19,13 +18,13 @@ import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.Endings.Ending;
 import org.ordeal.history.Obligations.State;
-import org.ordeal.history.Operation;
-import org.ordeal.history.OperationType;
 import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.history.anomaly.AnomalyDetails.MetadataKind;
-import org.ordeal.history.format.HistoryReader;
-import org.ordeal.history.format.HistorySource;
 import org.ordeal.history.messaging.MetadataOperations;
+import org.ordeal.history.typed.History;
+import org.ordeal.history.typed.Op;
+import org.ordeal.history.typed.Op.ListNamesOp;
+import org.ordeal.history.typed.Op.NameChangeOp;
 
 /**
  * {@code existence}: topics and consumer groups are there from the answer to their creation to
@@ -39,7 +38,7 @@ import org.ordeal.history.messaging.MetadataOperations;
  * </ul>
  *
  * <p>Nothing is concluded from a creation or a deletion whose outcome nobody knows. Each name is
- * reported once. Cost: one pass, and for each listing the number of names that exist.
+ * reported once. Cost: for each listing, the number of changes in its broker group.
  */
 public final class ExistenceCheck extends DescribedCheck {
 
@@ -48,170 +47,109 @@ public final class ExistenceCheck extends DescribedCheck {
   }
 
   @Override
-  public CheckResult check(HistorySource history, CheckBudget budget) throws IOException {
+  protected CheckResult judge(History history, CheckBudget budget) {
     long start = System.nanoTime();
-    Pass pass = new Pass();
-    String cut = HistoryReader.readAll(history, (event, at) -> pass.take(event)).orElse(null);
-    return pass.result(name(), cut, start);
+    DeliveryAnomalies anomalies = new DeliveryAnomalies();
+    FaultTimeline faults = FaultTimeline.of(history);
+    Map<String, Integer> deletedAt = new HashMap<>();
+    history
+        .all(NameChangeOp.class)
+        .filter(change -> !change.creates())
+        .forEach(deletion -> deletedAt.merge(deletion.name(), deletion.invokedAt(), Math::min));
+
+    // By broker group: the changes that must still show, and the invocation of the last listing.
+    Map<String, List<NameChangeOp>> pending =
+        history
+            .ok(NameChangeOp.class)
+            .collect(Collectors.groupingBy(Op::key, Collectors.toCollection(ArrayList::new)));
+    Map<String, Integer> listedAt = new HashMap<>();
+    for (ListNamesOp listing : history.ok(ListNamesOp.class).toList()) {
+      Set<String> known = new HashSet<>(listing.names());
+      int before = listedAt.getOrDefault(listing.key(), -1);
+      Iterator<NameChangeOp> changes = pending.getOrDefault(listing.key(), List.of()).iterator();
+      while (changes.hasNext()) {
+        NameChangeOp change = changes.next();
+        if (change.completedAt() > listing.invokedAt()) {
+          break;
+        }
+        boolean undone =
+            change.creates()
+                && deletedAt.getOrDefault(change.name(), Integer.MAX_VALUE) < listing.completedAt();
+        String wrong = undone ? null : contradiction(change, known);
+        if (wrong != null) {
+          report(anomalies, faults, change, listing, before, wrong);
+        } else if (change.completedAt() > before) {
+          anomalies.end(
+              change.completion(), undone ? Ending.of(State.EXPIRED, "deleted again") : Ending.MET);
+        }
+        if (undone || wrong != null) {
+          changes.remove();
+        }
+      }
+      listedAt.merge(listing.key(), listing.invokedAt(), Math::max);
+    }
+    for (NameChangeOp change : history.ok(NameChangeOp.class).toList()) {
+      if (change.completedAt() > listedAt.getOrDefault(change.key(), -1)) {
+        String why = "no leader of %s told what exists after them".formatted(change.key());
+        anomalies.end(change.completion(), Ending.untested(why));
+      }
+    }
+
+    long created = history.ok(NameChangeOp.class).filter(NameChangeOp::creates).count();
+    long listings = history.ok(ListNamesOp.class).count();
+    String untested =
+        created == 0
+            ? "Nothing was created, so nothing was tested."
+            : anomalies.untested().orElse(null);
+    return anomalies.result(
+        name(),
+        truncation(history).orElse(untested),
+        "%d topics and groups were created; %d listings named those that existed."
+            .formatted(created, listings),
+        created + listings,
+        start,
+        Map.of("created", created, "listings", listings),
+        faults);
   }
 
-  /** A creation or a deletion, acknowledged. */
-  private record Change(Operation invoked, Operation acknowledged) {}
-
-  private static final class Pass {
-    private final DeliveryAnomalies anomalies = new DeliveryAnomalies();
-    private final FaultTimeline faults = new FaultTimeline();
-    private final Map<Integer, Operation> open = new HashMap<>();
-
-    /** By broker group and name: the creation. */
-    private final Map<String, Map<String, Change>> existing = new HashMap<>();
-
-    /** By broker group and name: the deletion. */
-    private final Map<String, Map<String, Change>> deleted = new HashMap<>();
-
-    /** Names that somebody began to delete. */
-    private final Set<String> doomed = new HashSet<>();
-
-    /** By broker group: the acknowledged changes that no listing has followed yet. */
-    private final Map<String, List<Operation>> unlisted = new TreeMap<>();
-
-    private long created;
-    private long listings;
-
-    /** By broker group: the invocation of the last listing; what it named was right. */
-    private final Map<String, Long> listedAt = new HashMap<>();
-
-    void take(Operation operation) {
-      faults.take(operation, operation.index());
-      if (operation.byNemesis()) {
-        return;
-      }
-      if (operation.type() == OperationType.INVOKE) {
-        open.put(operation.process(), operation);
-        if (operation.f().equals(MetadataOperations.DELETE)) {
-          doomed.add(name(operation));
-          existing.getOrDefault(group(operation), new HashMap<>()).remove(name(operation));
-        }
-        return;
-      }
-      Operation invoked = open.remove(operation.process());
-      if (invoked == null || operation.type() != OperationType.OK) {
-        return;
-      }
-      if (operation.f().equals(MetadataOperations.CREATE)
-          || operation.f().equals(MetadataOperations.DELETE)) {
-        unlisted.computeIfAbsent(group(operation), group -> new ArrayList<>()).add(operation);
-      }
-      switch (operation.f()) {
-        case MetadataOperations.CREATE -> {
-          created++;
-          if (!doomed.contains(name(operation))) {
-            names(existing, operation).put(name(operation), new Change(invoked, operation));
-          }
-        }
-        case MetadataOperations.DELETE ->
-            names(deleted, operation).put(name(operation), new Change(invoked, operation));
-        case MetadataOperations.LIST -> listed(invoked, operation);
-        default -> {}
-      }
+  /** Describes how the names of a later listing contradict a change; null if they do not. */
+  private static @Nullable String contradiction(NameChangeOp change, Set<String> known) {
+    boolean listed = known.contains(change.name());
+    boolean altered = known.contains(change.name() + MetadataOperations.ALTERED);
+    if (!change.creates()) {
+      return listed || altered ? "was deleted, and is among them" : null;
     }
+    return listed
+        ? null
+        : altered
+            ? "has lost the settings that it was given"
+            : "was created, and is not among them";
+  }
 
-    private void listed(Operation invoked, Operation listing) {
-      if (!(listing.value() instanceof List<?> told)) {
-        throw new IllegalArgumentException(
-            "The value of the listing at index %d is no list of names.".formatted(listing.index()));
-      }
-      listings++;
-      Set<Object> known = new HashSet<>(told);
-      Map<String, Change> there = names(existing, listing);
-      for (Change creation : new ArrayList<>(there.values())) {
-        String name = name(creation.acknowledged);
-        if (creation.acknowledged.index() < invoked.index() && !known.contains(name)) {
-          there.remove(name);
-          String what =
-              known.contains(name + MetadataOperations.ALTERED)
-                  ? "has lost the settings that it was given"
-                  : "was created, and is not among them";
-          add(AnomalyKind.VANISHED, what, creation, listing, told);
-        }
-      }
-      Map<String, Change> gone = names(deleted, listing);
-      for (Object listed : known) {
-        String name = String.valueOf(listed).replace(MetadataOperations.ALTERED, "");
-        Change deletion = gone.get(name);
-        if (deletion != null && deletion.acknowledged.index() < invoked.index()) {
-          gone.remove(name);
-          add(AnomalyKind.RESURRECTED, "was deleted, and is among them", deletion, listing, told);
-        }
-      }
-      List<Operation> changes = unlisted.getOrDefault(group(listing), new ArrayList<>());
-      while (!changes.isEmpty() && changes.get(0).index() < invoked.index()) {
-        Operation change = changes.remove(0);
-        boolean undone =
-            change.f().equals(MetadataOperations.CREATE) && doomed.contains(name(change));
-        anomalies.end(change, undone ? Ending.of(State.EXPIRED, "deleted again") : Ending.MET);
-      }
-      listedAt.put(group(listing), invoked.index());
-    }
-
-    private void add(
-        AnomalyKind kind, String what, Change change, Operation listing, List<?> told) {
-      Operation acknowledged = change.acknowledged;
-      anomalies.add(
-          kind,
-          listing.key(),
-          "The leader of %s named %d topics and groups: %s %s."
-              .formatted(listing.key(), told.size(), name(acknowledged), what),
-          AnomalyDetails.of(name(acknowledged))
-              .metadata(MetadataKind.of(name(acknowledged)))
-              .with("seconds", (listing.time() - acknowledged.time()) / 1e9),
-          acknowledged,
-          listing.withValue(told.size() + " names"));
-      long stored = acknowledged.index();
-      long present = Math.max(stored, listedAt.getOrDefault(group(listing), stored));
-      anomalies.explain(
-          kind,
-          faults.explain(
-              kind,
-              listing.key(),
-              new Disappearance(change.invoked.index(), stored, present, listing.index())),
-          acknowledged);
-    }
-
-    CheckResult result(String check, @Nullable String cut, long start) {
-      unlisted.forEach(
-          (group, changes) -> {
-            String why = "no leader of %s told what exists after them".formatted(group);
-            changes.forEach(change -> anomalies.end(change, Ending.untested(why)));
-          });
-      String doubt =
-          cut != null
-              ? "Nothing is wrong as far as the history goes, but it was cut short: " + cut
-              : created == 0
-                  ? "Nothing was created, so nothing was tested."
-                  : anomalies.untested().orElse(null);
-      return anomalies.result(
-          check,
-          doubt,
-          "%d topics and groups were created; %d listings named those that existed."
-              .formatted(created, listings),
-          created + listings,
-          start,
-          Map.of("created", created, "listings", listings),
-          faults);
-    }
-
-    private static Map<String, Change> names(
-        Map<String, Map<String, Change>> by, Operation operation) {
-      return by.computeIfAbsent(group(operation), group -> new LinkedHashMap<>());
-    }
-
-    private static String group(Operation operation) {
-      return String.valueOf(operation.key());
-    }
-
-    private static String name(Operation operation) {
-      return String.valueOf(operation.value());
-    }
+  /** Reports a change that still showed in the listing invoked at {@code listedAt}, if any. */
+  private static void report(
+      DeliveryAnomalies anomalies,
+      FaultTimeline faults,
+      NameChangeOp change,
+      ListNamesOp listing,
+      int listedAt,
+      String what) {
+    AnomalyKind kind = change.creates() ? AnomalyKind.VANISHED : AnomalyKind.RESURRECTED;
+    int names = listing.names().size();
+    anomalies.add(
+        kind,
+        listing.key(),
+        "The leader of %s named %d topics and groups: %s %s."
+            .formatted(listing.key(), names, change.name(), what),
+        AnomalyDetails.of(change.name())
+            .metadata(MetadataKind.of(change.name()))
+            .with("seconds", (listing.endNanos() - change.endNanos()) / 1e9),
+        change.completion(),
+        listing.completion().withValue(names + " names"));
+    int stored = change.completedAt();
+    var gone =
+        new Disappearance(
+            change.invokedAt(), stored, Math.max(stored, listedAt), listing.completedAt());
+    anomalies.explain(kind, faults.explain(kind, listing.key(), gone), change.completion());
   }
 }

@@ -19,6 +19,8 @@ import org.ordeal.history.CheckResult;
 import org.ordeal.history.Explanation;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.format.HistorySource;
+import org.ordeal.history.typed.History;
+import org.ordeal.history.typed.Sighting;
 
 /** Tests what every check of deliveries does with replicas, short histories and little time. */
 class DeliveryHistoryTest {
@@ -230,5 +232,15 @@ class DeliveryHistoryTest {
 
     assertThat(result.verdict()).isEqualTo(Verdict.FAIL);
     assertThat(result.counts().getOrDefault("consumed-then-lost", 0L)).isEqualTo(gone);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"t-g0-0, a", "t__fifo-g0-0, a", "t__delay-g0-0,", "t__transaction-g0-0,"})
+  void shouldAskTheLogsOnlyForAMessageThatTheyHaveOnce(String queue, String sought)
+      throws IOException {
+    Script script = new Script().on(queue);
+    List.of("a", "b").forEach(value -> script.done("poll", 0L, List.of(List.of(0L, value))));
+    List<Sighting> seen = History.of(script.source()).sightings().toList();
+    assertThat(DeliveryHistory.replaced(seen.get(0), seen.get(1)).message()).isEqualTo(sought);
   }
 }

@@ -20,6 +20,7 @@ import org.ordeal.history.messaging.Feature;
 import org.ordeal.history.messaging.Subscription;
 import org.ordeal.history.messaging.Subscription.Filter;
 import org.ordeal.history.messaging.Subscription.Kind;
+import org.ordeal.history.typed.History;
 
 /** One named group and one queue; times are in seconds. */
 class GroupsCheckTest {
@@ -521,9 +522,9 @@ class GroupsCheckTest {
     join();
     send(1, "a");
     giveBack(2, "a");
-    assertThat(GroupsCheck.awaited(script.source().open())).isOne();
+    assertThat(GroupsCheck.awaited(History.of(script.source()))).isOne();
     consume(12, "a");
-    assertThat(GroupsCheck.awaited(script.source().open())).isZero();
+    assertThat(GroupsCheck.awaited(History.of(script.source()))).isZero();
 
     Map<String, CheckResult> checks = Map.of("deliveries", settled());
     assertThat(Feature.PUSH.wasExercised(checks)).isTrue();

@@ -14,10 +14,12 @@ import org.ordeal.checks.HistoryCheck;
 import org.ordeal.checks.availability.Availability;
 import org.ordeal.checks.availability.AvailabilityCheck;
 import org.ordeal.history.CheckResult;
+import org.ordeal.history.HistoryFormatException;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.format.HistorySource;
+import org.ordeal.history.typed.History;
 
 /** Histories made to lead the checks of logs into a false pass, a false alarm, or no end. */
 class HostileLogHistoryTest {
@@ -193,12 +195,12 @@ class HostileLogHistoryTest {
     for (Object wrong : List.of(List.of(List.of()), List.of("a"), "a")) {
       LogHistory history = new LogHistory().invoke(1, "poll", 0L, "n0").ok(1, wrong);
       assertThatThrownBy(() -> history.check(new ConsumptionCheck()))
-          .isInstanceOf(IllegalArgumentException.class)
+          .isInstanceOf(HistoryFormatException.class)
           .hasMessageContaining("index 1");
     }
     LogHistory history = new LogHistory().invoke(1, "committed", null, "n0").ok(1, "five");
     assertThatThrownBy(() -> history.check(new ConsumptionCheck()))
-        .isInstanceOf(IllegalArgumentException.class);
+        .isInstanceOf(HistoryFormatException.class);
   }
 
   @Test
@@ -217,7 +219,11 @@ class HostileLogHistoryTest {
   void shouldMeasureAHistoryThatBeginsBeforeItsZero() throws IOException {
     LogHistory history = new LogHistory().at(-5000).sendUnknown("1.0").at(1000).sent("1.1", 0);
 
-    assertThat(Availability.of(history.source()).unavailability().getFirst().longestMillis())
+    assertThat(
+            Availability.of(History.of(history.source()))
+                .unavailability()
+                .getFirst()
+                .longestMillis())
         .isEqualTo(6001);
   }
 }

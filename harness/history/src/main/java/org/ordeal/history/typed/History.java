@@ -4,10 +4,13 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.ObjIntConsumer;
@@ -40,7 +43,7 @@ public final class History implements HistorySource {
   private final Op[] ops;
 
   private final BitSet visible;
-  private final List<IndexedMessage> messages;
+  private final Map<Object, IndexedMessage> messages;
   private final Optional<String> truncated;
   private final Map<Class<?>, Object> shared = new HashMap<>();
 
@@ -48,7 +51,7 @@ public final class History implements HistorySource {
       String name,
       Op[] ops,
       BitSet visible,
-      List<IndexedMessage> messages,
+      Map<Object, IndexedMessage> messages,
       Optional<String> truncated) {
     this.name = name;
     this.ops = ops;
@@ -117,8 +120,8 @@ public final class History implements HistorySource {
     }
     BitSet all = new BitSet();
     all.set(0, size);
-    List<IndexedMessage> messages = List.copyOf(decoder.messages.values());
-    History history = new History(name, ops, all, messages, truncated.get());
+
+    History history = new History(name, ops, all, decoder.messages, truncated.get());
     history.sightings().forEach(seen -> seen.message().sightings.add(seen));
     return history;
   }
@@ -198,8 +201,13 @@ public final class History implements HistorySource {
   }
 
   /** Returns the messages of the whole history, even of a view, in order of first mention. */
-  public List<IndexedMessage> messages() {
-    return messages;
+  public Collection<IndexedMessage> messages() {
+    return Collections.unmodifiableCollection(messages.values());
+  }
+
+  /** Returns the message with a recorded value; one with the number -1 if no operation names it. */
+  public IndexedMessage message(Object value) {
+    return Objects.requireNonNullElseGet(messages.get(value), () -> new IndexedMessage(-1, value));
   }
 
   /** Returns the sends of a message in order of invocation; Ordeal's workloads make one. */
@@ -227,9 +235,19 @@ public final class History implements HistorySource {
     return message.sightings.stream().filter(this::contains);
   }
 
+  /** Returns the first time that a poll or the final read returned a message; null for never. */
+  public @Nullable Sighting firstSighting(IndexedMessage message) {
+    return sightings(message).filter(Sighting::isDirect).findFirst().orElse(null);
+  }
+
   /** Returns whether the final read returned a message from any replica. */
   public boolean survived(IndexedMessage message) {
     return sightings(message).anyMatch(Sighting::isFinal);
+  }
+
+  /** Returns the distinct places at which the final read returned a message. */
+  public List<QueueOffset> finalPlaces(IndexedMessage message) {
+    return sightings(message).filter(Sighting::isFinal).map(Sighting::place).distinct().toList();
   }
 
   private boolean contains(Recorded part) {

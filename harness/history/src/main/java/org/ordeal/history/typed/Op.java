@@ -22,6 +22,22 @@ public sealed interface Op extends Recorded {
     return List.of();
   }
 
+  /** Returns whether it is a send, or a write of a register. */
+  default boolean isWrite() {
+    return this instanceof SendOp
+        || (this instanceof GenericOp other && other.name().equals("write"));
+  }
+
+  /** Returns whether it is part of reading the replicas after the load. */
+  default boolean isFinalRead() {
+    return false;
+  }
+
+  /** Returns whether it is part of reading them after a round, or after the closing restart. */
+  default boolean isRoundRead() {
+    return (this instanceof ScanOp || this instanceof ScanEndOp) && !isFinalRead();
+  }
+
   /**
    * A send of one message.
    *
@@ -48,7 +64,7 @@ public sealed interface Op extends Recorded {
   record PollOp(OpSpan span, long from, List<Sighting> sightings) implements Op {}
 
   /** One step of reading a whole replica: in the final read, or else in a per-round read. */
-  record ScanOp(OpSpan span, boolean isFinal, List<Sighting> sightings) implements Op {
+  record ScanOp(OpSpan span, boolean isFinalRead, List<Sighting> sightings) implements Op {
 
     /** Returns the messages that the node served, but not to the consumers of their tags. */
     public Stream<Sighting> skippedByTag() {
@@ -69,7 +85,7 @@ public sealed interface Op extends Recorded {
    * @param served the offsets that were read; null if the read broke off, or knows no offsets
    */
   record ScanEndOp(
-      OpSpan span, boolean isFinal, @Nullable OffsetRange named, @Nullable OffsetRange served)
+      OpSpan span, boolean isFinalRead, @Nullable OffsetRange named, @Nullable OffsetRange served)
       implements Op {
 
     /** Returns whether the node was read to its end, which lies before that of another replica. */

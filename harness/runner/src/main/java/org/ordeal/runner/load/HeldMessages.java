@@ -5,16 +5,17 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.function.Predicate;
 import org.ordeal.checks.delivery.GroupsCheck;
-import org.ordeal.history.LogOperations;
-import org.ordeal.history.Operation;
-import org.ordeal.history.OperationType;
-import org.ordeal.history.messaging.DeliveryOperations;
+import org.ordeal.history.typed.History;
+import org.ordeal.history.typed.IndexedMessage;
+import org.ordeal.history.typed.Op.PollOp;
+import org.ordeal.history.typed.Op.SendOp;
+import org.ordeal.history.typed.Op.TransactionDecision;
+import org.ordeal.history.typed.ReadPath;
+import org.ordeal.history.typed.Sighting;
 import org.ordeal.workloads.recorder.HistoryMerge;
 
 /**
@@ -42,9 +43,9 @@ final class HeldMessages {
       // Reading the logs must leave processor time to the cluster.
       Thread.sleep(PAUSE.plusNanos(3 * took));
       long begun = System.nanoTime();
-      long ofGroups = GroupsCheck.awaited(HistoryMerge.open(clients, Collections.emptyIterator()));
-      long left =
-          ofGroups + awaited(HistoryMerge.open(clients, Collections.emptyIterator())).size();
+      History history = History.of(HistoryMerge.open(clients, Collections.emptyIterator()));
+      long ofGroups = GroupsCheck.awaited(history);
+      long left = ofGroups + awaited(history).size();
       long now = System.nanoTime();
       took = now - begun;
       changed = left == before ? changed : now;
@@ -60,25 +61,23 @@ final class HeldMessages {
    * Returns the acknowledged messages that were neither rolled back, nor received since the last
    * time that their queue was read from its beginning.
    */
-  static Set<Object> awaited(Iterator<Operation> history) {
-    Set<Object> sent = new HashSet<>();
-    Map<String, Set<Object>> received = new HashMap<>();
-    while (history.hasNext()) {
-      Operation event = history.next();
-      List<?> list = event.value() instanceof List<?> values ? values : List.of();
-      if (event.f().equals(LogOperations.SEND) && event.type() == OperationType.OK) {
-        sent.add(list.isEmpty() ? event.value() : list.getLast());
-      } else if (event.f().equals(LogOperations.POLL) && event.key() != null) {
-        Set<Object> ofQueue = received.computeIfAbsent(event.key(), _ -> new HashSet<>());
-        if (event.type() == OperationType.INVOKE && Long.valueOf(0).equals(event.value())) {
-          ofQueue.clear(); // a fault may have taken what an earlier reader had
-        }
-        list.forEach(entry -> ofQueue.add(((List<?>) entry).getLast()));
-      } else if (list.contains(DeliveryOperations.ROLLBACK)) {
-        sent.remove(list.getFirst());
-      }
-    }
-    received.values().forEach(sent::removeAll);
-    return sent;
+  static List<String> awaited(History history) {
+    // A fault may have taken what an earlier reader had.
+    Map<String, Integer> rereadAt = new HashMap<>();
+    history
+        .all(PollOp.class)
+        .filter(poll -> poll.from() == 0)
+        .forEach(poll -> rereadAt.merge(poll.key(), poll.invokedAt(), Math::max));
+    Predicate<Sighting> counts =
+        seen ->
+            seen.path() == ReadPath.POLL
+                && seen.completedAt() > rereadAt.getOrDefault(seen.key(), -1);
+    return history
+        .ok(SendOp.class)
+        .map(SendOp::message)
+        .filter(message -> message.decided(TransactionDecision.ROLLBACK).findAny().isEmpty())
+        .filter(message -> history.sightings(message).noneMatch(counts))
+        .map(IndexedMessage::value)
+        .toList();
   }
 }

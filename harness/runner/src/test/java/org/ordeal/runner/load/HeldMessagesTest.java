@@ -4,18 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
+import org.ordeal.history.typed.History;
 
 class HeldMessagesTest {
 
   private final List<Operation> history = new ArrayList<>();
 
-  private Set<Object> after(OperationType type, String f, Object value) {
+  private List<String> after(OperationType type, String f, Object value) {
+    if (type == OperationType.OK) {
+      after(OperationType.INVOKE, f, f.equals("poll") ? 1L : value);
+    }
     history.add(new Operation(history.size(), 0, 1, type, f, value, "q", "n0", null));
-    return HeldMessages.awaited(history.iterator());
+    return HeldMessages.awaited(History.of(history.iterator()));
   }
 
   @Test
