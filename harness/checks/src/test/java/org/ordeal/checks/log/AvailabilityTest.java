@@ -9,7 +9,6 @@ import org.ordeal.checks.availability.AvailabilityCheck;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.Results.Unavailability;
 import org.ordeal.history.Verdict;
-import org.ordeal.history.typed.History;
 
 class AvailabilityTest {
 
@@ -45,7 +44,7 @@ class AvailabilityTest {
   void shouldTellAWindowThatNoSuccessEnds() throws IOException {
     LogHistory dead = outage().at(4000).invoke(4, "send", "4.0", null);
 
-    assertThat(Availability.of(History.of(dead.source())).unavailability().getFirst().windows())
+    assertThat(Availability.of(dead.source()).unavailability().getFirst().windows())
         .extracting(Unavailability.Window::unended)
         .containsExactly(false, true);
   }
@@ -64,7 +63,7 @@ class AvailabilityTest {
             .ok(1, LogHistory.at(1, "2.0"))
             .ok(2, LogHistory.at(2, "2.1"));
 
-    assertThat(Availability.of(History.of(hung.source())).unavailability())
+    assertThat(Availability.of(hung.source()).unavailability())
         .allSatisfy(u -> assertThat(u.longestMillis()).isEqualTo(2500));
   }
 
@@ -77,7 +76,7 @@ class AvailabilityTest {
     }
     slow.ok(1, LogHistory.at(5, "2.0"));
 
-    assertThat(Availability.of(History.of(slow.source())).unavailability())
+    assertThat(Availability.of(slow.source()).unavailability())
         .allSatisfy(u -> assertThat(u.windows()).isEmpty());
   }
 

@@ -19,7 +19,6 @@ import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.format.HistorySource;
-import org.ordeal.history.typed.History;
 
 /** Histories made to lead the checks of logs into a false pass, a false alarm, or no end. */
 class HostileLogHistoryTest {
@@ -219,11 +218,7 @@ class HostileLogHistoryTest {
   void shouldMeasureAHistoryThatBeginsBeforeItsZero() throws IOException {
     LogHistory history = new LogHistory().at(-5000).sendUnknown("1.0").at(1000).sent("1.1", 0);
 
-    assertThat(
-            Availability.of(History.of(history.source()))
-                .unavailability()
-                .getFirst()
-                .longestMillis())
+    assertThat(Availability.of(history.source()).unavailability().getFirst().longestMillis())
         .isEqualTo(6001);
   }
 }

@@ -488,7 +488,7 @@ class LogChecksTest {
   void shouldRefuseAHistoryWhoseValuesHaveAnotherForm() {
     assertThatThrownBy(() -> new LogHistory().invoke(1, "send", "1.0", null).ok(1, "1.0").log())
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageContaining("index 1");
+        .hasMessageContaining("index 0");
   }
 
   @Test

@@ -15,6 +15,7 @@ import org.ordeal.history.LogOperations;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.format.HistorySource;
+import org.ordeal.history.typed.History;
 
 /** Builds a small history on one queue, line by line. Every event is 1 ms after the last. */
 final class LogHistory {
@@ -180,8 +181,8 @@ final class LogHistory {
     return this;
   }
 
-  HistorySource source() {
-    return HistorySource.of("test", operations);
+  History source() throws IOException {
+    return History.of(HistorySource.of("test", operations));
   }
 
   CheckResult check(HistoryCheck check) {
