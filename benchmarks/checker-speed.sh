@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # The checkers on the histories with known verdicts and on large generated ones, parsing left out; where Go is
-# there, Porcupine on the same etcd and key-value histories (its module brings them), one after the other.
+# there, Porcupine on the same etcd histories (its module brings them), one after the other.
 #
 #   benchmarks/checker-speed.sh [ROUNDS]     default: 2000 rounds, of which the second half counts (medians)
 set -euo pipefail
@@ -30,12 +30,11 @@ if ! command -v go >/dev/null; then
   echo "== Porcupine is left out: there is no go on the path"
   exit 0
 fi
-echo "== Porcupine, the same etcd and key-value histories"
+echo "== Porcupine, the same etcd histories"
 module="$(go mod download -json "$porcupine@v1.3.1" | sed -n 's/.*"Dir": "\(.*\)".*/\1/p')"
 work="$(mktemp -d)"
 trap 'chmod -R u+w "$work" && rm -rf "$work"' EXIT
 cp -r "$module/." "$work" && chmod -R u+w "$work"
-(cd "$work" && go test -run NONE -bench 'EtcdJepsen|Kv[0-9]+Clients?(Ok|Bad)$' -benchtime 10x -timeout 60m .) |
+(cd "$work" && go test -run NONE -bench EtcdJepsen -benchtime 10x -timeout 60m .) |
   awk '/^BenchmarkEtcd/ {etcd += $3 / 1e6; if ($3 / 1e6 > most) {most = $3 / 1e6; slowest = $1}}
-       /^BenchmarkKv/ {printf "%-26s %10.3f ms\n", $1, $3 / 1e6}
        END {printf "%-26s %10.3f ms\n%-26s %10.3f ms\n", "all of etcd", etcd, slowest, most}'

@@ -4,7 +4,7 @@
 set -euo pipefail
 target=${1:-$(dirname "$0")}
 names=("${@:2}")
-[ ${#names[@]} -gt 0 ] || names=(application log queue register cas-register orderly transactions churn batch
+[ ${#names[@]} -gt 0 ] || names=(application log queue register orderly transactions churn batch
   replica-reads pop delay timers waived-power-loss waived-fail-over)
 store=${STORE:-store/recorded}
 status=0
@@ -15,7 +15,7 @@ for name in "${names[@]}"; do
     waived-power-loss) options=(durability --topology single --flush async --faults power-loss:all --rate 60) ;;
     waived-fail-over) options=(durability --system rocketmq:5.5.1 --topology controller --faults kill:leader --rate 100) time=15s ;;
     replica-reads) options=("$name" --faults kill:majority --rate 30) ;;
-    register | cas-register) options=("$name" --faults kill:leader --rate 80) ;;
+    register) options=("$name" --faults kill:leader --rate 80) ;;
     application) options=("$name" --topology single --faults kill:leader --rate 12) time=20s ;;
     batch) options=("$name" --faults kill:leader --rate 5) ;;
     *) options=("$name" --faults kill:leader --rate 30) ;;

@@ -1,5 +1,6 @@
 package org.ordeal.workloads;
 
+import java.util.concurrent.TimeUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLongArray;
@@ -39,6 +40,12 @@ public final class RegisterWorkload extends DescribedWorkload {
 
   private static final long CREATE_MILLIS = 1_000;
 
+  /**
+   * Time after which all clients move to fresh registers. Indeterminate operations make a history
+   * ever harder to decide, and they stay behind in the old register.
+   */
+  private static final long REGISTER_LIFETIME_NANOS = TimeUnit.SECONDS.toNanos(10);
+
   public RegisterWorkload() {
     super(
         "register",
@@ -53,7 +60,7 @@ public final class RegisterWorkload extends DescribedWorkload {
     return new ClientProgram() {
       @Override
       public List<String> consumerGroups() {
-        return LongStream.range(0, CREATED_AHEAD).mapToObj(RegisterTraffic::register).toList();
+        return LongStream.range(0, CREATED_AHEAD).mapToObj(RegisterWorkload::register).toList();
       }
 
       @Override
@@ -63,12 +70,18 @@ public final class RegisterWorkload extends DescribedWorkload {
     };
   }
 
-  private static final class Mixed extends RegisterTraffic {
+  private static String register(long number) {
+    return "register-" + number;
+  }
+
+  private static final class Mixed extends QueueTraffic {
+    private final ClientEnvironment environment;
     private final GroupOffsetRegister register;
     private final AtomicLongArray last;
 
     Mixed(ClientEnvironment environment, Request.Load load, RandomGenerator random) {
-      super(environment, load, random);
+      super(load, random);
+this.environment = environment;
       this.register = new GroupOffsetRegister(environment, load.sendTimeoutMillis());
       this.last = new AtomicLongArray(queues.size());
     }
@@ -80,7 +93,7 @@ public final class RegisterWorkload extends DescribedWorkload {
       boolean oldRoute = random.nextDouble() < OLD_ROUTES;
       if (random.nextDouble() < READS) {
         return new ClientProgram.Draw(
-            lane, process -> register.read(process, queue, register(), oldRoute));
+            lane, process -> register.read(process, queue, register(number()), oldRoute));
       }
       boolean repeat = random.nextDouble() < REPEATS;
       return new ClientProgram.Draw(
@@ -89,13 +102,18 @@ public final class RegisterWorkload extends DescribedWorkload {
             long before = last.get(lane);
             long value = repeat && before > 0 ? before : fresh(process);
             last.set(lane, value);
-            register.write(process, queue, register(), value, oldRoute);
+            register.write(process, queue, register(number()), value, oldRoute);
           });
     }
 
     @Override
     public Map<String, ClientProgram.Background> background() {
       return Map.of("create-registers", _ -> createRegisters());
+    }
+
+    /** Returns the number of the current register. All clients count from the start of the run. */
+    private long number() {
+      return environment.recorder().now() / REGISTER_LIFETIME_NANOS;
     }
 
     private void createRegisters() throws InterruptedException {

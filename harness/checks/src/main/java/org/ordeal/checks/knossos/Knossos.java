@@ -40,7 +40,7 @@ import org.ordeal.history.format.HistorySource;
 public final class Knossos {
 
   private static final Set<String> MODELS =
-      Set.of("register", "cas-register", "mutex", "fifo-queue", "unordered-queue");
+      Set.of("register", "cas-register", "fifo-queue", "unordered-queue");
 
   /** Knossos's stack depth grows with the history. */
   private static final long STACK_BYTES = 256L << 20;
@@ -62,7 +62,6 @@ public final class Knossos {
                 model   (case model
                           "register"        (knossos.model/register initial)
                           "cas-register"    (knossos.model/cas-register initial)
-                          "mutex"           (knossos.model/mutex)
                           "fifo-queue"      (knossos.model/fifo-queue)
                           "unordered-queue" (knossos.model/unordered-queue))
                 history (knossos.history/parse-ops (clojure.edn/read-string history))

@@ -364,19 +364,7 @@ public class LinearizabilityCheck implements HistoryCheck {
     }
   }
 
-  /** A lock. */
-  public static final class Mutex extends LinearizabilityCheck {
-    public Mutex() {
-      super("mutex");
-    }
-  }
 
-  /** Texts that grow, by key. */
-  public static final class KvAppend extends LinearizabilityCheck {
-    public KvAppend() {
-      super("kv-append");
-    }
-  }
 
   /** A queue in order of age. */
   public static final class FifoQueue extends LinearizabilityCheck {

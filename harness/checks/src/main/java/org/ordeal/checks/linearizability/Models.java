@@ -2,14 +2,13 @@ package org.ordeal.checks.linearizability;
 
 import java.util.List;
 import java.util.Map;
-import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.linearizability.search.ObjectModel;
 
-/** The models by name: those of Ordeal, and those that other jars bring. */
+/** The models by name: registers, logs and queues. */
 public final class Models {
 
   /** By name: makes the model from that name and an initial value. */
@@ -19,8 +18,6 @@ public final class Models {
           "cas-register", (name, first) -> new RegisterModel(name, true, false, first),
           "cas-register-strict", (name, first) -> new RegisterModel(name, true, true, first),
           "log", (name, first) -> new LogModel(base(first)),
-          "mutex", (name, first) -> withoutInitial(new MutexModel(), first),
-          "kv-append", (name, first) -> withoutInitial(new KvAppendModel(), first),
           "fifo-queue", (name, first) -> withoutInitial(new QueueModel(name, true), first),
           "unordered-queue", (name, first) -> withoutInitial(new QueueModel(name, false), first));
 
@@ -28,11 +25,7 @@ public final class Models {
 
   /** All names, in alphabetical order. */
   public static Set<String> names() {
-    Set<String> names = new TreeSet<>(BUILT_IN.keySet());
-    for (SequentialModel model : ServiceLoader.load(SequentialModel.class)) {
-      names.add(model.name());
-    }
-    return names;
+    return new TreeSet<>(BUILT_IN.keySet());
   }
 
   /** The names of the models that have an operation, in alphabetical order. */
@@ -53,11 +46,6 @@ public final class Models {
     var builtIn = BUILT_IN.get(name);
     if (builtIn != null) {
       return builtIn.apply(name, initial);
-    }
-    for (SequentialModel candidate : ServiceLoader.load(SequentialModel.class)) {
-      if (candidate.name().equals(name)) {
-        return withoutInitial(new UserModel(candidate), initial);
-      }
     }
     throw new IllegalArgumentException(
         "there is no model " + name + "; there are " + String.join(", ", names()));

@@ -13,7 +13,7 @@
  *       cas-register-strict} does a failed cas say something: that the value differed at some
  *       moment of its run. A failed dequeue does not say that the queue was empty.
  *   <li>{@code info}, or no completion: it takes effect at one moment after its invocation, however
- *       late, or never. What only observes (read, get, max-offset) then says nothing. A cas takes
+ *       late, or never. What only observes (read, max-offset) then says nothing. A cas takes
  *       effect only where it meets its {@code from}; a dequeue removes some value, nobody knows
  *       which; an append gets whatever offset is the next.
  *   <li>A dequeue that completed with {@code null} found the queue empty at some moment of its run.
@@ -34,8 +34,6 @@
  *
  * <p>A failure is explained by a {@link org.ordeal.checks.linearizability.search.Counterexample}:
  * the first completion by which no order is left, and the fewest operations that show it.
- *
- * <p>{@link org.ordeal.checks.linearizability.SequentialModel} is for models of your own.
  */
 @NullMarked
 package org.ordeal.checks.linearizability;

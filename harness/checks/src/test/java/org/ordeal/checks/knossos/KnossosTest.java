@@ -138,14 +138,6 @@ class KnossosTest {
     assertThat(verdict("unordered-queue")).isEqualTo(Verdict.PASS);
   }
 
-  @Test
-  void shouldFindALockTakenTwice() throws IOException {
-    add(0, OperationType.INVOKE, "acquire", null);
-    add(0, OperationType.OK, "acquire", null);
-    add(1, OperationType.INVOKE, "acquire", null);
-    add(1, OperationType.OK, "acquire", null);
-    assertThat(verdict("mutex")).isEqualTo(Verdict.FAIL);
-  }
 
   @Test
   void shouldSayWhatKnossosCannotExpress() throws IOException {

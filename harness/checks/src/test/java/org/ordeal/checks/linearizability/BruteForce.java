@@ -79,16 +79,9 @@ final class BruteForce {
         }
       }
     }
-    return search(0, model.endsWith("queue") || model.equals("log") ? List.of() : initial());
+    return search(0, model.endsWith("queue") || model.equals("log") ? List.of() : "null");
   }
 
-  private Object initial() {
-    return switch (model) {
-      case "mutex" -> false;
-      case "kv-append" -> "";
-      default -> "null";
-    };
-  }
 
   private boolean search(long done, Object state) {
     int firstReturn = Integer.MAX_VALUE;
@@ -135,14 +128,8 @@ final class BruteForce {
         }
         yield when(matches, String.valueOf(pair.get(1)));
       }
-      case "acquire" -> when(state.equals(false), true);
-      case "release" -> when(state.equals(true), false);
-      case "get" -> when(!known || state.equals(result == null ? "" : result), state);
-      case "put" -> List.of(String.valueOf(argument));
       case "append" ->
-          model.equals("log")
-              ? append(state, Objects.requireNonNull(argument), known, result)
-              : List.of(state + String.valueOf(argument));
+          append(state, Objects.requireNonNull(argument), known, result);
       case "max-offset" ->
           when(!known || Objects.equals(result, (long) ((List<?>) state).size()), state);
       case "enqueue" -> List.of(with((List<?>) state, Objects.requireNonNull(argument)));

@@ -140,15 +140,7 @@ class EnginesAgreeTest {
     agree("cas-register-strict", seed);
   }
 
-  @Property(shrinking = ShrinkingMode.OFF, seed = SEED)
-  void shouldAgreeOnLocks(@ForAll long seed) {
-    agree("mutex", seed);
-  }
 
-  @Property(shrinking = ShrinkingMode.OFF, seed = SEED)
-  void shouldAgreeOnTextsThatGrow(@ForAll long seed) {
-    agree("kv-append", seed);
-  }
 
   @Property(shrinking = ShrinkingMode.OFF, seed = SEED)
   void shouldAgreeOnFifoQueues(@ForAll long seed) {

@@ -199,13 +199,7 @@ class SemanticsTest {
   void shouldBeFoundByName() {
     assertThat(HistoryChecks.byName())
         .containsKeys("linearizable-log", "linearizable-register", "linearizable-fifo-queue");
-    assertThat(Models.names()).contains("mutex", "kv-append", "test-counter");
+    assertThat(Models.names()).contains("cas-register", "fifo-queue", "log");
   }
 
-  @Test
-  void shouldCheckAModelFromAnotherJar() {
-    passes("test-counter", "0 invoke add 2\n0 ok add 2\n1 invoke get\n1 ok get 2");
-    fails("test-counter", "0 invoke add 2\n0 ok add 2\n1 invoke get\n1 ok get 1");
-    passes("test-counter", "0 invoke add 2\n0 info add 2\n1 invoke get\n1 ok get 0");
-  }
 }

@@ -28,8 +28,6 @@ final class Simulation {
   private final @Nullable Pending[] open;
   private final int[] processes;
   private @Nullable Object register;
-  private boolean held;
-  private String text = "";
   private long fresh;
   private int nextProcess;
 
@@ -150,11 +148,6 @@ final class Simulation {
               : dice < 4
                   ? new Pending("write", value())
                   : new Pending("cas", Arrays.asList(guess(), value()));
-      case "mutex" -> new Pending(dice < 3 ? "acquire" : "release", null);
-      case "kv-append" ->
-          dice < 3
-              ? new Pending("get", null)
-              : new Pending(dice < 5 ? "append" : "put", "v" + value());
       case "log" ->
           dice < 3
               ? new Pending("append", value())
@@ -192,23 +185,9 @@ final class Simulation {
           register = pair.get(1);
         }
       }
-      case "acquire" -> {
-        pending.effect = !held;
-        held = true;
-      }
-      case "release" -> {
-        pending.effect = held;
-        held = false;
-      }
-      case "get" -> pending.result = text.isEmpty() && random.nextBoolean() ? null : text;
-      case "put" -> text = String.valueOf(pending.argument);
       case "append" -> {
-        if (model.equals("log")) {
           pending.result = List.of((long) items.size(), Objects.requireNonNull(pending.argument));
           items.add(pending.argument);
-        } else {
-          text += pending.argument;
-        }
       }
       case "max-offset" -> pending.result = (long) items.size();
       case "enqueue" -> items.add(Objects.requireNonNull(pending.argument));

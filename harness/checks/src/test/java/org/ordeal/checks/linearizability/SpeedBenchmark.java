@@ -1,5 +1,6 @@
 package org.ordeal.checks.linearizability;
 
+import java.util.stream.IntStream;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -73,14 +74,7 @@ final class SpeedBenchmark {
   }
 
   private void print() {
-    List<Integer> etcd = new ArrayList<>();
-    for (int i = 0; i < known.size(); i++) {
-      if (known.get(i).model().equals("cas-register")) {
-        etcd.add(i);
-      } else {
-        print(name(i), median(decide[i]), median(total[i]));
-      }
-    }
+    List<Integer> etcd = IntStream.range(0, known.size()).boxed().toList();
     print("etcd-all", sum(decide, etcd), sum(total, etcd));
     int slowest = etcd.get(0);
     for (int i : etcd) {

@@ -10,7 +10,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.checks.CheckBudget;
-import org.ordeal.checks.delivery.DisplacementCheck;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.Explanation;
@@ -368,17 +367,6 @@ class LogExplanationsTest {
     assertExplained(result, AnomalyKind.LOST, explained, 1);
   }
 
-  @ParameterizedTest
-  @CsvSource({"b, 0", "c, 1"})
-  void shouldCompareTheReplicasOfARegistersQueue(String second, long differences)
-      throws IOException {
-    LogHistory history = new LogHistory().drain("n0", "a", "b").drain("n1", "a", second);
-    assertExplained(
-        new DisplacementCheck().check(history.source(), CheckBudget.standard()),
-        AnomalyKind.DIVERGENCE,
-        0,
-        differences);
-  }
 
   @ParameterizedTest
   @CsvSource({"leader, 2000, 1", "follower, 2000, 0", "leader, 11000, 0"})

@@ -62,7 +62,7 @@ public final class CheckCommand extends Subcommand {
       paramLabel = "M",
       description =
           "register, cas-register, cas-register-strict (a failed cas says that the value differed),"
-              + " mutex, kv-append, fifo-queue, unordered-queue, log, or one of your own. Not"
+              + " fifo-queue, unordered-queue or log. Not"
               + " needed for a run.")
   private @Nullable String model;
 

@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.ordeal.checks.delivery.DisplacementCheck;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.OperationType;
@@ -412,24 +411,6 @@ final class Plants {
               cluster.done("write", REGISTER, 1_000L, 1_000L);
               cluster.done("write", REGISTER, 1_001L, 1_001L);
               cluster.done("read", REGISTER, null, 1_000L);
-            }),
-        new Plant(
-            "cas-register",
-            "linearizable-cas-register",
-            AnomalyKind.NOT_LINEARIZABLE,
-            cluster -> {
-              cluster.done("write", REGISTER, 1_000L, 1_000L);
-              cluster.done("cas", REGISTER, List.of(1_001L, 0L), List.of(1_001L, 0L));
-            }),
-        new Plant(
-            "cas-register",
-            "displacement",
-            AnomalyKind.INCONSISTENT_OFFSET,
-            cluster -> {
-              Client client = cluster.new Client();
-              client.invoke("read", REGISTER, null, null);
-              client.end(
-                  OperationType.INFO, null, DisplacementCheck.DISPLACED + "acknowledged at 3");
             }),
         new Plant(
             "churn",

@@ -47,7 +47,6 @@ final class SimulatedLoad {
           case "batch" -> load.batches();
           case "replica-reads" -> load.replicaReads();
           case "register" -> new SimulatedRegisters(load).groupOffsets();
-          case "cas-register" -> new SimulatedRegisters(load).inQueues();
           case "churn" -> load.names();
           case "queue" -> new SimulatedDelivery(load).committedOffsets();
           case "orderly" -> new SimulatedDelivery(load).orderly();

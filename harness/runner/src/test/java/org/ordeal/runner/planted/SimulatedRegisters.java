@@ -9,10 +9,9 @@ import org.ordeal.history.OperationType;
 import org.ordeal.runner.planted.SimulatedCluster.Answer;
 import org.ordeal.runner.planted.SimulatedCluster.Client;
 
-/** Registers, and the clients that use them: committed offsets, and commands in a queue. */
+/** Registers, and the clients that use them: committed offsets. */
 final class SimulatedRegisters {
 
-  private static final int VALUES = 3;
 
   private final SimulatedLoad load;
   private final SimulatedCluster cluster;
@@ -52,41 +51,5 @@ final class SimulatedRegisters {
     return () -> {};
   }
 
-  Runnable inQueues() {
-    load.mayLosePower(() -> {});
-    load.clients(3, this::command);
-    return () -> {};
-  }
 
-  private void command(Client client, String queue, Runnable then) {
-    String register = queue + "/register-0";
-    String f = List.of("read", "write", "cas").get(random.nextInt(3));
-    long from = random.nextInt(VALUES);
-    long to = random.nextInt(VALUES);
-    @Nullable Object asked =
-        switch (f) {
-          case "read" -> null;
-          case "write" -> to;
-          default -> List.of(from, to);
-        };
-    String text = String.join("~", f, "register-0", "" + from, "" + to, client.uniqueValue());
-    cluster.write(
-        client,
-        f,
-        register,
-        asked,
-        () -> {
-          cluster.append(queue, text);
-          Long before = held.get(register);
-          if (f.equals("read")) {
-            return Answer.ok(before);
-          }
-          if (f.equals("cas") && (before == null || before != from)) {
-            return new Answer(OperationType.FAIL, asked, "the register held " + before);
-          }
-          held.put(register, to);
-          return Answer.ok(asked);
-        },
-        _ -> then.run());
-  }
 }

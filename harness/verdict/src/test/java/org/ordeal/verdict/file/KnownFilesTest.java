@@ -111,7 +111,7 @@ class KnownFilesTest {
       value = {
         "txn | Elle checks transactions",
         "jump | jump belongs to no model",
-        "acquire | acquire belongs to mutex"
+        "enqueue | enqueue belongs to fifo-queue"
       })
   void shouldNameTheModelThatIsMissing(String f, String advice, @TempDir Path directory)
       throws IOException {

@@ -46,7 +46,6 @@ public final class FrontierEngine {
   private final RemainingBudget limits;
 
   private final int[] events;
-  private final boolean foresight;
   private final Kind[] kinds;
   private final int[] kindOf;
 
@@ -81,12 +80,11 @@ public final class FrontierEngine {
   private final int[] triedIn;
 
   private FrontierEngine(
-      Partition partition, Automaton automaton, boolean foresight, RemainingBudget limits) {
+      Partition partition, Automaton automaton, RemainingBudget limits) {
     this.partition = partition;
     this.automaton = automaton;
     this.limits = limits;
     this.events = partition.events();
-    this.foresight = foresight;
     this.kindOf = new int[partition.size];
     this.kinds = numberKinds();
     this.triedIn = new int[kinds.length];
@@ -133,20 +131,10 @@ public final class FrontierEngine {
 
   /** Decides by the frontier; {@code unknown} where the limits do not suffice. */
   public static Decision decide(Partition partition, RemainingBudget limits) {
-    return decide(partition, true, limits);
-  }
-
-  /**
-   * Decides by the frontier.
-   *
-   * @param foresight whether states from which no way leads on are left out at once, which is
-   *     faster; without it the configurations of a failure are all that were possible until then
-   */
-  static Decision decide(Partition partition, boolean foresight, RemainingBudget limits) {
     FrontierEngine engine = null;
     try {
       Automaton automaton = partition.model.automaton(partition, limits);
-      engine = new FrontierEngine(partition, automaton, foresight, limits);
+      engine = new FrontierEngine(partition, automaton, limits);
       return engine.run();
     } catch (RemainingBudget.Exceeded e) {
       return Decision.unknown(NAME, e.reason());
@@ -209,10 +197,7 @@ public final class FrontierEngine {
           crashed(row);
         }
       } else {
-        if (foresight) {
-          automaton.advance(position);
-        }
-        if (!complete(row)) {
+                if (!complete(row)) {
           return failure(row, position);
         }
       }
