@@ -27,5 +27,12 @@
       <artifactId>pebble</artifactId>
       <version>${pebble.version}</version>
     </dependency>
+    <dependency>
+      <groupId>org.ordeal</groupId>
+      <artifactId>ordeal-history</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

@@ -27,6 +27,13 @@
       <groupId>org.ordeal</groupId>
       <artifactId>ordeal-reports</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.ordeal</groupId>
+      <artifactId>ordeal-history</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

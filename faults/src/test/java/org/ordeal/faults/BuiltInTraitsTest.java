@@ -26,7 +26,7 @@ class BuiltInTraitsTest {
   }
 
   @Test
-  void shouldGiveOlderRunsTheSameTraits() {
+  void shouldAgreeWithTheTraitsThatTestsUse() {
     assertThat(FaultRegistry.all())
         .filteredOn(fault -> !OlderFaults.traits(fault.name(), Map.of()).has(Trait.UNKNOWN))
         .hasSize(25)

@@ -29,29 +29,6 @@ final class Failures implements IParameterExceptionHandler, IExecutionExceptionH
   /** Words of a command line that need the detection benchmark, which is a plug-in. */
   private static final Pattern DETECTION = Pattern.compile("detect|(--[a-z-]+=)?mutant:.*");
 
-  /** The command lines that have taken the place of those of version 1. */
-  private static final Map<String, String> FORMER =
-      Map.of(
-          "ordeal serve",
-          "ordeal show",
-          "ordeal report",
-          "ordeal show RUN --rewrite",
-          "ordeal replay",
-          "ordeal reproduce RUN --once",
-          "ordeal reproduce --time",
-          "ordeal reproduce --budget",
-          "ordeal list",
-          "ordeal help TOPIC",
-          "ordeal smoke",
-          "ordeal test",
-          "ordeal compare",
-          "ordeal gate --baseline",
-          "ordeal conformance --record",
-          "ordeal dev record",
-          "ordeal detect",
-          "ordeal dev detect",
-          "ordeal images",
-          "ordeal dev images");
 
   private final PrintWriter err;
   private final List<String> arguments;
@@ -71,15 +48,6 @@ final class Failures implements IParameterExceptionHandler, IExecutionExceptionH
     if (failure instanceof UnmatchedArgumentException unmatched
         && !unmatched.getUnmatched().isEmpty()) {
       String word = unmatched.getUnmatched().getFirst();
-      String called = command.getCommandSpec().qualifiedName() + " " + word.split("=", 2)[0];
-      String now =
-          called.equals("ordeal cluster " + word)
-                  && FaultRegistry.all().stream().anyMatch(fault -> fault.name().equals(word))
-              ? "ordeal cluster inject %s[:TARGET][@NAME=VALUE]".formatted(word)
-              : FORMER.get(called);
-      if (now != null) {
-        return handle(new UsageException("'%s' is now '%s'.".formatted(called, now)));
-      }
       if (command.getCommandName().equals("dev") && lacksDetection(word)) {
         return handle(noDetection(word));
       }

@@ -1,5 +1,12 @@
 package org.ordeal.cli;
 
+import org.ordeal.history.Doubt;
+import org.ordeal.model.run.RunEvidence;
+import org.ordeal.model.store.RunDirectory;
+import org.ordeal.model.run.SampleRuns;
+import org.ordeal.model.run.Promise;
+import org.ordeal.model.run.RunSpec;
+import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
@@ -318,7 +325,7 @@ class BadInputTest {
     Files.writeString(
         info,
         Files.readString(info)
-            .replace("\"properties\": {}", "\"properties\": {\"secretKey\": \"***\"}"));
+            .replace("\"properties\" : { }", "\"properties\": {\"secretKey\": \"***\"}"));
     Files.writeString(
         run.resolve("executed.json"), "{\"seed\": 5, \"durationMillis\": 5000, \"faults\": []}");
 
@@ -347,9 +354,9 @@ class BadInputTest {
   @Test
   void shouldNotPassAStoredRunThatWasNotCarriedThroughOrIsCutShort() throws IOException {
     Path run = storedRun(SOUND);
-    Files.delete(run.resolve("results.json"));
+    Files.delete(run.resolve("evidence.json"));
     assertThat(ordeal("check", run.toString())).isEqualTo(2);
-    assertThat(out.toString()).contains("has no results.json");
+    assertThat(out.toString()).contains("has no evidence.json");
 
     Path cut = storedRun(SOUND + "{\"index\":6,\"time\":70,\"pro");
     assertThat(ordeal("check", cut.toString())).isEqualTo(2);
@@ -359,11 +366,8 @@ class BadInputTest {
   @Test
   void shouldNotPassAStoredRunThatProvedNothing() throws IOException {
     Path run = storedRun(SOUND);
-    Files.writeString(
-        run.resolve("results.json"),
-        RESULTS
-            .replace("\"pass\"", "\"unknown\"")
-            .replace("Every promise held.", "The run proves nothing: A fault left no evidence."));
+    Doubt doubt = new Doubt(Doubt.Kind.HARNESS, "A fault left no evidence.");
+    new RunDirectory(run).write(RunEvidence.of(List.of(), List.of(doubt)));
     assertThat(ordeal("check", run.toString())).isEqualTo(2);
     out.getBuffer().setLength(0);
     assertThat(ordeal("check", run.toString(), "--json")).isEqualTo(2);
@@ -415,13 +419,6 @@ class BadInputTest {
     assertThat(run("--topology", "single", "--conf", conf.toString(), "--dry-run")).isZero();
   }
 
-  private static final String RESULTS =
-      """
-      {"verdict": "pass", "exitCode": 0, "reason": "Every promise held.", "attempted": 1,
-       "acknowledged": 1, "weaker": 0, "failed": 0, "indeterminate": 0, "lost": 0,
-       "unreadable": 0, "duplicated": 0, "recovered": 0, "unexpected": 0, "divergent": 0,
-       "unrecovered": [], "unavailability": [], "checks": {}, "faults": []}
-      """;
 
   private static final String SENT =
       """
@@ -452,18 +449,10 @@ class BadInputTest {
 
   private Path storedRun(String history) throws IOException {
     Path run = Files.createTempDirectory(store, "run");
-    Files.writeString(
-        run.resolve("run.json"),
-        """
-        {"command": ["ordeal", "run"], "ordealVersion": "development", "javaVersion": "25",
-         "workload": "durability", "system": "reference", "systemDigest": "", "topology": "dledger",
-         "flush": "sync", "runtime": "process", "seed": 5, "promise": "Keeps everything.",
-         "startedAt": "2026-01-01T00:00:00Z", "machine": {},
-         "options": {"nodes": 3, "groups": 1, "nameservers": 1, "clients": 1, "rate": 100,
-           "recoveryMillis": 1000, "require": "documented", "properties": {},
-           "promiseKeeps": true}}
-        """);
-    Files.writeString(run.resolve("results.json"), RESULTS);
+    RunSpec spec = RunSpec.of("durability").withSeed(5).withRate(100);
+    Promise keeps = new Promise(true, false, Set.of(), "Keeps everything.");
+    new RunDirectory(run).write(SampleRuns.info(spec, keeps, "durability", "availability"));
+    new RunDirectory(run).write(RunEvidence.of(List.of(), List.of()));
     Files.writeString(run.resolve("history.jsonl"), history, StandardCharsets.UTF_8);
     return run;
   }

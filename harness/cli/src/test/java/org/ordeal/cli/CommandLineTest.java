@@ -256,21 +256,6 @@ class CommandLineTest {
             "Common options:", "--system=", "--faults=", "More options:", "--clients=");
   }
 
-  @ParameterizedTest
-  @CsvSource({
-    "serve --port 1, ordeal show",
-    "report store/latest, ordeal show RUN --rewrite",
-    "replay store/latest --dry-run, ordeal reproduce RUN --once",
-    "reproduce store/latest --time=5m, ordeal reproduce --budget",
-    "reproduce known-bugs, ordeal run --bug all",
-    "reproduce rocketmq-2706, ordeal run --bug rocketmq-2706",
-    "list faults, ordeal help TOPIC",
-    "cluster power-loss all, ordeal cluster inject power-loss"
-  })
-  void shouldNameTheSuccessorOfAnOldCommand(String old, String successor) {
-    assertThat(ordeal(old.split(" "))).isEqualTo(64);
-    assertThat(err.toString()).hasLineCount(1).contains("is now '" + successor);
-  }
 
   @ParameterizedTest
   @CsvSource({

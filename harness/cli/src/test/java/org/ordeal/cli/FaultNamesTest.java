@@ -26,7 +26,6 @@ class FaultNamesTest {
           "FaultColumn",
           "LaggingReplicas",
           "MatrixCell",
-          "OlderFaults",
           "TestCluster",
           "Variants");
 

@@ -66,7 +66,7 @@ class HistoriesDocumentTest {
 
   @Test
   void shouldHaveAnExampleForEachFormat() throws IOException {
-    assertThat(examples()).hasSize(4);
+    assertThat(examples()).hasSize(3);
   }
 
   @Test

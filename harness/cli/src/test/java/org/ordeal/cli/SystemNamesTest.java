@@ -38,8 +38,6 @@ class SystemNamesTest {
           String.join(
               "|",
               "Provider\\.java$",
-              // Runs of earlier versions stored a name and no traits.
-              "/OlderRuns\\.java$",
               // These read container images and shell commands, which have the same words.
               "/lint/(container|deployment)/",
               // The key under which the reference broker's answers are recorded.

@@ -43,9 +43,8 @@ public record CheckResult(
     counts = Map.copyOf(counts);
     anomalies = List.copyOf(anomalies);
     details = Map.copyOf(details);
-    // Documents of earlier versions have none.
-    explanations = explanations == null ? List.of() : List.copyOf(explanations);
-    occurrences = occurrences == null ? List.of() : List.copyOf(occurrences);
+    explanations = List.copyOf(explanations);
+    occurrences = List.copyOf(occurrences);
     assert explainsNoMore(counts, explanations) : check + ": " + counts + ", " + explanations;
   }
 

@@ -13,38 +13,24 @@ public record Doubt(Kind kind, String sentence) {
   @EnumNaming(KebabCaseStrategy.class)
   public enum Kind {
     /** A planned fault left no evidence that it was in force. */
-    FAULT_WITHOUT_EVIDENCE(true),
+    FAULT_WITHOUT_EVIDENCE,
     /** A check ran out of its budget or could not judge. */
-    UNDECIDED_CHECK(true),
+    UNDECIDED_CHECK,
     /** Too little was acknowledged, consumed or committed for a promise to be at stake. */
-    NOTHING_AT_STAKE(false),
+    NOTHING_AT_STAKE,
     /** The system was saturated by the load before its first fault. */
-    SATURATED(false),
+    SATURATED,
     /** Most sends failed, or work of one kind stood still, with no fault in force. */
-    NOT_SERVING(true),
+    NOT_SERVING,
     /** A fault could not be lifted. */
-    NOT_HEALED(false),
+    NOT_HEALED,
     /** The queues were not read to their end, for a reason of the harness. */
-    NOT_DRAINED(false),
+    NOT_DRAINED,
     /** The history lacks operations that the clients had counted. */
-    INCOMPLETE_HISTORY(false),
+    INCOMPLETE_HISTORY,
     /** The fault disk cannot imitate what a real disk does here. */
-    NOT_IMITATED(false),
+    NOT_IMITATED,
     /** The harness or its machine failed. */
-    HARNESS(false);
-
-    private final boolean derived;
-
-    Kind(boolean derived) {
-      this.derived = derived;
-    }
-
-    /**
-     * Returns whether each judgement of the run finds doubts of this kind anew, in the results of
-     * the checks and the evidence of the faults. They are not carried over from an earlier one.
-     */
-    public boolean derived() {
-      return derived;
-    }
+    HARNESS
   }
 }

@@ -195,9 +195,7 @@ public record EventFormat(Operation operation, String source, long line) {
         new Fault(
             operation.f(),
             number("number").orElse(0L).intValue(),
-            value().containsKey("traits")
-                ? FaultTraits.ofLabels(names("traits"))
-                : OlderFaults.traits(operation.f(), map("attributes")),
+            FaultTraits.ofLabels(names("traits")),
             FaultTarget.named(text("target")).orElse(FaultTarget.TOLD),
             names("nodes"),
             map("attributes"),

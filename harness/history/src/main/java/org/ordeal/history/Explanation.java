@@ -80,9 +80,6 @@ public record Explanation(
    */
   public record Candidate(LossCause cause, String fault, int number, Copies copies) {
 
-    public Candidate {
-      copies = copies == null ? Copies.UNKNOWN : copies; // earlier versions measured nothing
-    }
 
     /**
      * Finds the record of this fault.

@@ -1,5 +1,6 @@
 package org.ordeal.history;
 
+import java.util.Objects;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
@@ -36,7 +37,7 @@ public record FaultRecord(
     nodes = List.copyOf(nodes);
     attributes = Map.copyOf(attributes);
     evidence = List.copyOf(evidence);
-    traits = traits == null ? OlderFaults.traits(fault, attributes) : traits;
+    Objects.requireNonNull(traits, "a fault has no traits");
   }
 
   /** Returns the observations of a fact, in order of time. */

@@ -22,8 +22,6 @@ public record Note(Kind kind, String sentence) {
     SATURATED,
     /** A setting that the harness added, or that no version of the system is known to have. */
     SETTING,
-    /** The cluster had served other runs before; only runs of earlier versions have this. */
-    REUSED_CLUSTER,
     /** The cluster was given up before the last round of its series. */
     SERIES_ENDED,
     /** The cluster may be safer than the one that the files of {@code --like} describe. */

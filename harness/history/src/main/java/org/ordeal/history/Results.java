@@ -1,5 +1,6 @@
 package org.ordeal.history;
 
+import java.util.Objects;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.util.Comparator;
@@ -46,12 +47,11 @@ public record Results(
     unavailability = List.copyOf(unavailability);
     checks = Map.copyOf(checks);
     faults = List.copyOf(faults);
-    // Documents of earlier versions have none of these.
-    failures = failures == null ? List.of() : List.copyOf(failures);
-    doubts = doubts == null ? List.of() : List.copyOf(doubts);
-    notes = notes == null ? List.of() : List.copyOf(notes);
-    obligations = obligations == null ? Obligations.NONE : obligations;
-    proven = proven == null ? List.of() : List.copyOf(proven);
+    failures = List.copyOf(failures);
+    doubts = List.copyOf(doubts);
+    notes = List.copyOf(notes);
+    Objects.requireNonNull(obligations, "the results have no obligations");
+    proven = List.copyOf(proven);
   }
 
   /**
@@ -191,8 +191,7 @@ public record Results(
 
     public Failure {
       anomalies = Map.copyOf(anomalies);
-      // Documents of earlier versions have none.
-      unrecovered = unrecovered == null ? List.of() : List.copyOf(unrecovered);
+      unrecovered = List.copyOf(unrecovered);
     }
 
     /** Makes one of messages or of a check. */

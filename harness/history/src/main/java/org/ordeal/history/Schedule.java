@@ -100,7 +100,8 @@ public record Schedule(
       attributes = Map.copyOf(attributes);
       // Absent in a schedule that means names literally.
       roles = List.copyOf(Objects.requireNonNullElse(roles, List.of()));
-      traits = traits == null ? OlderFaults.traits(String.valueOf(fault), attributes) : traits;
+      // Absent in a hand-written schedule.
+traits = Objects.requireNonNullElse(traits, FaultTraits.UNKNOWN);
     }
 
     /** An entry that the clock starts, on nodes of exactly these names; its traits are unknown. */

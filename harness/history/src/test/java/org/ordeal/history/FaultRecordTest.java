@@ -1,5 +1,6 @@
 package org.ordeal.history;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -34,14 +35,9 @@ class FaultRecordTest {
   }
 
   @Test
-  void shouldReadTheRecordsOfOlderRuns() throws IOException {
-    FaultRecord builtIn = json.readValue(stored("power-loss", "all"), FaultRecord.class);
-    FaultRecord plugIn = json.readValue(stored("gc-pause", "rack"), FaultRecord.class);
-
-    assertThat(builtIn.traits().dropsUnsynced()).isTrue();
-    assertThat(builtIn.target()).isEqualTo(FaultTarget.ALL);
-    assertThat(plugIn.traits()).isEqualTo(FaultTraits.UNKNOWN);
-    assertThat(plugIn.target()).isEqualTo(FaultTarget.TOLD);
+  void shouldNotGuessTheTraitsOfARecordThatHasNone() {
+    assertThatThrownBy(() -> json.readValue(stored("power-loss", "all"), FaultRecord.class))
+        .hasMessageContaining("has no traits");
   }
 
   @Test

@@ -86,7 +86,7 @@ public final class Judge {
   }
 
   private static RunEvidence unfinished() {
-    String why = "The run has no results.json: it ended before its queues were read.";
+    String why = "The run has no evidence.json: it ended before its queues were read.";
     return RunEvidence.of(List.of(), List.of(new Doubt(Doubt.Kind.NOT_DRAINED, why)));
   }
 

@@ -1,5 +1,7 @@
 package org.ordeal.verdict;
 
+import org.ordeal.history.OlderFaults;
+import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -20,6 +22,8 @@ import org.ordeal.model.store.RunDirectory;
 /** Judges two stored runs, each with a loss in a fail-over, under faults of different traits. */
 class JudgeOfTraitsTest {
 
+  private static final String ON_N0 = "\"nodes\" ?: ?\\[ ?\"n0\" ?]";
+
   @TempDir private Path scratch;
 
   @ParameterizedTest
@@ -39,7 +43,7 @@ class JudgeOfTraitsTest {
   }
 
   @Test
-  void shouldLeaveALossOpenUnderAPlugInOfAnOlderRun() throws IOException {
+  void shouldLeaveALossOpenUnderAPlugInWithoutTraits() throws IOException {
     assertThat(judge("gc-pause", text -> text).verdict()).isEqualTo(Verdict.UNKNOWN);
   }
 
@@ -47,7 +51,7 @@ class JudgeOfTraitsTest {
   void shouldLeaveItOpenAlsoWhereThePromiseWasToKeep() throws IOException {
     Results results =
         judge(
-            "gc-pause", text -> text.replace("\"promiseKeeps\": false", "\"promiseKeeps\": true"));
+            "gc-pause", text -> text.replace("\"keeps\" : false", "\"keeps\" : true"));
 
     assertThat(results.verdict()).isEqualTo(Verdict.UNKNOWN);
   }
@@ -60,8 +64,8 @@ class JudgeOfTraitsTest {
         judge(
             "gc-pause",
             text ->
-                text.replace("documented", requirement)
-                    .replace("\"promiseKeeps\": false", "\"promiseKeeps\": " + keeps));
+                text.replace("documented", requirement).replace("\"waived\" : false", "\"waived\" : " + !keeps)
+                    .replace("\"keeps\" : false", "\"keeps\" : " + keeps));
 
     assertThat(results.verdict()).as(results.reason()).isEqualTo(verdict);
   }
@@ -72,18 +76,11 @@ class JudgeOfTraitsTest {
     Results results =
         judge(
             "gc-pause",
-            text -> withoutFailOver(text).replace("\"nodes\": [\"n0\"]", "\"nodes\": [\"n2\"]"));
+            text -> withoutFailOver(text).replaceAll(ON_N0, "\"nodes\": [\"n2\"]"));
 
     assertThat(results.verdict()).as(results.reason()).isEqualTo(Verdict.FAIL);
   }
 
-  @Test
-  void shouldKnowTheBuiltInFaultsOfAnOlderRun() throws IOException {
-    Results results = judge("gc-pause", text -> text.replace("gc-pause", "pause"));
-
-    assertThat(results.verdict()).as(results.reason()).isEqualTo(Verdict.PASS);
-    assertThat(results.reason()).startsWith("n0 was frozen from 5.0 to 30.1 s.");
-  }
 
   @Test
   void shouldPreferStoredTraitsToThoseOfTheName() throws IOException {
@@ -96,7 +93,8 @@ class JudgeOfTraitsTest {
   @ParameterizedTest
   @ValueSource(strings = {"latency", "bandwidth", "slow-fsync", "disk-slow", "disk-full", "pause"})
   void shouldPermitALossInAFailOverWhateverFaultCausedIt(String fault) throws IOException {
-    Results results = judge("latency", text -> text.replace("latency", fault));
+    String traits = String.join("\",\"", OlderFaults.traits(fault, Map.of()).labels());
+Results results = judge("latency", text -> text.replace("latency", fault).replace("slows-network", traits));
 
     assertThat(results.verdict()).as(results.reason()).isEqualTo(Verdict.PASS);
     assertThat(results.reason()).contains("This is permitted");
@@ -113,7 +111,7 @@ class JudgeOfTraitsTest {
   @Test
   void shouldNotBlameTheLatencyOfAClientForAFailOver() throws IOException {
     Results results =
-        judge("latency", text -> text.replace("\"nodes\":[\"n0\"]", "\"nodes\":[\"c0\"]"));
+        judge("latency", text -> text.replaceAll(ON_N0, "\"nodes\":[\"c0\"]"));
 
     assertThat(results.verdict()).isEqualTo(Verdict.FAIL);
   }
@@ -124,17 +122,14 @@ class JudgeOfTraitsTest {
         .replaceAll("(\"n1\",[^}\n]*\"role\": ?)\"\\w+\"", "$1\"follower\"");
   }
 
-  /** Adds a trait to the fault's events and to its record. */
+  /** Sets the trait in the fault's events and in its record. */
   private static UnaryOperator<String> declaring(String trait) {
-    String list = "[\"" + trait + "\"]";
-    return text ->
-        text.replace("\"stage\":", "\"traits\": " + list + ", \"stage\":")
-            .replace("\"took\":", "\"traits\": {\"effects\": " + list + "}, \"took\":");
+    return text -> text.replaceAll("\\[ ?\"unknown\" ?]", "[\"" + trait + "\"]");
   }
 
   private Results judge(String name, UnaryOperator<String> change) throws IOException {
     Path stored = Path.of("src/test/resources/org/ordeal/verdict/traits", name);
-    for (String file : List.of("run.json", "results.json", "history.jsonl")) {
+    for (String file : List.of("run.json", "evidence.json", "history.jsonl")) {
       Files.writeString(
           scratch.resolve(file), change.apply(Files.readString(stored.resolve(file))));
     }

@@ -144,27 +144,14 @@ class JudgeTest {
   void shouldKeepADoubtThatNoCheckCanClear() throws IOException {
     Path run = healthy();
     assertThat(judge(run, CheckBudget.standard()).verdict()).isEqualTo(Verdict.PASS);
-    doubt(run, new Doubt(Doubt.Kind.HARNESS, "The machine's disk was full."));
+    Doubt full = new Doubt(Doubt.Kind.HARNESS, "The machine's disk was full.");
+new RunDirectory(run).write(RunEvidence.of(List.of(), List.of(full)));
     Results judgement = judge(run, CheckBudget.standard());
     assertThat(judgement.verdict()).isEqualTo(Verdict.UNKNOWN);
     assertThat(judgement.reason()).contains("The machine's disk was full.");
   }
 
-  @Test
-  void shouldClearTheDoubtOfACheckThatNowDecides() throws IOException {
-    Path run = healthy();
-    doubt(run, new Doubt(Doubt.Kind.UNDECIDED_CHECK, "durability: out of time."));
-    assertThat(judge(run, CheckBudget.standard()).verdict()).isEqualTo(Verdict.PASS);
-  }
 
-  @Test
-  void shouldNotPassAnUnknownRunOfAVersionThatStoredNoDoubts() throws IOException {
-    Path run = healthy();
-    doubt(run);
-    Results judgement = judge(run, CheckBudget.ofTime(Duration.ofSeconds(30)));
-    assertThat(judgement.verdict()).isEqualTo(Verdict.UNKNOWN);
-    assertThat(judgement.reason()).contains("because of something");
-  }
 
   @Test
   void shouldNotPassAHistoryThatLacksTheDrainOfAReplica() throws IOException {
@@ -187,7 +174,8 @@ class JudgeTest {
   @Test
   void shouldTakeEvidenceAndNotEarlierResults() throws IOException {
     Path run = healthy();
-    doubt(run, new Doubt(Doubt.Kind.HARNESS, "Only the results say so."));
+    Files.delete(run.resolve("evidence.json"));
+Documents.write(run.resolve("results.json"), judge(run, CheckBudget.standard()));
     new RunDirectory(run).write(evidence(5, List.of()));
     assertThat(judge(run, CheckBudget.standard()).verdict()).isEqualTo(Verdict.PASS);
 
@@ -205,7 +193,7 @@ class JudgeTest {
     assertThat(judge(run, CheckBudget.standard()).verdict()).isEqualTo(Verdict.UNKNOWN);
 
     Files.move(run.resolve("aside"), run.resolve("history.jsonl"));
-    Files.delete(run.resolve("results.json"));
+    Files.delete(run.resolve("evidence.json"));
     assertThat(judge(run, CheckBudget.standard()).verdict()).isEqualTo(Verdict.UNKNOWN);
   }
 
@@ -248,8 +236,7 @@ class JudgeTest {
     lines.add(line(lines.size(), 9, "invoke", "drain-end", "null"));
     lines.add(line(lines.size(), 9, "ok", "drain-end", "[0, 5]"));
     Files.write(run.resolve("history.jsonl"), lines);
-    Results before = new RunDirectory(run).readResults();
-    write(run, before, Verdict.PASS, List.of());
+    new RunDirectory(run).write(evidence(5, List.of()));
     return run;
   }
 
@@ -258,29 +245,7 @@ class JudgeTest {
         .formatted(index, (index + 1) * 1_000_000L, process, type, f, value);
   }
 
-  private static void doubt(Path run, Doubt... doubts) throws IOException {
-    write(run, new RunDirectory(run).readResults(), Verdict.UNKNOWN, List.of(doubts));
-  }
 
-  private static void write(Path run, Results before, Verdict verdict, List<Doubt> doubts)
-      throws IOException {
-    Documents.write(
-        run.resolve("results.json"),
-        new Results(
-            verdict,
-            verdict.exitCode(),
-            "because of something",
-            before.messages(),
-            Obligations.NONE,
-            List.of(),
-            List.of(),
-            List.of(),
-            Map.of(),
-            List.of(),
-            List.of(),
-            doubts,
-            List.of()));
-  }
 
   private Path copy(String name) throws IOException {
     Path from = Path.of("src/test/resources/org/ordeal/verdict/runs", name);

@@ -1,5 +1,11 @@
 package org.ordeal.verdict;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import org.ordeal.model.configuration.Topology;
+import org.ordeal.model.configuration.Flush;
+import org.ordeal.model.failure.UsageException;
+import org.ordeal.model.run.RunSpec;
+import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.ordeal.history.Verdict.FAIL;
 
@@ -297,15 +303,14 @@ class WaiversTest {
 
   private void begin(String topology, String flush, int size, String properties)
       throws IOException {
-    Files.writeString(
-        directory.resolve("run.json"),
-        """
-        {"command":["ordeal"],"ordealVersion":"1","javaVersion":"25","workload":"durability",
-         "system":"rocketmq:5.5.0","systemDigest":"ab","topology":"%s","flush":"%s","machine":{},
-         "runtime":"process","promise":"It may lose.","startedAt":"2026-12-26T10:00:01.000Z",
-         "options":{"checks":["durability","%s"],"nodes":%d,"promiseKeeps":false,"properties":{%s}}}
-        """
-            .formatted(topology, flush, check, size, properties));
+    RunSpec.Cluster cluster =
+        new RunSpec.Cluster(
+            UsageException.parse("topology", Topology.class, topology),
+            UsageException.parse("flush", Flush.class, flush), size, 1, 3, "process",
+            new ObjectMapper().readerForMapOf(String.class).<Map<String, String>>readValue("{" + properties + "}"));
+    RunSpec spec = RunSpec.of("durability").withSystem("rocketmq:5.5.0").withCluster(cluster);
+    Promise mayLose = new Promise(false, false, Set.of(), "It may lose.");
+    new RunDirectory(directory).write(SampleRuns.info(spec, mayLose, "durability", check));
     nodes = size;
     for (int i = 0; i < size; i++) {
       role("n" + i, i == 0 ? BrokerRole.LEADER : BrokerRole.FOLLOWER);

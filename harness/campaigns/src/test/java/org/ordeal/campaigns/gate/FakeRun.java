@@ -46,7 +46,7 @@ import org.ordeal.model.run.FaultRequest;
 import org.ordeal.model.run.Promise;
 import org.ordeal.model.run.RunInfo;
 import org.ordeal.model.run.RunSpec;
-import org.ordeal.model.store.OlderRuns;
+import org.ordeal.model.run.SampleRuns;
 import org.ordeal.model.store.RunDirectory;
 
 /**
@@ -337,7 +337,7 @@ final class FakeRun {
             .withRequirement(requirement)
             .withSeed(seed),
         digest,
-        OlderRuns.traits(system),
+        SampleRuns.traits(system),
         RunInfo.Setup.of(Map.of()),
         RunInfo.Criteria.of(
             new Promise(

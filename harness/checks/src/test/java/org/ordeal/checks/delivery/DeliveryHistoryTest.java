@@ -150,8 +150,8 @@ class DeliveryHistoryTest {
   void shouldExplainACommittedMessageThatAFaultTook(@TempDir Path directory) throws IOException {
     String fault =
         """
-        {"process":"nemesis","type":"invoke","f":"power-loss","value":{"stage":"inject"}}
-        {"process":"nemesis","type":"info","f":"power-loss","value":{"stage":"healed"}}
+        {"process":"nemesis","type":"invoke","f":"power-loss","value":{"traits":["ends-process","drops-unsynced"],"stage":"inject"}}
+        {"process":"nemesis","type":"info","f":"power-loss","value":{"traits":["ends-process","drops-unsynced"],"stage":"healed"}}
         """;
     String drained = drained("n0", "[]", 0);
     TransactionCheck check = new TransactionCheck();
@@ -199,8 +199,8 @@ class DeliveryHistoryTest {
       String found, long inLog, @TempDir Path directory) throws IOException {
     String fault =
         """
-        {"process":"nemesis","type":"invoke","f":"power-loss","value":{"stage":"inject"}}
-        {"process":"nemesis","type":"info","f":"power-loss","value":{"stage":"healed"}}
+        {"process":"nemesis","type":"invoke","f":"power-loss","value":{"traits":["ends-process","drops-unsynced"],"stage":"inject"}}
+        {"process":"nemesis","type":"info","f":"power-loss","value":{"traits":["ends-process","drops-unsynced"],"stage":"healed"}}
         """;
     String search =
         """

@@ -1,5 +1,6 @@
 package org.ordeal.checks.delivery;
 
+import org.ordeal.history.OlderFaults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -31,7 +32,7 @@ class PopCheckTest {
   private void event(int process, OperationType type, String f, @Nullable Object value) {
     int index = operations.size();
     operations.add(
-        new Operation(index, index * 1_000_000L, process, type, f, value, queue, "n0", null));
+        new Operation(index, index * 1_000_000L, process, type, f, OlderFaults.withTraits(f, value), queue, "n0", null));
   }
 
   private void done(int process, String f, @Nullable Object asked, @Nullable Object answer) {

@@ -1,5 +1,6 @@
 package org.ordeal.checks.delivery;
 
+import org.ordeal.history.OlderFaults;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -88,7 +89,7 @@ public final class Script {
   }
 
   public Script nemesis(OperationType type, String f, @Nullable Object value) {
-    event(Operation.NEMESIS, type, f, value, null, null);
+    event(Operation.NEMESIS, type, f, OlderFaults.withTraits(f, value), null, null);
     return this;
   }
 

@@ -1,5 +1,6 @@
 package org.ordeal.checks.linearizability;
 
+import org.ordeal.history.OlderFaults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -27,7 +28,7 @@ class PermittedLossTest {
 
   private void event(int process, OperationType type, String f, @Nullable Object value) {
     operations.add(
-        new Operation(operations.size(), nanos, process, type, f, value, null, null, null));
+        new Operation(operations.size(), nanos, process, type, f, OlderFaults.withTraits(f, value), null, null, null));
     nanos += 1_000_000;
   }
 

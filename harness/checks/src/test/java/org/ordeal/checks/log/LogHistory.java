@@ -1,5 +1,6 @@
 package org.ordeal.checks.log;
 
+import org.ordeal.history.OlderFaults;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -176,7 +177,7 @@ final class LogHistory {
   LogHistory nemesis(OperationType type, String fault, Map<String, Object> value) {
     operations.add(
         new Operation(
-            operations.size(), time, Operation.NEMESIS, type, fault, value, null, null, null));
+            operations.size(), time, Operation.NEMESIS, type, fault, OlderFaults.withTraits(fault, value), null, null, null));
     time += 1_000_000;
     return this;
   }

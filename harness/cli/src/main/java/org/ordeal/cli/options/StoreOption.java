@@ -13,7 +13,7 @@ public final class StoreOption {
       description = "Directory of runs and other results. Default: ${DEFAULT-VALUE}.")
   private Path store = Path.of("store");
 
-  /** For programs that choose the very directory, and for scripts of version 1. */
+  /** For programs that choose the exact directory. */
   @Option(names = "--dir", hidden = true)
   private @Nullable Path exact;
 

@@ -107,12 +107,6 @@ public final class ReproduceCommand extends Subcommand {
 
   @Override
   public Integer call() {
-    if (KnownBug.all().stream().anyMatch(bug -> run.toString().equals(bug.name()))
-        || run.toString().equals(RunDirectory.KNOWN_BUGS)) {
-      throw new UsageException(
-          "'ordeal reproduce %s' is now 'ordeal run --bug %s'."
-              .formatted(run, run.toString().replace(RunDirectory.KNOWN_BUGS, "all")));
-    }
     if (once) {
       refuse("cannot be combined with --once", "--budget");
       return replay(RunDirectory.existing(run), Console.of(spec, json || dryRun));

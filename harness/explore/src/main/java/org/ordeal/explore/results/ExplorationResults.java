@@ -25,8 +25,7 @@ public record ExplorationResults(
     List<String> notes) {
 
   public ExplorationResults {
-    // Documents of earlier versions have none.
-    doubts = doubts == null ? List.of() : List.copyOf(doubts);
+    doubts = List.copyOf(doubts);
   }
 
   /** The name of the document in the directory of an exploration. */

@@ -104,8 +104,7 @@ record FaultLog(List<Entry> entries) {
             "%s:%d names no fault of 'ordeal help faults' behind the time: %s"
                 .formatted(file, number, line));
       } else if (millis >= startMillis) {
-        // Earlier versions took a length, such as for=30s.
-        List<String> nodes = words.stream().skip(2).filter(word -> !word.contains("=")).toList();
+        List<String> nodes = words.subList(2, words.size());
         entries.add(new Entry((millis - startMillis) * 1_000_000, words.get(1), traits, nodes));
       }
     }

@@ -42,7 +42,7 @@ class FaultLogTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"bit-flip a", "bit-flip n0 n1", "power-loss a", "power-loss for=30s n1"})
+  @CsvSource({"bit-flip a", "bit-flip n0 n1", "power-loss a"})
   void shouldNotCountABrokerThatShowedNothing(String line) throws IOException {
     assertThat(read("2026-12-18T18:40:12Z " + line))
         .extracting(FaultRecord::nodes)

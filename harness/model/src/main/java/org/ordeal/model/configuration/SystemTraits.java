@@ -72,7 +72,7 @@ public record SystemTraits(
   public SystemTraits {
     behaviours = Collections.unmodifiableSet(new TreeSet<>(behaviours));
     unpromised = Collections.unmodifiableSet(new TreeSet<>(unpromised));
-    // Runs of earlier versions have none.
+    // A stored run omits an empty list.
     storeChoices = List.copyOf(Objects.requireNonNullElse(storeChoices, List.of()));
   }
 

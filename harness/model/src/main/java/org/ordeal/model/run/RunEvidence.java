@@ -21,7 +21,7 @@ import org.ordeal.history.Note;
  * @param doubts reasons why the run proves nothing
  * @param notes observations that decide nothing
  * @param rounds of a series, as far as they were begun; empty where faults kept their exact times
- * @param queues keys of the queues that the run has created; empty for an audit or an older run
+ * @param queues keys of the queues that the run has created; empty for an audit
  */
 public record RunEvidence(
     List<FaultRecord> faults,
@@ -46,7 +46,7 @@ public record RunEvidence(
 
   public RunEvidence {
     rounds = rounds == null ? List.of() : List.copyOf(rounds);
-    queues = queues == null ? List.of() : List.copyOf(queues);
+    queues = List.copyOf(queues);
     faults = List.copyOf(faults);
     proofs = List.copyOf(proofs);
     doubts = List.copyOf(doubts);

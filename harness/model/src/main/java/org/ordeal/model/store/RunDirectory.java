@@ -164,18 +164,20 @@ public record RunDirectory(Path path) {
   }
 
   /**
-   * Reads {@code run.json}, of whichever version.
+   * Reads {@code run.json}.
    *
-   * @throws UsageException where it is missing or corrupt
+   * @throws UsageException if it is missing, corrupt or in the format of version 1
    */
   public RunInfo info() {
     Path file = file("run.json");
     JsonNode document = Documents.read(file, JsonNode.class);
+    if (document.has("options") && !document.has("spec")) {
+      throw new UsageException(
+          "%s was written by version 1 of Ordeal, whose format is no longer read; repeat the run."
+              .formatted(path));
+    }
     try {
-      return document.has("spec")
-          ? Documents.convert(document, RunInfo.class)
-          : OlderRuns.info(
-              document, () -> Files.exists(results()) ? readResults().checks().keySet() : Set.of());
+      return Documents.convert(document, RunInfo.class);
     } catch (IllegalArgumentException corrupt) {
       throw new UsageException("%s is corrupt: %s".formatted(file, corrupt.getMessage()), corrupt);
     }
@@ -191,15 +193,11 @@ public record RunDirectory(Path path) {
     Documents.write(file("evidence.json"), evidence);
   }
 
-  /** Reads the evidence, of whichever version; empty if the run was ended before it had any. */
+  /** Reads the evidence; empty if the run was ended before it had any. */
   public Optional<RunEvidence> evidence() {
-    if (Files.exists(file("evidence.json"))) {
-      return Optional.of(
-          OlderRuns.withoutUnseen(Documents.read(file("evidence.json"), RunEvidence.class)));
-    }
-    return Files.exists(results())
-        ? Optional.of(OlderRuns.withoutUnseen(OlderRuns.evidence(readResults())))
-        : Optional.empty();
+    return Optional.of(file("evidence.json"))
+        .filter(Files::exists)
+        .map(file -> Documents.read(file, RunEvidence.class));
   }
 
   /** Reads {@code results.json}. */

@@ -1,14 +1,21 @@
 package org.ordeal.model.run;
 
+import org.ordeal.model.configuration.SystemTraits;
 import java.util.List;
 import java.util.Map;
 import org.ordeal.model.configuration.Requirement;
-import org.ordeal.model.store.OlderRuns;
 
 /** Descriptions of runs that never took place. */
 public final class SampleRuns {
 
   private SampleRuns() {}
+
+  /** Returns the traits of the reference broker, a mutant, or else Apache RocketMQ. */
+  public static SystemTraits traits(String system) {
+    return system.equals("reference") || system.startsWith("mutant:")
+        ? SystemTraits.reference("Ordeal's own broker (%s), not Apache RocketMQ".formatted(system))
+        : SystemTraits.apache(system, "");
+  }
 
   /** Returns {@code run.json} of an audit of the reference broker, whose promise is a given. */
   public static RunInfo audit(Promise promise, String... checks) {
@@ -25,7 +32,7 @@ public final class SampleRuns {
         new RunInfo.Origin(List.of("ordeal", "run"), "1", "25", "2026-12-01T00:00:00Z", Map.of()),
         spec,
         "aa11",
-        OlderRuns.traits(spec.system()),
+        traits(spec.system()),
         RunInfo.Setup.of(Map.of()),
         new RunInfo.Criteria(promise, List.of(checks), 1),
         null);

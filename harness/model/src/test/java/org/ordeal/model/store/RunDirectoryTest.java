@@ -78,70 +78,15 @@ class RunDirectoryTest {
             "2026-12-01T00:00:00Z");
   }
 
-  @Test
-  void shouldConvertTheOptionsOfAnOlderRun() throws IOException {
-    RunInfo info =
-        older(
-            "queue",
-            """
-        {"nodes": 2, "groups": 2, "nameservers": 1, "clients": 3, "rate": 200.0, "queues": 2,
-         "faults": ["kill:leader"], "timeMillis": 5000, "recoveryMillis": 9000, "require": "none",
-         "properties": {"a": "b"}, "promiseKeeps": false, "mayLoseTo": [0], "carriedPerSecond": 400}
-        """);
 
-    assertThat(info.spec())
-        .isEqualTo(
-            new RunSpec(
-                "reference",
-                new RunSpec.Cluster(
-                    Topology.SYNC_MASTER, Flush.ASYNC, 2, 2, 1, "process", Map.of("a", "b")),
-                new RunSpec.Load(
-                    "queue", Duration.ofSeconds(5), 200, 3, new LoadShape(null, 2, null)),
-                new RunSpec.Faults(
-                    FaultRequest.parse(List.of("kill:leader")), null, Duration.ofSeconds(9)),
-                Requirement.NONE,
-                4));
-    assertThat(info.criteria().promise()).isEqualTo(new Promise(false, true, Set.of(0), "It may."));
-    assertThat(info.criteria().checks())
-        .containsExactly("durability", "consumption", "availability");
-    assertThat(info.setup().carriedPerSecond()).isEqualTo(400);
-    assertThat(info.audit()).isNull();
-  }
+
 
   @Test
-  void shouldConvertAnOlderAudit() throws IOException {
-    RunInfo info =
-        older(
-            "durability",
-            """
-        {"nameservers": ["a:9876"], "cluster": "c", "topic": "copy", "sentTopic": "t", "ledger": "/a",
-         "brokers": {"g0": ["b0", "b1"]}, "fileReservedTime": 48, "checks": ["ledger"],
-         "promiseKeeps": true}
-        """);
-
-    assertThat(info.audit())
-        .isEqualTo(
-            new AuditInfo(
-                "c",
-                List.of("a:9876"),
-                "copy",
-                "ordeal-audit",
-                Map.of("g0", new AuditInfo.Group(List.of("b0", "b1"), 48)),
-                null,
-                new AuditInfo.Resumed("/a", "t")));
-    assertThat(info.criteria().checks()).containsExactly("ledger");
-  }
-
-  @Test
-  void shouldGuessNoChecksOfAnUnknownWorkload() throws IOException {
-    assertThat(older("of-a-plug-in", "{\"promiseKeeps\": true}").criteria().checks()).isEmpty();
-  }
-
-  @Test
-  void shouldGuessNoPromiseOfAnOlderRun() {
-    assertThatThrownBy(() -> older("durability", "{}"))
+  void shouldRefuseARunOfVersion1InOneSentence() throws IOException {
+    Files.writeString(directory.resolve("run.json"), "{\"workload\": \"log\", \"options\": {}}");
+    assertThatThrownBy(new RunDirectory(directory)::info)
         .isInstanceOf(UsageException.class)
-        .hasMessageContaining("promiseKeeps");
+        .hasMessageContainingAll("version 1", "repeat the run");
   }
 
   @Test
@@ -154,16 +99,4 @@ class RunDirectoryTest {
     }
   }
 
-  private RunInfo older(String workload, String options) throws IOException {
-    Files.writeString(
-        directory.resolve("run.json"),
-        """
-        {"command": ["ordeal"], "ordealVersion": "1", "javaVersion": "25", "workload": "%s",
-         "system": "reference", "systemDigest": "aa", "topology": "sync-master", "flush": "async",
-         "runtime": "process", "seed": 4, "promise": "It may.", "startedAt": "2026-12-01T00:00:00Z",
-         "machine": {}, "options": %s}
-        """
-            .formatted(workload, options));
-    return new RunDirectory(directory).info();
-  }
 }

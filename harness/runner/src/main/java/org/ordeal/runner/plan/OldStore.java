@@ -66,7 +66,7 @@ public record OldStore(Map<String, String> properties) {
 
   /**
    * Returns the repetition of a run with that run's store. Where the seed would now draw another,
-   * as for a shorter schedule or a run of an earlier version, the settings become properties.
+   * as for a shorter schedule, the settings become properties.
    */
   public static RunSpec asIn(RunInfo run, RunSpec repetition, Schedule schedule) {
     Map<String, String> recorded = new TreeMap<>(run.setup().brokerSettings());

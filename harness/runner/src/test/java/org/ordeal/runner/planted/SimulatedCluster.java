@@ -1,5 +1,6 @@
 package org.ordeal.runner.planted;
 
+import org.ordeal.history.OlderFaults;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -295,7 +296,7 @@ final class SimulatedCluster {
   }
 
   private void nemesis(OperationType type, String f, Object value) {
-    event(Operation.NEMESIS, type, f, value, null, null, null);
+    event(Operation.NEMESIS, type, f, OlderFaults.withTraits(f, value), null, null, null);
   }
 
   /** Reads every queue of every replica to its end. */

@@ -1,20 +1,18 @@
 package org.ordeal.history;
 
+import org.jspecify.annotations.Nullable;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.ordeal.history.FaultTraits.Trait;
 
-/**
- * Supplies the traits of faults in runs that were stored before faults declared them. The table is
- * closed: a new fault never enters it. It is in this module because checks and reports read such
- * runs too.
- */
+/** Traits of built-in faults by name, for the tests of modules that cannot see the faults. */
 public final class OlderFaults {
 
   private OlderFaults() {}
 
-  /** Returns the traits of a fault that was built in then, and unknown traits for any other. */
+  /** Returns the traits of a built-in fault, and unknown traits for any other. */
   public static FaultTraits traits(String fault, Map<?, ?> attributes) {
     return switch (fault) {
       case "kill" -> of("{nodes} {was} killed {at}.", Trait.ENDS_PROCESS);
@@ -46,6 +44,17 @@ public final class OlderFaults {
       case "disk-loss" -> FaultTraits.of(Trait.ENDS_PROCESS, Trait.LOSES_DISK);
       default -> FaultTraits.UNKNOWN;
     };
+  }
+
+  /** Adds the fault's traits to the value of a hand-written fault event that has none. */
+  public static @Nullable Object withTraits(String fault, @Nullable Object value) {
+    if (!(value instanceof Map<?, ?> event) || !event.containsKey("stage")) {
+      return value;
+    }
+    Map<?, ?> attributes = event.get("attributes") instanceof Map<?, ?> given ? given : Map.of();
+    Map<Object, Object> complete = new HashMap<>(event);
+    complete.putIfAbsent("traits", traits(fault, attributes).labels());
+    return complete;
   }
 
   private static FaultTraits of(String wording, Trait... effects) {
