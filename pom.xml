@@ -76,6 +76,7 @@
     <archunit.version>1.5.0</archunit.version>
     <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.3.0</awaitility.version>
+    <clojure.version>1.12.3</clojure.version>
     <errorprone.version>2.50.0</errorprone.version>
     <fabric8.version>7.9.0</fabric8.version>
     <googlejavaformat.version>1.35.0</googlejavaformat.version>
@@ -190,6 +191,11 @@
         <groupId>com.carrotsearch</groupId>
         <artifactId>hppc</artifactId>
         <version>${hppc.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.clojure</groupId>
+        <artifactId>clojure</artifactId>
+        <version>${clojure.version}</version>
       </dependency>
       <dependency>
         <groupId>org.hdrhistogram</groupId>

@@ -23,6 +23,13 @@
     <dependency>
       <groupId>org.ordeal</groupId>
       <artifactId>ordeal-history</artifactId>
+      <exclusions>
+        <exclusion>
+          <!-- Only for EDN histories, which this module never reads. -->
+          <groupId>org.clojure</groupId>
+          <artifactId>clojure</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <!-- Named here, or Maven gives users Testcontainers' older version, on which Jackson does not start. -->

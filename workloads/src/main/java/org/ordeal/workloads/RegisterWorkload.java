@@ -1,8 +1,8 @@
 package org.ordeal.workloads;
 
-import java.util.concurrent.TimeUnit;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.random.RandomGenerator;
 import java.util.stream.LongStream;
@@ -81,7 +81,7 @@ public final class RegisterWorkload extends DescribedWorkload {
 
     Mixed(ClientEnvironment environment, Request.Load load, RandomGenerator random) {
       super(load, random);
-this.environment = environment;
+      this.environment = environment;
       this.register = new GroupOffsetRegister(environment, load.sendTimeoutMillis());
       this.last = new AtomicLongArray(queues.size());
     }

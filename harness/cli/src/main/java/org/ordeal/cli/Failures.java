@@ -7,10 +7,8 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.ServiceLoader;
 import java.util.regex.Pattern;
-import org.ordeal.faults.FaultRegistry;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.failure.OrdealException;
@@ -28,7 +26,6 @@ final class Failures implements IParameterExceptionHandler, IExecutionExceptionH
 
   /** Words of a command line that need the detection benchmark, which is a plug-in. */
   private static final Pattern DETECTION = Pattern.compile("detect|(--[a-z-]+=)?mutant:.*");
-
 
   private final PrintWriter err;
   private final List<String> arguments;

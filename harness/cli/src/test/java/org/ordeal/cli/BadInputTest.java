@@ -1,12 +1,5 @@
 package org.ordeal.cli;
 
-import org.ordeal.history.Doubt;
-import org.ordeal.model.run.RunEvidence;
-import org.ordeal.model.store.RunDirectory;
-import org.ordeal.model.run.SampleRuns;
-import org.ordeal.model.run.Promise;
-import org.ordeal.model.run.RunSpec;
-import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
@@ -22,10 +15,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.ordeal.history.Doubt;
+import org.ordeal.model.run.Promise;
+import org.ordeal.model.run.RunEvidence;
+import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.run.SampleRuns;
+import org.ordeal.model.store.RunDirectory;
 
 /** Tests impossible input: each has its sentence and its exit code. */
 class BadInputTest {
@@ -418,7 +418,6 @@ class BadInputTest {
             store.resolve("broker.conf"), "flushDiskType=SYNC_FLUSH\nflushIntervalCommitLog=9\n");
     assertThat(run("--topology", "single", "--conf", conf.toString(), "--dry-run")).isZero();
   }
-
 
   private static final String SENT =
       """

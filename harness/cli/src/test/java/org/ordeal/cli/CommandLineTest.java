@@ -256,7 +256,6 @@ class CommandLineTest {
             "Common options:", "--system=", "--faults=", "More options:", "--clients=");
   }
 
-
   @ParameterizedTest
   @CsvSource({
     "run --bug rocketmq-270, There is no bug called",

@@ -80,7 +80,6 @@ public record Explanation(
    */
   public record Candidate(LossCause cause, String fault, int number, Copies copies) {
 
-
     /**
      * Finds the record of this fault.
      *

@@ -1,10 +1,10 @@
 package org.ordeal.history;
 
-import java.util.Objects;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.FaultTraits.Trait;
 

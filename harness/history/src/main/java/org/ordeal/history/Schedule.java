@@ -101,7 +101,7 @@ public record Schedule(
       // Absent in a schedule that means names literally.
       roles = List.copyOf(Objects.requireNonNullElse(roles, List.of()));
       // Absent in a hand-written schedule.
-traits = Objects.requireNonNullElse(traits, FaultTraits.UNKNOWN);
+      traits = Objects.requireNonNullElse(traits, FaultTraits.UNKNOWN);
     }
 
     /** An entry that the clock starts, on nodes of exactly these names; its traits are unknown. */

@@ -1,10 +1,10 @@
 package org.ordeal.history;
 
-import org.jspecify.annotations.Nullable;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.ordeal.history.FaultTraits.Trait;
 
 /** Traits of built-in faults by name, for the tests of modules that cannot see the faults. */

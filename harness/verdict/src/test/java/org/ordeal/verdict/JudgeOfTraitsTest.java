@@ -1,13 +1,12 @@
 package org.ordeal.verdict;
 
-import org.ordeal.history.OlderFaults;
-import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -15,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.checks.CheckBudget;
+import org.ordeal.history.OlderFaults;
 import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.store.RunDirectory;
@@ -50,8 +50,7 @@ class JudgeOfTraitsTest {
   @Test
   void shouldLeaveItOpenAlsoWhereThePromiseWasToKeep() throws IOException {
     Results results =
-        judge(
-            "gc-pause", text -> text.replace("\"keeps\" : false", "\"keeps\" : true"));
+        judge("gc-pause", text -> text.replace("\"keeps\" : false", "\"keeps\" : true"));
 
     assertThat(results.verdict()).isEqualTo(Verdict.UNKNOWN);
   }
@@ -64,7 +63,8 @@ class JudgeOfTraitsTest {
         judge(
             "gc-pause",
             text ->
-                text.replace("documented", requirement).replace("\"waived\" : false", "\"waived\" : " + !keeps)
+                text.replace("documented", requirement)
+                    .replace("\"waived\" : false", "\"waived\" : " + !keeps)
                     .replace("\"keeps\" : false", "\"keeps\" : " + keeps));
 
     assertThat(results.verdict()).as(results.reason()).isEqualTo(verdict);
@@ -74,13 +74,10 @@ class JudgeOfTraitsTest {
   void shouldFailALossThatNotEvenAnUnknownFaultCanExplain() throws IOException {
     // The fault hits a follower, and the leader stays.
     Results results =
-        judge(
-            "gc-pause",
-            text -> withoutFailOver(text).replaceAll(ON_N0, "\"nodes\": [\"n2\"]"));
+        judge("gc-pause", text -> withoutFailOver(text).replaceAll(ON_N0, "\"nodes\": [\"n2\"]"));
 
     assertThat(results.verdict()).as(results.reason()).isEqualTo(Verdict.FAIL);
   }
-
 
   @Test
   void shouldPreferStoredTraitsToThoseOfTheName() throws IOException {
@@ -94,7 +91,8 @@ class JudgeOfTraitsTest {
   @ValueSource(strings = {"latency", "bandwidth", "slow-fsync", "disk-slow", "disk-full", "pause"})
   void shouldPermitALossInAFailOverWhateverFaultCausedIt(String fault) throws IOException {
     String traits = String.join("\",\"", OlderFaults.traits(fault, Map.of()).labels());
-Results results = judge("latency", text -> text.replace("latency", fault).replace("slows-network", traits));
+    Results results =
+        judge("latency", text -> text.replace("latency", fault).replace("slows-network", traits));
 
     assertThat(results.verdict()).as(results.reason()).isEqualTo(Verdict.PASS);
     assertThat(results.reason()).contains("This is permitted");
@@ -110,8 +108,7 @@ Results results = judge("latency", text -> text.replace("latency", fault).replac
 
   @Test
   void shouldNotBlameTheLatencyOfAClientForAFailOver() throws IOException {
-    Results results =
-        judge("latency", text -> text.replaceAll(ON_N0, "\"nodes\":[\"c0\"]"));
+    Results results = judge("latency", text -> text.replaceAll(ON_N0, "\"nodes\":[\"c0\"]"));
 
     assertThat(results.verdict()).isEqualTo(Verdict.FAIL);
   }

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +18,6 @@ import org.ordeal.checks.CheckBudget;
 import org.ordeal.history.ClusterEvent.LogRead;
 import org.ordeal.history.Doubt;
 import org.ordeal.history.HistoryFormatException;
-import org.ordeal.history.Obligations;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationStream;
 import org.ordeal.history.Results;
@@ -145,13 +143,11 @@ class JudgeTest {
     Path run = healthy();
     assertThat(judge(run, CheckBudget.standard()).verdict()).isEqualTo(Verdict.PASS);
     Doubt full = new Doubt(Doubt.Kind.HARNESS, "The machine's disk was full.");
-new RunDirectory(run).write(RunEvidence.of(List.of(), List.of(full)));
+    new RunDirectory(run).write(RunEvidence.of(List.of(), List.of(full)));
     Results judgement = judge(run, CheckBudget.standard());
     assertThat(judgement.verdict()).isEqualTo(Verdict.UNKNOWN);
     assertThat(judgement.reason()).contains("The machine's disk was full.");
   }
-
-
 
   @Test
   void shouldNotPassAHistoryThatLacksTheDrainOfAReplica() throws IOException {
@@ -175,7 +171,7 @@ new RunDirectory(run).write(RunEvidence.of(List.of(), List.of(full)));
   void shouldTakeEvidenceAndNotEarlierResults() throws IOException {
     Path run = healthy();
     Files.delete(run.resolve("evidence.json"));
-Documents.write(run.resolve("results.json"), judge(run, CheckBudget.standard()));
+    Documents.write(run.resolve("results.json"), judge(run, CheckBudget.standard()));
     new RunDirectory(run).write(evidence(5, List.of()));
     assertThat(judge(run, CheckBudget.standard()).verdict()).isEqualTo(Verdict.PASS);
 
@@ -244,8 +240,6 @@ Documents.write(run.resolve("results.json"), judge(run, CheckBudget.standard()))
     return "{\"index\": %d, \"time\": %d, \"process\": %d, \"type\": \"%s\", \"f\": \"%s\", \"value\": %s, \"key\": \"q0\", \"node\": \"n0\"}"
         .formatted(index, (index + 1) * 1_000_000L, process, type, f, value);
   }
-
-
 
   private Path copy(String name) throws IOException {
     Path from = Path.of("src/test/resources/org/ordeal/verdict/runs", name);

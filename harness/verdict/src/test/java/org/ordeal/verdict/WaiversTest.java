@@ -1,16 +1,10 @@
 package org.ordeal.verdict;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import org.ordeal.model.configuration.Topology;
-import org.ordeal.model.configuration.Flush;
-import org.ordeal.model.failure.UsageException;
-import org.ordeal.model.run.RunSpec;
-import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.ordeal.history.Verdict.FAIL;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -39,8 +34,12 @@ import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.format.HistoryWriter;
 import org.ordeal.history.messages.MessageSet;
+import org.ordeal.model.configuration.Flush;
+import org.ordeal.model.configuration.Topology;
+import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.Promise;
 import org.ordeal.model.run.RunEvidence;
+import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.run.SampleRuns;
 import org.ordeal.model.store.RunDirectory;
 
@@ -306,8 +305,14 @@ class WaiversTest {
     RunSpec.Cluster cluster =
         new RunSpec.Cluster(
             UsageException.parse("topology", Topology.class, topology),
-            UsageException.parse("flush", Flush.class, flush), size, 1, 3, "process",
-            new ObjectMapper().readerForMapOf(String.class).<Map<String, String>>readValue("{" + properties + "}"));
+            UsageException.parse("flush", Flush.class, flush),
+            size,
+            1,
+            3,
+            "process",
+            new ObjectMapper()
+                .readerForMapOf(String.class)
+                .<Map<String, String>>readValue("{" + properties + "}"));
     RunSpec spec = RunSpec.of("durability").withSystem("rocketmq:5.5.0").withCluster(cluster);
     Promise mayLose = new Promise(false, false, Set.of(), "It may lose.");
     new RunDirectory(directory).write(SampleRuns.info(spec, mayLose, "durability", check));

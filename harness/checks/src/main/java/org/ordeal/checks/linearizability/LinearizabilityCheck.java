@@ -364,8 +364,6 @@ public class LinearizabilityCheck implements HistoryCheck {
     }
   }
 
-
-
   /** A queue in order of age. */
   public static final class FifoQueue extends LinearizabilityCheck {
     public FifoQueue() {

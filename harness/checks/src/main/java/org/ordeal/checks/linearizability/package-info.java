@@ -13,9 +13,9 @@
  *       cas-register-strict} does a failed cas say something: that the value differed at some
  *       moment of its run. A failed dequeue does not say that the queue was empty.
  *   <li>{@code info}, or no completion: it takes effect at one moment after its invocation, however
- *       late, or never. What only observes (read, max-offset) then says nothing. A cas takes
- *       effect only where it meets its {@code from}; a dequeue removes some value, nobody knows
- *       which; an append gets whatever offset is the next.
+ *       late, or never. What only observes (read, max-offset) then says nothing. A cas takes effect
+ *       only where it meets its {@code from}; a dequeue removes some value, nobody knows which; an
+ *       append gets whatever offset is the next.
  *   <li>A dequeue that completed with {@code null} found the queue empty at some moment of its run.
  *   <li>A read of a log that completed with {@code [offset, null]} found the log no longer than
  *       {@code offset} at some moment of its run. A log has no gaps: an offset that was never shown

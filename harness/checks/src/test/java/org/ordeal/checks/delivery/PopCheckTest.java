@@ -1,6 +1,5 @@
 package org.ordeal.checks.delivery;
 
-import org.ordeal.history.OlderFaults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -14,6 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.LogOperations;
+import org.ordeal.history.OlderFaults;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.Verdict;
@@ -32,7 +32,16 @@ class PopCheckTest {
   private void event(int process, OperationType type, String f, @Nullable Object value) {
     int index = operations.size();
     operations.add(
-        new Operation(index, index * 1_000_000L, process, type, f, OlderFaults.withTraits(f, value), queue, "n0", null));
+        new Operation(
+            index,
+            index * 1_000_000L,
+            process,
+            type,
+            f,
+            OlderFaults.withTraits(f, value),
+            queue,
+            "n0",
+            null));
   }
 
   private void done(int process, String f, @Nullable Object asked, @Nullable Object answer) {

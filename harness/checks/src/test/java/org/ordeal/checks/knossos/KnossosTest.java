@@ -138,7 +138,6 @@ class KnossosTest {
     assertThat(verdict("unordered-queue")).isEqualTo(Verdict.PASS);
   }
 
-
   @Test
   void shouldSayWhatKnossosCannotExpress() throws IOException {
     add(0, OperationType.INVOKE, "dequeue", null);

@@ -82,7 +82,6 @@ final class BruteForce {
     return search(0, model.endsWith("queue") || model.equals("log") ? List.of() : "null");
   }
 
-
   private boolean search(long done, Object state) {
     int firstReturn = Integer.MAX_VALUE;
     for (int i = 0; i < ops.size(); i++) {
@@ -128,8 +127,7 @@ final class BruteForce {
         }
         yield when(matches, String.valueOf(pair.get(1)));
       }
-      case "append" ->
-          append(state, Objects.requireNonNull(argument), known, result);
+      case "append" -> append(state, Objects.requireNonNull(argument), known, result);
       case "max-offset" ->
           when(!known || Objects.equals(result, (long) ((List<?>) state).size()), state);
       case "enqueue" -> List.of(with((List<?>) state, Objects.requireNonNull(argument)));

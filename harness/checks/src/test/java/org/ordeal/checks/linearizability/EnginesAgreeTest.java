@@ -140,8 +140,6 @@ class EnginesAgreeTest {
     agree("cas-register-strict", seed);
   }
 
-
-
   @Property(shrinking = ShrinkingMode.OFF, seed = SEED)
   void shouldAgreeOnFifoQueues(@ForAll long seed) {
     agree("fifo-queue", seed);

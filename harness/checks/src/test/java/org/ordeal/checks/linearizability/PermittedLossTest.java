@@ -1,6 +1,5 @@
 package org.ordeal.checks.linearizability;
 
-import org.ordeal.history.OlderFaults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -15,6 +14,7 @@ import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.Explanation;
+import org.ordeal.history.OlderFaults;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.Verdict;
@@ -28,7 +28,16 @@ class PermittedLossTest {
 
   private void event(int process, OperationType type, String f, @Nullable Object value) {
     operations.add(
-        new Operation(operations.size(), nanos, process, type, f, OlderFaults.withTraits(f, value), null, null, null));
+        new Operation(
+            operations.size(),
+            nanos,
+            process,
+            type,
+            f,
+            OlderFaults.withTraits(f, value),
+            null,
+            null,
+            null));
     nanos += 1_000_000;
   }
 

@@ -201,5 +201,4 @@ class SemanticsTest {
         .containsKeys("linearizable-log", "linearizable-register", "linearizable-fifo-queue");
     assertThat(Models.names()).contains("cas-register", "fifo-queue", "log");
   }
-
 }

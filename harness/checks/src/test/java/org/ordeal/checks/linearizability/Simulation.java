@@ -186,8 +186,8 @@ final class Simulation {
         }
       }
       case "append" -> {
-          pending.result = List.of((long) items.size(), Objects.requireNonNull(pending.argument));
-          items.add(pending.argument);
+        pending.result = List.of((long) items.size(), Objects.requireNonNull(pending.argument));
+        items.add(pending.argument);
       }
       case "max-offset" -> pending.result = (long) items.size();
       case "enqueue" -> items.add(Objects.requireNonNull(pending.argument));

@@ -1,12 +1,12 @@
 package org.ordeal.checks.linearizability;
 
-import java.util.stream.IntStream;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.IntStream;
 import org.ordeal.checks.linearizability.search.Decision;
 import org.ordeal.checks.linearizability.search.ObjectModel;
 import org.ordeal.checks.linearizability.search.RemainingBudget;

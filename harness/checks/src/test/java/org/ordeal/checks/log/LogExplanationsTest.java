@@ -2,14 +2,12 @@ package org.ordeal.checks.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.ordeal.checks.CheckBudget;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.Explanation;
@@ -366,7 +364,6 @@ class LogExplanationsTest {
             .durability();
     assertExplained(result, AnomalyKind.LOST, explained, 1);
   }
-
 
   @ParameterizedTest
   @CsvSource({"leader, 2000, 1", "follower, 2000, 0", "leader, 11000, 0"})

@@ -1,6 +1,5 @@
 package org.ordeal.checks.log;
 
-import org.ordeal.history.OlderFaults;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -13,6 +12,7 @@ import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.HistoryCheck;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.LogOperations;
+import org.ordeal.history.OlderFaults;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.format.HistorySource;
@@ -177,7 +177,15 @@ final class LogHistory {
   LogHistory nemesis(OperationType type, String fault, Map<String, Object> value) {
     operations.add(
         new Operation(
-            operations.size(), time, Operation.NEMESIS, type, fault, OlderFaults.withTraits(fault, value), null, null, null));
+            operations.size(),
+            time,
+            Operation.NEMESIS,
+            type,
+            fault,
+            OlderFaults.withTraits(fault, value),
+            null,
+            null,
+            null));
     time += 1_000_000;
     return this;
   }

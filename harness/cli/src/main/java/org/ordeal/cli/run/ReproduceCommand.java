@@ -10,7 +10,6 @@ import java.util.TreeMap;
 import org.ordeal.campaigns.Trials;
 import org.ordeal.campaigns.reproduce.Candidate;
 import org.ordeal.campaigns.reproduce.ClusterTrials;
-import org.ordeal.campaigns.reproduce.KnownBug;
 import org.ordeal.campaigns.reproduce.RecordedTrials;
 import org.ordeal.campaigns.reproduce.Reproducer;
 import org.ordeal.campaigns.reproduce.Reproduction;

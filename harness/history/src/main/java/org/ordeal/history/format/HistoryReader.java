@@ -8,7 +8,6 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.function.ObjLongConsumer;
@@ -114,9 +113,9 @@ public final class HistoryReader implements OperationStream {
     Decoder decoder =
         switch (first) {
           case '{', -1 ->
-              startsLikeJson(plain) ? new JsonLines(plain, name) : new EdnDecoder(plain, name);
-          case '[' -> new EdnDecoder(notJson(plain, name), name);
-          case '(', ';', '#', '^' -> new EdnDecoder(plain, name);
+              startsLikeJson(plain) ? new JsonLines(plain, name) : new EdnHistory(plain, name);
+          case '[' -> new EdnHistory(notJson(plain, name), name);
+          case '(', ';', '#', '^' -> new EdnHistory(plain, name);
           default -> {
             if (JepsenLog.beginsWith(head(plain))) {
               yield new JepsenLog(plain, name);
@@ -230,95 +229,6 @@ public final class HistoryReader implements OperationStream {
   @Override
   public void close() throws IOException {
     in.close();
-  }
-
-  private static final class EdnDecoder implements Decoder {
-    private final EdnReader reader;
-    private boolean started;
-    private int close = -1;
-    private long line = 1;
-    private @Nullable String truncated;
-
-    private EdnDecoder(InputStream in, String name) {
-      this.reader = new EdnReader(in, name);
-    }
-
-    @Override
-    public @Nullable Operation next(long nextIndex, long lastTime) throws IOException {
-      while (true) {
-        int c = reader.nextSignificant();
-        line = reader.line();
-        if (c == -1) {
-          truncated = close == -1 ? null : "the file ends before the closing " + (char) close;
-          return null;
-        }
-        if (c == close) {
-          reader.skip();
-          nothingFollows();
-          return null;
-        }
-        if (!started && (c == '[' || c == '(')) {
-          started = true;
-          close = c == '[' ? ']' : ')';
-          reader.skip();
-          continue;
-        }
-        Object form = null;
-        try {
-          if (!started && c == '^') {
-            reader.metadata();
-            continue;
-          }
-          form = reader.form();
-          if (EdnReader.wasDiscarded(form)) {
-            continue;
-          }
-          started = true;
-          if (!(form instanceof Map<?, ?> fields)) {
-            throw reader.bad(
-                "an operation is a map, but this is " + CanonicalText.brief(String.valueOf(form)));
-          }
-          reader.operationRead();
-          return new OperationFields(fields, true, reader::bad).operation(nextIndex, lastTime);
-        } catch (EdnReader.Unfinished e) {
-          truncated = cutOff();
-          return null;
-        } catch (HistoryFormatException e) {
-          if (form instanceof Map<?, ?> || !reader.endsHere()) {
-            throw e;
-          }
-          truncated = cutOff();
-          return null;
-        }
-      }
-    }
-
-    /** Discarded forms may come after the end, as anywhere. */
-    private void nothingFollows() throws IOException {
-      try {
-        while (reader.nextSignificant() != -1) {
-          if (!EdnReader.wasDiscarded(reader.form())) {
-            throw reader.bad("something follows the closing " + (char) close);
-          }
-        }
-      } catch (EdnReader.Unfinished e) {
-        throw reader.bad("the form after the closing " + (char) close + " has no end");
-      }
-    }
-
-    private String cutOff() {
-      return "the operation that begins in line " + line + " is cut off, and was left out";
-    }
-
-    @Override
-    public long line() {
-      return line;
-    }
-
-    @Override
-    public @Nullable String truncated() {
-      return truncated;
-    }
   }
 
   /**

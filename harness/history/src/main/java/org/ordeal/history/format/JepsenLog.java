@@ -1,5 +1,6 @@
 package org.ordeal.history.format;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -55,23 +56,25 @@ final class JepsenLog implements HistoryReader.Decoder {
       throw new HistoryFormatException(
           name, lines.line(), "this is no operation of Jepsen's, such as: 3 :ok :read 5");
     }
-    EdnReader rest = new EdnReader(operation.group(4), name, lines.line());
-    try {
-      Map<String, @Nullable Object> fields =
-          new HashMap<>(
-              Map.of(
-                  "process",
-                  process(operation.group(1)),
-                  "type",
-                  operation.group(2),
-                  "f",
-                  operation.group(3)));
-      fields.put("value", rest.form());
-      fields.put("error", rest.remainder().isEmpty() ? null : rest.remainder());
-      return new OperationFields(fields, true, rest::bad).operation(nextIndex, lastTime);
-    } catch (EdnReader.Unfinished e) {
-      throw rest.bad("the value has no end");
+    byte[] text = operation.group(4).getBytes(StandardCharsets.UTF_8);
+    EdnInput rest = new EdnInput(new ByteArrayInputStream(text), name, lines.line());
+    Map<String, @Nullable Object> fields =
+        new HashMap<>(
+            Map.of(
+                "process",
+                process(operation.group(1)),
+                "type",
+                operation.group(2),
+                "f",
+                operation.group(3)));
+    fields.put("value", EdnForms.read(rest));
+    StringBuilder remainder = new StringBuilder();
+    for (int c = rest.read(); c != EdnInput.END; c = rest.read()) {
+      remainder.append((char) c);
     }
+    String error = remainder.toString().strip();
+    fields.put("error", error.isEmpty() ? null : error);
+    return new OperationFields(fields, true, rest::error).operation(nextIndex, lastTime);
   }
 
   private static Object process(String text) {

@@ -1,9 +1,9 @@
 package org.ordeal.model.run;
 
-import org.ordeal.model.configuration.SystemTraits;
 import java.util.List;
 import java.util.Map;
 import org.ordeal.model.configuration.Requirement;
+import org.ordeal.model.configuration.SystemTraits;
 
 /** Descriptions of runs that never took place. */
 public final class SampleRuns {

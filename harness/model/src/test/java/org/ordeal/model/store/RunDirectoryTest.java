@@ -19,7 +19,6 @@ import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.UsageException;
-import org.ordeal.model.run.AuditInfo;
 import org.ordeal.model.run.FaultRequest;
 import org.ordeal.model.run.LoadShape;
 import org.ordeal.model.run.Promise;
@@ -78,9 +77,6 @@ class RunDirectoryTest {
             "2026-12-01T00:00:00Z");
   }
 
-
-
-
   @Test
   void shouldRefuseARunOfVersion1InOneSentence() throws IOException {
     Files.writeString(directory.resolve("run.json"), "{\"workload\": \"log\", \"options\": {}}");
@@ -98,5 +94,4 @@ class RunDirectoryTest {
           .hasMessageContaining("run.json is corrupt");
     }
   }
-
 }

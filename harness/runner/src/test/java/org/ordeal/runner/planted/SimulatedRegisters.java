@@ -1,17 +1,13 @@
 package org.ordeal.runner.planted;
 
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
-import org.ordeal.history.OperationType;
 import org.ordeal.runner.planted.SimulatedCluster.Answer;
-import org.ordeal.runner.planted.SimulatedCluster.Client;
 
 /** Registers, and the clients that use them: committed offsets. */
 final class SimulatedRegisters {
-
 
   private final SimulatedLoad load;
   private final SimulatedCluster cluster;
@@ -50,6 +46,4 @@ final class SimulatedRegisters {
         });
     return () -> {};
   }
-
-
 }

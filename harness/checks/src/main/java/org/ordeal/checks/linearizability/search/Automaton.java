@@ -20,7 +20,6 @@ public interface Automaton {
    */
   int next(int state, Kind kind, int n);
 
-
   /** A state in words, for the reader of a counterexample. */
   String show(int state);
 

@@ -79,8 +79,7 @@ public final class FrontierEngine {
   /** By kind, the last expansion that tried an open operation of it. */
   private final int[] triedIn;
 
-  private FrontierEngine(
-      Partition partition, Automaton automaton, RemainingBudget limits) {
+  private FrontierEngine(Partition partition, Automaton automaton, RemainingBudget limits) {
     this.partition = partition;
     this.automaton = automaton;
     this.limits = limits;
@@ -197,7 +196,7 @@ public final class FrontierEngine {
           crashed(row);
         }
       } else {
-                if (!complete(row)) {
+        if (!complete(row)) {
           return failure(row, position);
         }
       }
