@@ -159,7 +159,11 @@ class DeliveryHistoryTest {
     assertThat(check(check, directory, unconsumed + fault + drained).explanations())
         .extracting(Explanation::anomaly)
         .contains(AnomalyKind.COMMITTED_MISSING);
-    assertThat(check(check, directory, fault.replace("power-loss", "latency") + LINES + drained))
+    String latency =
+        fault
+            .replace("power-loss", "latency")
+            .replaceAll("ends-process|drops-unsynced", "slows-network");
+    assertThat(check(check, directory, latency + LINES + drained))
         .satisfies(result -> assertThat(result.verdict()).isEqualTo(Verdict.FAIL))
         .satisfies(result -> assertThat(result.explanations()).isEmpty());
   }

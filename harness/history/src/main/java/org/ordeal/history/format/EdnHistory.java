@@ -15,6 +15,9 @@ import org.ordeal.history.Operation;
  */
 final class EdnHistory implements HistoryReader.Decoder {
 
+  /** Maximum number of discarded forms in a row. No budget is checked while they are read. */
+  private static final int MAX_DISCARDED_FORMS = 100_000;
+
   private final EdnInput input;
   private boolean started;
   private int closing = END;
@@ -68,6 +71,7 @@ final class EdnHistory implements HistoryReader.Decoder {
 
   /** Consumes and returns the first character after blanks, comments and discarded forms. */
   private int nextSignificant() throws IOException {
+    int discarded = 0;
     while (true) {
       int c = input.read();
       if (c == ';') {
@@ -76,6 +80,9 @@ final class EdnHistory implements HistoryReader.Decoder {
         }
       } else if ((c == '#' && consume('_')) || (c == '^' && !started)) {
         EdnForms.read(input); // discarded, or the metadata of the whole history
+        if (++discarded > MAX_DISCARDED_FORMS) {
+          throw input.error("more than " + MAX_DISCARDED_FORMS + " forms without an operation");
+        }
       } else if (c != ',' && !Character.isWhitespace(c)) {
         return c;
       }
