@@ -9,12 +9,20 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
-import org.ordeal.history.LogOperations;
 import org.ordeal.history.Operation;
-import org.ordeal.history.OperationType;
-import org.ordeal.history.messaging.DeliveryOperations;
 import org.ordeal.history.messaging.MessageType;
-import org.ordeal.history.messaging.MetadataOperations;
+import org.ordeal.history.typed.History;
+import org.ordeal.history.typed.IndexedMessage;
+import org.ordeal.history.typed.Op;
+import org.ordeal.history.typed.Op.AckOp;
+import org.ordeal.history.typed.Op.CommitOp;
+import org.ordeal.history.typed.Op.DecisionOp;
+import org.ordeal.history.typed.Op.NameChangeOp;
+import org.ordeal.history.typed.Op.PollOp;
+import org.ordeal.history.typed.Op.PopOp;
+import org.ordeal.history.typed.Op.SendOp;
+import org.ordeal.history.typed.Op.TransactionDecision;
+import org.ordeal.history.typed.Sighting;
 
 /**
  * The work that clients have given the brokers since some moment, and of whose kind none was done.
@@ -23,13 +31,8 @@ import org.ordeal.history.messaging.MetadataOperations;
  */
 public final class Stalls {
   /** Requests that clients repeat until they are served. */
-  private static final Set<String> REPEATED =
-      Set.of(
-          LogOperations.SEND,
-          LogOperations.COMMIT,
-          DeliveryOperations.POP,
-          DeliveryOperations.ACKNOWLEDGE,
-          MetadataOperations.CREATE);
+  private static final Set<Class<?>> REPEATED =
+      Set.of(SendOp.class, CommitOp.class, PopOp.class, AckOp.class);
 
   private static final String CHECK_BACKS = "questions about open transactions";
   private static final String REVIVALS = "retries of popped messages";
@@ -37,22 +40,17 @@ public final class Stalls {
   private final Set<String> asked = new TreeSet<>();
   private final Set<String> done = new HashSet<>();
 
-  /** By value: the kind of work that brings a held message into its queue. */
-  private final Map<Object, String> held = new HashMap<>();
+  /** By message: the kind of work that brings a held message into its queue. */
+  private final Map<IndexedMessage, String> held = new HashMap<>();
 
-  private final Set<Object> unacknowledged = new HashSet<>();
+  private final Set<IndexedMessage> unacknowledged = new HashSet<>();
 
   private Stalls() {}
 
   /** Returns the kinds of work that have stood still since a time of the run, in words. */
   public static Set<String> since(long nanos, Iterator<Operation> history) {
     Stalls stalls = new Stalls();
-    history.forEachRemaining(
-        event -> {
-          if (event.time() >= nanos) {
-            stalls.take(event);
-          }
-        });
+    History.of(history).all(Op.class).filter(op -> op.endNanos() >= nanos).forEach(stalls::take);
     if (!stalls.unacknowledged.isEmpty()) {
       stalls.asked.add(REVIVALS);
     }
@@ -60,55 +58,44 @@ public final class Stalls {
     return stalls.asked;
   }
 
-  private void take(Operation event) {
-    boolean ok = event.type() == OperationType.OK;
-    if (REPEATED.contains(event.f())) {
-      (ok ? done : asked).add("'%s' of %s".formatted(event.f(), event.key()));
+  private void take(Op op) {
+    if (REPEATED.contains(op.getClass())
+        || (op instanceof NameChangeOp change && change.creates())) {
+      (op.ok() ? done : asked).add("'%s' of %s".formatted(op.invocation().f(), op.key()));
     }
-    List<?> list = event.value() instanceof List<?> values ? values : List.of();
-    if (event.f().equals(DeliveryOperations.ACKNOWLEDGE)) {
-      unacknowledged.remove(event.value()); // also without an answer, it may have counted
-    } else if (ok) {
-      served(event, list);
+    if (op instanceof AckOp ack) {
+      unacknowledged.remove(ack.message()); // also without an answer, it may have counted
+    } else if (op.ok()) {
+      served(op);
     }
   }
 
-  private void served(Operation event, List<?> list) {
-    switch (event.f()) {
-      case LogOperations.SEND -> {
-        if (MessageType.of(event.key()) == MessageType.DELAY) {
-          // Only the delays of levels are whole seconds.
-          String value = String.valueOf(event.value());
-          hold(value, value.contains("000ms-") ? "delay levels" : "timers");
-        }
-      }
-      case DeliveryOperations.END -> {
-        if (list.contains(DeliveryOperations.COMMIT)) {
-          hold(list.getFirst(), "commits of transactions");
-        } else if (list.contains(DeliveryOperations.LATER)) {
+  private void served(Op op) {
+    List<IndexedMessage> got = op.sightings().stream().map(Sighting::message).toList();
+    switch (op) {
+      // Only the delays of levels are whole seconds.
+      case SendOp send when MessageType.of(op.key()) == MessageType.DELAY ->
+          hold(
+              send.message(),
+              send.message().value().contains("000ms-") ? "delay levels" : "timers");
+      case DecisionOp told when told.asked() -> done.add(CHECK_BACKS);
+      case DecisionOp told when told.decision() == TransactionDecision.COMMIT ->
+          hold(told.message(), "commits of transactions");
+      case DecisionOp told when told.decision() == TransactionDecision.UNKNOWN ->
           asked.add(CHECK_BACKS);
-        }
-      }
-      case DeliveryOperations.ANSWER -> done.add(CHECK_BACKS);
-      case LogOperations.POLL ->
-          values(list).stream().map(held::get).filter(Objects::nonNull).forEach(done::add);
-      case DeliveryOperations.POP -> {
-        List<?> popped = values(list);
-        if (!Collections.disjoint(unacknowledged, popped)) {
+      case PollOp _ -> got.stream().map(held::get).filter(Objects::nonNull).forEach(done::add);
+      case PopOp _ -> {
+        if (!Collections.disjoint(unacknowledged, got)) {
           done.add(REVIVALS);
         }
-        unacknowledged.addAll(popped);
+        unacknowledged.addAll(got);
       }
       default -> {}
     }
   }
 
-  private void hold(Object value, String kind) {
-    held.put(value, kind);
+  private void hold(IndexedMessage message, String kind) {
+    held.put(message, kind);
     asked.add(kind);
-  }
-
-  private static List<?> values(List<?> pairs) {
-    return pairs.stream().map(pair -> ((List<?>) pair).getLast()).toList();
   }
 }

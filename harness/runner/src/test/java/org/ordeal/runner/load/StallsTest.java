@@ -20,6 +20,7 @@ class StallsTest {
   }
 
   private Set<String> ok(String f, String key, Object value) {
+    after(OperationType.INVOKE, f, key, f.equals("poll") || f.equals("pop") ? 0L : value);
     return after(OperationType.OK, f, key, value);
   }
 
