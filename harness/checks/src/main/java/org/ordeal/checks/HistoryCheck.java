@@ -19,7 +19,8 @@ public interface HistoryCheck {
   /**
    * Judges a history.
    *
-   * @param history may be opened more than once
+   * @param history may be opened more than once; in the verdict of a run it is a decoded {@link
+   *     org.ordeal.history.typed.History}, which all checks share
    * @param budget past it the verdict is {@link org.ordeal.history.Verdict#UNKNOWN} with the
    *     reason, never a guess
    * @throws IOException if the history cannot be read

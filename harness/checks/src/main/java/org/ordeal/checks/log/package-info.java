@@ -40,8 +40,8 @@
  *
  * <p><b>Method.</b> One pass over the history with a table of values and, per queue, tables by
  * offset; then one pass over these tables: O(n) time but for hash tables, some tens of bytes for
- * each message and node. Witnesses are fetched by a second reading, a bounded number for each name;
- * counts are exact.
+ * each message and node. A bounded number of anomalies of each name keep their witnesses; counts
+ * are exact.
  */
 @NullMarked
 package org.ordeal.checks.log;
