@@ -22,8 +22,8 @@ public interface Fault {
   String description();
 
   /**
-   * Returns what it can do to data and to leadership. Plans, promises, checks and reports know the
-   * fault by these traits alone. Too few traits cause false alarms, too many excuse real losses.
+   * Returns what it can do to data and to leadership. Plans, guarantees, checks and reports know
+   * the fault by these traits alone. Too few traits cause false alarms, too many waive real losses.
    *
    * @param attributes those that were given; {@link #complete} adds the defaults
    */
@@ -109,7 +109,7 @@ public interface Fault {
   }
 
   /**
-   * Injects the fault and returns once it is in force and its first evidence was taken.
+   * Injects the fault and returns once it is active and its first evidence was taken.
    *
    * @throws FaultException where it could not be injected; whatever was half done has been undone
    * @throws IllegalArgumentException with a sentence, where the order names an unknown target, node

@@ -11,7 +11,7 @@ import org.ordeal.faults.disk.StoreLayout;
 /**
  * A running cluster as faults see it.
  *
- * <p>Safe for use by several threads: several faults may be in force at once, on the same nodes and
+ * <p>Safe for use by several threads: several faults may be active at once, on the same nodes and
  * links.
  */
 public interface FaultEnvironment {

@@ -26,7 +26,7 @@ public interface Injection {
   Map<String, Object> attributes();
 
   /**
-   * Returns when the fault was in force for the first time, in nanoseconds since the start of the
+   * Returns when the fault was active for the first time, in nanoseconds since the start of the
    * run.
    */
   long startNanos();
@@ -41,15 +41,15 @@ public interface Injection {
 
   /**
    * Returns when its planned length begins, in nanoseconds since the start of the run. Later than
-   * {@link #startNanos} where it takes long until all of it is in force.
+   * {@link #startNanos} where it takes long until all of it is active.
    */
   default long completeNanos() {
     return startNanos();
   }
 
   /**
-   * Looks once more whether the fault is still in force, ends it, and waits until its effect is
-   * seen to be over. Called again, it tries again what has not been healed yet.
+   * Looks once more whether the fault is still active, ends it, and waits until its effect is seen
+   * to be over. Called again, it tries again what has not been healed yet.
    *
    * @throws FaultException where the fault could not be ended, or its effect went on beyond the
    *     bound; what can be healed has been
@@ -59,7 +59,7 @@ public interface Injection {
   /** Returns whether {@link #heal} has succeeded. */
   boolean healed();
 
-  /** Returns whether the evidence shows that the fault was in force. */
+  /** Returns whether the evidence shows that the fault was active. */
   boolean took();
 
   /** Everything seen so far, in order of time. */

@@ -27,25 +27,22 @@ public final class Selection {
 
   private static final List<TargetOption> OPTIONS =
       List.of(
-          new TargetOption(FaultTarget.ONE, "a broker drawn from the seed"),
-          new TargetOption(
-              FaultTarget.LEADER,
-              "the broker that leads a group, drawn from the seed, at the moment"),
+          new TargetOption(FaultTarget.ONE, "a random broker"),
+          new TargetOption(FaultTarget.LEADER, "the current leader of a random group"),
           new TargetOption(FaultTarget.MINORITY, "the largest minority of every group"),
           new TargetOption(FaultTarget.MAJORITY, "the smallest majority of every group"),
           new TargetOption(FaultTarget.ALL, "every broker", true),
-          new TargetOption(
-              FaultTarget.FOLLOWER, "a broker that does not lead, drawn from the seed", true),
+          new TargetOption(FaultTarget.FOLLOWER, "a random broker that does not lead", true),
           new TargetOption(
               FaultTarget.OTHERS,
               "every member of the groups that another fault hit, but not those that it hit",
               true),
-          new TargetOption(FaultTarget.ANOTHER, "one of 'others', drawn from the seed", true),
+          new TargetOption(FaultTarget.ANOTHER, "a random one of 'others'", true),
           new TargetOption(
               FaultTarget.NEW_LEADER,
               "the broker that leads instead of those that another fault hit",
               true),
-          new TargetOption(FaultTarget.NAMESERVER, "a NameServer drawn from the seed", true),
+          new TargetOption(FaultTarget.NAMESERVER, "a random NameServer", true),
           new TargetOption(FaultTarget.NAMESERVERS, "every NameServer", true),
           new TargetOption(
               FaultTarget.CONTROLLER_LEADER,
@@ -55,9 +52,9 @@ public final class Selection {
               FaultTarget.LEADERS,
               "the leader of a group and the leading controller, together",
               true),
-          new TargetOption(FaultTarget.PROXY, "a proxy drawn from the seed (--proxies)", true),
+          new TargetOption(FaultTarget.PROXY, "a random proxy (--proxies)", true),
           new TargetOption(FaultTarget.PROXIES, "every proxy", true),
-          new TargetOption(FaultTarget.CLIENT, "a client node drawn from the seed", true),
+          new TargetOption(FaultTarget.CLIENT, "a random client node", true),
           new TargetOption(FaultTarget.CLIENTS, "every client node", true));
 
   private Selection() {}

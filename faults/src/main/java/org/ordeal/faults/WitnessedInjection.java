@@ -6,7 +6,7 @@ import org.ordeal.history.FaultRecord.Evidence;
 
 /**
  * An injection that writes down what it sees. A subclass injects, says {@link #took(boolean)}, and
- * ends its fault in {@link #mend}.
+ * ends its fault in {@link #fix}.
  */
 public abstract class WitnessedInjection implements Injection {
 
@@ -87,7 +87,7 @@ public abstract class WitnessedInjection implements Injection {
     NodeActions.awaitServing(nodes, "every port", log);
   }
 
-  /** The fault is in force from now on. */
+  /** The fault is active from now on. */
   protected final void began() {
     startNanos = environment.nanos();
   }

@@ -14,7 +14,7 @@
  *
  * <p>A fault in force is an {@link org.ordeal.faults.Injection}. It ends by being healed, and it
  * answers for itself: it <em>took</em> only if it has evidence, gathered before, during and after,
- * that it was in force, and it is <em>healed</em> only when that was seen too. A fault without
+ * that it was active, and it is <em>healed</em> only when that was seen too. A fault without
  * evidence proves nothing about the system under test, so a run with one is never a pass.
  *
  * <p>What is decided when:

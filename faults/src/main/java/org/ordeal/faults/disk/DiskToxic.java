@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A fault that stays in force on a disk until it is removed, in Toxiproxy's vocabulary.
+ * A fault that stays active on a disk until it is removed, in Toxiproxy's vocabulary.
  *
  * <table>
  * <caption>Types and their attributes</caption>

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
  * which on Linux is one clock (CLOCK_MONOTONIC) for all processes of a machine.
  *
  * @param toxic the fault
- * @param addedNanos when it came into force
- * @param removedNanos when it was removed, or null while it is in force
+ * @param addedNanos when it became active
+ * @param removedNanos when it was removed, or null while it is active
  * @param delayed operations that it held back, by kind
  * @param failed operations that it failed, by kind
  * @param waiting operations that it holds back now

@@ -21,7 +21,7 @@ interface Effect {
   Duration patience();
 
   /**
-   * Judges a probe that was sent while the fault was in force, to a node that was alive.
+   * Judges a probe that was sent while the fault was active, to a node that was alive.
    *
    * @param streams how many streams of the link are affected, 1 or 2
    * @param before the same probe before the fault

@@ -98,7 +98,7 @@ final class LinkInjection extends WitnessedInjection {
       removeToxics();
       throw e;
     }
-    look("in force");
+    look("while active");
   }
 
   /** Probes every link and judges what comes back. */

@@ -33,15 +33,15 @@ import org.ordeal.history.NodeKind;
  *   leader           L | b c            the same, with the leader of the moment
  *   halves           a | b c            every group in two parts as equal as can be
  *   bridge           a -- B -- c        two parts of every group that only one broker sees both of
- *   majorities-ring  a&lt;-b&lt;-c&lt;-a         each broker hears a majority, and no two the same one
+ *   majorities-ring  a&lt;-b&lt;-c&lt;-a         each broker reaches a majority, and no two the same one
  *   one-way          a -/-&gt; b c         what a drawn broker says is lost, what it hears is not
  *   nameservers      brokers | ns       no broker and NameServer hear each other
- *   clients          c0 | brokers       a drawn client reaches no broker and no proxy
- *   proxy            p0 | brokers       a drawn proxy and the brokers do not hear each other
+ *   clients          c0 | brokers       a random client reaches no broker and no proxy
+ *   proxy            p0 | brokers       a random proxy and the brokers cannot reach each other
  *   sites            a ns0 c0 | b c ... brokers, NameServers and clients, each in two parts
  *   leader-site      L ns0 c0 | b c ... the same, with the leader in the smaller site
- *   to-controllers   L -/-&gt; controllers what the leader says to the controllers is lost
- *   from-controllers controllers -/-&gt; L what the controllers say to the leader is lost
+ *   to-controllers   L -/-&gt; controllers what the leader sends to the controllers is lost
+ *   from-controllers controllers -/-&gt; L what the controllers send to the leader is lost
  * </pre>
  *
  * Shapes after Jepsen's {@code jepsen.nemesis} (bridge, majorities-ring).
@@ -59,33 +59,31 @@ public final class PartitionFault extends DescribedFault {
   @Override
   public List<TargetOption> options() {
     return List.of(
-        new TargetOption(
-            FaultTarget.ONE, "a broker drawn from the seed against the rest of its group"),
+        new TargetOption(FaultTarget.ONE, "a random broker against the rest of its group"),
         new TargetOption(
             FaultTarget.LEADER, "the leader of the moment against the rest of its group"),
         new TargetOption(FaultTarget.HALVES, "every group in two parts"),
         new TargetOption(
-            FaultTarget.BRIDGE, "every group in two parts, and one broker that hears both"),
+            FaultTarget.BRIDGE, "every group in two parts, and one broker that reaches both"),
         new TargetOption(
-            FaultTarget.MAJORITIES_RING, "each broker hears a majority, no two the same"),
+            FaultTarget.MAJORITIES_RING, "each broker reaches a majority, no two the same"),
         new TargetOption(
-            FaultTarget.ONE_WAY,
-            "what a drawn broker says to its group is lost, not what it hears"),
+            FaultTarget.ONE_WAY, "a random broker receives from its group, but cannot send to it"),
         new TargetOption(
-            FaultTarget.NAMESERVERS, "brokers and NameServers do not hear each other", true),
+            FaultTarget.NAMESERVERS, "brokers and NameServers cannot reach each other", true),
         new TargetOption(
             FaultTarget.CLIENTS,
-            "a drawn client node hears no broker and no proxy, nor they it",
+            "a random client node is separated from brokers and proxies",
             true),
         new TargetOption(
-            FaultTarget.PROXY, "a drawn proxy and the brokers do not hear each other", true),
+            FaultTarget.PROXY, "a random proxy and the brokers cannot reach each other", true),
         new TargetOption(
-            FaultTarget.TO_CONTROLLERS, "what the leader says to the controllers is lost", true),
+            FaultTarget.TO_CONTROLLERS, "what the leader sends to the controllers is lost", true),
         new TargetOption(
-            FaultTarget.FROM_CONTROLLERS, "what the controllers say to the leader is lost", true),
+            FaultTarget.FROM_CONTROLLERS, "what the controllers send to the leader is lost", true),
         new TargetOption(
             FaultTarget.SITES,
-            "two sites that do not hear each other, each with brokers, NameServers and clients",
+            "two sites that cannot reach each other, each with brokers, NameServers and clients",
             true),
         new TargetOption(
             FaultTarget.LEADER_SITE, "as sites, with the leader in the smaller site", true));

@@ -37,9 +37,8 @@ public final class ClockFault extends ProcessFault {
   public ClockFault() {
     super(
         "clock",
-        "sets the wall clock of nodes wrong, and corrects it when healed",
-        FaultTraits.of(Trait.SHIFTS_CLOCK)
-            .worded("The clock of {nodes} was set apart from the others' {during}."),
+        "skews the wall clock of nodes, and corrects it when healed",
+        FaultTraits.of(Trait.SHIFTS_CLOCK).worded("The clock of {nodes} was skewed {during}."),
         Attribute.number(OFFSET, "how far the clock is ahead", 60_000, -3650 * DAY, 3650 * DAY),
         Attribute.number(DRIFT, "by how many millionths it goes faster", 0, -900_000, 9_000_000));
   }

@@ -31,8 +31,9 @@ public final class TransferFault extends GroupFault {
   public TransferFault() {
     super(
         "transfer",
-        "makes the leader of a group hand over to a follower",
-        FaultTraits.of(Trait.DEPOSES_LEADER).worded("The leadership was handed to {nodes} {at}."),
+        "transfers the leadership of a group to a follower",
+        FaultTraits.of(Trait.DEPOSES_LEADER)
+            .worded("The leadership was transferred to {nodes} {at}."),
         Attribute.number(
             STALL,
             "for so long the follower is frozen, so that the first attempt fails",
@@ -69,7 +70,7 @@ public final class TransferFault extends GroupFault {
       formerLeader = List.of(leader.name());
       began();
       if (leader.equals(successor)) {
-        log.add(successor.name(), "leads already: there is nothing to hand over");
+        log.add(successor.name(), "leads already: no transfer is needed");
       } else {
         long stallMillis = Attribute.longValue(attributes(), STALL);
         boolean tried = stallMillis > 0 && tryInVain(leader, successor, stallMillis);

@@ -145,7 +145,7 @@ public final class DiskLinkFault extends DiskFault {
 
     private static String words(LinkStatistics then, LinkStatistics now) {
       long answered = now.answered() - then.answered();
-      return "in force its storage answered %d requests, in %.1f ms on average; %d failed, and %d waited, the oldest for %.0f ms"
+      return "during the fault its storage answered %d requests, in %.1f ms on average; %d failed, and %d waited, the oldest for %.0f ms"
           .formatted(
               answered,
               answered == 0 ? 0 : (now.answeredNanos() - then.answeredNanos()) / 1e6 / answered,

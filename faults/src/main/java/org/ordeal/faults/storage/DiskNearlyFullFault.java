@@ -109,7 +109,7 @@ public final class DiskNearlyFullFault extends DiskFault {
         throw new FaultException("The disk fault could not be healed: " + e.getMessage(), e);
       }
       if (took()) {
-        log.add(node, await(false).isEmpty() ? "refuses writes no more" : "still refuses writes");
+        log.add(node, await(false).isEmpty() ? "accepts writes again" : "still refuses writes");
       }
     }
   }

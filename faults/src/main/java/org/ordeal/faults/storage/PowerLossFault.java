@@ -121,7 +121,7 @@ public final class PowerLossFault extends DiskFault {
     return Optional.of(new DiskSetup(writeBack, DURABLE.equals(attributes.get(SETUP.name()))));
   }
 
-  /** Beside what every attribute refuses, ages that leave the canary no time to prove a disk. */
+  /** Beside what every attribute refuses, ages that leave the self-test no time to prove a disk. */
   @Override
   public Map<String, Object> complete(Map<String, Object> given) {
     Map<String, Object> complete = CrashTrigger.complete(super.complete(given));

@@ -17,7 +17,7 @@ import org.ordeal.history.FaultTraits.Trait;
  */
 final class Replacement {
 
-  /** Treatment of the nodes when the disks are mended. */
+  /** Treatment of the nodes when the disks are fixed. */
   enum After {
     /** Nothing: the disk works again, and that is all. */
     NOTHING,
@@ -43,7 +43,7 @@ final class Replacement {
   static final Attribute ATTRIBUTE =
       Attribute.word(
           "after",
-          "what an operator does when the disk is mended: reboot (what is not durable is gone),"
+          "what an operator does when the disk is fixed: reboot (what is not durable is gone),"
               + " restart, nothing",
           "reboot",
           "restart",

@@ -15,7 +15,7 @@ import org.ordeal.faults.toxiproxy.link.ToxicType;
 /**
  * The toxics of one proxy, in the order in which they were added, for each direction.
  *
- * <p>Changes are made under a lock, one after the other, and are in force on every open connection
+ * <p>Changes are made under a lock, one after the other, and are active on every open connection
  * when the method returns. Event loops read the current lists without a lock.
  */
 final class ToxicCollection {

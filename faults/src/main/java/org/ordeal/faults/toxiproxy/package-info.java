@@ -33,7 +33,7 @@
  *
  * <p>Threads: everything that belongs to a connection runs on that connection's event loop and
  * needs no lock. API calls take the proxy's lock, change the list of toxics, then post the change
- * to each connection's event loop and wait until all have made it, so that a toxic is in force when
+ * to each connection's event loop and wait until all have made it, so that a toxic is active when
  * the call that added it returns.
  *
  * <p>Without toxics a link hands each buffer it reads to the other socket as it is, without a copy,

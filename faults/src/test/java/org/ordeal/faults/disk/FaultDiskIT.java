@@ -495,7 +495,7 @@ class FaultDiskIT {
     assertThat(Files.readString(file)).isEqualTo("old");
   }
 
-  /** As XFS after a shutdown; the data is kept, and durable once the disk is mended. */
+  /** As XFS after a shutdown; the data is kept, and durable once the disk is fixed. */
   @Test
   void shouldFailSyncsUntilHealedWhereTheErrorIsPersistent() throws IOException {
     DiskOptions options = options();

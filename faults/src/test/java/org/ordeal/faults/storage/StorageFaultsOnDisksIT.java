@@ -103,7 +103,7 @@ class StorageFaultsOnDisksIT {
 
     assertThat(nearlyFull.took()).isTrue();
     assertThat(words(nearlyFull))
-        .containsExactly("refuses writes: disk full", "refuses writes no more");
+        .containsExactly("refuses writes: disk full", "accepts writes again");
   }
 
   @Test

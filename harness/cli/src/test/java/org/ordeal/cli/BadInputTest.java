@@ -198,7 +198,7 @@ class BadInputTest {
       assertThat(run("--schedule", schedule.toString(), "--dry-run")).as(corrupt).isEqualTo(64);
       assertThat(err.toString())
           .as(corrupt)
-          .contains("is no schedule as executed.json has it")
+          .contains(schedule.toString())
           .doesNotContain("Exception")
           .doesNotContain("Cannot invoke");
     }

@@ -45,7 +45,7 @@ public final class DiskRecord {
     }
     if (record.states.isEmpty()) {
       throw new IOException(
-          "%s holds no whole store: a record has room for %d MiB."
+          "%s holds no complete store: a record has room for %d MiB."
               .formatted(file, Recorder.LIMIT_BYTES >> 20));
     }
     return record;

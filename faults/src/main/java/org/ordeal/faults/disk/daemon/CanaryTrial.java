@@ -20,7 +20,7 @@ import org.ordeal.faults.disk.PowerLoss;
 import org.ordeal.faults.disk.PowerLossReport;
 import org.ordeal.faults.disk.daemon.DiskCanary.Observation;
 
-/** The canary's trial of one disk: what it writes, and what it finds after the cut. */
+/** The self-test's trial of one disk: what it writes, and what it finds after the cut. */
 final class CanaryTrial implements AutoCloseable {
 
   /**
@@ -235,7 +235,7 @@ final class CanaryTrial implements AutoCloseable {
         "The first page of the "
             + name
             + (first ? " survived" : blank ? " is gone" : " is neither old nor new")
-            + (way.forced() ? ", and was forced." : ", and was not forced."));
+            + (way.forced() ? ", and was synced." : ", and was not synced."));
     byte[] second = Arrays.copyOfRange(found, Math.min(PAGE, found.length), found.length);
     boolean gone = Arrays.equals(second, new byte[second.length]);
     saw(
@@ -243,7 +243,7 @@ final class CanaryTrial implements AutoCloseable {
         "The second page of the "
             + name
             + (gone ? " is gone" : " survived")
-            + ", and was not forced.");
+            + ", and was not synced.");
   }
 
   private void lookForName(String where, Path root) {

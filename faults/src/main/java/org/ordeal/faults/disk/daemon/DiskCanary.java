@@ -8,7 +8,7 @@ import org.ordeal.faults.disk.DiskControl;
 import org.ordeal.faults.disk.DiskException;
 
 /**
- * Result of the canary: a cut on these disks must keep what was forced and drop what was not.
+ * Result of the self-test: a cut on these disks must keep what was forced and drop what was not.
  *
  * @param disks the disk; or all that were cut at once
  * @param trusted whether every observation was as it must be; without it no verdict on durability
@@ -63,10 +63,10 @@ public record DiskCanary(List<String> disks, boolean trusted, List<Observation> 
     } catch (DiskException e) {
       throw e;
     } catch (IOException e) {
-      throw new DiskException("The canary could not write on disks " + disks + ": " + e, e);
+      throw new DiskException("The disk self-test could not write on disks " + disks + ": " + e, e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new DiskException("The canary was interrupted.", e);
+      throw new DiskException("The disk self-test was interrupted.", e);
     } finally {
       trials.forEach(CanaryTrial::close);
     }

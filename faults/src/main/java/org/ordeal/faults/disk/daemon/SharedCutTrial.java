@@ -17,7 +17,7 @@ import org.ordeal.faults.disk.PowerLoss;
 import org.ordeal.faults.disk.daemon.DiskCanary.Observation;
 
 /**
- * The canary's trial of several disks: that a cut of all is one instant. All are written to, one
+ * The self-test's trial of several disks: that a cut of all is one instant. All are written to, one
  * write after the other on each, while they are cut. What succeeds began before the instant, what
  * fails ends after it; so if any write succeeds on one disk that began when a write had already
  * failed on another, there was no such instant. (That none does is no proof: a gap shorter than the
@@ -80,7 +80,8 @@ final class SharedCutTrial {
       }
       for (Writer writer : writers) {
         if (!writer.warm.await(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
-          throw new DiskException("The canary's writes on disk " + writer.disk + " do not get on.");
+          throw new DiskException(
+              "The self-test's writes on disk " + writer.disk + " make no progress.");
         }
       }
       control.powerLoss(PowerLoss.of(disks));
@@ -91,8 +92,9 @@ final class SharedCutTrial {
                 System.nanoTime(),
                 writer.failed,
                 writer.failed
-                    ? "The writer on disk %s was ended by the cut of all.".formatted(writer.disk)
-                    : "The writer on disk %s wrote on after the cut of all."
+                    ? "The writer on disk %s was stopped by the power loss of all disks."
+                        .formatted(writer.disk)
+                    : "The writer on disk %s kept writing after the power loss of all disks."
                         .formatted(writer.disk)));
       }
       seen.add(instant(writers));

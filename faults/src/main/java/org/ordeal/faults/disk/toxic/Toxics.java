@@ -43,7 +43,7 @@ public final class Toxics {
     this.disk = disk;
   }
 
-  /** Returns whether any fault is in force. */
+  /** Returns whether any fault is active. */
   public boolean any() {
     return !active.isEmpty();
   }

@@ -67,7 +67,7 @@ public final class ClientFleet implements Fleet {
       while (connect(client) == null) {
         if (client.node.state() == NodeState.GONE || System.nanoTime() > deadline) {
           throw new IOException(
-              "Client node %s took no requests within %s. Its last log lines:%n%s"
+              "Client node %s accepted no requests within %s. Its last log lines:%n%s"
                   .formatted(
                       client.node.name(), bound, String.join("\n", client.node.lastLogLines(15))));
         }

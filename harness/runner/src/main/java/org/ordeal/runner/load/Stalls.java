@@ -34,7 +34,7 @@ public final class Stalls {
   private static final Set<Class<?>> REPEATED =
       Set.of(SendOp.class, CommitOp.class, PopOp.class, AckOp.class);
 
-  private static final String CHECK_BACKS = "questions about open transactions";
+  private static final String CHECK_BACKS = "transaction check-backs";
   private static final String REVIVALS = "retries of popped messages";
 
   private final Set<String> asked = new TreeSet<>();

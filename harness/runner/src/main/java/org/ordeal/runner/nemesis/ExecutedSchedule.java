@@ -13,7 +13,7 @@ import org.ordeal.runner.plan.FaultRound;
  * Records what a run's faults did, as a schedule that repeats it.
  *
  * @param loadStartNanos start of the load, in nanoseconds since the start of the run
- * @param nowNanos the present, in the same way: the end of faults that are still in force
+ * @param nowNanos the present, in the same way: the end of faults that are still active
  */
 record ExecutedSchedule(RunEvents events, long loadStartNanos, long nowNanos) {
 

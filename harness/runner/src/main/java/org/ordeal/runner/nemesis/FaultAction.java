@@ -39,7 +39,7 @@ public final class FaultAction {
   /** True where it is to be healed before its planned end. */
   volatile boolean enough;
 
-  /** True once it is in force, was refused, or will not be begun. */
+  /** True once it is active, was refused, or will not be begun. */
   volatile boolean tried;
 
   /** True once its own thread has nothing more to do. */
@@ -125,7 +125,7 @@ public final class FaultAction {
         });
   }
 
-  /** Records that the fault is in force. */
+  /** Records that the fault is active. */
   public void injected(Injection result) {
     injection = result;
     stage = Stage.IN_FORCE;
@@ -261,7 +261,7 @@ public final class FaultAction {
               String.join(" ", entry.nodes()),
               stage != null || what != null
                   ? "Not injected: " + (what == null ? "no reason is known." : what)
-                  : "Never begun: the run ended before its time."));
+                  : "Not started: the run ended before the fault was due."));
     }
     if (present != null && what != null && !present.healed()) {
       evidence.add(new Evidence(healBegunNanos, String.join(" ", present.nodes()), what));

@@ -10,7 +10,7 @@ import org.ordeal.history.ClusterEvent.Stage;
  *
  * @param number unique among the faults of a cluster, from 0
  * @param nodes the nodes that it hits, as far as they are known
- * @param from when it came into force; until then, when it was ordered
+ * @param from when it became active; until then, when it was ordered
  * @param to when it was healed or refused; null before that
  * @param trouble why it could not be injected or healed; null if nothing went wrong
  */

@@ -34,7 +34,7 @@ import org.ordeal.runner.plan.SeededRandom;
 /**
  * Executes a schedule of faults, each entry on its own thread, and records what happened.
  *
- * <p>An entry waits for its time and until every earlier entry is in force, is injected, waits for
+ * <p>An entry waits for its time and until every earlier entry is active, is injected, waits for
  * its end, and is healed. So a power loss within slow syncs comes after a sync was held back, on a
  * busy machine too. A failure to inject or heal is not thrown: it stays in the records, where the
  * verdict finds it. Thread-safe.
@@ -158,13 +158,13 @@ public final class Nemesis {
     clock.await(() -> !busy());
   }
 
-  /** Heals what is in force and begins nothing more; entries that were not begun stay undone. */
+  /** Heals what is active and begins nothing more; entries that were not begun stay undone. */
   public void stop() {
     events.stop();
   }
 
   /**
-   * Heals everything that still is in force, trying again until it is healed or the time is over.
+   * Heals everything that still is active, trying again until it is healed or the time is over.
    *
    * @return a sentence for each fault that could not be healed
    */
@@ -190,7 +190,7 @@ public final class Nemesis {
     return actions.stream().anyMatch(action -> action.inForce() && !action.lifted);
   }
 
-  /** Describes the faults that are in force now. */
+  /** Describes the faults that are active now. */
   public String inForce() {
     return String.join(
         ", ", actions.stream().filter(FaultAction::inForce).map(FaultAction::words).toList());
@@ -295,7 +295,7 @@ public final class Nemesis {
     }
   }
 
-  /** Returns whether an entry begins while another is in force, which must then wait for it. */
+  /** Returns whether an entry begins while another is active, which must then wait for it. */
   private boolean within(FaultAction inner, FaultAction outer) {
     Trigger when = inner.entry.when();
     if (when != null) {
@@ -397,7 +397,7 @@ public final class Nemesis {
     return new LogWatch(cluster, journal, clock, actions, catalogue);
   }
 
-  /** Takes the brokers' flush interval and retention time, which bound what a fault excuses. */
+  /** Takes the brokers' flush interval and retention time, which bound what a fault waives. */
   public void recordSettings(SystemTraits system, Configuration configuration) {
     flushInterval = system.longerFlushInterval(configuration).orElse(null);
     retention = configuration.retention();

@@ -26,8 +26,8 @@ import org.ordeal.model.run.FaultRequest;
  * </pre>
  *
  * <p>The case is that of the loss of NATS 2.12.1 that Jepsen found: a node that had lost data took
- * part in an election while another node lagged. A system that keeps its promise loses nothing here
- * either: a majority had the messages on disk, and each two majorities share a member.
+ * part in an election while another node lagged. A system that keeps its guarantee loses nothing
+ * here either: a majority had the messages on disk, and each two majorities share a member.
  */
 public final class LaggingReplicas {
 

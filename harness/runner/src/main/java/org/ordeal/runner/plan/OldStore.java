@@ -37,7 +37,7 @@ public record OldStore(Map<String, String> properties) {
 
   /**
    * Draws the settings. There are none for a short or heavy load, if the user has set the store up,
-   * or under a fault that damages each file of the log: with many files that would excuse every
+   * or under a fault that damages each file of the log: with many files that would waive every
    * loss.
    */
   static OldStore of(RunSpec request, Schedule schedule) {

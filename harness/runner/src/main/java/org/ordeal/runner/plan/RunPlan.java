@@ -117,7 +117,7 @@ public record RunPlan(
     }
     if (request.faults().recovery().compareTo(LEAST_RECOVERY) < 0) {
       throw new UsageException(
-          "--recovery must be at least %d s, or a sound cluster would count as one that never comes back."
+          "--recovery must be at least %d s, or a healthy cluster would count as one that never recovers."
               .formatted(LEAST_RECOVERY.toSeconds()));
     }
     if (request.load().time().toMillis() < 1_000 && request.faults().schedule() == null) {
@@ -191,7 +191,7 @@ public record RunPlan(
     return timetable.keepsTimes(request.faults());
   }
 
-  /** Returns the promise under some of the faults alone. */
+  /** Returns the guarantee under some of the faults alone. */
   public Promise promise(Schedule some) {
     return Promises.required(
         request.requirement(), Promises.documented(configuration(), some, groups(spec)));
@@ -314,14 +314,14 @@ public record RunPlan(
     }
   }
 
-  /** Returns the settings of brokers and controllers that a promise may depend on. */
+  /** Returns the settings of brokers and controllers that a guarantee may depend on. */
   private static Map<String, String> settings(ClusterSpec spec) {
     Map<String, String> settings = new LinkedHashMap<>(spec.nameServerProperties());
     settings.putAll(spec.brokerProperties());
     return settings;
   }
 
-  /** Returns the settings that the promise depends on. */
+  /** Returns the settings that the guarantee depends on. */
   public Configuration configuration() {
     return new Configuration(
         request.cluster().topology(), request.cluster().flush(), settings(spec));

@@ -39,7 +39,7 @@ record Ageing(RunPlan plan, RunningCluster cluster, RunClock clock, Progress pro
   void fillLogs() throws InterruptedException {
     long bytes = plan.store().pastBytes();
     if (bytes > 0 && !cluster.fillLogs(bytes)) {
-      progress.say("The brokers took no old messages, so perhaps no file will expire.");
+      progress.say("The brokers accepted no old messages, so perhaps no file will expire.");
     }
   }
 
@@ -73,7 +73,7 @@ record Ageing(RunPlan plan, RunningCluster cluster, RunClock clock, Progress pro
    */
   void awaitTopics(Layout layout) throws InterruptedException {
     boolean told = slavesPollTopics(plan.traits(), plan.spec().topology());
-    // Without a fault nobody takes over, but the drain and some workloads read the slaves.
+    // Without a fault nobody takes over, but the final read and some workloads read the slaves.
     if (plan.schedule().faults().isEmpty() && !told) {
       return;
     }
@@ -91,7 +91,7 @@ record Ageing(RunPlan plan, RunningCluster cluster, RunClock clock, Progress pro
             List::isEmpty);
     if (!unaware.isEmpty()) {
       progress.say(
-          "%s still did not know the topics after %d s; the load begins all the same."
+          "%s still did not know the topics after %d s; the load begins anyway."
               .formatted(String.join(", ", unaware), bound.toSeconds()));
     }
   }

@@ -42,16 +42,10 @@ final class DiskCanaryCheck {
     boolean trusted = unproven.isEmpty() && together && wrong.isEmpty() && !canaries.isEmpty();
     String reason;
     if (trusted) {
-      reason =
-          "On each of %d fault disks a cut of the power kept what was forced and dropped what was not%s."
-              .formatted(
-                  brokers.size(),
-                  brokers.size() < 2
-                      ? ""
-                      : ", and a cut of all left no write to one after another had failed");
+      reason = "Disk self-test passed.";
     } else {
       reason =
-          "The canary did not prove the fault disks of %s, so nothing that a power loss does there can be judged.%s"
+          "The disk self-test failed for %s, so a power loss there cannot be judged.%s"
               .formatted(
                   unproven.isEmpty() ? "all brokers together" : String.join(", ", unproven),
                   wrong.isEmpty() ? "" : " " + String.join(" ", wrong));

@@ -71,7 +71,7 @@ record DrainStage(
     return read.complete();
   }
 
-  /** Leaves out messages that brokers hold back: they go on arriving until the last drain. */
+  /** Leaves out messages that brokers hold back: they go on arriving until the final read. */
   private Layout still() {
     List<String> topics =
         layout.topics().stream().filter(t -> !MessageType.of(t).isHeld()).toList();
@@ -145,7 +145,7 @@ record DrainStage(
   /** Drains and inspects the cluster, restarts all brokers, and reads once more. */
   void drain(Recovery recovery) throws IOException, InterruptedException {
     Duration bound = plan.request().faults().recovery();
-    progress.phase("drain");
+    progress.phase("final read");
     // Nothing comes from a cluster that has taken no message for as long as a recovery may take.
     boolean dead = findings.unrecovered().containsAll(cluster.groups());
     Reply.Drained first = drainOnce(dead ? secondWait() : patience(), !dead);
@@ -201,10 +201,10 @@ record DrainStage(
     if (findings.unrecovered().isEmpty()) {
       idleState();
     }
-    findings.unrecoveredSince("This showed when all brokers were restarted after the drain.");
+    findings.unrecoveredSince("This showed when all brokers were restarted after the final read.");
   }
 
-  /** Searches the brokers' files for missing messages, as evidence beside the drain. */
+  /** Searches the brokers' files for missing messages, as evidence beside the final read. */
   private void searchFiles(History history) throws IOException {
     Set<String> missing = MissingMessages.in(history).values();
     if (missing.isEmpty()) {
@@ -250,7 +250,7 @@ record DrainStage(
       }
       return fleet.drain(plan.program(), layout, nodes, bound);
     } catch (IOException ours) {
-      findings.doubt("The drain broke off: %s".formatted(ours.getMessage()));
+      findings.doubt("The final read was aborted: %s".formatted(ours.getMessage()));
       return null;
     } finally {
       cluster.openSlaves(false);

@@ -95,7 +95,7 @@ record FailureAnalysis(RunningCluster cluster, NemesisJournal journal, HostDisk 
       var _ = disks.list();
     } catch (DiskException gone) {
       blamed.add(
-          "The harness serves the brokers' disks no more, so that none could come back: %s What the brokers lost by that is not held against the system."
+          "The harness no longer serves the brokers' disks, so no broker could recover: %s What the brokers lost by that is not held against the system."
               .formatted(gone.getMessage()));
     }
   }

@@ -24,7 +24,7 @@ import org.ordeal.workloads.recorder.HistoryMerge;
  *
  * @param clients directories of the client nodes
  * @param events of the nemesis, or of any other source than a client, in order of time
- * @param loadEndNanos when the load had ended; later operations are the drain's
+ * @param loadEndNanos when the load had ended; later operations are the final read's
  * @param startMillis wall-clock time of the start of the run
  * @param names gives the name of the node at a host that a client has recorded
  */

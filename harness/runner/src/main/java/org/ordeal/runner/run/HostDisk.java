@@ -54,7 +54,7 @@ final class HostDisk {
           // Not its FileStore, which does not exist in a chroot.
           File disk = run.toFile();
           if (disk.getTotalSpace() == 0) {
-            throw new IOException("The file system of " + run + " tells no sizes.");
+            throw new IOException("The file system of " + run + " reports no sizes.");
           }
           return new Room(disk.getTotalSpace(), disk.getFreeSpace(), disk.getUsableSpace());
         });

@@ -80,7 +80,7 @@ record Recovery(RunningCluster cluster, Fleet fleet, NemesisJournal journal, Pro
         if (SIGNALLED.contains(node.exitCode().orElse(0))
             && node.member().kind() != NodeKind.CLIENT) {
           harness =
-              sentence + " Something else on this machine killed it, perhaps for want of memory.";
+              sentence + " Something else on this machine killed it, perhaps for lack of memory.";
         }
         harness = FailureAnalysis.outOfHeap(node).orElse(harness);
         progress.say(sentence + " Starting it again.");
@@ -110,7 +110,7 @@ record Recovery(RunningCluster cluster, Fleet fleet, NemesisJournal journal, Pro
       for (Map.Entry<String, String> refused : new TreeMap<>(probed.refused()).entrySet()) {
         unrecovered.add(refused.getKey());
         reasons.add(
-            "The group %s took no message within %d s after all faults were healed: %s%s"
+            "The group %s acknowledged no message within %d s after all faults were healed: %s%s"
                 .formatted(
                     refused.getKey(),
                     bound.toSeconds(),

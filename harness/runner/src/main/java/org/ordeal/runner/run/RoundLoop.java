@@ -32,8 +32,8 @@ import org.ordeal.workloads.recorder.HistoryMerge;
 /**
  * Executes a {@link Timetable} under a running load. Each round waits for acknowledgements,
  * injects, heals, waits for the recovery, holds the load, reads what is new from every replica, and
- * says its verdict. A round that does not get so far is the cluster's last, and the drain decides
- * it.
+ * says its verdict. A round that does not get so far is the cluster's last, and the final read
+ * decides it.
  *
  * @param startNanos when the load starts
  */
@@ -142,9 +142,9 @@ record RoundLoop(
     boolean last = round + 1 == Math.min(rounds(), Timetable.MAX_ROUNDS);
     long due = last ? clock.nanos() + 3 * FLOW_NANOS : 0;
     if (!back.unrecovered().isEmpty() || !awaitFlow(round, flow(), due)) {
-      return "it did not recover";
+      return "the cluster did not recover";
     }
-    // No fault follows the last round, and the drain waits for everything.
+    // No fault follows the last round, and the final read waits for everything.
     Set<String> stalled =
         last || !plan.workload().holdsMessages()
             ? Set.of()
@@ -152,8 +152,8 @@ record RoundLoop(
     if (!stalled.isEmpty()) {
       findings.recovered(recovery.await(bound())); // a node may have ended meanwhile
 
-      String why = "these stood still: " + String.join(", ", stalled);
-      findings.doubt(Doubt.Kind.NOT_SERVING, "With no fault in force, %s.".formatted(why));
+      String why = "the brokers made no progress with " + String.join(", ", stalled);
+      findings.doubt(Doubt.Kind.NOT_SERVING, "With no fault active, %s.".formatted(why));
       return why;
     }
     fleet.hold(true);
@@ -162,16 +162,16 @@ record RoundLoop(
     // A replica that has lost synced data must have fetched the old messages, too.
     boolean old = faults.stream().anyMatch(fault -> fault.traits().takes(LossCause.DAMAGED));
     if (!reader.review(old)) {
-      return "its replicas did not come to agree";
+      return "the replicas did not converge";
     }
-    // A later election would mend the routes, and hide that they were missing.
+    // A later election would fix the routes, and hide that they were missing.
     boolean thorough = !plan.workload().features().isEmpty();
     if ((thorough
             || faults.stream().anyMatch(fault -> fault.target().kind() == NodeKind.NAMESERVER))
         && !reader.routes()) {
       return "a NameServer lacks routes";
     }
-    return findings.roundEnds(clock.nanos()) ? null : "the harness has a doubt";
+    return findings.roundEnds(clock.nanos()) ? null : "the run is already inconclusive";
   }
 
   /** Says the verdict of a round, and returns why the cluster is unfit for another, if it is. */
@@ -183,7 +183,9 @@ record RoundLoop(
                 round + 1,
                 rounds(),
                 judged.map(RoundLoop::words).orElse("recovered; its verdict comes at the end")));
-    return judged.filter(RoundLoop::leavesDamage).isPresent() ? "its stores are damaged" : null;
+    return judged.filter(RoundLoop::leavesDamage).isPresent()
+        ? "the brokers' stores are damaged"
+        : null;
   }
 
   private static String words(Results round) {

@@ -70,7 +70,7 @@ public final class Run {
   private static final String ENDED = "The run was interrupted before it was complete.";
 
   private static final String NO_DISKS =
-      "No disk is made to fail, since that needs FUSE ('ordeal doctor'): a pass says nothing about the flush mode.";
+      "No disk faults are injected, since they need FUSE ('ordeal doctor'): a pass says nothing about the flush mode.";
 
   private final RunPlan plan;
   private final RunContext context;
@@ -206,7 +206,7 @@ public final class Run {
           findings.history(clock.startMillis()), findings.evidence(), refused.exitCode());
       throw refused;
     } catch (IOException ours) {
-      findings.doubt("The run broke off: %s.".formatted(ours.getMessage()));
+      findings.doubt("The run was aborted: %s.".formatted(ours.getMessage()));
     }
     interruption.done(Thread.currentThread());
     // Files cannot be written by a thread that is interrupted.

@@ -79,8 +79,8 @@ final class RunFindings {
   /**
    * Records faults that could not be healed.
    *
-   * @param byUs whether any of them is in force still: a cluster that stays down under it has
-   *     broken no promise
+   * @param byUs whether any of them is active still: a cluster that stays down under it has broken
+   *     no guarantee
    */
   void unhealed(List<String> sentences, boolean byUs) {
     sentences.forEach(sentence -> doubt(Doubt.Kind.NOT_HEALED, sentence));
@@ -176,7 +176,7 @@ final class RunFindings {
       notes.add(
           new Note(
               Note.Kind.SERIES_ENDED,
-              "This cluster did not get the last %d of the planned faults: %s."
+              "Skipped the last %d of the planned faults on this cluster because %s."
                   .formatted(left, why)));
     }
   }
@@ -252,7 +252,9 @@ final class RunFindings {
     drain.nodes().forEach(node -> silent.remove(node.node()));
     if (!silent.isEmpty()) {
       drained = false;
-      doubt(Doubt.Kind.NOT_DRAINED, "The drain left out %s.".formatted(String.join(", ", silent)));
+      doubt(
+          Doubt.Kind.NOT_DRAINED,
+          "The final read skipped %s.".formatted(String.join(", ", silent)));
     }
     for (Reply.NodeDrain node : drain.nodes()) {
       switch (node.outcome()) {
@@ -272,7 +274,8 @@ final class RunFindings {
           drained = false;
           doubt(
               Doubt.Kind.NOT_DRAINED,
-              "The drain of %s did not reach the end: %s".formatted(node.node(), node.reason()));
+              "The final read of %s did not reach the end: %s"
+                  .formatted(node.node(), node.reason()));
         }
       }
     }

@@ -71,7 +71,7 @@ public final class WarmUp {
       carried = carried(layout, setUpBound);
     } catch (IOException brokeOff) {
       progress.say(
-          "the warm-up broke off, so the load has the workload's own rate: %s"
+          "the warm-up was aborted, so the load has the workload's own rate: %s"
               .formatted(brokeOff.getMessage()));
       return plan.ratePerSecond();
     }

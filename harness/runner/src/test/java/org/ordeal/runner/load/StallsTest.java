@@ -52,7 +52,7 @@ class StallsTest {
     assertThat(ok("end", "t", List.of("a", "rollback"))).isEmpty();
     ok("end", "t", List.of("b", "commit"));
     assertThat(ok("end", "t", List.of("c", "unknown"))).hasSize(2);
-    assertThat(got("poll", "b")).containsExactly("questions about open transactions");
+    assertThat(got("poll", "b")).containsExactly("transaction check-backs");
     assertThat(ok("answer", "t", List.of("c", "rollback"))).isEmpty();
   }
 

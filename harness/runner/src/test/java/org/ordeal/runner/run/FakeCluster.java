@@ -165,7 +165,7 @@ final class FakeCluster implements RunningCluster {
         trusted,
         List.of(
             new DiskCanary.Observation(
-                1, trusted, "The second page survived, and was not forced.")));
+                1, trusted, "The second page survived, and was not synced.")));
   }
 
   @Override

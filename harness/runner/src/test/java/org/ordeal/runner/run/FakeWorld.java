@@ -162,7 +162,7 @@ public final class FakeWorld {
             "n0 ended with exit code 1 while it started. Its last log lines:\nno such option");
       }
       if (flaw == Flaw.CANNOT_BE_MADE_HERE) {
-        throw new EnvironmentException("The canary was interrupted.");
+        throw new EnvironmentException("The disk self-test was interrupted.");
       }
       return new FakeCluster(FakeWorld.this, launch);
     }

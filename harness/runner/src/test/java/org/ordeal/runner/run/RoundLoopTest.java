@@ -254,7 +254,7 @@ class RoundLoopTest {
     Results results = run("kill", "kill").results();
 
     assertThat(results.verdict()).isEqualTo(UNKNOWN);
-    assertThat(results.reason()).contains("stood still: questions about open transactions");
+    assertThat(results.reason()).contains("no progress with transaction check-backs");
     assertThat(results.proven()).noneMatch(proof -> proof.verdict() == PASS);
   }
 

@@ -255,7 +255,7 @@ class RunTest {
           run(new FakeWorld(flaw), Conduct.TAKES, CUT, Requirement.DOCUMENTED, Flush.SYNC);
       assertThat(outcome.exitCode().number()).isEqualTo(2);
       assertThat(outcome.results().reason())
-          .contains("canary did not prove")
+          .contains("self-test failed")
           .contains(flaw == Flaw.NO_CANARY_OF_ALL_DISKS ? "all brokers together" : "n0");
       assertThat(outcome.results().messages().attempted()).isZero();
     }
@@ -423,7 +423,7 @@ class RunTest {
             Requirement.DOCUMENTED,
             Flush.SYNC);
     assertThat(outcome.exitCode().number()).isEqualTo(2);
-    assertThat(outcome.results().reason()).contains("drain");
+    assertThat(outcome.results().reason()).contains("final read");
   }
 
   @Test
