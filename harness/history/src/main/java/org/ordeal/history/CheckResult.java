@@ -2,6 +2,7 @@ package org.ordeal.history;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param occurrences when anomalies showed, where an excuse may depend on it
  * @param doubt why there may be more anomalies than it found, as a sentence; null where it judged
  *     everything. A failure that is excused is in doubt then, and no pass
+ * @param waived numbers of the anomalies that the judge has waived, by row of its table
  * @param endings the obligations that it has ended; null for none. Not stored
  */
 public record CheckResult(
@@ -37,6 +39,7 @@ public record CheckResult(
     List<Explanation> explanations,
     List<Occurrences> occurrences,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String doubt,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Long> waived,
     @JsonIgnore @Nullable Endings endings) {
 
   public CheckResult {
@@ -45,6 +48,7 @@ public record CheckResult(
     details = Map.copyOf(details);
     explanations = List.copyOf(explanations);
     occurrences = List.copyOf(occurrences);
+    waived = waived == null ? Map.of() : Map.copyOf(waived);
     assert explainsNoMore(counts, explanations) : check + ": " + counts + ", " + explanations;
   }
 
@@ -57,85 +61,7 @@ public record CheckResult(
         .allMatch(entry -> entry.getValue() <= counts.getOrDefault(entry.getKey(), 0L));
   }
 
-  /** Makes a result of a check that ends no obligation. */
-  public CheckResult(
-      String check,
-      Verdict verdict,
-      String reason,
-      long operations,
-      double seconds,
-      Map<String, Long> counts,
-      List<Anomaly> anomalies,
-      Map<String, Object> details,
-      List<Explanation> explanations,
-      List<Occurrences> occurrences,
-      @Nullable String doubt) {
-    this(
-        check,
-        verdict,
-        reason,
-        operations,
-        seconds,
-        counts,
-        anomalies,
-        details,
-        explanations,
-        occurrences,
-        doubt,
-        null);
-  }
-
-  /** Makes a result of a check that judged everything. */
-  public CheckResult(
-      String check,
-      Verdict verdict,
-      String reason,
-      long operations,
-      double seconds,
-      Map<String, Long> counts,
-      List<Anomaly> anomalies,
-      Map<String, Object> details,
-      List<Explanation> explanations,
-      List<Occurrences> occurrences) {
-    this(
-        check,
-        verdict,
-        reason,
-        operations,
-        seconds,
-        counts,
-        anomalies,
-        details,
-        explanations,
-        occurrences,
-        null);
-  }
-
-  /** Makes a result in which no anomaly has a time. */
-  public CheckResult(
-      String check,
-      Verdict verdict,
-      String reason,
-      long operations,
-      double seconds,
-      Map<String, Long> counts,
-      List<Anomaly> anomalies,
-      Map<String, Object> details,
-      List<Explanation> explanations) {
-    this(
-        check,
-        verdict,
-        reason,
-        operations,
-        seconds,
-        counts,
-        anomalies,
-        details,
-        explanations,
-        List.of());
-  }
-
-  /** Makes a result in which no fault explains anything. */
+  /** Makes a result of a check that judged everything, and in which no fault explains anything. */
   public CheckResult(
       String check,
       Verdict verdict,
@@ -145,7 +71,20 @@ public record CheckResult(
       Map<String, Long> counts,
       List<Anomaly> anomalies,
       Map<String, Object> details) {
-    this(check, verdict, reason, operations, seconds, counts, anomalies, details, List.of());
+    this(
+        check,
+        verdict,
+        reason,
+        operations,
+        seconds,
+        counts,
+        anomalies,
+        details,
+        List.of(),
+        List.of(),
+        null,
+        Map.of(),
+        null);
   }
 
   /** Returns how often an anomaly occurred. */
@@ -153,9 +92,20 @@ public record CheckResult(
     return counts.getOrDefault(anomaly.id(), 0L);
   }
 
+  /**
+   * Returns a new set of the kinds of anomaly that were found, except those that clients caused.
+   */
+  public Set<AnomalyKind> violations() {
+    Set<AnomalyKind> kinds = EnumSet.allOf(AnomalyKind.class);
+    kinds.removeIf(kind -> count(kind) == 0);
+    anomalies.forEach(anomaly -> kinds.add(anomaly.kind()));
+    kinds.remove(AnomalyKind.DUPLICATE_BY_CLIENT);
+    return kinds;
+  }
+
   /** Returns the same findings with another verdict and reason. */
   public CheckResult with(Verdict other, String why) {
-    return copy(other, why, doubt, endings);
+    return copy(other, why, doubt, waived, endings);
   }
 
   /**
@@ -164,16 +114,28 @@ public record CheckResult(
    * @param why as a sentence; null where it judged everything
    */
   public CheckResult inDoubt(@Nullable String why) {
-    return copy(verdict, reason, why, endings);
+    return copy(verdict, reason, why, waived, endings);
   }
 
   /** Returns the same findings with the obligations that the check has ended. */
   public CheckResult ending(@Nullable Endings ended) {
-    return copy(verdict, reason, doubt, ended);
+    return copy(verdict, reason, doubt, waived, ended);
+  }
+
+  /** Returns the same findings with the numbers of further rows of the table of waivers. */
+  public CheckResult withWaived(Map<String, Long> rows) {
+    Map<String, Long> all = new HashMap<>(waived);
+    all.putAll(rows);
+    all.values().removeIf(count -> count <= 0);
+    return copy(verdict, reason, doubt, all, endings);
   }
 
   private CheckResult copy(
-      Verdict other, String why, @Nullable String doubted, @Nullable Endings ended) {
+      Verdict other,
+      String why,
+      @Nullable String doubted,
+      Map<String, Long> rows,
+      @Nullable Endings ended) {
     return new CheckResult(
         check,
         other,
@@ -186,6 +148,7 @@ public record CheckResult(
         explanations,
         occurrences,
         doubted,
+        rows,
         ended);
   }
 
@@ -205,6 +168,7 @@ public record CheckResult(
         explanations.stream().filter(found -> kinds.contains(found.anomaly())).toList(),
         occurrences.stream().filter(found -> kinds.contains(found.anomaly())).toList(),
         doubt,
+        waived,
         endings);
   }
 }

@@ -45,6 +45,11 @@ public record FaultRecord(
     return evidence.stream().filter(one -> one.fact == fact).toList();
   }
 
+  /** Returns the end of the fault; {@link Long#MAX_VALUE} if it was never healed. */
+  public long lastNanos() {
+    return endNanos == null ? Long.MAX_VALUE : endNanos;
+  }
+
   /** Returns when it took effect. Nodes that it kills acknowledge until they are dead. */
   public long effectNanos() {
     List<Evidence> ends = seen(Fact.ENDED);

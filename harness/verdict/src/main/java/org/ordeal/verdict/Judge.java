@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -14,8 +13,10 @@ import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.HistoryCheck;
 import org.ordeal.checks.HistoryChecks;
 import org.ordeal.checks.availability.Availability;
+import org.ordeal.checks.availability.LivenessCheck;
+import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.checks.log.EarlierReads;
-import org.ordeal.history.AnomalyKind;
+import org.ordeal.checks.metadata.FinalStateCheck;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.Doubt;
 import org.ordeal.history.FaultProof;
@@ -29,20 +30,15 @@ import org.ordeal.history.format.HistorySource;
 import org.ordeal.history.messaging.Feature;
 import org.ordeal.history.typed.History;
 import org.ordeal.model.configuration.Requirement;
-import org.ordeal.model.configuration.SystemTraits;
-import org.ordeal.model.configuration.Unpromised;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.RunEvidence;
 import org.ordeal.model.run.RunInfo;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.verdict.evidence.Accounts;
-import org.ordeal.verdict.evidence.Causes;
-import org.ordeal.verdict.evidence.Inspection;
 import org.ordeal.verdict.evidence.Proofs;
-import org.ordeal.verdict.evidence.Service;
 import org.ordeal.verdict.findings.KnownFindings;
-import org.ordeal.verdict.promise.Excuses;
-import org.ordeal.verdict.promise.Ruling;
+import org.ordeal.verdict.promise.WaiverTally;
+import org.ordeal.verdict.promise.Waivers;
 
 /**
  * Reaches the verdict of a run or an audit from its directory alone: {@code run.json} has the
@@ -105,7 +101,7 @@ public final class Judge {
       doubts.add(new Doubt(Doubt.Kind.HARNESS, why));
       Judgement judgement =
           weigh(
-              Excuses.of(info, evidence.faults()),
+              Waivers.of(info, evidence.faults()),
               Map.of(),
               evidence.nodes().unrecovered(),
               List.of(),
@@ -148,7 +144,7 @@ public final class Judge {
   public static boolean passesAsDocumented(RunInfo info, Results results) {
     return Judgement.of(
                 new Judgement.Evidence(
-                    Excuses.of(info, results.faults()).as(info.traits(), Requirement.DOCUMENTED),
+                    Waivers.of(info, results.faults()).as(info.traits(), Requirement.DOCUMENTED),
                     results.checks(),
                     results.unrecovered(),
                     List.of(),
@@ -170,47 +166,51 @@ public final class Judge {
   private Results results(
       History history, CheckBudget budget, Supplier<Map<String, CheckResult>> checking)
       throws IOException {
-    Service service = Service.of(history, evidence.faults());
+    FaultTimeline timeline = FaultTimeline.of(history);
+    WaiverTally ofLiveness = new WaiverTally(timeline);
+    LivenessCheck liveness = new LivenessCheck(history, evidence.faults(), ofLiveness);
     // If the load never began, the harness's doubts explain more than the checks could.
     Map<String, CheckResult> found =
         new TreeMap<>(
-            service.isEmpty() && !evidence.doubts().isEmpty() ? Map.of() : checking.get());
+            liveness.isEmpty() && !evidence.doubts().isEmpty() ? Map.of() : checking.get());
     long floor = info.criteria().floor();
-    Proofs proofs = new Proofs(evidence.faults(), service, floor, info.topology().elects());
-    Excuses excuses =
-        Excuses.of(info, evidence.faults()).in(service.groups(), proofs.sparedLeaders());
-    Accounts accounts = new Accounts(service, excuses);
-    accounts.add(history, found.values(), proofs);
-    Inspection inspection = Inspection.of(history, excuses.promise().keeps());
-    inspection.result().ifPresent(result -> found.put(result.check(), result));
-    found.replaceAll((_, result) -> withLateReads(history, result, excuses, budget));
-    if (info.traits().lineage() == SystemTraits.Lineage.UNDECLARED) {
-      found.replaceAll((_, result) -> ofUndeclaredSystem(history, result, excuses, budget));
-    }
+    Proofs proofs = new Proofs(evidence.faults(), timeline, floor, info.topology().elects());
+    Waivers waivers =
+        Waivers.of(info, evidence.faults()).in(timeline.roles().groups(), proofs.sparedLeaders());
+    Accounts accounts = new Accounts(history, waivers);
+    accounts.add(found.values(), proofs);
+    WaiverTally ofState = WaiverTally.ofFinalState(timeline, waivers.promise());
+    FinalStateCheck finalState = new FinalStateCheck(history, ofState);
+    finalState.result().ifPresent(one -> found.put(one.check(), one.withWaived(ofState.counts())));
+    found.replaceAll(
+        (name, result) ->
+            waivers.review(
+                result, lag -> checks.judgeOrDoubt(name, EarlierReads.of(history, lag), budget)));
     List<String> unrecovered = new ArrayList<>(evidence.nodes().unrecovered());
     List<Doubt> doubts = new ArrayList<>(evidence.doubts());
     // A stall is the cluster's doing: unlike the other doubts, it must excuse no failure.
     List<Doubt> stalls = doubts.stream().filter(d -> d.kind() == Doubt.Kind.NOT_SERVING).toList();
     doubts.removeAll(stalls);
-    Map<String, String> unrouted = doubts.isEmpty() ? inspection.unrouted() : Map.of();
+    Map<String, String> unrouted = doubts.isEmpty() ? finalState.unrouted() : Map.of();
     unrecovered.addAll(unrouted.keySet());
     List<String> needNoDrain = new ArrayList<>(evidence.nodes().withoutMessages());
     needNoDrain.addAll(unrecovered);
-    doubts.addAll(service.gaps(evidence.acknowledged(), needNoDrain));
-    List<String> behind = unrecovered.stream().filter(service::isUpAndBehind).toList();
+    doubts.addAll(liveness.gaps(evidence.acknowledged(), needNoDrain));
+    List<String> behind = unrecovered.stream().filter(liveness::isUpAndBehind).toList();
     unrecovered.removeAll(behind);
-    service
+    liveness
         .failure(
             behind,
             !doubts.isEmpty() || info.audit() != null,
             !unrecovered.isEmpty()
                 || found.values().stream().anyMatch(one -> one.verdict() == Verdict.FAIL))
-        .ifPresent(failure -> found.put(failure.check(), failure));
+        .or(() -> Optional.of(liveness.passed()).filter(_ -> !ofLiveness.counts().isEmpty()))
+        .ifPresent(one -> found.put(one.check(), one.withWaived(ofLiveness.counts())));
     // Each reason for doubt would cause the later ones too.
     // Behind an endpoint, nobody knows when no fault was in force; that audit has its own floor.
     boolean unseen = info.audit() != null && info.audit().throughEndpoint();
     if (doubts.isEmpty() && !unseen) {
-      doubts.addAll(service.doubts(floor, checks.names().contains(CONSUMPTION)));
+      doubts.addAll(liveness.doubts(floor, checks.names().contains(CONSUMPTION)));
     }
     doubts.addAll(stalls);
     List<Doubt> ofFaults = List.of();
@@ -221,7 +221,7 @@ public final class Judge {
           .or(
               () ->
                   info.audit() == null
-                      ? service.unread(evidence.queues(), brokers(), needNoDrain)
+                      ? liveness.unread(evidence.queues(), brokers(), needNoDrain)
                       : Optional.empty())
           .ifPresent(doubts::add);
       unexercised(found).ifPresent(doubts::add);
@@ -232,7 +232,7 @@ public final class Judge {
       // Only beside other checks: a correct disk proves nothing about the system that runs on it.
       evidence.proofs().forEach(proof -> found.put(proof.check(), proof));
     }
-    Judgement judgement = weigh(excuses, found, unrecovered, accounts.lapses(), doubts);
+    Judgement judgement = weigh(waivers, found, unrecovered, accounts.lapses(), doubts);
     List<Long> failedAt = judgement.failedBeside(accounts.lapses());
     List<Doubt> ofRun = new ArrayList<>(judgement.doubts());
     ofRun.removeAll(ofFaults);
@@ -327,58 +327,11 @@ public final class Judge {
   }
 
   private Judgement weigh(
-      Excuses excuses,
+      Waivers waivers,
       Map<String, CheckResult> found,
       List<String> unrecovered,
       List<Accounts.Lapse> lapses,
       List<Doubt> doubts) {
-    return Judgement.of(new Judgement.Evidence(excuses, found, unrecovered, lapses, doubts));
-  }
-
-  /**
-   * Rechecks failed read checks if the system may return slightly stale data: anomalies that remain
-   * exceed that allowance. If the recheck is undecided, stale reads alone prove no failure.
-   */
-  private CheckResult withLateReads(
-      History history, CheckResult result, Excuses excuses, CheckBudget budget) {
-    Unpromised entry =
-        excuses.unpromised(result.check(), Unpromised.When.AFTER_ACKNOWLEDGEMENT).stream()
-            .findFirst()
-            .orElse(null);
-    if (entry == null || result.verdict() != Verdict.FAIL) {
-      return result;
-    }
-
-    CheckResult again =
-        checks.judgeOrDoubt(result.check(), EarlierReads.of(history, entry.window()), budget);
-    if (again.verdict() == Verdict.PASS) {
-      String permitted = "%s This is permitted: %s".formatted(result.reason(), entry.reason());
-      return result.with(Verdict.PASS, permitted).inDoubt(null);
-    }
-    return again.verdict() == Verdict.FAIL
-            || entry.anomalies().containsAll(Causes.anomalies(result))
-        ? again
-        : result;
-  }
-
-  /**
-   * Leaves undecided what Apache RocketMQ does not promise: nobody knows whether a system without
-   * declared traits promises it.
-   */
-  private CheckResult ofUndeclaredSystem(
-      History history, CheckResult result, Excuses own, CheckBudget budget) {
-    Excuses apaches = own.as(SystemTraits.apache("Apache RocketMQ", ""), own.required());
-    return fails(result, own) && !fails(withLateReads(history, result, apaches, budget), apaches)
-        ? result.with(
-            Verdict.UNKNOWN,
-            "%s Apache RocketMQ may do the same, and this system does not declare what it promises; --require keeps makes it a failure."
-                .formatted(result.reason()))
-        : result;
-  }
-
-  private static boolean fails(CheckResult result, Excuses excuses) {
-    Set<AnomalyKind> found = Causes.anomalies(result);
-    return result.verdict() == Verdict.FAIL
-        && (found.isEmpty() || excuses.rule(result, found).state() != Ruling.State.WAIVED);
+    return Judgement.of(new Judgement.Evidence(waivers, found, unrecovered, lapses, doubts));
   }
 }

@@ -18,8 +18,8 @@ import org.ordeal.history.Verdict;
 import org.ordeal.verdict.evidence.Accounts;
 import org.ordeal.verdict.evidence.Causes;
 import org.ordeal.verdict.evidence.DiskFacts;
-import org.ordeal.verdict.promise.Excuses;
 import org.ordeal.verdict.promise.Ruling;
+import org.ordeal.verdict.promise.Waivers;
 
 /**
  * The verdict of a run, with its reasons.
@@ -75,7 +75,7 @@ public record Judgement(
    * @param doubts reasons why the run proves nothing, beside those of the checks and faults
    */
   public record Evidence(
-      Excuses excuses,
+      Waivers excuses,
       Map<String, CheckResult> checks,
       List<String> unrecovered,
       List<Accounts.Lapse> lapses,
@@ -94,12 +94,12 @@ public record Judgement(
         .forEach(
             (name, result) -> {
               CheckResult judged = result;
-              Set<AnomalyKind> found = Causes.anomalies(result);
+              Set<AnomalyKind> found = result.violations();
               if (result.verdict() == Verdict.FAIL && !found.isEmpty()) {
                 Ruling ruling = evidence.excuses().rule(result, found);
                 if (!read
                     && CAUSED_BY_INCOMPLETE_DRAIN.containsAll(
-                        Causes.anomalies(unexcused(result, evidence)))) {
+                        unexcused(result, evidence).violations())) {
                   judged = unread(result);
                 } else if (ruling.state() == Ruling.State.UNDECIDED) {
                   judged =
@@ -112,6 +112,7 @@ public record Judgement(
                 } else {
                   facts.add(ruling.fact());
                 }
+                judged = judged.withWaived(ruling.waived());
               }
               if (judged.verdict() == Verdict.FAIL) {
                 failed.add(unexcused(judged, evidence));
@@ -195,7 +196,7 @@ public record Judgement(
 
   /** Leaves out what is permitted beside a failure. Missing messages are reported together. */
   private static CheckResult unexcused(CheckResult result, Evidence evidence) {
-    Set<AnomalyKind> wrong = Causes.anomalies(result);
+    Set<AnomalyKind> wrong = result.violations();
     wrong.removeIf(
         kind -> evidence.excuses().rule(result, Set.of(kind)).state() == Ruling.State.WAIVED);
     boolean ofOneLoss =

@@ -6,12 +6,16 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.HistoryCheck;
+import org.ordeal.checks.JudgedCheck;
 import org.ordeal.checks.delivery.TagCheck;
+import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.HistoryFormatException;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.format.HistorySource;
+import org.ordeal.history.typed.History;
+import org.ordeal.verdict.promise.WaiverTally;
 
 /**
  * The checks that a workload names.
@@ -63,7 +67,7 @@ public record WorkloadChecks(List<String> names, Map<String, HistoryCheck> known
       return unknown(name, "There is no check of that name on the class path.");
     }
     try {
-      CheckResult result = check.check(history, budget);
+      CheckResult result = run(check, history, budget);
       return result.verdict() == Verdict.PASS && result.operations() == 0
           ? result.with(Verdict.UNKNOWN, "It had nothing to judge. " + result.reason())
           : result;
@@ -75,6 +79,17 @@ public record WorkloadChecks(List<String> names, Map<String, HistoryCheck> known
       return unknown(
           name, "It ran out of memory; give the harness more, such as ORDEAL_JAVA_OPTIONS=-Xmx4g.");
     }
+  }
+
+  /** Runs one check, and applies the waivers that hold for every system and configuration. */
+  public static CheckResult run(HistoryCheck check, HistorySource source, CheckBudget budget)
+      throws IOException {
+    if (!(check instanceof JudgedCheck judged)) {
+      return check.check(source, budget);
+    }
+    History history = History.of(source);
+    WaiverTally tally = new WaiverTally(FaultTimeline.of(history));
+    return judged.check(history, budget, tally).withWaived(tally.counts());
   }
 
   /** Returns whether a check found delayed or committed messages that may be in no queue. */

@@ -25,7 +25,7 @@ import org.ordeal.history.Verdict;
 import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.model.run.Promise;
 import org.ordeal.model.run.SampleRuns;
-import org.ordeal.verdict.promise.Excuses;
+import org.ordeal.verdict.promise.Waivers;
 
 /** Tests the limits of permitted losses. */
 class JudgementTest {
@@ -216,14 +216,26 @@ class JudgementTest {
             explanations.add(
                 new Explanation(AnomalyKind.named(name).orElseThrow(), count, List.of(fault))));
     return new CheckResult(
-        "durability", Verdict.FAIL, "Found.", 10, 0, counts, anomalies, Map.of(), explanations);
+        "durability",
+        Verdict.FAIL,
+        "Found.",
+        10,
+        0,
+        counts,
+        anomalies,
+        Map.of(),
+        explanations,
+        List.of(),
+        null,
+        Map.of(),
+        null);
   }
 
   private static Judgement judgement(
       Promise promise, CheckResult check, List<Doubt> doubts, List<FaultRecord> faults) {
     return Judgement.of(
         new Judgement.Evidence(
-            Excuses.of(SampleRuns.audit(promise), faults),
+            Waivers.of(SampleRuns.audit(promise), faults),
             Map.of("durability", check),
             List.of(),
             List.of(),

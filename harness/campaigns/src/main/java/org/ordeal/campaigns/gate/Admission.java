@@ -16,7 +16,6 @@ import org.ordeal.history.CheckResult;
 import org.ordeal.history.Doubt;
 import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
-import org.ordeal.verdict.evidence.Causes;
 
 /**
  * Decides whether a single run or exploration closes the gate, whether or not a demand is about it.
@@ -169,7 +168,7 @@ record Admission(Policy policy, LocalDate today, Tested release, Tested baseline
         doubts.add(check.check() + ": " + check.doubt());
       } else if (down
           && check.verdict() == Verdict.UNKNOWN
-          && (check.operations() == 0 || !Causes.anomalies(check).isEmpty())) {
+          && (check.operations() == 0 || !check.violations().isEmpty())) {
         doubts.add(check.check() + ": " + check.reason());
       }
     }

@@ -9,9 +9,8 @@ import org.ordeal.history.MessageCounts;
 import org.ordeal.history.Obligations.State;
 import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
-import org.ordeal.model.configuration.Unpromised.When;
 import org.ordeal.model.run.RunInfo;
-import org.ordeal.verdict.promise.Excuses;
+import org.ordeal.verdict.promise.Waivers;
 
 /** A run with the results that the gate has derived from its history. */
 record JudgedRun(StoredRun stored, Results results) {
@@ -72,9 +71,8 @@ record JudgedRun(StoredRun stored, Results results) {
     if (!info().criteria().promise().keeps()) {
       return Optional.of("no promise was at stake (%s)".formatted(info().promise()));
     }
-    Excuses excuses = Excuses.of(info(), results.faults());
-    if (results.checks().keySet().stream()
-        .anyMatch(check -> !excuses.unpromised(check, When.ALWAYS).isEmpty())) {
+    Waivers waivers = Waivers.of(info(), results.faults());
+    if (results.checks().keySet().stream().anyMatch(check -> waivers.waivesAlways(check))) {
       return Optional.of(
           "%s never promised to keep what the workload reads".formatted(info().system()));
     }

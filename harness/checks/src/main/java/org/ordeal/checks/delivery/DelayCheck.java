@@ -5,10 +5,15 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import org.ordeal.checks.CheckBudget;
-import org.ordeal.checks.DescribedCheck;
+import org.ordeal.checks.JudgedCheck;
+import org.ordeal.checks.explanation.AnomalyJudge;
+import org.ordeal.checks.explanation.Disruption;
+import org.ordeal.checks.explanation.FaultTimeline;
+import org.ordeal.checks.explanation.Risk;
+import org.ordeal.checks.explanation.RiskInterval;
+import org.ordeal.checks.explanation.TimeSpans;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
-import org.ordeal.history.ClusterEvent;
 import org.ordeal.history.Endings.Ending;
 import org.ordeal.history.Operation;
 import org.ordeal.history.anomaly.AnomalyDetails;
@@ -17,7 +22,6 @@ import org.ordeal.history.messaging.Feature;
 import org.ordeal.history.messaging.MessageType;
 import org.ordeal.history.typed.History;
 import org.ordeal.history.typed.Op;
-import org.ordeal.history.typed.Op.NemesisOp;
 import org.ordeal.history.typed.Op.PollOp;
 import org.ordeal.history.typed.Op.ScanOp;
 import org.ordeal.history.typed.Op.SendOp;
@@ -34,10 +38,8 @@ import org.ordeal.history.typed.Sighting;
  *   <li>{@code early-delivery}: a read that returned the message was complete before the send's
  *       invocation plus the delay (less {@link #EARLY_TOLERANCE}, for clocks in milliseconds);
  *   <li>{@code late-delivery}: the message was seen for the first time later than {@link
- *       #LATE_BOUND} after it was due and after the last thing that happened to the cluster (a
- *       fault, a healing, a change of leaders): a system that is disturbed owes no punctuality. A
- *       message may also wait while older ones keep coming that a fault has held up. One that only
- *       the drain returned is late where a consumer found nothing at its offset by then;
+ *       #LATE_BOUND} after it was due. One that only the drain returned is late where a consumer
+ *       found nothing at its offset by then;
  *   <li>{@code duplicate}: a second copy that no fault explains, see {@link SecondCopies};
  *   <li>{@code unexpected}: nobody sent the message to the queue in which it is;
  *   <li>{@code never-delivered}: acknowledged, due, and in no queue at the end.
@@ -46,7 +48,7 @@ import org.ordeal.history.typed.Sighting;
  * <p>Brokers count a delay by their wall clock. Where that was wrong between the send of a message
  * and its delivery, nothing is concluded from the time at which it came.
  */
-public final class DelayCheck extends DescribedCheck {
+public final class DelayCheck extends JudgedCheck {
 
   /** By how much a message may seem to come early. */
   public static final Duration EARLY_TOLERANCE = Duration.ofMillis(50);
@@ -59,7 +61,7 @@ public final class DelayCheck extends DescribedCheck {
   }
 
   /** The delay in a value, or -1 where it has none. */
-  static long delayMillis(String value) {
+  public static long delayMillis(String value) {
     int end = value.indexOf("ms-");
     try {
       return end > 0 ? Long.parseLong(value, 0, end, 10) : -1;
@@ -69,8 +71,8 @@ public final class DelayCheck extends DescribedCheck {
   }
 
   @Override
-  protected CheckResult judge(History history, CheckBudget budget) {
-    Pass pass = new Pass(history.topics(MessageType.DELAY));
+  public CheckResult check(History history, CheckBudget budget, AnomalyJudge judge) {
+    Pass pass = new Pass(history.topics(MessageType.DELAY), judge);
     DeliveryHistory queues = new DeliveryHistory(pass.delayed, budget, pass.anomalies, pass::take);
     queues.addMisdelivered(String::equals);
     return pass.result(name(), queues);
@@ -79,47 +81,36 @@ public final class DelayCheck extends DescribedCheck {
   private static final class Pass {
     private final DeliveryAnomalies anomalies = new DeliveryAnomalies();
     private final History delayed;
-    private long disturbedNanos;
     private final Map<String, Long> features = new HashMap<>();
     private long onTime;
     private long worstLateNanos;
     private long drainBeginNanos;
 
-    /** The closing restart follows the drain, and explains nothing that the drain missed. */
-    private long disturbedBeforeDrainNanos;
-
-    private long acrossWrongClocks;
+    private long underClockSkew;
 
     /** By queue and beginning of a long quiet time: its last empty poll. */
     private final Map<String, Map<Long, PollOp>> nothing = new HashMap<>();
 
-    private final WrongClocks clocks = new WrongClocks();
-    private final Disturbances faults = new Disturbances();
+    private final TimeSpans clockSkew;
+    private final TimeSpans disruptions;
+    private final AnomalyJudge judge;
 
     /** By due time: when a message last came that was due by then, and held up by a fault. */
     private final TreeMap<Long, Long> backlog = new TreeMap<>(Map.of(Long.MIN_VALUE, 0L));
 
-    Pass(History delayed) {
+    Pass(History delayed, AnomalyJudge judge) {
       this.delayed = delayed;
+      FaultTimeline faults = FaultTimeline.of(delayed);
+      this.clockSkew = faults.during(Disruption.CLOCK_SKEW);
+      this.disruptions = faults.during(Disruption.FAULT, Disruption.NEMESIS_EVENT);
+      this.judge = judge;
     }
 
     void take(int position) {
       Op op = delayed.op(position);
       long now = delayed.line(position).time();
-      if (op instanceof NemesisOp nemesis) {
-        if (!(nemesis.event() instanceof ClusterEvent.Observation)) {
-          disturbedNanos = now;
-        }
-        clocks.take(op.completion());
-        faults.take(op.completion());
-        return;
-      }
-      if (faults.within(now, now)) {
-        disturbedNanos = now;
-      }
       if (drainBeginNanos == 0 && op instanceof ScanOp && op.isFinalRead()) {
         drainBeginNanos = now;
-        disturbedBeforeDrainNanos = disturbedNanos;
       }
       if (op.ok() && position == op.completedAt()) {
         op.sightings().stream()
@@ -127,8 +118,10 @@ public final class DelayCheck extends DescribedCheck {
             .forEach(this::seen);
         if (op instanceof PollOp poll
             && poll.sightings().isEmpty()
-            && poll.startNanos() - disturbedNanos > LATE_BOUND.toNanos()) {
-          nothing.computeIfAbsent(poll.key(), any -> new TreeMap<>()).put(disturbedNanos, poll);
+            && !judge.wouldWaive(Risk.TIMER.during(poll.startNanos(), now))) {
+          nothing
+              .computeIfAbsent(poll.key(), any -> new TreeMap<>())
+              .put(disruptions.last(now), poll);
         }
       }
     }
@@ -146,16 +139,19 @@ public final class DelayCheck extends DescribedCheck {
             read.witness());
         return;
       }
-      if (delay >= 0 && clocks.between(send.startNanos(), read.endNanos())) {
-        acrossWrongClocks++;
-        return;
-      }
       if (delay < 0) {
         return;
       }
       long due = send.startNanos() + delay * 1_000_000;
 
-      if (read.endNanos() < due - EARLY_TOLERANCE.toNanos()) {
+      boolean early = read.endNanos() < due - EARLY_TOLERANCE.toNanos();
+      boolean overdue = !read.isFinal() && read.endNanos() > due + LATE_BOUND.toNanos();
+      RiskInterval clock = Risk.WALL_CLOCK.during(send.startNanos(), read.endNanos());
+      if (early || overdue ? judge.waives(clock) : judge.wouldWaive(clock)) {
+        underClockSkew++;
+        return;
+      }
+      if (early) {
         long earlyMillis = Math.round((due - read.endNanos()) / 1e6);
         String what =
             "was seen %d ms before its delay of %d ms was over".formatted(earlyMillis, delay);
@@ -179,10 +175,13 @@ public final class DelayCheck extends DescribedCheck {
         return;
       }
       long itsTurn = Math.max(dueAtLatest, backlog.floorEntry(dueAtLatest).getValue());
-      long late = read.endNanos() - Math.max(itsTurn, disturbedNanos);
+      long disturbedNanos = disruptions.last(read.endNanos());
+      long late = read.endNanos() - dueAtLatest;
+      Risk risk =
+          read.endNanos() - itsTurn > LATE_BOUND.toNanos() ? Risk.TIMER : Risk.TIMER_BACKLOG;
       worstLateNanos =
           Math.max(worstLateNanos, read.endNanos() - Math.max(dueAtLatest, disturbedNanos));
-      if (late > LATE_BOUND.toNanos()) {
+      if (late > LATE_BOUND.toNanos() && !judge.waives(risk.at(read.endNanos()))) {
         String what = "was seen %s after it was due, in quiet times".formatted(millis(late));
         broken(
             AnomalyKind.LATE_DELIVERY,
@@ -250,9 +249,9 @@ public final class DelayCheck extends DescribedCheck {
     private void absent(DeliveryHistory history, SendOp send) {
       String value = send.message().value();
       long delay = Math.max(0, delayMillis(value));
-      long due = Math.max(send.endNanos() + delay * 1_000_000, disturbedBeforeDrainNanos);
+      long due = Math.max(send.endNanos() + delay * 1_000_000, disruptions.last(drainBeginNanos));
       long latestJudgedSend = drainBeginNanos - LATE_BOUND.toNanos() - delay * 1_000_000;
-      if (clocks.between(Math.max(send.endNanos(), latestJudgedSend), Long.MAX_VALUE)) {
+      if (clockSkew.overlaps(Math.max(send.endNanos(), latestJudgedSend), Long.MAX_VALUE)) {
         history.end(
             send.message(), Ending.untested("the clock of a node was wrong, so they may come yet"));
       } else if (due + LATE_BOUND.toNanos() >= drainBeginNanos) {
@@ -270,7 +269,7 @@ public final class DelayCheck extends DescribedCheck {
 
     CheckResult result(String check, DeliveryHistory history) {
       long acknowledged = delayed.ok(SendOp.class).count();
-      String doubt = history.endHeldMessages(send -> absent(history, send)).orElse(null);
+      String doubt = history.endHeldMessages(judge, send -> absent(history, send)).orElse(null);
       if (doubt == null && onTime == 0) {
         doubt =
             "No consumer received a delayed message while all clocks were right, so nobody knows when they came.";
@@ -283,10 +282,10 @@ public final class DelayCheck extends DescribedCheck {
                   acknowledged,
                   onTime,
                   millis(worstLateNanos),
-                  acrossWrongClocks == 0
+                  underClockSkew == 0
                       ? ""
                       : " %d came while a clock was wrong, or soon after: when they came was not judged."
-                          .formatted(acrossWrongClocks)),
+                          .formatted(underClockSkew)),
           acknowledged,
           features);
     }

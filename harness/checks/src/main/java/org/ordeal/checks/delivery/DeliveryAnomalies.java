@@ -148,6 +148,7 @@ public final class DeliveryAnomalies {
         explanations.list(faults, endings),
         times.list(),
         doubt,
+        Map.of(),
         endings);
   }
 

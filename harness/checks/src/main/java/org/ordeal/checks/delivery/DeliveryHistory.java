@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.DescribedCheck;
+import org.ordeal.checks.explanation.AnomalyJudge;
 import org.ordeal.checks.explanation.Disappearance;
 import org.ordeal.checks.log.ReplicaDrains;
 import org.ordeal.history.AnomalyKind;
@@ -259,8 +260,8 @@ final class DeliveryHistory {
    * @param absent takes the send of each acknowledged message that nobody has seen
    * @return why the history proves nothing of these messages
    */
-  Optional<String> endHeldMessages(Consumer<SendOp> absent) {
-    SecondCopies.report(history, anomalies);
+  Optional<String> endHeldMessages(AnomalyJudge judge, Consumer<SendOp> absent) {
+    SecondCopies.report(history, anomalies, judge);
     for (SendOp send : history.ok(SendOp.class).toList()) {
       IndexedMessage message = send.message();
       List<QueueOffset> places = history.finalPlaces(message);

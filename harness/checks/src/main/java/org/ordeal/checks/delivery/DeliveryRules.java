@@ -6,11 +6,17 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeSet;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.delivery.GroupModel.Delivery;
 import org.ordeal.checks.delivery.GroupModel.Group;
 import org.ordeal.checks.delivery.GroupModel.Step;
+import org.ordeal.checks.explanation.AnomalyJudge;
+import org.ordeal.checks.explanation.Disruption;
+import org.ordeal.checks.explanation.Risk;
+import org.ordeal.checks.explanation.RiskInterval;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Endings.Ending;
 import org.ordeal.history.Obligations.State;
@@ -25,8 +31,13 @@ import org.ordeal.history.typed.Op.PopOp;
 import org.ordeal.history.typed.Op.ResetOp;
 
 /**
- * Judges one consumer group: which messages must come, when, in which order, and which may come
- * again. For one use, by one thread.
+ * Checks the deliveries to one consumer group: every subscribed message is delivered, on time, in
+ * order if the group is orderly, and only once. A message is <em>finished</em> when the group has
+ * consumed it, acknowledged it, or moved it to the dead-letter queue.
+ *
+ * <p>RocketMQ delivers at least once, so many anomalies are harmless. This class does not decide
+ * which: it reports each to the {@link AnomalyJudge} with the state that was at {@link Risk}, and
+ * lists those that the judge does not waive. Times are nanoseconds. For one use, by one thread.
  */
 final class DeliveryRules {
 
@@ -36,31 +47,34 @@ final class DeliveryRules {
   private static final long TOLERANCE = SECOND / 20;
 
   /** Longest time until a client has committed what it consumed; Apache's first waits 10 s. */
-  private static final long UNCOMMITTED = 12 * SECOND;
+  private static final long MAX_COMMIT_DELAY = 12 * SECOND;
 
   /** Longest time for which a broker holds the pop of a client that was killed. */
-  static final long HELD = 35 * SECOND;
+  static final long MAX_LONG_POLL = 35 * SECOND;
 
-  /** Time in which a calm group gets a message, or agrees on its queues; a long poll lasts 15 s. */
-  static final long PROMPT = 8 * SECOND;
+  /** Maximum time for an idle group to get a message, or to rebalance; a long poll lasts 15 s. */
+  static final long MAX_DELIVERY_DELAY = 8 * SECOND;
 
-  /** The interval at which our consumers share out their queues. */
-  private static final long REBALANCING = 3 * SECOND;
+  /** The interval at which our consumers rebalance. */
+  private static final long REBALANCE_INTERVAL = 3 * SECOND;
 
-  /** Time in which a retry comes: a client may need 50 s to find and take a new retry queue. */
-  private static final long RETRY_PROMPT = 60 * SECOND;
+  /** Maximum lateness of a retry: a client may need 50 s to find and take a new retry queue. */
+  private static final long MAX_RETRY_DELAY = 60 * SECOND;
 
-  /** Shortest time for which any of our pops hides a message. */
-  private static final long LEAST_HIDDEN = 3 * SECOND;
+  /** Shortest invisible time of our POP consumers. */
+  private static final long MIN_INVISIBLE_TIME = 3 * SECOND;
 
-  /** Repeats of a stored copy that one cause explains: it may be retried twice. */
-  private static final int REPEATS = 3;
+  /** Redeliveries of a stored copy that one disruption explains: it may be retried twice. */
+  private static final int MAX_REDELIVERIES = 3;
 
   private static final String TOO_OFTEN =
       "came to %s more often than faults and rebalancing explain";
 
+  /** Time for which a broker may still work on a request after its client gave up. */
+  static final long MAX_REQUEST_TIME = 5 * SECOND;
+
   /** Late messages that make a failure: a single one may have slipped in before a poll waited. */
-  private static final int LATE_MESSAGES = 3;
+  private static final int MIN_LATE_MESSAGES = 3;
 
   private record Late(QueuedMessage message, String what, @Nullable Operation shown) {}
 
@@ -69,17 +83,18 @@ final class DeliveryRules {
   private final Subscription subscription;
   private final String name;
   private final DeliveryAnomalies anomalies;
+  private final AnomalyJudge judge;
 
   /** By queue: the times at which the group got its messages. */
   private final Map<String, TreeSet<Long>> arrivals = new HashMap<>();
 
   /** By queue: the highest offset that the group has finished. */
-  private final Map<String, Long> furthest = new HashMap<>();
+  private final Map<String, Long> highestFinished = new HashMap<>();
 
   private final List<Late> late = new ArrayList<>();
   private final Map<String, Long> counts = new HashMap<>();
 
-  /** Whether a second pop of some message would have counted. */
+  /** True once a redelivery of some popped message would not have been waived. */
   private boolean testedPops;
 
   private long undecided;
@@ -90,15 +105,18 @@ final class DeliveryRules {
     this.subscription = group.subscription;
     this.name = subscription.group().isEmpty() ? "the group" : subscription.group();
     this.anomalies = anomalies;
+    this.judge = model.judge;
     group.deliveries.forEach(
         (message, delivery) -> {
           TreeSet<Long> times = arrivals.computeIfAbsent(message.queue, any -> new TreeSet<>());
           delivery.steps.forEach(step -> times.add(step.nanos()));
-          furthest.merge(message.queue, delivery.finished ? message.offset : -1, Math::max);
+          highestFinished.merge(message.queue, delivery.finished ? message.offset : -1, Math::max);
         });
   }
 
-  /** Returns the number of things that the group has yet to show. */
+  /**
+   * Returns the number of messages that the group has not finished, or that are still invisible.
+   */
   long awaited() {
     long awaited = 0;
     for (QueuedMessage message : model.messages.values()) {
@@ -108,96 +126,115 @@ final class DeliveryRules {
               && delivery.acknowledgement != null
               && delivery.steps.get(0).hiddenUntil() + 2 * SECOND > model.now;
       boolean open =
-          delivery == null || !delivery.finished || skippedReset(message, delivery) != null;
-      awaited += hidden || (open && isOwed(message)) ? 1 : 0;
+          delivery == null || !delivery.finished || ignoredReset(message, delivery) != null;
+      awaited += hidden || (open && isExpected(message)) ? 1 : 0;
     }
     return awaited;
   }
 
   /** A send without an answer may be stored at any time, even as the group comes to the end. */
-  private boolean isOffered(QueuedMessage message) {
+  private boolean isConsumable(QueuedMessage message) {
     return message.offered
         && (message.acknowledgement != null
-            || message.visibleNanos <= model.now - (model.settled ? HELD : 0));
+            || message.visibleNanos <= model.now - (model.settled ? MAX_LONG_POLL : 0));
   }
 
-  private boolean isOwed(QueuedMessage message) {
+  /** Returns whether the group must get a message. */
+  private boolean isExpected(QueuedMessage message) {
+    return isSubscribed(message)
+        && !skippedByReset(message)
+            .map(risks -> risks.stream().allMatch(judge::wouldWaive))
+            .orElse(false);
+  }
+
+  private boolean isSubscribed(QueuedMessage message) {
     if ((group.joins.isEmpty() && !subscription.group().isEmpty())
-        || !isOffered(message)
-        || group.spent.contains(message)
+        || !isConsumable(message)
+        || group.undeliveredDeadLetters.contains(message)
         || !subscription.wants(message.value, message.send.key())) {
       return false;
     }
-    if (!group.deliveries.containsKey(message) && mayBeSkippedByReset(message)) {
-      return false;
-    }
-    // Where the end was shows by the first message. A member that a fault made start anew may have
-    // found no offset, and a later end.
+    // With CONSUME_FROM_LAST_OFFSET, the first delivery shows where the group started. A member
+    // that
+    // joined later may have found no committed offset, and started at a later end.
     TreeSet<Long> times = arrivals.get(message.queue);
     return !subscription.fromEnd()
         || (times != null
             && times.first() < message.send.startNanos()
             && group.joins.stream()
                 .skip(1)
-                .noneMatch(join -> join.nanos() + PROMPT > message.send.startNanos()));
+                .noneMatch(join -> join.nanos() + MAX_DELIVERY_DELAY > message.send.startNanos()));
   }
 
-  /** A reset skips what a group that lags has not come to, but not what it had passed over. */
-  private boolean mayBeSkippedByReset(QueuedMessage message) {
-    return group.resets.stream()
-        .filter(
-            reset ->
-                message.send.startNanos() < reset.targetNanos() + TOLERANCE
-                    || model.clocks.between(message.send.startNanos(), reset.endNanos()))
-        .findFirst()
-        .filter(reset -> !wasPassedOver(message, reset.startNanos() - REBALANCING))
-        .isPresent();
+  /**
+   * Returns the risks that must all be waived if an offset reset is to explain an undelivered
+   * message; empty if no reset can. A reset moves a lagging group past older messages. It does not
+   * explain a message that later messages of its queue had overtaken before.
+   */
+  private Optional<List<RiskInterval>> skippedByReset(QueuedMessage message) {
+    for (ResetOp reset :
+        group.deliveries.containsKey(message) ? List.<ResetOp>of() : group.resets) {
+      RiskInterval clock = Risk.WALL_CLOCK.during(message.send.startNanos(), reset.endNanos());
+      boolean older = message.send.startNanos() < reset.targetNanos() + TOLERANCE;
+      if (older || judge.wouldWaive(clock)) {
+        List<RiskInterval> risks = new ArrayList<>(older ? List.of() : List.of(clock));
+        overtakenAt(message)
+            .filter(at -> at < reset.startNanos() - REBALANCE_INTERVAL)
+            .forEach(at -> risks.add(Risk.PULLED_BATCH.during(at, at + REBALANCE_INTERVAL)));
+        return Optional.of(risks);
+      }
+    }
+    return Optional.empty();
   }
 
-  /** Returns whether a later message of the queue came by a time, and no fault broke its batch. */
-  private boolean wasPassedOver(QueuedMessage message, long by) {
+  /** Returns the times at which later messages of the same queue were delivered. */
+  private LongStream overtakenAt(QueuedMessage message) {
     return group.deliveries.entrySet().stream()
         .filter(one -> one.getKey().offset > message.offset)
         .filter(one -> one.getKey().queue.equals(message.queue) && one.getKey().copies.size() == 1)
         .mapToLong(one -> one.getValue().steps.get(0).nanos())
-        .filter(at -> message.visibleNanos < at && at < by)
-        .anyMatch(at -> !model.faults.within(at, at + REBALANCING));
+        .filter(at -> message.visibleNanos < at);
   }
 
   /** Returns whether a message came long after the start, and its queue has delivered nothing. */
   private boolean isInSilentQueue(QueuedMessage message) {
     return !arrivals.containsKey(message.queue)
-        && isOffered(message)
+        && isConsumable(message)
         && subscription.wants(message.value, message.send.key())
-        && group.joins.stream().allMatch(join -> join.nanos() + PROMPT < message.send.startNanos());
+        && group.joins.stream()
+            .allMatch(join -> join.nanos() + MAX_DELIVERY_DELAY < message.send.startNanos());
   }
 
-  /** Judges every message, and returns why that proves nothing; null if it does. */
-  @Nullable String judge(DeliveryHistory history, Map<String, Long> sums) {
+  /** Checks every message. Returns why the result is inconclusive; null if it is conclusive. */
+  @Nullable String check(DeliveryHistory history, Map<String, Long> sums) {
     for (QueuedMessage message : model.messages.values()) {
       Delivery delivery = group.deliveries.get(message);
       if (delivery != null) {
         tally(delivery);
-        timelyRetry(message, delivery);
+        checkRetryDelay(message, delivery);
         if (subscription.kind() == Kind.POP) {
-          poppedAgain(message, delivery, history);
+          checkPopRedeliveries(message, delivery, history);
         } else {
-          consumedAgain(message, delivery, history);
-          deadLetter(message, delivery);
-          order(message, delivery);
+          checkRedeliveries(message, delivery, history);
+          checkDeadLetter(message, delivery);
+          checkOrder(message, delivery);
         }
       }
-      if (isOwed(message)) {
-        timely(message, delivery);
-        complete(message, delivery, history);
+      if (isExpected(message)) {
+        checkDeliveryDelay(message, delivery);
+        checkDelivered(message, delivery, history);
+      } else if (isSubscribed(message)) {
+        skippedByReset(message)
+            .flatMap(risks -> risks.stream().findFirst())
+            .ifPresent(judge::waives);
       }
     }
-    for (Late one : late.size() < LATE_MESSAGES ? List.<Late>of() : late) {
+    for (Late one : late.size() < MIN_LATE_MESSAGES ? List.<Late>of() : late) {
       anomalies.end(one.message.acknowledgement, Ending.broken(AnomalyKind.LATE_DELIVERY));
       report(AnomalyKind.LATE_DELIVERY, one.message, one.what, one.shown);
     }
     countFeatures();
-    counts.put("undelivered-dead-letters", (long) group.spent.size());
+    counts.put("undelivered-dead-letters", (long) group.undeliveredDeadLetters.size());
     counts.forEach((what, count) -> sums.merge(what, count, Long::sum));
     if (counted("finished") == 0) {
       return "No message was consumed by %s, so nothing was tested.".formatted(name);
@@ -207,9 +244,9 @@ final class DeliveryRules {
       return "A queue with new messages gave none to %s, so nobody knows where it began."
           .formatted(name);
     }
-    if (group.spent.size() > counted("finished")) {
+    if (group.undeliveredDeadLetters.size() > counted("finished")) {
       return "%d messages became dead letters of %s without a delivery, more than it consumed: lost pops may explain some, hardly all."
-          .formatted(group.spent.size(), name);
+          .formatted(group.undeliveredDeadLetters.size(), name);
     }
     if (subscription.kind() == Kind.POP && !testedPops) {
       return "A pop without an answer was under way whenever a message was sent or popped, so that a second delivery would prove nothing.";
@@ -260,27 +297,27 @@ final class DeliveryRules {
   private void report(
       AnomalyKind kind, QueuedMessage message, String what, @Nullable Operation shown) {
     anomalies.add(
-        kind, message.queue, sentence(message, what), details(message), message.witness(), shown);
+        kind, message.queue, describe(message, what), details(message), message.witness(), shown);
   }
 
   private AnomalyDetails details(QueuedMessage message) {
     return AnomalyDetails.of(message.value).group(name).with("consumer", subscription.kind());
   }
 
-  private String sentence(QueuedMessage message, String what) {
+  private String describe(QueuedMessage message, String what) {
     return "Message %s %s.".formatted(message.value, what.formatted(name));
   }
 
   /** A message must come until the group has finished it, and once more after a reset. */
-  private void complete(
+  private void checkDelivered(
       QueuedMessage message, @Nullable Delivery delivery, DeliveryHistory history) {
-    long reached = furthest.getOrDefault(message.queue, -1L);
-    boolean passedOver = subscription.kind().isOrderly() && message.offset < reached;
-    if (!history.whole() || !(model.settled || passedOver)) {
+    long reached = highestFinished.getOrDefault(message.queue, -1L);
+    boolean overtaken = subscription.kind().isOrderly() && message.offset < reached;
+    if (!history.whole() || !(model.settled || overtaken)) {
       return;
     }
     if (delivery == null) {
-      String summary = sentence(message, "is in its queue and never came to %s");
+      String summary = describe(message, "is in its queue and never came to %s");
       history.missing(
           AnomalyKind.NEVER_DELIVERED,
           message.queue,
@@ -288,23 +325,27 @@ final class DeliveryRules {
           details(message).stage(DeliveryStage.FIRST_DELIVERY),
           message.witness());
     } else if (delivery.finished) {
-      ResetOp reset = skippedReset(message, delivery);
-      if (reset != null && reset.endNanos() + PROMPT < model.now) {
+      ResetOp reset = ignoredReset(message, delivery);
+      if (reset != null) {
         report(
             AnomalyKind.NEVER_DELIVERED,
             message,
             "did not come again after the offsets of %s were reset",
             reset.completion());
       }
-    } else if (model.clocks.between(
-        Math.max(delivery.last().startNanos(), model.now - 2 * RETRY_PROMPT), Long.MAX_VALUE)) {
+    } else if (model
+        .faults
+        .during(Disruption.CLOCK_SKEW)
+        .overlaps(
+            Math.max(delivery.last().startNanos(), model.now - 2 * MAX_RETRY_DELAY),
+            Long.MAX_VALUE)) {
       undecided++;
     } else {
       Step last = delivery.last();
       history.undone(
           AnomalyKind.NEVER_DELIVERED,
           message.queue,
-          sentence(
+          describe(
               message, "was left unfinished by %s, and neither came again nor is a dead letter"),
           details(message).stage(DeliveryStage.RETRY),
           last.goneAt(Long.MAX_VALUE),
@@ -314,27 +355,26 @@ final class DeliveryRules {
     }
   }
 
-  /** Returns an undisturbed reset that went back before a message, and did not bring it again. */
-  private @Nullable ResetOp skippedReset(QueuedMessage message, Delivery delivery) {
+  /** Returns a reset that went back before a message and did not redeliver it, unless waived. */
+  private @Nullable ResetOp ignoredReset(QueuedMessage message, Delivery delivery) {
     for (ResetOp reset : group.resets) {
       long at = reset.startNanos();
+      long deadline = reset.endNanos() + MAX_DELIVERY_DELAY;
       if (reset.ok()
           && delivery.last().nanos() < at
           && message.send.startNanos() > reset.targetNanos() + TOLERANCE
-          && isCalm(at, reset.endNanos() + PROMPT)
-          && !model.clocks.between(message.send.startNanos(), at)) {
+          && (deadline < model.now || !model.closed)
+          && !judge.waives(
+              Risk.OFFSET_RESET.during(at, deadline),
+              Risk.WALL_CLOCK.during(message.send.startNanos(), at))) {
         return reset;
       }
     }
     return null;
   }
 
-  private boolean isCalm(long from, long to) {
-    return !model.faults.within(from - GroupsCheck.UNSETTLED.toNanos(), to);
-  }
-
-  /** A calm group that gets nothing else from a queue must get a message soon. */
-  private void timely(QueuedMessage message, @Nullable Delivery delivery) {
+  /** A group that gets nothing else from a queue must get a message soon. */
+  private void checkDeliveryDelay(QueuedMessage message, @Nullable Delivery delivery) {
     if (group.joins.isEmpty() || message.visibleNanos > model.now) {
       return;
     }
@@ -342,18 +382,20 @@ final class DeliveryRules {
     TreeSet<Long> times = arrivals.getOrDefault(message.queue, new TreeSet<>());
     // A client may take long to find its queues, also after a time-out. One that has got a message
     // since then has found this one.
-    Long reads = subscription.kind() == Kind.POP ? Long.valueOf(due) : times.floor(due);
-    if (delivery == null
-        || reads == null
-        || model.faults.within(reads - REBALANCING, due + PROMPT)
-        || model.injected.within(due - GroupsCheck.UNSETTLED.toNanos(), due)
-        || model.overload.within(due, due + PROMPT)
-        || group.changes.within(due, due + PROMPT)) {
+    Long lastRead = subscription.kind() == Kind.POP ? Long.valueOf(due) : times.floor(due);
+    if (delivery == null || lastRead == null) {
       return;
     }
-    count("timed", true);
+    long deadline = Math.min(due + MAX_DELIVERY_DELAY, model.now);
+    RiskInterval[] risks = {
+      Risk.FIRST_DELIVERY.during(due, deadline).of(subscription.group()),
+      Risk.QUEUE_ASSIGNMENT.during(lastRead, deadline)
+    };
+    count("timed", !judge.wouldWaive(risks));
     Step first = delivery.steps.get(0);
-    if (first.nanos() > due + PROMPT && times.subSet(due + 1, due + PROMPT).isEmpty()) {
+    if (first.nanos() > deadline
+        && times.subSet(due + 1, due + MAX_DELIVERY_DELAY).isEmpty()
+        && !judge.waives(risks)) {
       late.add(
           new Late(
               message,
@@ -363,28 +405,25 @@ final class DeliveryRules {
     }
   }
 
-  /**
-   * A calm group gets its first retry soon after the delay. Later delays are the broker's choice.
-   */
-  private void timelyRetry(QueuedMessage message, Delivery delivery) {
-    if (delivery.steps.size() < 2 || delivery.split || subscription.retryMillis() == 0) {
+  /** A group gets its first retry soon after the delay. Later delays are the broker's choice. */
+  private void checkRetryDelay(QueuedMessage message, Delivery delivery) {
+    if (delivery.steps.size() < 2 || delivery.secondReceipt || subscription.retryMillis() == 0) {
       return;
     }
     Step first = delivery.steps.get(0);
     Step again = delivery.steps.get(1);
     long due = first.nanos() + subscription.retryMillis() * 1_000_000;
     if ((first.is(PopOp.class) || !first.ok())
-        && again.nanos() > due + RETRY_PROMPT
-        && isCalm(first.nanos(), due + RETRY_PROMPT)
-        && !model.overload.within(first.nanos(), due + RETRY_PROMPT)
-        && !hadBacklog(due + RETRY_PROMPT - PROMPT, due + RETRY_PROMPT)) {
+        && again.nanos() > due + MAX_RETRY_DELAY
+        && !hadBacklog(due + MAX_RETRY_DELAY - MAX_DELIVERY_DELAY, due + MAX_RETRY_DELAY)
+        && !judge.waives(Risk.RETRY.during(first.nanos(), due + MAX_RETRY_DELAY))) {
       String what = "came again to %%s %d s late".formatted((again.nanos() - due) / SECOND);
       late.add(new Late(message, what, again.witness(message)));
     }
   }
 
-  /** A dead letter is one as soon as its last retry has failed, and not before. */
-  private void deadLetter(QueuedMessage message, Delivery delivery) {
+  /** A message goes to the dead-letter queue as soon as its last retry has failed, not before. */
+  private void checkDeadLetter(QueuedMessage message, Delivery delivery) {
     Operation dead = delivery.deadLetter;
     if (dead == null) {
       return;
@@ -393,20 +432,16 @@ final class DeliveryRules {
         delivery.steps.stream().filter(s -> !s.ok() && s.nanos() < dead.time()).toList();
     long last = failures.isEmpty() ? dead.time() : failures.get(failures.size() - 1).nanos();
     if (failures.size() <= subscription.retries()
-        && !model.mayHaveSpent(subscription, message, dead.time())
-        && (failures.isEmpty()
-            || isCalm(failures.get(0).nanos(), dead.time())
-            || showsEveryAttempt(message, dead.time()))) {
+        && !judge.waives(unseenAttempts(message, failures, dead.time()))) {
       report(
           AnomalyKind.UNEXPECTED,
           message,
           "is a dead letter of %%s after %d failures".formatted(failures.size()),
           dead);
-    } else if (dead.time() > last + PROMPT
-        && !model.faults.within(last - PROMPT / 2, last + PROMPT)
-        && !model.overload.within(last, last + PROMPT)
-        && (isCalm(last, dead.time())
-            || !hadBacklog(dead.time() - PROMPT, dead.time() - PROMPT / 2))) {
+    } else if (dead.time() > last + MAX_DELIVERY_DELAY
+        && !judge.waives(Risk.DEAD_LETTER.during(last, last + MAX_DELIVERY_DELAY))
+        && !(hadBacklog(dead.time() - MAX_DELIVERY_DELAY, dead.time() - MAX_DELIVERY_DELAY / 2)
+            && judge.waives(Risk.CONSUMER_BACKLOG.during(last, dead.time())))) {
       late.add(
           new Late(
               message,
@@ -416,14 +451,21 @@ final class DeliveryRules {
     }
   }
 
-  /**
-   * Returns whether no attempt at a message can have been lost to an earlier fault. Pops get lost
-   * long after one, but each hides its message for seconds.
-   */
-  private boolean showsEveryAttempt(QueuedMessage message, long until) {
+  /** Returns the ways in which the broker can have counted attempts that no listener saw. */
+  private RiskInterval[] unseenAttempts(QueuedMessage message, List<Step> failures, long until) {
     long sent = message.send.startNanos();
-    return !model.faults.within(sent - GroupsCheck.AFTERMATH.toNanos(), until)
-        && (subscription.kind() == Kind.PUSH || until - sent < LEAST_HIDDEN);
+    List<RiskInterval> risks = new ArrayList<>();
+    if (subscription.kind() == Kind.PUSH_POP) {
+      risks.add(Risk.POP_ATTEMPT.during(sent, until));
+    }
+    if (!failures.isEmpty()) {
+      // POPs get lost long after a fault, but each makes its message invisible for seconds.
+      boolean roomForLostPop =
+          subscription.kind() != Kind.PUSH && until - sent >= MIN_INVISIBLE_TIME;
+      RiskInterval retries = Risk.RETRY_COUNT.during(failures.get(0).nanos(), until);
+      risks.add(roomForLostPop ? retries : retries.and(Risk.ATTEMPT.during(sent, until)));
+    }
+    return risks.toArray(RiskInterval[]::new);
   }
 
   /** Returns whether a message waited for its first delivery during all of a time. */
@@ -434,7 +476,7 @@ final class DeliveryRules {
   }
 
   /** An orderly group gets a message only when it is done with the one before. */
-  private void order(QueuedMessage message, Delivery delivery) {
+  private void checkOrder(QueuedMessage message, Delivery delivery) {
     QueuedMessage before = message.before;
     while (before != null && !subscription.wants(before.value, before.send.key())) {
       before = before.before;
@@ -445,7 +487,7 @@ final class DeliveryRules {
     Step first = delivery.steps.get(0);
     Delivery earlier = group.deliveries.get(before);
     Step done = earlier == null ? null : finishing(earlier.steps);
-    if (done == null ? isOwed(before) : done.completedAt() > first.invokedAt()) {
+    if (done == null ? isExpected(before) : done.completedAt() > first.invokedAt()) {
       anomalies.add(
           AnomalyKind.ORDER_VIOLATION,
           first.key(),
@@ -467,11 +509,9 @@ final class DeliveryRules {
     return null;
   }
 
-  /**
-   * A message that was finished comes again only if the group's offset may not have passed it at a
-   * fault or a change of members. One that failed waits for its retry.
-   */
-  private void consumedAgain(QueuedMessage message, Delivery delivery, DeliveryHistory history) {
+  /** A finished message is not redelivered, and a failed message waits for its retry delay. */
+  private void checkRedeliveries(
+      QueuedMessage message, Delivery delivery, DeliveryHistory history) {
     Step done = finishing(delivery.steps);
     int repeats = 0;
     // A history without joins does not tell when members changed.
@@ -491,9 +531,8 @@ final class DeliveryRules {
       if (again.ok() && isTooOften(++repeats, message, delivery, again)) {
         redelivered(message, TOO_OFTEN, before, null, again, history);
         return;
-      } else if (message.copies.size() > 1
-          || (repeat && isOwedRetry(delivery.steps.subList(0, i + 1)))
-          || delivery.steps.subList(0, i).stream().anyMatch(s -> isExposed(s, again))) {
+      } else if ((repeat && isExpectedRetry(delivery.steps.subList(0, i + 1)))
+          || judge.waives(redeliveryRisks(message, delivery.steps.subList(0, i), again))) {
         count("repeated", true);
       } else if (repeat) {
         redelivered(
@@ -504,7 +543,7 @@ final class DeliveryRules {
             again,
             history);
         return;
-      } else if (!model.clocks.between(before.nanos(), again.nanos())) {
+      } else if (!judge.waives(Risk.WALL_CLOCK.during(before.nanos(), again.nanos()))) {
         report(
             AnomalyKind.EARLY_DELIVERY,
             message,
@@ -515,17 +554,16 @@ final class DeliveryRules {
     }
   }
 
-  /** Each disturbance explains a further repeat, and one for each rebalancing while it lasts. */
+  /** Beyond {@link #MAX_REDELIVERIES}, each redelivery of a copy takes a disruption. */
   private boolean isTooOften(int repeats, QueuedMessage message, Delivery delivery, Step again) {
-    long from = delivery.steps.get(0).nanos() - UNCOMMITTED;
-    long causes =
-        model.faults.periods(from, again.nanos(), REBALANCING)
-            + group.changes.periods(from, again.nanos(), REBALANCING);
-    return repeats > Math.max(1, message.copies.size()) * (REPEATS + causes);
+    long excess = 1 + (repeats - 1) / Math.max(1, message.copies.size()) - MAX_REDELIVERIES;
+    RiskInterval risk =
+        Risk.FREQUENT_REDELIVERY.during(delivery.steps.get(0).nanos(), again.nanos());
+    return excess > 0 && !judge.waives(risk.of(subscription.group()).times(excess));
   }
 
   /** Returns whether the last step is a retry that is due: two members may both have failed. */
-  private boolean isOwedRetry(List<Step> steps) {
+  private boolean isExpectedRetry(List<Step> steps) {
     int last = steps.size() - 1;
     return subscription.kind() == Kind.PUSH
         && subscription.retries() == Subscription.ENDLESS
@@ -534,18 +572,29 @@ final class DeliveryRules {
             <= steps.subList(0, last).stream().filter(step -> !step.ok()).count();
   }
 
-  private boolean isExposed(Step first, Step again) {
-    long committed = Math.min(first.endNanos() + UNCOMMITTED, again.endNanos());
-    long retry = first.ok() ? 0 : subscription.retryMillis() * 1_000_000 * subscription.retries();
-    return !isCalm(first.nanos(), committed)
-        || group.changes.within(
-            Math.max(first.nanos() - PROMPT, again.nanos() - UNCOMMITTED - retry), committed);
+  /** A redelivery is that of a second copy, or of an offset that was not committed in time. */
+  private RiskInterval[] redeliveryRisks(QueuedMessage message, List<Step> earlier, Step again) {
+    List<RiskInterval> risks = new ArrayList<>();
+    if (message.copies.size() > 1) {
+      risks.add(Risk.SECOND_COPY.at(again.nanos()));
+    }
+    for (Step step : earlier) {
+      long committed = Math.min(step.endNanos() + MAX_COMMIT_DELAY, again.endNanos());
+      long retry = step.ok() ? 0 : subscription.retryMillis() * 1_000_000 * subscription.retries();
+      RiskInterval offset = Risk.UNCOMMITTED_OFFSET.during(step.nanos(), committed);
+      RiskInterval replay = Risk.REPLAY.during(again.nanos() - retry, committed);
+      risks.add(offset);
+      risks.add(offset.of(subscription.group()).and(replay.of(subscription.group())));
+    }
+    return risks.toArray(RiskInterval[]::new);
   }
 
-  /** A popped message comes again only when its time is over, and if it was not acknowledged. */
-  private void poppedAgain(QueuedMessage message, Delivery delivery, DeliveryHistory history) {
+  /** A popped message comes again only after its invisible time, and if it was not acknowledged. */
+  private void checkPopRedeliveries(
+      QueuedMessage message, Delivery delivery, DeliveryHistory history) {
     Step acknowledged = delivery.acknowledgement;
-    testedPops |= !mayComeTwice(message, delivery.steps.get(0), false);
+    testedPops =
+        testedPops || !judge.wouldWaive(unansweredPops(message, delivery.steps.get(0), false));
     if (acknowledged != null && model.settled && history.whole()) {
       anomalies.end(acknowledged.completion(), Ending.MET);
     }
@@ -558,10 +607,12 @@ final class DeliveryRules {
       if (again.is(HideOp.class)) {
         continue;
       }
-      boolean retried = pops++ > 1 || model.clocks.between(before.startNanos(), again.nanos());
+      boolean retried =
+          pops++ > 1
+              || judge.wouldWaive(Risk.WALL_CLOCK.during(before.startNanos(), again.nanos()));
       boolean done = acknowledged != null && acknowledged.nanos() < again.startNanos();
       Step undone = done && acknowledged != null ? acknowledged : before;
-      boolean twice = mayComeTwice(message, popped, retried);
+      Step previousPop = popped;
       popped = again;
       if (!done && again.nanos() >= before.hiddenUntil() - TOLERANCE) {
         continue;
@@ -569,10 +620,10 @@ final class DeliveryRules {
       if (isTooOften(++repeats, message, delivery, again)) {
         redelivered(message, TOO_OFTEN, before, done ? undone : null, again, history);
         return;
-      } else if (delivery.split
-          || message.copies.size() > 1
-          || twice
-          || model.clocks.between(undone.startNanos(), again.nanos())) {
+      } else if (((delivery.secondReceipt || message.copies.size() > 1)
+              && judge.waives(Risk.SECOND_COPY.at(again.nanos())))
+          || judge.waives(unansweredPops(message, previousPop, retried))
+          || judge.waives(Risk.WALL_CLOCK.during(undone.startNanos(), again.nanos()))) {
         count("repeated", true);
         anomalies.end(
             undone.completion(),
@@ -602,7 +653,7 @@ final class DeliveryRules {
     history.undone(
         AnomalyKind.REDELIVERED,
         again.key(),
-        sentence(message, what),
+        describe(message, what),
         details(message),
         undone.goneAt(again.completedAt()),
         undone.completion(),
@@ -612,24 +663,23 @@ final class DeliveryRules {
   }
 
   /**
-   * Returns whether a pop without an answer may have taken the message, and died before it moved
-   * the group's offset. Without a fault nothing dies.
+   * Returns the POPs without a response that may have taken a message before a delivery.
    *
-   * @param retried whether it may have been in the retry queue, from which every pop takes
+   * @param retried whether it may have been in the retry queue, from which every POP takes
    */
-  private boolean mayComeTwice(QueuedMessage message, Step delivered, boolean retried) {
-    long aftermath = GroupsCheck.AFTERMATH.toNanos();
+  private RiskInterval[] unansweredPops(QueuedMessage message, Step delivered, boolean retried) {
+    List<RiskInterval> risks = new ArrayList<>();
     for (Step pop : group.unanswered) {
+      long from = Math.max(pop.startNanos(), message.send.startNanos());
       long until =
-          pop.completedAt() == pop.invokedAt() ? pop.nanos() + HELD : pop.nanos() + aftermath;
+          pop.nanos() + (pop.completedAt() == pop.invokedAt() ? MAX_LONG_POLL : MAX_REQUEST_TIME);
+      String place = Subscription.placeOf(pop.key());
       if (pop.startNanos() < delivered.nanos()
           && until > message.send.startNanos()
-          && (retried || (message.queue + "-").startsWith(Subscription.placeOf(pop.key()) + "-"))
-          && model.faults.within(
-              Math.max(pop.startNanos(), message.send.startNanos()) - aftermath, until)) {
-        return true;
+          && (retried || (message.queue + "-").startsWith(place + "-"))) {
+        risks.add(Risk.UNANSWERED_POP.during(from, Math.min(until, model.now)));
       }
     }
-    return false;
+    return risks.toArray(RiskInterval[]::new);
   }
 }

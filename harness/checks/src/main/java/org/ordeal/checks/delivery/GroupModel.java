@@ -8,9 +8,12 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.checks.explanation.AnomalyJudge;
 import org.ordeal.checks.explanation.Disappearance;
+import org.ordeal.checks.explanation.FaultTimeline;
+import org.ordeal.checks.explanation.Risk;
+import org.ordeal.checks.explanation.RiskInterval;
 import org.ordeal.history.AnomalyKind;
-import org.ordeal.history.ClusterEvent;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.anomaly.AnomalyDetails;
@@ -30,7 +33,6 @@ import org.ordeal.history.typed.Op.LockOp;
 import org.ordeal.history.typed.Op.NemesisOp;
 import org.ordeal.history.typed.Op.PopOp;
 import org.ordeal.history.typed.Op.ResetOp;
-import org.ordeal.history.typed.Op.SendOp;
 import org.ordeal.history.typed.Op.SettleOp;
 import org.ordeal.history.typed.OpSpan;
 import org.ordeal.history.typed.Recorded;
@@ -103,7 +105,7 @@ final class GroupModel {
     boolean finished;
 
     /** Whether a change of its invisible time was late or got no answer: it may come twice. */
-    boolean split;
+    boolean secondReceipt;
 
     @Nullable Step lastOf(int process) {
       return steps.stream()
@@ -139,9 +141,6 @@ final class GroupModel {
     final Subscription subscription;
     final Map<QueuedMessage, Delivery> deliveries = new LinkedHashMap<>();
 
-    /** Members that joined or left. */
-    final TimeSpans changes = new TimeSpans();
-
     final List<Step> joins = new ArrayList<>();
     final List<ResetOp> resets = new ArrayList<>();
 
@@ -151,8 +150,8 @@ final class GroupModel {
     /** By queue: the consumption that ended last. */
     final Map<String, Step> lastConsumed = new HashMap<>();
 
-    /** Dead letters that no listener got: see {@link #mayHaveSpent}. */
-    final List<QueuedMessage> spent = new ArrayList<>();
+    /** Dead letters that no listener got: see {@link #lostPops}. */
+    final List<QueuedMessage> undeliveredDeadLetters = new ArrayList<>();
 
     long leaves;
 
@@ -164,22 +163,17 @@ final class GroupModel {
   final Map<IndexedMessage, QueuedMessage> messages;
   final Map<String, Group> groups = new LinkedHashMap<>();
 
-  /** Faults, changes of roles, recoveries, and time-outs. */
-  final Disturbances faults = new Disturbances();
-
-  /** The same without time-outs. */
-  final Disturbances injected = new Disturbances();
-
-  /** Sends that took more than a second. */
-  final TimeSpans overload = new TimeSpans();
-
-  final WrongClocks clocks = new WrongClocks();
+  final FaultTimeline faults;
+  final AnomalyJudge judge;
   final Leases leases;
 
   /** The time of the last event that counts. */
   long now;
 
   boolean settled;
+
+  /** True once the history has ended; false while the run still waits for the groups. */
+  boolean closed;
 
   /** A group that consumed and never joined, so that nobody knows what is owed to it. */
   @Nullable String stranger;
@@ -193,12 +187,15 @@ final class GroupModel {
   private int last = -1;
 
   /** Makes a model of the groups of some kinds. */
-  GroupModel(History history, DeliveryAnomalies anomalies, Predicate<Kind> judged) {
+  GroupModel(
+      History history, DeliveryAnomalies anomalies, Predicate<Kind> judged, AnomalyJudge judge) {
+    this.faults = FaultTimeline.of(history);
+    this.judge = judge;
     this.history = history;
     this.messages = QueuedMessage.of(history);
     this.anomalies = anomalies;
     this.judged = judged;
-    this.leases = new Leases(anomalies);
+    this.leases = new Leases(anomalies, faults, judge);
   }
 
   void take(int position) {
@@ -208,21 +205,13 @@ final class GroupModel {
     last = position;
     now = history.line(position).time();
     Op op = history.op(position);
-    if (op instanceof NemesisOp nemesis) {
-      disturb(nemesis);
-    } else if (position == op.invokedAt()) {
+    if (op instanceof NemesisOp) {
+      return;
+    }
+    if (position == op.invokedAt()) {
       begin(op);
     } else {
       end(op);
-    }
-  }
-
-  private void disturb(NemesisOp op) {
-    clocks.take(op.completion());
-    faults.take(op.completion());
-    injected.take(op.completion());
-    if (op.event() instanceof ClusterEvent.FaultChanged change) {
-      leases.fault(change);
     }
   }
 
@@ -281,8 +270,7 @@ final class GroupModel {
       hidden(step, delivery(op, hide.message()));
     } else if (op instanceof SettleOp) {
       settled = op.ok();
-    } else if (op instanceof SendOp) {
-      sent(step);
+
     } else if (op instanceof LockOp lock && judged.test(Kind.ORDERLY)) {
       leases.end(lock);
     } else if (named != null && op instanceof DeadLetterOp dead) {
@@ -293,22 +281,16 @@ final class GroupModel {
     }
   }
 
-  /** A client closes a connection on which a request timed out, and so leaves its groups. */
-  private void sent(Step step) {
-    if (step.endNanos() - step.startNanos() > SECOND) {
-      (step.ok() ? overload : faults).add(step.startNanos(), step.endNanos());
-    }
-  }
-
   private void deadLetter(Group group, DeadLetterOp dead) {
     QueuedMessage message = messages.get(dead.message());
     Delivery delivery = group.deliveries.get(message);
     if (delivery == null
         && message != null
         && message.send.startNanos() <= now
-        && mayHaveSpent(group.subscription, message, now)
-        && !passedOver(group, message)) {
-      group.spent.add(message);
+        && group.subscription.kind() == Kind.PUSH_POP
+        && group.subscription.wants(message.value, message.send.key())
+        && judge.waives(lostPops(group, message))) {
+      group.undeliveredDeadLetters.add(message);
     } else if (delivery == null) {
       unexpected(
           dead.completion(),
@@ -321,7 +303,7 @@ final class GroupModel {
   }
 
   private void changed(Group group, Step step) {
-    group.changes.add(step.startNanos(), step.endNanos());
+
     if (step.op instanceof ResetOp reset) {
       group.resets.add(reset);
     } else if (step.ok() && step.is(JoinOp.class)) {
@@ -331,28 +313,23 @@ final class GroupModel {
     }
   }
 
-  /** Returns whether a fault may have used up attempts: a pop counts even if its answer is lost. */
-  boolean mayHaveSpent(Subscription by, QueuedMessage message, long until) {
-    boolean popped = by.kind() == Kind.PUSH_POP && by.wants(message.value, message.send.key());
-    return popped && faults.within(message.send.startNanos(), until);
-  }
-
   /**
-   * Returns whether a group got a much newer message of the same queue with nothing amiss since
-   * this one was due. Its first attempt came before that, so no later fault explains the loss of
-   * it.
+   * Returns the risk that POPs with lost responses used up all attempts at a message. If a much
+   * newer message of its queue was delivered, the first attempt was lost before that delivery.
    */
-  private boolean passedOver(Group group, QueuedMessage message) {
-    long from = message.send.startNanos() - DeliveryRules.HELD;
+  private RiskInterval lostPops(Group group, QueuedMessage message) {
+    RiskInterval attempts = Risk.POP_ATTEMPT.during(message.send.startNanos(), now);
     return group.deliveries.entrySet().stream()
         .filter(other -> other.getKey().queue.equals(message.queue))
         .filter(
-            other -> other.getKey().send.startNanos() - DeliveryRules.PROMPT > message.visibleNanos)
+            other ->
+                other.getKey().send.startNanos() - DeliveryRules.MAX_DELIVERY_DELAY
+                    > message.visibleNanos)
         .findFirst()
         .map(other -> other.getValue().steps.get(0).nanos())
-        .filter(at -> !faults.within(from, at) && !overload.within(from, at))
-        .filter(at -> group.leaves == 0 || !group.changes.within(from, at))
-        .isPresent();
+        .map(overtaken -> Risk.LONG_POLL.during(message.send.startNanos(), overtaken))
+        .map(first -> first.of(group.leaves == 0 ? null : group.subscription.group()).and(attempts))
+        .orElse(attempts);
   }
 
   private void consumed(Step step) {
@@ -369,7 +346,7 @@ final class GroupModel {
     if (kind.isOrderly()
         && other != null
         && other.completedAt() > step.invokedAt()
-        && !(kind == Kind.ORDERLY_POP && mayHaveLapsed(other, step))) {
+        && !(kind == Kind.ORDERLY_POP && judge.waives(expiryRisks(other, step)))) {
       anomalies.add(
           AnomalyKind.DOUBLE_OWNERSHIP,
           step.key(),
@@ -386,16 +363,18 @@ final class GroupModel {
    * begins no message in the second half of that time. So only a fault, a slow answer or a slow
    * listener outlasts it.
    */
-  private boolean mayHaveLapsed(Step one, Step other) {
+  private RiskInterval[] expiryRisks(Step one, Step other) {
     long metAt = Math.max(one.nanos(), other.nanos());
     long poppedBy = metAt - Subscription.ORDERLY_HOLD_MILLIS * 1_000_000;
-    boolean slow =
-        Math.abs(one.nanos() - other.nanos()) > SECOND || overload.within(poppedBy, metAt);
+    Risk slow = Math.abs(one.nanos() - other.nanos()) > SECOND ? Risk.SLOW_LISTENER : Risk.SLOW_POP;
     boolean old =
         Stream.of(one, other)
             .map(step -> messages.get(step.op.sightings().get(0).message()))
             .anyMatch(message -> message != null && message.send.startNanos() <= poppedBy);
-    return faults.within(now - 60 * SECOND, now) || (slow && old);
+    RiskInterval lock = Risk.ORDERLY_POP.at(now);
+    return old
+        ? new RiskInterval[] {lock, slow.during(poppedBy, metAt)}
+        : new RiskInterval[] {lock};
   }
 
   private void popped(Step step) {
@@ -444,7 +423,7 @@ final class GroupModel {
     if (delivery != null && step.ok() && inTime(delivery, step)) {
       delivery.steps.add(step);
     } else if (delivery != null) {
-      delivery.split = true;
+      delivery.secondReceipt = true;
     }
   }
 
@@ -455,6 +434,7 @@ final class GroupModel {
 
   /** Takes the pops that are still open for unanswered. Call it once, at the end. */
   void close() {
+    closed = true;
     if (kinds.isEmpty() && stranger == null) {
       addNameless(judged.test(Kind.ORDERLY) ? Kind.ORDERLY : Kind.POP);
     }

@@ -1,12 +1,12 @@
 package org.ordeal.checks.delivery;
 
-import java.time.Duration;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import org.ordeal.checks.CheckBudget;
-import org.ordeal.checks.DescribedCheck;
+import org.ordeal.checks.JudgedCheck;
+import org.ordeal.checks.explanation.AnomalyJudge;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.messaging.Feature;
 import org.ordeal.history.messaging.Subscription;
@@ -20,13 +20,10 @@ import org.ordeal.history.typed.History;
  * <ul>
  *   <li>{@code never-delivered}: the groups have settled, and a message in a queue was neither
  *       finished by a group that wants it, nor is its dead letter; or a reset did not bring it;
- *   <li>{@code late-delivery}: with no fault near, messages waited 8 s for an idle group, or to
- *       become dead letters, or 60 s for a retry that was due;
+ *   <li>{@code late-delivery}: messages waited 8 s for an idle group, or to become dead letters, or
+ *       60 s for a retry that was due;
  *   <li>{@code early-delivery}: a retry came before its delay was over;
- *   <li>{@code redelivered}: a message came again that was finished or hidden, and nothing explains
- *       it. A fault explains those that were consumed from 12 s before it until 150 s after it; a
- *       change of members likewise, for 8 s. Of pops, only one without an answer explains any.
- *       Beyond three repeats, each needs 3 s of disturbance or a new one;
+ *   <li>{@code redelivered}: a message came again that was finished or hidden;
  *   <li>{@code unexpected}: a message came that nobody sent or that the group does not want, or is
  *       a dead letter before its last retry;
  *   <li>{@code order-violation}: an orderly group got a message before it had finished the one that
@@ -37,16 +34,7 @@ import org.ordeal.history.typed.History;
  *
  * <p>Memory: some hundred bytes for each delivery.
  */
-public class GroupsCheck extends DescribedCheck {
-
-  /** Time for which a broker may still work on a pop after its client gave up. */
-  public static final Duration AFTERMATH = Duration.ofSeconds(5);
-
-  /**
-   * Time for which a fault may keep a group from its queues. Apache's broker takes a heartbeat even
-   * from a connection that has just closed, and leaves that member its queues for up to 130 s.
-   */
-  public static final Duration UNSETTLED = Duration.ofSeconds(150);
+public class GroupsCheck extends JudgedCheck {
 
   /** The check of groups that pop. */
   public static final class Pops extends GroupsCheck {
@@ -83,9 +71,9 @@ public class GroupsCheck extends DescribedCheck {
   }
 
   /** Returns how much the groups of a history have yet to show; at 0 they have settled. */
-  public static long awaited(History history) {
+  public static long awaited(History history, AnomalyJudge judge) {
     DeliveryAnomalies ignored = new DeliveryAnomalies();
-    GroupModel model = new GroupModel(history, ignored, kind -> true);
+    GroupModel model = new GroupModel(history, ignored, kind -> true, judge);
     history.positions().forEach(model::take);
     return model.settled
         ? 0
@@ -95,15 +83,15 @@ public class GroupsCheck extends DescribedCheck {
   }
 
   @Override
-  protected final CheckResult judge(History source, CheckBudget budget) {
+  public final CheckResult check(History source, CheckBudget budget, AnomalyJudge judge) {
     DeliveryAnomalies anomalies = new DeliveryAnomalies();
-    GroupModel model = new GroupModel(source, anomalies, kinds::contains);
+    GroupModel model = new GroupModel(source, anomalies, kinds::contains, judge);
     DeliveryHistory history = new DeliveryHistory(source, budget, anomalies, model::take);
     model.close();
     Map<String, Long> counts = new HashMap<>();
     String doubt = model.groups.isEmpty() ? "Nothing was consumed, so nothing was tested." : null;
     for (GroupModel.Group group : model.groups.values()) {
-      String own = new DeliveryRules(model, group, anomalies).judge(history, counts);
+      String own = new DeliveryRules(model, group, anomalies).check(history, counts);
       doubt = doubt == null ? own : doubt;
     }
     if (model.stranger != null) {

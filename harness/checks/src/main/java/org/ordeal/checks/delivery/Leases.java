@@ -2,12 +2,12 @@ package org.ordeal.checks.delivery;
 
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
-import java.util.Set;
+import org.ordeal.checks.explanation.AnomalyJudge;
+import org.ordeal.checks.explanation.FaultTimeline;
+import org.ordeal.checks.explanation.Risk;
+import org.ordeal.checks.explanation.RiskInterval;
 import org.ordeal.history.AnomalyKind;
-import org.ordeal.history.ClusterEvent;
-import org.ordeal.history.ClusterEvent.FaultChanged;
 import org.ordeal.history.Endings.Ending;
 import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.history.messaging.DeliveryOperations;
@@ -17,8 +17,7 @@ import org.ordeal.history.typed.Op.LockOp;
  * Finds locks of queues that were granted while another owner could rely on its own. Reads {@link
  * DeliveryOperations#LOCK} and {@link DeliveryOperations#UNLOCK}.
  *
- * <p>A fault that takes data from a disk may take a lock, so no lock counts across it. Not
- * thread-safe.
+ * <p>Not thread-safe.
  */
 final class Leases {
 
@@ -30,30 +29,16 @@ final class Leases {
   private final DeliveryAnomalies anomalies;
   private final Map<Lock, LockOp> leases = new HashMap<>();
 
-  /** Names and numbers of the faults in force that take data from a disk. */
-  private final Set<String> forgetting = new HashSet<>();
+  private final FaultTimeline faults;
+  private final AnomalyJudge judge;
 
   private boolean asked;
   private boolean contested;
-  private boolean disturbed;
 
-  Leases(DeliveryAnomalies anomalies) {
+  Leases(DeliveryAnomalies anomalies, FaultTimeline faults, AnomalyJudge judge) {
+    this.faults = faults;
+    this.judge = judge;
     this.anomalies = anomalies;
-  }
-
-  void fault(FaultChanged change) {
-    if (!disturbed) {
-      disturbed = true;
-      contested = false;
-    }
-    if (change.fault().traits().destroys()) {
-      leases.clear();
-      if (change.stage().over()) {
-        forgetting.remove(change.fault().id());
-      } else if (change.stage() == ClusterEvent.Stage.BEGINNING) {
-        forgetting.add(change.fault().id());
-      }
-    }
   }
 
   /** Takes an operation of a client when it has ended. */
@@ -62,18 +47,23 @@ final class Leases {
     LockOp held = leases.get(lock);
     boolean own = held != null && held.owner().equals(op.owner());
     asked = true;
-    contested |= !op.releases() && op.ok() && held != null && !own;
+    RiskInterval risk =
+        Risk.QUEUE_LOCK.during((held == null ? op : held).endNanos(), op.endNanos());
+    boolean contests = !op.releases() && op.ok() && held != null && !own && !judge.wouldWaive(risk);
+    long firstFault = faults.firstFaultNanos();
+    contested |= contests && (firstFault == Long.MAX_VALUE || firstFault <= op.endNanos());
     if (op.granted()) {
-      if (held != null && !own && op.endNanos() - held.startNanos() < RELIED_ON.toNanos()) {
+      if (held != null
+          && !own
+          && op.endNanos() - held.startNanos() < RELIED_ON.toNanos()
+          && !judge.waives(risk)) {
         anomalies.end(held.completion(), Ending.broken(AnomalyKind.DOUBLE_OWNERSHIP));
         report(held, op);
       }
-      if (forgetting.isEmpty()) {
-        leases.put(lock, op);
-      }
+      leases.put(lock, op);
     } else if (own && (op.releases() || op.ok())) {
       leases.remove(lock);
-    } else if (held != null && !op.releases() && op.ok()) {
+    } else if (held != null && contests) {
       anomalies.end(held.completion(), Ending.MET);
     }
   }

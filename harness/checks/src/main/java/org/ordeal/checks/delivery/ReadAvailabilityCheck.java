@@ -5,16 +5,19 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.CheckBudget;
-import org.ordeal.checks.DescribedCheck;
+import org.ordeal.checks.JudgedCheck;
+import org.ordeal.checks.explanation.AnomalyJudge;
+import org.ordeal.checks.explanation.Risk;
+import org.ordeal.checks.explanation.RiskInterval;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.BrokerRole;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.ClusterEvent;
-import org.ordeal.history.ClusterEvent.FaultChanged;
 import org.ordeal.history.ClusterEvent.RoleChanged;
 import org.ordeal.history.ClusterEvent.RolesUnknown;
 import org.ordeal.history.LogOperations;
@@ -31,11 +34,10 @@ import org.ordeal.history.typed.Op.PollOp;
  * #BOUND}. An empty answer is no service: readers ask for messages that they have read before.
  *
  * <p>Who is down is what the harness saw when it asked the brokers, past all proxies. Time counts
- * only while a replica is up that was up when the master went, and no fault keeps consumers from
- * it: see {@link ReadObstacles}. A history is {@code unknown} unless followers served every queue
- * of a group while it had no master.
+ * only while a replica is up that was up when the master went. A history is {@code unknown} unless
+ * followers served every queue of a group while it had no master.
  */
-public final class ReadAvailabilityCheck extends DescribedCheck {
+public final class ReadAvailabilityCheck extends JudgedCheck {
 
   /** Time for consumers to turn to another replica. */
   public static final Duration BOUND = Duration.ofSeconds(10);
@@ -48,9 +50,9 @@ public final class ReadAvailabilityCheck extends DescribedCheck {
   }
 
   @Override
-  protected CheckResult judge(History history, CheckBudget budget) {
+  public CheckResult check(History history, CheckBudget budget, AnomalyJudge judge) {
     long start = System.nanoTime();
-    Pass pass = new Pass();
+    Pass pass = new Pass(judge);
     history.all(Op.class).forEach(pass::take);
     return pass.result(name(), truncation(history).orElse(null), start);
   }
@@ -94,11 +96,15 @@ public final class ReadAvailabilityCheck extends DescribedCheck {
   private static final class Pass {
     private final DeliveryAnomalies anomalies = new DeliveryAnomalies();
     private final Map<String, Group> groups = new TreeMap<>();
-    private final ReadObstacles obstacles = new ReadObstacles();
+    private final AnomalyJudge judge;
     private long lastNanos;
     private long reads;
     private long readsWithoutMaster;
     private long nanosWithoutMaster;
+
+    Pass(AnomalyJudge judge) {
+      this.judge = judge;
+    }
 
     void take(Op op) {
       lastNanos = op.endNanos();
@@ -116,14 +122,12 @@ public final class ReadAvailabilityCheck extends DescribedCheck {
       groups.values().forEach(group -> gaps(group, operation.time()));
       if (event instanceof RoleChanged change) {
         role(operation, change);
-      } else if (event instanceof FaultChanged change) {
-        obstacles.take(change, operation.time());
       }
     }
 
     private void role(Operation operation, RoleChanged change) {
       Group group = groups.computeIfAbsent(change.group(), Group::new);
-      obstacles.broker(change.node());
+
       group.roles.put(change.node(), change.role());
       boolean masterless = group.masterless();
       if (masterless && group.masterlessNanos < 0) {
@@ -169,9 +173,15 @@ public final class ReadAvailabilityCheck extends DescribedCheck {
 
     /** Notes the time for which a queue has not been read until now, where that is too long. */
     private void gap(Group group, String queue, long nanos) {
-      long owed = Math.max(group.masterlessNanos, obstacles.clearSince(group.survivors));
-      long from = Math.max(owed, group.served.getOrDefault(queue, 0L));
-      if (from < nanos - BOUND.toNanos()) {
+      long from = Math.max(group.masterlessNanos, group.served.getOrDefault(queue, 0L));
+      // A fault that begins at this very moment explains nothing before it.
+      Optional<RiskInterval> everyReplica =
+          group.survivors.stream()
+              .map(Risk.REPLICA_READ.at(nanos - 1)::of)
+              .reduce(RiskInterval::and);
+      if (from < nanos - BOUND.toNanos()
+          && everyReplica.isPresent()
+          && !judge.waives(everyReplica.get())) {
         group.served.put(queue, nanos); // So that no time is reported twice.
         anomalies.add(
             AnomalyKind.UNSERVED_READS,

@@ -5,6 +5,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.ordeal.checks.explanation.AnomalyJudge;
+import org.ordeal.checks.explanation.Disruption;
+import org.ordeal.checks.explanation.FaultTimeline;
+import org.ordeal.checks.explanation.Risk;
+import org.ordeal.checks.explanation.RiskInterval;
+import org.ordeal.checks.explanation.TimeSpans;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.history.typed.History;
@@ -13,16 +19,11 @@ import org.ordeal.history.typed.Op;
 import org.ordeal.history.typed.Sighting;
 
 /**
- * Bounds the second copies of messages that a broker held back. A broker first delivers such a
+ * Finds the second copies of messages that a broker held back. A broker first delivers such a
  * message to its queue and then stores its progress, so a fault in between makes a copy. It cannot
- * once the broker has gone on delivering for {@link #STORED_AFTER} seconds.
+ * once the broker has gone on delivering for some seconds.
  */
 final class SecondCopies {
-  /** A system that stores its progress at longer intervals, as Apache RocketMQ, declares that. */
-  private static final int STORED_AFTER = 5;
-
-  /** Seconds for which a healed fault may still disturb a broker. */
-  private static final int AFTERMATH = 15;
 
   /**
    * The first sighting of a copy.
@@ -33,10 +34,9 @@ final class SecondCopies {
 
   private SecondCopies() {}
 
-  /** Reports each message with a copy that the final read returned and no fault explains. */
-  static void report(History history, DeliveryAnomalies anomalies) {
-    Disturbances faults = new Disturbances();
-    history.events().forEach(op -> faults.take(op.completion()));
+  /** Reports each message of which the final read returned a second copy. */
+  static void report(History history, DeliveryAnomalies anomalies, AnomalyJudge judge) {
+    TimeSpans faults = FaultTimeline.of(history).during(Disruption.FAULT);
     Map<IndexedMessage, Copy> previous = new HashMap<>();
     Set<IndexedMessage> reported = new HashSet<>();
     Map<String, Long> highest = new HashMap<>();
@@ -53,7 +53,7 @@ final class SecondCopies {
       // The final read, or a reader ahead of a shortened queue, sees a copy long after it came.
       boolean inTime = !seen.isFinal() && seen.offset() > highest.getOrDefault(seen.key(), -1L);
       highest.merge(seen.key(), seen.offset(), Math::max);
-      if (!faults.within(seen.endNanos(), seen.endNanos())) {
+      if (!faults.overlaps(seen.endNanos(), seen.endNanos())) {
         working.add(seen.endNanos() / GroupModel.SECOND);
       }
       Copy second = new Copy(seen, inTime ? working.size() : -1);
@@ -65,10 +65,10 @@ final class SecondCopies {
         continue;
       }
       long sent = history.sends(message).mapToLong(Op::startNanos).min().orElse(0);
-      boolean unexplained =
-          !faults.within(sent - AFTERMATH * GroupModel.SECOND, seen.endNanos())
-              || (first.worked >= 0 && second.worked - first.worked > STORED_AFTER);
-      if (unexplained && reported.add(message)) {
+      RiskInterval held = Risk.HELD_MESSAGE.during(sent, seen.endNanos());
+      long worked = first.worked < 0 ? 0 : (second.worked - first.worked) * GroupModel.SECOND;
+      if (!judge.waives(held.and(Risk.DELIVERY_PROGRESS.during(0, worked)))
+          && reported.add(message)) {
         long seconds = (seen.endNanos() - first.seen.endNanos()) / GroupModel.SECOND;
         anomalies.add(
             AnomalyKind.DUPLICATE,

@@ -8,7 +8,9 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.CheckBudget;
-import org.ordeal.checks.DescribedCheck;
+import org.ordeal.checks.JudgedCheck;
+import org.ordeal.checks.explanation.AnomalyJudge;
+import org.ordeal.checks.explanation.Risk;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.Endings.Ending;
@@ -49,7 +51,7 @@ import org.ordeal.history.typed.Sighting;
  * only after the group has settled. {@link SecondCopies} says when a message that is stored twice
  * is a {@code duplicate}.
  */
-public final class TransactionCheck extends DescribedCheck {
+public final class TransactionCheck extends JudgedCheck {
 
   /** Topic, broker and number. A queue with another name does not tell its topic. */
   private static final Pattern QUEUE = Pattern.compile(".+-.+-\\d+");
@@ -61,7 +63,7 @@ public final class TransactionCheck extends DescribedCheck {
   }
 
   @Override
-  protected CheckResult judge(History all, CheckBudget budget) {
+  public CheckResult check(History all, CheckBudget budget, AnomalyJudge judge) {
     History history = all.topics(MessageType.TRANSACTION);
     DeliveryAnomalies anomalies = new DeliveryAnomalies();
     DeliveryHistory queues = new DeliveryHistory(history, budget, anomalies, position -> {});
@@ -70,10 +72,11 @@ public final class TransactionCheck extends DescribedCheck {
     history.sightings().filter(Sighting::isDirect).forEach(one -> seen(history, one, anomalies));
     boolean settled = history.ok(SettleOp.class).findAny().isPresent();
     if (settled) {
-      askedAbout(history, queues);
+      askedAbout(history, queues, judge);
     }
 
-    String doubt = queues.endHeldMessages(half -> absent(queues, half, settled)).orElse(null);
+    String doubt =
+        queues.endHeldMessages(judge, half -> absent(queues, half, settled)).orElse(null);
     long asked = history.all(DecisionOp.class).filter(DecisionOp::asked).count();
     var decisions = history.all(DecisionOp.class).map(DecisionOp::decision).distinct().toList();
     if (!settled) {
@@ -145,12 +148,10 @@ public final class TransactionCheck extends DescribedCheck {
   }
 
   /**
-   * Judges half messages whose send got no answer. A question with no fault near shows that the
-   * broker has the message, as an acknowledgement would.
+   * Judges half messages whose send got no answer. A question shows that the broker has the
+   * message, as an acknowledgement would.
    */
-  private static void askedAbout(History history, DeliveryHistory queues) {
-    Disturbances faults = new Disturbances();
-    history.events().forEach(op -> faults.take(op.completion()));
+  private static void askedAbout(History history, DeliveryHistory queues, AnomalyJudge judge) {
     long settledNanos = history.all(SettleOp.class).mapToLong(Op::endNanos).max().orElse(0);
     for (SendOp half :
         history.all(SendOp.class).filter(op -> op.outcome() == OperationType.INFO).toList()) {
@@ -159,8 +160,9 @@ public final class TransactionCheck extends DescribedCheck {
       if (commit != null
           && history.firstSighting(half.message()) == null
           && queues.unread(half.key()).isEmpty()) {
-        long storedBy = commit.startNanos() + GroupsCheck.AFTERMATH.toNanos();
-        if (storedBy < settledNanos && !faults.within(commit.startNanos(), storedBy)) {
+        long storedBy = commit.startNanos() + DeliveryRules.MAX_REQUEST_TIME;
+        if (storedBy < settledNanos
+            && !judge.waives(Risk.TRANSACTION_COMMIT.during(commit.startNanos(), storedBy))) {
           missing(
               queues,
               half,

@@ -1,5 +1,6 @@
 package org.ordeal.checks.explanation;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -9,7 +10,9 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.ClusterEvent;
@@ -22,15 +25,21 @@ import org.ordeal.history.ClusterEvent.RolesUnknown;
 import org.ordeal.history.ClusterEvent.Stage;
 import org.ordeal.history.Explanation.Candidate;
 import org.ordeal.history.Explanation.Copies;
+import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.LossCause;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
+import org.ordeal.history.format.HistoryReader;
+import org.ordeal.history.format.HistorySource;
 import org.ordeal.history.typed.History;
+import org.ordeal.history.typed.Op;
+import org.ordeal.history.typed.Op.SendOp;
 
 /**
- * The faults of a history, which of them can explain that something is gone, and by which facts.
+ * The faults, roles and other {@linkplain Disruption disruptions} of a history. All checks and the
+ * judge use it: to ask when the cluster was disrupted, and which faults can explain a loss.
  *
  * <p>A fault is a suspect for what was acknowledged within the brokers' flush interval and the
  * disk's write-back age before it, or sent until the group had recovered. Where syncs were held up
@@ -38,7 +47,7 @@ import org.ordeal.history.typed.History;
  * {@link LossFacts}. Whether they waive the loss depends on the configuration, which no check
  * knows.
  *
- * <p>Takes every event of the history in order. Not thread-safe.
+ * <p>Does not change once it is built. Thread-safe.
  */
 public final class FaultTimeline {
 
@@ -56,6 +65,7 @@ public final class FaultTimeline {
   /** Positions are looked up by time to within this. */
   private static final long RESOLUTION_NANOS = 10_000_000;
 
+  private static final long SLOW_SEND_NANOS = 1_000_000_000;
   private static final List<LossCause> CAUSES = List.of(LossCause.values());
 
   private final List<FaultWindow> windows = new ArrayList<>();
@@ -64,26 +74,101 @@ public final class FaultTimeline {
   private final List<FaultWindow> recovered = new ArrayList<>();
   private final Map<String, Replicas> groups = new TreeMap<>();
   private final Map<String, Replicas> byNode = new HashMap<>();
-  private final Map<String, Long> started = new HashMap<>();
+  private final NavigableMap<Long, String> started = new TreeMap<>();
   private final TreeMap<Long, Long> positions = new TreeMap<>();
   private long sampledNanos = Long.MIN_VALUE / 2;
 
   /** The age of what a fault is assumed to take, if nobody can read the logs. */
   private @Nullable Duration assumed;
 
-  /** Returns the timeline of a whole history. Its checks share it, so nobody may add events. */
+  private record Track(Set<Disruption> kinds, @Nullable String subject) {}
+
+  /** The disruptions that are no faults, one kind in each track. */
+  private final Map<Track, TimeSpans> recorded = new HashMap<>();
+
+  private final Map<Track, TimeSpans> unions = new ConcurrentHashMap<>();
+  private final RoleTimeline roles = new RoleTimeline();
+
+  /** Returns the timeline that all readers of a history share. */
   public static FaultTimeline of(History history) {
-    return history.shared(
-        FaultTimeline.class,
-        all -> {
-          FaultTimeline faults = new FaultTimeline();
-          all.forEach(faults::take);
-          return faults;
-        });
+    return history.shared(FaultTimeline.class, FaultTimeline::read);
+  }
+
+  /** Reads only faults and roles, of a history that need not decode, such as one of Jepsen. */
+  public static FaultTimeline ofLines(HistorySource history) throws IOException {
+    FaultTimeline timeline = new FaultTimeline();
+    HistoryReader.readAll(history, timeline::take);
+    return timeline;
+  }
+
+  private static FaultTimeline read(History history) {
+    FaultTimeline timeline = new FaultTimeline();
+    history.forEach(timeline::take);
+    history.all(Op.class).forEach(timeline::takeClient);
+    return timeline;
+  }
+
+  /** Returns the times at which the cluster had a disruption of one of these kinds. */
+  public TimeSpans during(Disruption... kinds) {
+    return during(Set.of(kinds), null);
+  }
+
+  /** Returns those times for one node or consumer group; for null, of any node and of no group. */
+  public TimeSpans during(Set<Disruption> kinds, @Nullable String subject) {
+    return unions.computeIfAbsent(new Track(kinds, subject), this::union);
+  }
+
+  private TimeSpans union(Track track) {
+    TimeSpans union = new TimeSpans();
+    for (Disruption kind : track.kinds) {
+      String group = kind == Disruption.REBALANCE ? track.subject : null;
+      union.addAll(recorded.getOrDefault(new Track(Set.of(kind), group), new TimeSpans()));
+      for (FaultWindow fault : windows) {
+        if (fault.is(kind, track.subject, byNode.keySet())) {
+          long end = kind == Disruption.CLOCK_SKEW ? fault.clockCaughtUpNanos() : fault.healedNanos;
+          union.add(fault.beganNanos, end);
+        }
+      }
+    }
+    return union;
+  }
+
+  private void record(Disruption kind, @Nullable String group, long from, long to) {
+    recorded.computeIfAbsent(new Track(Set.of(kind), group), any -> new TimeSpans()).add(from, to);
+  }
+
+  /** Returns the roles of the brokers over time. */
+  public RoleTimeline roles() {
+    return roles;
+  }
+
+  /** Returns when the first fault began; {@link Long#MAX_VALUE} if there was none. */
+  public long firstFaultNanos() {
+    return windows.isEmpty() ? Long.MAX_VALUE : windows.get(0).beganNanos;
+  }
+
+  /** Returns when the injection of a fault began, which may be long before it took effect. */
+  public long injectedNanos(FaultRecord fault) {
+    return windows.stream()
+        .filter(window -> window.fault.name().equals(fault.fault()))
+        .mapToLong(window -> window.beganNanos)
+        .filter(nanos -> nanos <= fault.startNanos())
+        .max()
+        .orElse(fault.startNanos());
+  }
+
+  private void takeClient(Op op) {
+    if (op instanceof SendOp && op.endNanos() - op.startNanos() > SLOW_SEND_NANOS) {
+      Disruption kind = op.ok() ? Disruption.SLOW_SEND : Disruption.SEND_TIMEOUT;
+      record(kind, null, op.startNanos(), op.endNanos());
+    } else if ((op instanceof Op.JoinOp || op instanceof Op.LeaveOp || op instanceof Op.ResetOp)
+        && op.outcome() != OperationType.INVOKE) {
+      record(Disruption.REBALANCE, op.key(), op.startNanos(), op.endNanos());
+    }
   }
 
   /** Takes the next event. */
-  public void take(Operation operation, long position) {
+  private void take(Operation operation, long position) {
     long nanos = operation.time();
     if (nanos - sampledNanos >= RESOLUTION_NANOS) {
       positions.put(nanos, position);
@@ -92,6 +177,7 @@ public final class FaultTimeline {
     while (!settling.isEmpty() && nanos - settling.get(0).healedNanos > SETTLING.toNanos()) {
       settling.remove(0).settledAt = position - 1;
     }
+
     String node = operation.node();
     Replicas group = byNode.get(node);
     if (operation.byNemesis()) {
@@ -102,18 +188,30 @@ public final class FaultTimeline {
   }
 
   private void take(ClusterEvent event, long nanos, long position) {
+    if (!(event instanceof ClusterEvent.Observation)) {
+      record(Disruption.NEMESIS_EVENT, null, nanos, nanos);
+    }
+    boolean disturbed =
+        !windows.isEmpty() || recorded.containsKey(new Track(Set.of(Disruption.ROLE_CHANGE), null));
+    if (event instanceof ClusterEvent.BrokersRestarted
+        || (event instanceof RecoveryEnded && disturbed)) {
+      record(Disruption.RECOVERY, null, nanos, nanos);
+    }
     if (event instanceof FaultChanged change) {
       take(change.fault(), change.stage(), nanos, position);
     } else if (event instanceof RoleChanged change) {
       Replicas group = groups.computeIfAbsent(change.group(), name -> new Replicas());
-      byNode.put(change.node(), group);
+      if (byNode.put(change.node(), group) != null) {
+        record(Disruption.ROLE_CHANGE, null, nanos, nanos);
+      }
+      roles.take(change, nanos);
       group.take(change, position);
     } else if (event instanceof RolesUnknown) {
       groups.values().forEach(group -> group.forget(position));
     } else if (event instanceof LogRead reading) {
       byNode.getOrDefault(reading.node(), new Replicas()).take(reading, position);
     } else if (event instanceof ClusterEvent.NodeStarted start) {
-      started.put(start.node(), position);
+      started.put(position, start.node());
     } else if (event instanceof LogsUnread unread) {
       assumed = unread.window();
     } else if (event instanceof RecoveryEnded recovery && recovery.recovered()) {
@@ -193,14 +291,19 @@ public final class FaultTimeline {
   }
 
   /**
-   * Returns whether a broker has lost its memory, or the say over it, since a position: its process
-   * has ended, or another node has led.
+   * Returns whether a broker has lost its memory, or the say over it, between two positions: its
+   * process has ended, or another node has led.
    */
-  public boolean forgot(String node, long since) {
+  public boolean forgot(String node, long since, long until) {
     NavigableMap<Long, Optional<String>> leads = byNode.getOrDefault(node, new Replicas()).leads;
-    return started.getOrDefault(node, -1L) > since
-        || windows.stream().anyMatch(window -> window.healedAt > since && window.ends(node))
-        || leads.tailMap(Objects.requireNonNullElse(leads.floorKey(since), since)).values().stream()
+    return started.subMap(since, until).containsValue(node)
+        || windows.stream()
+            .anyMatch(
+                window -> window.beganAt < until && window.healedAt > since && window.ends(node))
+        || leads
+            .subMap(Objects.requireNonNullElse(leads.floorKey(since), since), until)
+            .values()
+            .stream()
             .flatMap(Optional::stream)
             .anyMatch(leader -> !leader.equals(node));
   }

@@ -1,6 +1,8 @@
 package org.ordeal.checks.explanation;
 
 import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.ordeal.history.ClusterEvent;
 import org.ordeal.history.FaultTraits;
 import org.ordeal.history.FaultTraits.Trait;
@@ -9,6 +11,9 @@ import org.ordeal.history.NodeKind;
 
 /** One fault of a history until its group had recovered, by positions of events. */
 final class FaultWindow {
+
+  /** Offset of a clock fault that names none. */
+  private static final long DEFAULT_SKEW_MILLIS = 60_000;
 
   final ClusterEvent.Fault fault;
   final FaultTraits traits;
@@ -75,6 +80,37 @@ final class FaultWindow {
   boolean ends(String node) {
     return (traits.has(Trait.ENDS_PROCESS, Trait.UNKNOWN) || traits.destroys())
         && (nodes.isEmpty() || nodes.contains(node));
+  }
+
+  /** Returns whether the fault is a disruption of a node or, for null, of any node. */
+  boolean is(Disruption kind, @Nullable String node, Set<String> brokers) {
+    boolean hit = node == null || nodes.contains(node);
+    return switch (kind) {
+      case FAULT -> true;
+      case CLOCK_SKEW -> traits.has(Trait.SHIFTS_CLOCK);
+      case UNDECLARED_FAULT -> traits.has(Trait.UNKNOWN);
+      case UNREACHABLE ->
+          hit || traits.has(Trait.SLOWS_NETWORK, Trait.CUTS_NETWORK) || !brokers.containsAll(nodes);
+      case DATA_LOSS -> hit && traits.destroys();
+      case FILE_DAMAGE ->
+          hit && traits.has(Trait.DAMAGES_FILES, Trait.ROLLS_BACK_FILES, Trait.UNKNOWN);
+      case DISK_LOSS -> hit && traits.has(Trait.LOSES_DISK);
+      case DISK_FAILURE ->
+          hit
+              && traits.has(
+                  Trait.FAILS_SYNCS, Trait.STALLS_SYNCS, Trait.FILLS_DISK, Trait.FAILS_READS);
+      case ROLE_CHANGE, RECOVERY, NEMESIS_EVENT, SEND_TIMEOUT, SLOW_SEND, REBALANCE -> false;
+    };
+  }
+
+  /** Returns when a clock that this fault had set ahead has come to where it had been. */
+  long clockCaughtUpNanos() {
+    // A schedule may give the offset as a text.
+    Object millis = fault.attributes().getOrDefault("offset_ms", DEFAULT_SKEW_MILLIS);
+    double ppm = fault.attributes().get("drift_ppm") instanceof Number n ? n.doubleValue() : 0;
+    double drift = Math.abs(ppm) / 1e6 * (healedNanos - beganNanos);
+    // The cast saturates for a fault that was never healed.
+    return (long) (healedNanos + Math.abs(Double.parseDouble(millis.toString())) * 1e6 + drift);
   }
 
   private boolean ofAnyAge() {

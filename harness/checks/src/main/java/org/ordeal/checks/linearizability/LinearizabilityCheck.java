@@ -209,6 +209,7 @@ public class LinearizabilityCheck implements HistoryCheck {
             : new LossesOfObjects(history, compiled).explain(failed, limits),
         times.list(),
         verdict == Verdict.FAIL && !unknown.isEmpty() ? "undecided: " + unknown : null,
+        Map.of(),
         unknown.isEmpty() ? writes(timed) : null);
   }
 

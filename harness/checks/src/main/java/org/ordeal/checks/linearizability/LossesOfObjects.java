@@ -17,7 +17,6 @@ import org.ordeal.checks.linearizability.search.RemainingBudget;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Explanation;
 import org.ordeal.history.Verdict;
-import org.ordeal.history.format.HistoryReader;
 import org.ordeal.history.format.HistorySource;
 
 /**
@@ -34,14 +33,14 @@ import org.ordeal.history.format.HistorySource;
  */
 final class LossesOfObjects {
 
-  private final FaultTimeline faults = new FaultTimeline();
+  private final FaultTimeline faults;
 
   private final CompiledHistory compiled;
 
   /** Reads the faults of a history. */
   LossesOfObjects(HistorySource history, CompiledHistory compiled) throws IOException {
     this.compiled = compiled;
-    HistoryReader.readAll(history, faults::take);
+    faults = FaultTimeline.ofLines(history);
   }
 
   /** Returns the explanations of the objects that failed. */

@@ -3,7 +3,9 @@ package org.ordeal.checks.log;
 import java.util.Map;
 import java.util.Optional;
 import org.ordeal.checks.CheckBudget;
-import org.ordeal.checks.DescribedCheck;
+import org.ordeal.checks.JudgedCheck;
+import org.ordeal.checks.explanation.AnomalyJudge;
+import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.Verdict;
@@ -25,14 +27,13 @@ import org.ordeal.history.typed.Sighting;
  *   <li>{@code poll-skip}: a poll that found messages leaves out offsets, from the one asked for to
  *       the last that it returned;
  *   <li>{@code group-offset-regression}: the committed offset is one that nobody ever tried to
- *       commit, or it went back: without a fault, or behind one that had been stored (see {@link
- *       GroupOffsets}).
+ *       commit, or it went back (see {@link GroupOffsets}).
  * </ul>
  *
  * <p>A poll asks for offsets of its own choice, so a consumer that starts afresh where the group
  * had committed is no skip.
  */
-public final class ConsumptionCheck extends DescribedCheck {
+public final class ConsumptionCheck extends JudgedCheck {
 
   public ConsumptionCheck() {
     super(
@@ -45,10 +46,10 @@ public final class ConsumptionCheck extends DescribedCheck {
   private static final long BYTES_PER_OFFSET = 64;
 
   @Override
-  protected CheckResult judge(History history, CheckBudget budget) {
+  public CheckResult check(History history, CheckBudget budget, AnomalyJudge judge) {
     long start = System.nanoTime();
     LogAnomalies findings = new LogAnomalies(history);
-    GroupOffsets offsets = new GroupOffsets(findings);
+    GroupOffsets offsets = new GroupOffsets(findings, FaultTimeline.of(history), judge);
     Optional<String> undecided =
         budget
             .replay(
@@ -88,14 +89,15 @@ public final class ConsumptionCheck extends DescribedCheck {
         findings.counts(),
         findings.anomalies(),
         Map.of(),
-        findings.explanations(offsets.faults()),
+        findings.explanations(FaultTimeline.of(history)),
         findings.occurrences(),
         undecided.orElse(null),
+        Map.of(),
         findings.endings);
   }
 
   private static void take(History history, int position, GroupOffsets offsets) {
-    offsets.take(history.line(position), position);
+
     Op op = history.op(position);
     boolean answered = op.ok() && position == op.completedAt();
     if (op instanceof CommitOp commit && position == op.invokedAt()) {
@@ -103,7 +105,7 @@ public final class ConsumptionCheck extends DescribedCheck {
     } else if (op instanceof CommitOp commit && answered) {
       offsets.acknowledged(commit);
     } else if (op instanceof CommittedOp told && answered) {
-      offsets.answered(LogPass.keyOf(op), told.offset(), op.invokedAt(), position, op.node());
+      offsets.answered(LogPass.keyOf(op), told);
     }
   }
 

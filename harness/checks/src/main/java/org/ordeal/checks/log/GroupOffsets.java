@@ -1,41 +1,35 @@
 package org.ordeal.checks.log;
 
-import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
+import org.ordeal.checks.explanation.AnomalyJudge;
 import org.ordeal.checks.explanation.Disappearance;
+import org.ordeal.checks.explanation.Disruption;
 import org.ordeal.checks.explanation.FaultTimeline;
+import org.ordeal.checks.explanation.Risk;
+import org.ordeal.checks.explanation.TimeSpans;
 import org.ordeal.history.AnomalyKind;
-import org.ordeal.history.ClusterEvent;
 import org.ordeal.history.Endings.Ending;
 import org.ordeal.history.Obligations.State;
-import org.ordeal.history.Operation;
 import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.history.typed.Op.CommitOp;
+import org.ordeal.history.typed.Op.CommittedOp;
 
 /**
  * Committed offsets of one consumer group, by queue. A commit is met when a broker names its offset
  * or a later one.
  *
  * <p>A broker keeps offsets in memory and writes and copies them every few seconds, so the newest
- * may go when its process ends or another broker leads. One that had stood for {@link
- * #STORED_AFTER} without a fault has been written, and without a fault no offset goes back at all.
+ * may go when its process ends or another broker leads. Without a fault no offset goes back at all.
  * Not thread-safe.
  */
 final class GroupOffsets {
-
-  /** Twice RocketMQ's {@code flushConsumerOffsetInterval}. */
-  static final Duration STORED_AFTER = Duration.ofSeconds(10);
-
-  /** In controller mode, a slave copies the offsets every 12 s. */
-  private static final Duration COPIED_AFTER = Duration.ofSeconds(13);
 
   private static final Ending NOT_STORED_YET =
       Ending.of(State.WAIVED, "the master ended or was replaced before they had to be stored");
@@ -49,11 +43,7 @@ final class GroupOffsets {
     /** The acknowledged commits that nothing has undone, with rising offsets. */
     final List<CommitOp> standing = new ArrayList<>();
 
-    /** How many of them the master has written, its slaves have copied, and it has confirmed. */
-    int stored;
-
-    int copied;
-
+    /** The number of them that a broker has confirmed. */
     int confirmed;
 
     /** Position of the last answer that undid nothing, or of the last acknowledgement. */
@@ -73,8 +63,6 @@ final class GroupOffsets {
       }
       List<CommitOp> removed = List.copyOf(standing.subList(from, to));
       standing.subList(from, to).clear();
-      stored = Math.min(stored, standing.size());
-      copied = Math.min(copied, stored);
       confirmed = Math.min(confirmed, from);
       return removed;
     }
@@ -82,20 +70,16 @@ final class GroupOffsets {
 
   private final LogAnomalies findings;
   private final Map<String, Committed> queues = new HashMap<>();
-  private final FaultTimeline faults = new FaultTimeline();
-  private final Set<String> inForce = new HashSet<>();
-  private final Set<String> brokers = new HashSet<>();
-
-  /** Time of the last event of a fault, or of the last change of a role. */
-  private long disturbedNanos = Long.MIN_VALUE;
-
-  private long nowNanos;
+  private final FaultTimeline faults;
+  private final AnomalyJudge judge;
   private long size;
 
   /** Queues whose offset a fault took when it may have been in a broker's memory only. */
   private final Set<String> goneEarly = new HashSet<>();
 
-  GroupOffsets(LogAnomalies findings) {
+  GroupOffsets(LogAnomalies findings, FaultTimeline faults, AnomalyJudge judge) {
+    this.faults = faults;
+    this.judge = judge;
     this.findings = findings;
   }
 
@@ -104,50 +88,13 @@ final class GroupOffsets {
     return goneEarly.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            "A fault took the group's offsets of %d queues before they had stood for %d s, in which brokers write and copy them: let the first fault come later (--time 30s or more)."
-                .formatted(goneEarly.size(), COPIED_AFTER.toSeconds()));
+            "A fault took the group's offsets of %d queues before brokers had to write and copy them: let the first fault come later (--time 30s or more)."
+                .formatted(goneEarly.size()));
   }
 
   /** Offsets that were tried. */
   long size() {
     return size;
-  }
-
-  /** Returns the faults so far. */
-  FaultTimeline faults() {
-    return faults;
-  }
-
-  /** Takes every event of the history in order. */
-  void take(Operation operation, int position) {
-    faults.take(operation, position);
-    nowNanos = operation.time();
-    ClusterEvent event = operation.byNemesis() ? ClusterEvent.of(operation) : null;
-    if (event instanceof ClusterEvent.FaultChanged change) {
-      disturbed();
-      inForce.remove(change.fault().id());
-      if (!change.stage().over()) {
-        inForce.add(change.fault().id());
-      }
-    } else if (event instanceof ClusterEvent.RoleChanged change && !brokers.add(change.node())) {
-      disturbed();
-    }
-  }
-
-  private void disturbed() {
-    queues.values().forEach(this::store);
-    disturbedNanos = nowNanos;
-  }
-
-  /** Counts as written what has stood long enough since the last disturbance. */
-  private void store(Committed committed) {
-    for (int i = committed.copied; inForce.isEmpty() && i < committed.standing.size(); i++) {
-      long nanos = committed.standing.get(i).completion().time();
-      if (nanos >= disturbedNanos && nowNanos - nanos >= STORED_AFTER.toNanos()) {
-        committed.stored = i + 1;
-        committed.copied = nowNanos - nanos >= COPIED_AFTER.toNanos() ? i + 1 : committed.copied;
-      }
-    }
   }
 
   private Committed queue(String key) {
@@ -171,13 +118,11 @@ final class GroupOffsets {
     committed.presentAt = position;
   }
 
-  /**
-   * Takes the answer to a question for the group's offset and reports one that it cannot have.
-   *
-   * @param offset 0 where the broker knows none
-   * @param invokedAt position of the question, which names the commits that count
-   */
-  void answered(String key, long offset, int invokedAt, int position, @Nullable String node) {
+  /** Takes the answer to a question for the group's offset and reports one that it cannot have. */
+  void answered(String key, CommittedOp told) {
+    long offset = told.offset();
+    int invokedAt = told.invokedAt();
+    int position = told.completedAt();
     Committed committed = queue(key);
     if (offset != 0 && !committed.tried.contains(offset)) {
       findings.add(
@@ -189,9 +134,6 @@ final class GroupOffsets {
           position);
       return;
     }
-    store(committed);
-    int stored = committed.stored;
-    int copied = committed.copied;
     List<CommitOp> undone = committed.beyond(offset, invokedAt);
     for (; committed.confirmed < committed.standing.size(); committed.confirmed++) {
       CommitOp kept = committed.standing.get(committed.confirmed);
@@ -206,18 +148,30 @@ final class GroupOffsets {
       committed.unanswered.merge(offset, -1, Integer::sum);
       undone.forEach(commit -> end(commit, Ending.of(State.EXPIRED, "an older commit came late")));
     } else {
-      CommitOp last = undone.get(undone.size() - 1);
-      boolean owed =
-          Objects.equals(node, last.node())
-              ? committed.stored < stored
-                  || !faults.forgot(String.valueOf(node), last.completedAt())
-              : committed.copied < copied;
-      wentBack(key, offset, undone, owed, invokedAt, position);
+      wentBack(key, told, undone);
     }
   }
 
-  private void wentBack(
-      String key, long offset, List<CommitOp> undone, boolean stored, int invokedAt, int position) {
+  /** Reports undone commits, with the longest fault-free time that a broker had to store one. */
+  private boolean isWaived(CommittedOp told, List<CommitOp> undone) {
+    CommitOp last = undone.get(undone.size() - 1);
+    Risk risk = told.node().equals(last.node()) ? Risk.OFFSET_FLUSH : Risk.OFFSET_REPLICATION;
+    if (risk == Risk.OFFSET_FLUSH
+        && !faults.forgot(told.node(), last.completedAt(), told.completedAt())) {
+      return false;
+    }
+    TimeSpans disruptions = faults.during(Disruption.FAULT, Disruption.ROLE_CHANGE);
+    return undone.stream()
+        .map(CommitOp::endNanos)
+        .map(from -> risk.during(from, disruptions.first(from, told.endNanos())))
+        .max(Comparator.comparingLong(time -> time.toNanos() - time.fromNanos()))
+        .filter(judge::waives)
+        .isPresent();
+  }
+
+  private void wentBack(String key, CommittedOp told, List<CommitOp> undone) {
+    long offset = told.offset();
+    int position = told.completedAt();
     AnomalyKind kind = AnomalyKind.GROUP_OFFSET_REGRESSION;
     CommitOp first = undone.get(0);
     var explaining =
@@ -226,7 +180,7 @@ final class GroupOffsets {
             key,
             new Disappearance(
                 first.invokedAt(), first.completedAt(), queue(key).presentAt, position));
-    if (!stored && !explaining.isEmpty()) {
+    if (!explaining.isEmpty() && isWaived(told, undone)) {
       undone.forEach(commit -> end(commit, NOT_STORED_YET));
       if (offset == 0) {
         goneEarly.add(key);
@@ -244,7 +198,7 @@ final class GroupOffsets {
                     .formatted(key, offset, undone.get(undone.size() - 1).offset()),
         first.invokedAt(),
         first.completedAt(),
-        invokedAt,
+        told.invokedAt(),
         position);
     undone.forEach(commit -> end(commit, Ending.broken(kind)));
     findings.explain(

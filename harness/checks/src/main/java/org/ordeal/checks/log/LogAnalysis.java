@@ -50,6 +50,7 @@ record LogAnalysis(String check, boolean drainRequired) {
         findings.explanations(pass.faults),
         findings.occurrences(),
         verdict == Verdict.FAIL ? doubt(pass, undrained, coverage, whole, budget) : null,
+        Map.of(),
         findings.endings);
   }
 

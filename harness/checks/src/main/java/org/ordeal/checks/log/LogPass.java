@@ -39,7 +39,7 @@ final class LogPass {
   final History history;
   final ValueRecords values;
   final LogAnomalies findings;
-  final FaultTimeline faults = new FaultTimeline();
+  final FaultTimeline faults;
   final Expiry expiry = new Expiry();
 
   final PossibleConsequences consequences = new PossibleConsequences();
@@ -61,6 +61,7 @@ final class LogPass {
 
   LogPass(History history) {
     this.history = history;
+    this.faults = FaultTimeline.of(history);
     this.findings = new LogAnomalies(history);
     this.values = new ValueRecords(List.copyOf(history.messages()));
     this.places = new OffsetAssignments(values, findings, consequences, faults, queueList);
@@ -113,7 +114,7 @@ final class LogPass {
 
   /** Passes over the event at the next position, unless it is the nemesis's. */
   void skip(int position) {
-    faults.take(history.line(position), position);
+
     expiry.take(history.line(position), position);
   }
 

@@ -19,9 +19,9 @@ import org.ordeal.history.format.HistorySource;
 import org.ordeal.history.typed.History;
 
 /** Builds a small history on one queue, line by line. Every event is 1 ms after the last. */
-final class LogHistory {
+public final class LogHistory {
 
-  static final String KEY = "t0-b-0";
+  public static final String KEY = "t0-b-0";
 
   private final List<Operation> operations = new ArrayList<>();
   private final Map<Integer, Operation> open = new HashMap<>();
@@ -29,17 +29,17 @@ final class LogHistory {
   private long time;
   private int nextProcess = 1000;
 
-  LogHistory on(@Nullable String queue) {
+  public LogHistory on(@Nullable String queue) {
     this.key = queue;
     return this;
   }
 
-  LogHistory at(long millis) {
+  public LogHistory at(long millis) {
     this.time = millis * 1_000_000;
     return this;
   }
 
-  LogHistory invoke(int process, String f, @Nullable Object value, @Nullable String node) {
+  public LogHistory invoke(int process, String f, @Nullable Object value, @Nullable String node) {
     Operation operation = event(process, OperationType.INVOKE, f, value, node, null, key);
     open.put(process, operation);
     return this;
@@ -72,15 +72,15 @@ final class LogHistory {
     return Objects.requireNonNull(open.get(process), "no operation is open");
   }
 
-  LogHistory ok(int process, @Nullable Object value) {
+  public LogHistory ok(int process, @Nullable Object value) {
     return end(process, OperationType.OK, value, null);
   }
 
-  LogHistory fail(int process, String error) {
+  public LogHistory fail(int process, String error) {
     return end(process, OperationType.FAIL, opened(process).value(), error);
   }
 
-  LogHistory info(int process, String error) {
+  public LogHistory info(int process, String error) {
     return end(process, OperationType.INFO, opened(process).value(), error);
   }
 
@@ -88,46 +88,46 @@ final class LogHistory {
     return Arrays.asList(offset, value);
   }
 
-  LogHistory sent(String value, long offset) {
+  public LogHistory sent(String value, long offset) {
     return sentTo(null, value, offset);
   }
 
-  LogHistory sentTo(@Nullable String node, String value, long offset) {
+  public LogHistory sentTo(@Nullable String node, String value, long offset) {
     int process = nextProcess++;
     return invoke(process, "send", value, node).ok(process, at(offset, value));
   }
 
-  LogHistory sendFails(String value) {
+  public LogHistory sendFails(String value) {
     int process = nextProcess++;
     return invoke(process, "send", value, null).fail(process, "2 SYSTEM_BUSY");
   }
 
-  LogHistory sendUnknown(String value) {
+  public LogHistory sendUnknown(String value) {
     int process = nextProcess++;
     return invoke(process, "send", value, null).info(process, "time-out");
   }
 
-  LogHistory sendWeaker(String value) {
+  public LogHistory sendWeaker(String value) {
     int process = nextProcess++;
     return invoke(process, "send", value, null)
         .info(process, LogOperations.WEAKER + "FLUSH_SLAVE_TIMEOUT");
   }
 
-  LogHistory read(long offset, @Nullable Object value) {
+  public LogHistory read(long offset, @Nullable Object value) {
     int process = nextProcess++;
     return invoke(process, "read", at(offset, null), "n0").ok(process, at(offset, value));
   }
 
-  LogHistory maxOffset(long end) {
+  public LogHistory maxOffset(long end) {
     int process = nextProcess++;
     return invoke(process, "max-offset", null, "n0").ok(process, end);
   }
 
-  LogHistory poll(long from, String... values) {
+  public LogHistory poll(long from, String... values) {
     return pollOf("n0", from, values);
   }
 
-  LogHistory pollOf(String node, long from, String... values) {
+  public LogHistory pollOf(String node, long from, String... values) {
     int process = nextProcess++;
     return invoke(process, "poll", from, node).ok(process, pairs(from, values));
   }
@@ -141,12 +141,12 @@ final class LogHistory {
   }
 
   /** A whole drain of one node: values from offset 0 on; an empty text leaves its offset out. */
-  LogHistory drain(String node, String... values) {
+  public LogHistory drain(String node, String... values) {
     return drainFrom(node, 0, values);
   }
 
   /** The same of a node that names a later offset as its first; values before it are left out. */
-  LogHistory drainFrom(String node, int min, String... values) {
+  public LogHistory drainFrom(String node, int min, String... values) {
     int process = nextProcess++;
     List<Object> pairs = new ArrayList<>();
     for (int i = min; i < values.length; i++) {
@@ -159,22 +159,22 @@ final class LogHistory {
         .ok(process, List.of((long) min, (long) values.length));
   }
 
-  LogHistory drainFails(String node) {
+  public LogHistory drainFails(String node) {
     int process = nextProcess++;
     return invoke(process, "drain-end", null, node).fail(process, "did not answer");
   }
 
-  LogHistory foundInFiles(String node, String... values) {
+  public LogHistory foundInFiles(String node, String... values) {
     int process = nextProcess++;
     return invoke(process, "found-in-files", null, node).ok(process, List.of((Object[]) values));
   }
 
   /** An operation of the fault runner. */
-  LogHistory nemesis(OperationType type, String fault, String stage) {
+  public LogHistory nemesis(OperationType type, String fault, String stage) {
     return nemesis(type, fault, Map.of("stage", stage, "number", 0L, "target", "all"));
   }
 
-  LogHistory nemesis(OperationType type, String fault, Map<String, Object> value) {
+  public LogHistory nemesis(OperationType type, String fault, Map<String, Object> value) {
     operations.add(
         new Operation(
             operations.size(),
@@ -194,7 +194,7 @@ final class LogHistory {
     return History.of(HistorySource.of("test", operations));
   }
 
-  CheckResult check(HistoryCheck check) {
+  public CheckResult check(HistoryCheck check) {
     try {
       return check.check(source(), CheckBudget.standard());
     } catch (IOException e) {
@@ -202,11 +202,11 @@ final class LogHistory {
     }
   }
 
-  CheckResult durability() {
+  public CheckResult durability() {
     return check(new DurabilityCheck());
   }
 
-  CheckResult log() {
+  public CheckResult log() {
     return check(new LogCheck());
   }
 }

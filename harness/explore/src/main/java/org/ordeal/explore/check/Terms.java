@@ -2,10 +2,10 @@ package org.ordeal.explore.check;
 
 import java.time.Duration;
 import org.ordeal.model.configuration.Configuration;
+import org.ordeal.model.configuration.Limitation;
 import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.configuration.Topology;
-import org.ordeal.model.configuration.Unpromised;
 import org.ordeal.verdict.promise.FaultImpact;
 import org.ordeal.verdict.promise.Promises;
 
@@ -46,7 +46,7 @@ public record Terms(Losses losses, boolean offsetsPromised, long windowMillis) {
           case KEEPS -> Losses.NONE;
           case NONE -> Losses.ALL;
         },
-        require == Requirement.KEEPS || !system.unpromised().contains(Unpromised.GROUP_OFFSETS),
+        require == Requirement.KEEPS || !system.unpromised().contains(Limitation.GROUP_OFFSETS),
         system.longerFlushInterval(member).orElse(FLUSH_INTERVAL).plus(SLACK).toMillis());
   }
 

@@ -20,7 +20,7 @@ import java.util.TreeSet;
  * @param leaderTimeoutMillis time after which a Raft group replaces a silent leader; 0 where no
  *     fault has to be prolonged for that
  * @param behaviours properties that a run has to allow for
- * @param unpromised anomalies that break no promise of the system
+ * @param unpromised what the system does not guarantee
  * @param storeChoices settings from which a run draws; with small files, brokers must take the age
  *     of a file from its modification time
  */
@@ -30,7 +30,7 @@ public record SystemTraits(
     String release,
     long leaderTimeoutMillis,
     Set<Behaviour> behaviours,
-    Set<Unpromised> unpromised,
+    Set<Limitation> unpromised,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<StoreChoice> storeChoices) {
 
   /** The code that a system is built from. */
@@ -83,7 +83,7 @@ public record SystemTraits(
       String release,
       long leaderTimeoutMillis,
       Set<Behaviour> behaviours,
-      Set<Unpromised> unpromised) {
+      Set<Limitation> unpromised) {
     this(title, lineage, release, leaderTimeoutMillis, behaviours, unpromised, List.of());
   }
 
@@ -105,12 +105,12 @@ public record SystemTraits(
         release,
         DLEDGER_TIMEOUT_MILLIS,
         EnumSet.allOf(Behaviour.class),
-        EnumSet.allOf(Unpromised.class),
+        EnumSet.allOf(Limitation.class),
         StoreChoice.apache(release));
   }
 
   /**
-   * Returns the traits of a broker that declares nothing. It gets no excuse, and no fault that a
+   * Returns the traits of a broker that declares nothing. It gets no waiver, and no fault that a
    * fault disk imitates only for some brokers.
    */
   public static SystemTraits undeclared(String title) {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import org.ordeal.checks.delivery.GroupsCheck;
+import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.history.typed.History;
 import org.ordeal.history.typed.IndexedMessage;
 import org.ordeal.history.typed.Op.PollOp;
@@ -16,6 +17,8 @@ import org.ordeal.history.typed.Op.SendOp;
 import org.ordeal.history.typed.Op.TransactionDecision;
 import org.ordeal.history.typed.ReadPath;
 import org.ordeal.history.typed.Sighting;
+import org.ordeal.verdict.promise.Waiver;
+import org.ordeal.verdict.promise.WaiverTally;
 import org.ordeal.workloads.recorder.HistoryMerge;
 
 /**
@@ -44,14 +47,14 @@ final class HeldMessages {
       Thread.sleep(PAUSE.plusNanos(3 * took));
       long begun = System.nanoTime();
       History history = History.of(HistoryMerge.open(clients, Collections.emptyIterator()));
-      long ofGroups = GroupsCheck.awaited(history);
+      long ofGroups = GroupsCheck.awaited(history, new WaiverTally(FaultTimeline.of(history)));
       long left = ofGroups + awaited(history).size();
       long now = System.nanoTime();
       took = now - begun;
       changed = left == before ? changed : now;
       before = left;
       if (now - changed > PATIENCE.toNanos()
-          && now - start > (ofGroups > 0 ? GroupsCheck.UNSETTLED : LEAST).toNanos()) {
+          && now - start > (ofGroups > 0 ? Waiver.STALE_MEMBER.gracePeriod() : LEAST).toNanos()) {
         return;
       }
     }

@@ -30,8 +30,8 @@ import org.ordeal.model.run.RunInfo;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.runner.planted.Plants.Plant;
 import org.ordeal.verdict.Judgement;
-import org.ordeal.verdict.evidence.Causes;
-import org.ordeal.verdict.promise.Excuses;
+import org.ordeal.verdict.WorkloadChecks;
+import org.ordeal.verdict.promise.Waivers;
 import org.ordeal.workloads.Workload;
 import org.ordeal.workloads.Workloads;
 
@@ -81,8 +81,8 @@ class PlantedAnomaliesTest {
   }
 
   private static CheckResult check(String name, SimulatedCluster cluster) throws IOException {
-    return Objects.requireNonNull(CHECKS.get(name), name)
-        .check(cluster.history(), CheckBudget.standard());
+    return WorkloadChecks.run(
+        Objects.requireNonNull(CHECKS.get(name), name), cluster.history(), CheckBudget.standard());
   }
 
   @ParameterizedTest
@@ -114,7 +114,7 @@ class PlantedAnomaliesTest {
       CheckResult result =
           check(plant.check(), SimulatedLoad.of(plant.workload(), seed, plant.anomaly()));
       assertThat(result.count(plant.kind())).as("seed %d: %s", seed, result).isPositive();
-      assertThat(Causes.anomalies(result)).allMatch(kind -> kind.isReportedBy(plant.check()));
+      assertThat(result.violations()).allMatch(kind -> kind.isReportedBy(plant.check()));
     }
   }
 
@@ -156,7 +156,7 @@ class PlantedAnomaliesTest {
             List.of());
     return Judgement.of(
         new Judgement.Evidence(
-            Excuses.of(MAY_LOSE, List.of(powerLoss)),
+            Waivers.of(MAY_LOSE, List.of(powerLoss)),
             Map.of(result.check(), result),
             List.of(),
             List.of(),

@@ -5,11 +5,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import org.ordeal.checks.delivery.GroupsCheck;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.messaging.DeliveryOperations;
 import org.ordeal.runner.planted.SimulatedCluster.Answer;
 import org.ordeal.runner.planted.SimulatedCluster.Client;
+import org.ordeal.verdict.promise.Waiver;
 
 /** Consumers that share queues by pops, and acknowledge most of what they get. */
 final class SimulatedPops {
@@ -60,7 +60,7 @@ final class SimulatedPops {
           hidden.remove(delivery.number);
         }
       }
-      cluster.pass(GroupsCheck.AFTERMATH.toMillis() + 1);
+      cluster.pass(Waiver.LOST_RESPONSE.gracePeriod().toMillis() + 1);
       String queue = cluster.queues.get(0);
       long end = cluster.append(queue, "quiet");
       cluster.sent(queue, end, "quiet");
@@ -149,7 +149,7 @@ final class SimulatedPops {
 
   /** A message that several consumers pop long after the load, one after the other. */
   static void plantPops(SimulatedCluster cluster, String queue, boolean acknowledged, int pops) {
-    cluster.pass(GroupsCheck.AFTERMATH.toMillis() + 1);
+    cluster.pass(Waiver.LOST_RESPONSE.gracePeriod().toMillis() + 1);
     List<String> log = cluster.log(queue);
     long end = log.size();
     cluster.sent(queue, end, "x.0");

@@ -101,7 +101,11 @@ final class FakeCheck implements HistoryCheck {
                 (long) missing.size()),
             anomalies,
             Map.of(),
-            missing.isEmpty() ? List.of() : List.of(why))
+            missing.isEmpty() ? List.of() : List.of(why),
+            List.of(),
+            null,
+            Map.of(),
+            null)
         .ending(
             new Endings(
                 send -> Optional.of(missing.containsKey(send.value()) ? lost : Ending.MET)));

@@ -1,6 +1,5 @@
 package org.ordeal.verdict.evidence;
 
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -24,14 +23,14 @@ import org.ordeal.history.Obligations.Count;
 import org.ordeal.history.Obligations.Kind;
 import org.ordeal.history.Obligations.State;
 import org.ordeal.history.Operation;
-import org.ordeal.history.OperationStream;
 import org.ordeal.history.OperationType;
-import org.ordeal.history.format.HistorySource;
-import org.ordeal.history.messaging.DeliveryOperations;
 import org.ordeal.history.messaging.MessageType;
-import org.ordeal.history.messaging.MetadataOperations;
-import org.ordeal.verdict.promise.Excuses;
+import org.ordeal.history.typed.History;
+import org.ordeal.history.typed.Op;
+import org.ordeal.history.typed.Op.SendOp;
+import org.ordeal.history.typed.Sighting;
 import org.ordeal.verdict.promise.Ruling;
+import org.ordeal.verdict.promise.Waivers;
 
 /**
  * The one sum of a run. Reads the history, opens an obligation for every acknowledgement, and ends
@@ -66,8 +65,9 @@ public final class Accounts {
     }
   }
 
-  private final Service service;
-  private final Excuses excuses;
+  private final History history;
+  private final Waivers waivers;
+  private final boolean transactional;
 
   /** By explanation, or by check and anomaly. */
   private final Map<Object, Ruling> rulings = new HashMap<>();
@@ -76,30 +76,25 @@ public final class Accounts {
   private final List<Lapse> lapses = new ArrayList<>();
 
   /** Begins with no obligation. */
-  public Accounts(Service service, Excuses excuses) {
-    this.service = service;
-    this.excuses = excuses;
+  public Accounts(History history, Waivers waivers) {
+    this.history = history;
+    this.transactional = history.all(Op.DecisionOp.class).anyMatch(told -> !told.asked());
+    this.waivers = waivers;
   }
 
-  /** Returns the obligation that an event opens. A new kind needs a line here, and a check. */
-  private @Nullable Kind opens(Operation event) {
-    if (event.byNemesis() || event.type() != OperationType.OK) {
-      return null;
-    }
-    return switch (event.f()) {
-      // A broker that holds a message back has no offset for it yet.
-      case LogOperations.SEND, LogOperations.APPEND ->
-          !(event.value() instanceof String)
-              ? Kind.SEND
-              : service.attempts(DeliveryOperations.END).begun > 0
-                      && MessageType.of(event.key()) != MessageType.DELAY
-                  ? Kind.HALF_MESSAGE
-                  : Kind.DELAYED_SEND;
-      case LogOperations.COMMIT -> Kind.OFFSET_COMMIT;
-      case DeliveryOperations.ACKNOWLEDGE -> Kind.POP_ACKNOWLEDGEMENT;
-      case DeliveryOperations.LOCK -> Boolean.TRUE.equals(event.value()) ? Kind.LOCK : null;
-      case MetadataOperations.CREATE, MetadataOperations.DELETE -> Kind.NAME_CHANGE;
-      case "write", "cas" -> Kind.WRITE;
+  /** Returns the obligation that a success opens. A new kind needs a line here, and a check. */
+  private @Nullable Kind opens(Op op) {
+    return switch (op) {
+      case SendOp send when !send.held() -> Kind.SEND;
+      case SendOp _ when transactional && MessageType.of(op.key()) != MessageType.DELAY ->
+          Kind.HALF_MESSAGE;
+      case SendOp _ -> Kind.DELAYED_SEND;
+      case Op.CommitOp _ -> Kind.OFFSET_COMMIT;
+      case Op.AckOp _ -> Kind.POP_ACKNOWLEDGEMENT;
+      case Op.LockOp lock when lock.granted() -> Kind.LOCK;
+      case Op.NameChangeOp _ -> Kind.NAME_CHANGE;
+      case Op.GenericOp(_, String name) when name.equals("write") || name.equals("cas") ->
+          Kind.WRITE;
       default -> null;
     };
   }
@@ -107,50 +102,35 @@ public final class Accounts {
   /**
    * Ends every obligation of a history, and tells each to the proofs. Call it once.
    *
-   * @param checks as they found it, before any excuse
+   * @param checks as they found it, before any waiver
    */
-  public void add(HistorySource history, Collection<CheckResult> checks, Proofs proofs)
-      throws IOException {
-    Set<String> consumed =
-        checks.stream()
-                .anyMatch(
-                    check ->
-                        check.count(AnomalyKind.LOST) + check.count(AnomalyKind.UNREADABLE) > 0)
-            ? MissingMessages.in(history).consumed()
-            : Set.of();
-    try (OperationStream operations = history.open()) {
-      while (operations.hasNext()) {
-        Operation event = operations.next();
-        Kind kind = opens(event);
-        if (kind == null) {
-          continue;
-        }
-        Ending ending =
-            checks.stream()
-                .flatMap(check -> ruled(check, event).stream())
-                .reduce(Ending::or)
-                .orElse(UNSEEN);
-        Count one = new Count(kind, ending.state(), ending.reason(), 1);
-        sums.merge(one, 1L, Long::sum);
-        FaultRecord blamed = null;
-        if (ending.anomaly() != null) {
-          blamed = blame(ending, event.time());
-          lapses.add(
-              new Lapse(
-                  one,
-                  ending.anomaly(),
-                  event.time(),
-                  event.node(),
-                  blamed,
-                  ending.explanation() != null,
-                  consumed.contains(MissingMessages.valueOf(event.value()))));
-        }
-        proofs.take(event, one, blamed);
+  public void add(Collection<CheckResult> checks, Proofs proofs) {
+    for (Op op : history.ok(Op.class).toList()) {
+      Kind kind = opens(op);
+      if (kind == null) {
+        continue;
       }
-    }
-    long sends = obligations().only(count -> count.kind().isMessage()).opened();
-    if (sends + service.attempts("write").succeeded != service.writes.succeeded) {
-      throw new IOException("it changed while it was judged");
+      Operation event = op.completion();
+      Ending ending =
+          checks.stream()
+              .flatMap(check -> ruled(check, event).stream())
+              .reduce(Ending::or)
+              .orElse(UNSEEN);
+      Count one = new Count(kind, ending.state(), ending.reason(), 1);
+      sums.merge(one, 1L, Long::sum);
+      FaultRecord blamed = null;
+      if (ending.anomaly() != null) {
+        blamed = blame(ending, event.time());
+        boolean explained = ending.explanation() != null;
+        boolean consumed =
+            op instanceof SendOp send
+                && !history.survived(send.message())
+                && history.sightings(send.message()).anyMatch(Sighting::isDirect);
+        lapses.add(
+            new Lapse(
+                one, ending.anomaly(), event.time(), event.node(), blamed, explained, consumed));
+      }
+      proofs.take(event, one, blamed);
     }
   }
 
@@ -167,9 +147,9 @@ public final class Accounts {
               }
               Ruling ruling =
                   rulings.computeIfAbsent(
-                      List.of(check.check(), anomaly), _ -> excuses.rule(check, Set.of(anomaly)));
+                      List.of(check.check(), anomaly), _ -> waivers.rule(check, Set.of(anomaly)));
               if (ruling.state() != Ruling.State.WAIVED && why != null) {
-                ruling = rulings.computeIfAbsent(why, _ -> excuses.rule(why));
+                ruling = rulings.computeIfAbsent(why, _ -> waivers.rule(why));
               }
               return switch (ruling.state()) {
                 case WAIVED -> new Ending(State.WAIVED, ending.reason(), anomaly, why);
@@ -186,7 +166,7 @@ public final class Accounts {
    */
   private @Nullable FaultRecord blame(Ending ending, long nanos) {
     Explanation why = ending.explanation();
-    List<FaultRecord> faults = excuses.faults();
+    List<FaultRecord> faults = waivers.faults();
     List<FaultRecord> suspects =
         (why == null
                 ? faults.stream()
@@ -197,7 +177,7 @@ public final class Accounts {
     // A deposed master may acknowledge for a moment after the healing.
     return suspects.stream()
         .filter(
-            fault -> Losses.end(fault) >= nanos - (fault.traits().destroys() ? 0 : Proofs.SECOND))
+            fault -> fault.lastNanos() >= nanos - (fault.traits().destroys() ? 0 : Proofs.SECOND))
         .min(
             Comparator.comparing((FaultRecord fault) -> !fault.traits().destroys())
                 .thenComparing(fault -> !fault.traits().takes(LossCause.UNREPLICATED)))
@@ -242,12 +222,16 @@ public final class Accounts {
         counts.merge(MessageCounts.UNDECIDED, count.count(), Long::sum);
       }
     }
-    Service.Attempts sends = service.writes;
-    counts.put("attempted", sends.begun);
-    counts.put("acknowledged", sends.succeeded - messages.count(State.EXPIRED));
-    counts.put("weaker", sends.weaker);
-    counts.put("failed", sends.failed);
-    counts.put("indeterminate", sends.begun - sends.succeeded - sends.weaker - sends.failed);
+    List<Op> sends =
+        history.all(Op.class).filter(op -> LogOperations.writes(op.invocation().f())).toList();
+    long ok = sends.stream().filter(Op::ok).count();
+    long weaker = history.all(SendOp.class).filter(SendOp::weaklyAcknowledged).count();
+    long failed = sends.stream().filter(op -> op.outcome() == OperationType.FAIL).count();
+    counts.put("attempted", (long) sends.size());
+    counts.put("acknowledged", ok - messages.count(State.EXPIRED));
+    counts.put("weaker", weaker);
+    counts.put("failed", failed);
+    counts.put("indeterminate", sends.size() - ok - weaker - failed);
     return MessageCounts.of(counts);
   }
 

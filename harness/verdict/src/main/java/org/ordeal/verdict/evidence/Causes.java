@@ -45,9 +45,6 @@ public final class Causes {
           AnomalyKind.COMMITTED_MISSING,
           AnomalyKind.NEVER_ASKED);
 
-  /** Anomalies that are reported but fail no run. */
-  private static final Set<AnomalyKind> HARMLESS = EnumSet.of(AnomalyKind.DUPLICATE_BY_CLIENT);
-
   /** The value that clients record for a message of another queue. */
   private static final Pattern MISPLACED = Pattern.compile("misplaced:(\\S+/\\d+):([\\w#]+)");
 
@@ -68,18 +65,6 @@ public final class Causes {
   /** Returns whether only a drain shows an anomaly, so that its operations do not date it. */
   public static boolean shownByDrain(AnomalyKind kind) {
     return SHOWN_BY_DRAIN.contains(kind);
-  }
-
-  /** Returns the anomalies that a check found and that are wrong, also those without an example. */
-  public static Set<AnomalyKind> anomalies(CheckResult check) {
-    Set<AnomalyKind> kinds = EnumSet.noneOf(AnomalyKind.class);
-    check.anomalies().forEach(anomaly -> kinds.add(anomaly.kind()));
-    check
-        .counts()
-        .forEach(
-            (name, count) -> AnomalyKind.named(name).filter(_ -> count > 0).ifPresent(kinds::add));
-    kinds.removeAll(HARMLESS);
-    return kinds;
   }
 
   /**
@@ -113,7 +98,7 @@ public final class Causes {
     List<Failure> failures = new ArrayList<>();
     for (CheckResult check : failed) {
       check.anomalies().forEach(anomaly -> examples.putIfAbsent(anomaly.kind(), anomaly));
-      Set<AnomalyKind> kinds = anomalies(check);
+      Set<AnomalyKind> kinds = check.violations();
       for (AnomalyKind kind : kinds) {
         // Two checks may see the same messages.
         found.merge(kind, Math.max(1, check.count(kind)), Math::max);

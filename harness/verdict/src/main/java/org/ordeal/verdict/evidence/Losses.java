@@ -5,7 +5,6 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.FaultRecord;
@@ -67,7 +66,8 @@ record Losses(List<FaultRecord> faults, List<Lapse> lapses) {
         .filter(
             fault ->
                 lapse.explained()
-                    || (fault.traits().has(Trait.STOPS_WRITES) && lapse.nanos() <= end(fault))
+                    || (fault.traits().has(Trait.STOPS_WRITES)
+                        && lapse.nanos() <= fault.lastNanos())
                     || lapse.count().reason().equals(AnomalyKind.UNREADABLE.id()));
   }
 
@@ -79,7 +79,10 @@ record Losses(List<FaultRecord> faults, List<Lapse> lapses) {
             .filter(fault -> !fault.traits().destroys() && cause.traits().destroys())
             .filter(fault -> fault.traits().takes(LossCause.UNREPLICATED))
             .filter(fault -> Collections.disjoint(fault.nodes(), cause.nodes()))
-            .filter(fault -> fault.startNanos() <= end(cause) && cause.startNanos() <= end(fault))
+            .filter(
+                fault ->
+                    fault.startNanos() <= cause.lastNanos()
+                        && cause.startNanos() <= fault.lastNanos())
             .toList();
     if (others.isEmpty()) {
       return "";
@@ -87,11 +90,6 @@ record Losses(List<FaultRecord> faults, List<Lapse> lapses) {
     boolean before = others.stream().allMatch(fault -> fault.startNanos() <= cause.startNanos());
     return (before ? " while " : "; during that fault ")
         + String.join(" and ", others.stream().map(FaultWords::state).distinct().toList());
-  }
-
-  /** Returns the end of a fault; for a fault that was never healed, the end of the run. */
-  static long end(FaultRecord fault) {
-    return Objects.requireNonNullElse(fault.endNanos(), Long.MAX_VALUE);
   }
 
   private String sentence(AnomalyKind kind, Optional<FaultRecord> cause, List<Lapse> messages) {
@@ -108,7 +106,7 @@ record Losses(List<FaultRecord> faults, List<Lapse> lapses) {
     List<Lapse> during =
         messages.stream()
             .filter(one -> cause.nodes().contains(String.valueOf(one.node())))
-            .filter(one -> cause.startNanos() <= one.nanos() && one.nanos() <= end(cause))
+            .filter(one -> cause.startNanos() <= one.nanos() && one.nanos() <= cause.lastNanos())
             .toList();
     if (during.isEmpty() || !cause.traits().has(Trait.FAILS_SYNCS)) {
       return "";

@@ -2,10 +2,8 @@ package org.ordeal.verdict.evidence;
 
 import java.io.IOException;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
 import org.ordeal.history.format.HistorySource;
 import org.ordeal.history.typed.History;
 import org.ordeal.history.typed.IndexedMessage;
@@ -35,11 +33,5 @@ public record MissingMessages(Set<String> values, Set<String> consumed) {
       }
     }
     return missing;
-  }
-
-  /** Returns the value of {@code [offset, value]}; a message that is held back has no offset. */
-  static String valueOf(@Nullable Object message) {
-    return String.valueOf(
-        message instanceof List<?> pair && pair.size() == 2 ? pair.get(1) : message);
   }
 }

@@ -10,6 +10,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.checks.explanation.FaultTimeline;
+import org.ordeal.checks.explanation.RoleTimeline;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Doubt;
 import org.ordeal.history.FaultProof;
@@ -44,8 +46,9 @@ public final class Proofs {
 
   private final List<FaultRecord> acted;
   private final List<Exposure> exposures;
-  private final Set<Roles.TakeOver> attributed = new HashSet<>();
-  private final Service service;
+  private final Set<RoleTimeline.TakeOver> attributed = new HashSet<>();
+  private final FaultTimeline timeline;
+  private final RoleTimeline roles;
   private final long floor;
   private final boolean elects;
 
@@ -55,9 +58,10 @@ public final class Proofs {
    * @param floor least number of met obligations for each fault
    * @param elects whether the topology replaces a leader by itself
    */
-  public Proofs(List<FaultRecord> faults, Service service, long floor, boolean elects) {
+  public Proofs(List<FaultRecord> faults, FaultTimeline timeline, long floor, boolean elects) {
     this.acted = faults.stream().filter(FaultRecord::took).toList();
-    this.service = service;
+    this.timeline = timeline;
+    this.roles = timeline.roles();
     this.floor = floor;
     this.elects = elects;
     this.exposures = faults.stream().map(Exposure::new).toList();
@@ -65,7 +69,7 @@ public final class Proofs {
 
   /** Takes an obligation; one that is attributed to a fault counts for that fault alone. */
   void take(Operation acknowledgement, Count one, @Nullable FaultRecord blamed) {
-    String group = service.roles.groups.get(String.valueOf(acknowledgement.node()));
+    String group = roles.groups().get(String.valueOf(acknowledgement.node()));
     exposures.forEach(exposure -> exposure.take(acknowledgement.time(), group, one, blamed));
   }
 
@@ -78,7 +82,7 @@ public final class Proofs {
     final Set<String> groups = new HashSet<>();
 
     final Map<Integer, Map<Count, Long>> byReach = new HashMap<>();
-    final Optional<Roles.TakeOver> takeOver;
+    final Optional<RoleTimeline.TakeOver> takeOver;
     final List<Integer> sizes;
 
     /** The end of the earlier faults, and the obligations that were met since. */
@@ -96,19 +100,14 @@ public final class Proofs {
       this.fault = fault;
       start = fault.startNanos();
       // Some faults are in force only once another node leads.
-      long ordered =
-          service.ordered.headMap(start, true).entrySet().stream()
-              .filter(order -> order.getValue().contains(fault.fault()))
-              .mapToLong(Map.Entry::getKey)
-              .max()
-              .orElse(start);
-      hits = fault.nodes().stream().map(node -> service.roles.hit(node, ordered)).toList();
+      long ordered = timeline.injectedNanos(fault);
+      hits = fault.nodes().stream().map(node -> roles.hit(node, ordered)).toList();
       hits.stream().map(Hit::group).filter(group -> !group.isEmpty()).forEach(groups::add);
       if (groups.isEmpty()) {
-        groups.addAll(service.roles.groups.values());
+        groups.addAll(roles.groups().values());
       }
-      sizes = service.roles.sizes(groups);
-      long end = Losses.end(fault);
+      sizes = roles.sizes(groups);
+      long end = fault.lastNanos();
       // In a rolling restart, the next fault begins at the very end of this fault.
       long until =
           acted.stream()
@@ -120,14 +119,14 @@ public final class Proofs {
       calmSince =
           acted.stream()
               .filter(other -> other.startNanos() < start)
-              .mapToLong(Losses::end)
+              .mapToLong(FaultRecord::lastNanos)
               .max()
               .orElse(-1);
       // Whatever was acknowledged since syncs were held up may still be unsynced.
       dangerFrom =
           acted.stream()
               .filter(
-                  other -> fault.traits().dropsUnsynced() && Losses.end(other) >= start - SECOND)
+                  other -> fault.traits().dropsUnsynced() && other.lastNanos() >= start - SECOND)
               .filter(
                   other ->
                       other.traits().has(Trait.SLOWS_SYNCS, Trait.STALLS_SYNCS, Trait.SLOWS_DISK))
@@ -140,21 +139,23 @@ public final class Proofs {
               : spares ? -1 : start + (long) (number("last_sync_ms") * 1e6);
     }
 
-    /** Roles are polled, so a named successor may be seen only after the next fault began. */
-    private Optional<Roles.TakeOver> handOver(long from, long end) {
+    /**
+     * RoleTimeline are polled, so a named successor may be seen only after the next fault began.
+     */
+    private Optional<RoleTimeline.TakeOver> handOver(long from, long end) {
       if (hitLeader() || !fault.traits().effects().equals(Set.of(Trait.DEPOSES_LEADER))) {
         return Optional.empty();
       }
-      return service.roles.takeOvers.stream()
+      return roles.takeOvers().stream()
           .filter(change -> from <= change.nanos() && change.nanos() - SECOND <= end)
           .filter(change -> fault.nodes().contains(change.next()))
           .findFirst();
     }
 
     /** A fault that hit no broker gets only what no earlier fault explains. */
-    private Optional<Roles.TakeOver> election(long from, long until) {
+    private Optional<RoleTimeline.TakeOver> election(long from, long until) {
       boolean bystander = hits.stream().allMatch(hit -> hit.role() == Role.NO_BROKER);
-      return service.roles.takeOvers.stream()
+      return roles.takeOvers().stream()
           .filter(change -> groups.contains(change.group()))
           .filter(change -> from <= change.nanos() && change.nanos() <= until)
           .filter(change -> !hitLeader() || fault.nodes().contains(change.former()))
@@ -171,7 +172,7 @@ public final class Proofs {
     }
 
     void take(long nanos, @Nullable String group, Count one, @Nullable FaultRecord blamed) {
-      boolean own = (group == null || groups.contains(group)) && nanos <= Losses.end(fault);
+      boolean own = (group == null || groups.contains(group)) && nanos <= fault.lastNanos();
       atStake |= own && dangerFrom <= nanos && nanos <= dangerTo;
       metSince += own && one.state() == State.MET && calmSince < nanos && nanos < start ? 1 : 0;
       for (int reach : REACHES) {
@@ -369,7 +370,7 @@ public final class Proofs {
                     changes == 0
                         ? ""
                         : " and %d change%s of master".formatted(changes, changes == 1 ? "" : "s"));
-    return under + ", " + outcome(all, service.roles.sizes(service.roles.groups.values()));
+    return under + ", " + outcome(all, roles.sizes(roles.groups().values()));
   }
 
   /** The reason of a count is the id of an anomaly, or a clause. */

@@ -148,7 +148,7 @@ public record Signatures(List<OfRun> runs, List<OfImage> images) {
     }
 
     private boolean fits(CheckResult result, Set<AnomalyKind> kinds) {
-      return Causes.anomalies(result).stream()
+      return result.violations().stream()
           .filter(kinds::contains)
           .allMatch(kind -> (check == null || check.equals(result.check())) && shows(result, kind));
     }

@@ -307,7 +307,7 @@ public final class Promises {
     if (traits.dropsUnsynced()) {
       return traits.has(Trait.DROPS_UNSYNCED) ? FaultImpact.POWER_ONE : FaultImpact.DISK_ERROR;
     }
-    // Every fault can cause a fail-over. Excuses handles further effects of undeclared faults.
+    // Every fault can cause a fail-over. Waivers handles further effects of undeclared faults.
     return traits.has(Trait.ENDS_PROCESS) ? FaultImpact.KILL_ONE : FaultImpact.FAIL_OVER;
   }
 

@@ -1,19 +1,23 @@
 package org.ordeal.verdict.promise;
 
-import org.ordeal.history.Explanation;
+import java.util.Map;
 
 /**
- * The decision on the occurrences of one {@link Explanation}.
+ * The decision on some occurrences of anomalies.
  *
- * @param fact the reason, in a sentence; empty if the promise alone decides
+ * @param fact the reason, in a sentence; empty if the guarantee alone decides
+ * @param waived numbers of the waived occurrences, by {@link Waiver#id}
  */
-public record Ruling(State state, String fact) {
-
+public record Ruling(State state, String fact, Map<String, Long> waived) {
   /** The decisions, mildest first. */
   public enum State {
     WAIVED,
     /** A fact is missing on which a waiver would rest. */
     UNDECIDED,
     BROKEN
+  }
+
+  Ruling(State state, String fact) {
+    this(state, fact, Map.of());
   }
 }

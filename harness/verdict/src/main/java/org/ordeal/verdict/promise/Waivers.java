@@ -1,107 +1,274 @@
 package org.ordeal.verdict.promise;
 
-import java.util.Comparator;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.List;
-import java.util.Optional;
-import java.util.function.BiPredicate;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.history.AnomalyKind;
+import org.ordeal.history.CheckResult;
 import org.ordeal.history.Explanation;
-import org.ordeal.history.Explanation.Candidate;
-import org.ordeal.history.Explanation.Copies;
 import org.ordeal.history.FaultRecord;
-import org.ordeal.history.FaultRecord.Fact;
-import org.ordeal.history.FaultTraits.Trait;
-import org.ordeal.history.LossCause;
+import org.ordeal.history.LogOperations;
+import org.ordeal.history.Occurrences;
+import org.ordeal.history.Verdict;
+import org.ordeal.model.configuration.Requirement;
+import org.ordeal.model.configuration.SystemTraits;
+import org.ordeal.model.configuration.Topology;
+import org.ordeal.model.run.Promise;
+import org.ordeal.model.run.RunInfo;
+import org.ordeal.verdict.promise.Ruling.State;
+import org.ordeal.verdict.promise.WaiverCondition.Declared;
+import org.ordeal.verdict.promise.WaiverCondition.WindowStart;
 
 /**
- * Decides whether a loss is waived: the configuration makes no promise under the fault as it
- * happened, and the leader and all other copies that it relies on were seen to lack the message.
+ * Applies the {@link Waiver} table to the results of the checks of a run. A waiver covers
+ * occurrences of one anomaly, never a check. Immutable.
  *
- * @param faults of the run
- * @param costly tells whether the fault at a position may cost messages by a cause
- * @param replicas size of a group
- * @param reliedOn replicas that must lack a message before it may be lost
- * @param audit whether nobody can look at the disks
+ * @param system declares the anomalies that it does not guarantee to prevent
+ * @param required how much of what it finds fails the run
+ * @param faults of the run, as they happened
+ * @param groups names of broker groups by node; a node that is missing may be of any
+ * @param spared the faults that were seen to hit followers only, and to replace no leader
  */
-record Waivers(
+public record Waivers(
+    RunInfo run,
+    SystemTraits system,
+    Requirement required,
     List<FaultRecord> faults,
-    BiPredicate<Integer, LossCause> costly,
-    int replicas,
-    int reliedOn,
-    boolean audit) {
+    Map<String, String> groups,
+    List<FaultRecord> spared) {
 
-  private static final Comparator<Ruling> MILDEST = Comparator.comparing(Ruling::state);
+  /** Losses that {@code --require none} waives, whatever caused them. */
+  private static final Set<AnomalyKind> MISSING =
+      EnumSet.of(
+          AnomalyKind.LOST,
+          AnomalyKind.UNREADABLE,
+          AnomalyKind.TRUNCATED,
+          AnomalyKind.CONSUMED_THEN_LOST);
 
-  /** Returns the mildest ruling that one fault allows; the strictest where several are needed. */
-  Ruling rule(Explanation explanation) {
-    return Stream.concat(Stream.of(explanation.faults()), explanation.alsoNeeded().stream())
-        .map(any -> any.stream().map(this::rule).min(MILDEST).orElseThrow())
-        .max(MILDEST)
-        .orElseThrow();
+  /** Returns the waivers of a run whose roles are not known. */
+  public static Waivers of(RunInfo run, List<FaultRecord> faults) {
+    return new Waivers(run, run.traits(), run.spec().requirement(), faults, Map.of(), List.of());
   }
 
-  private Ruling rule(Candidate candidate) {
-    Optional<FaultRecord> known = candidate.among(faults).filter(FaultRecord::took);
-    if (known.filter(fault -> fault.traits().has(Trait.UNKNOWN)).isPresent()) {
-      return new Ruling(
-          Ruling.State.UNDECIDED,
-          "The run does not say what the fault %s can do to data, so it is not known whether this is permitted. Declare the fault's traits and run again."
-              .formatted(candidate.fault()));
+  /** Returns the waivers that another system, or another requirement, would have in the run. */
+  public Waivers as(SystemTraits other, Requirement requirement) {
+    return new Waivers(run, other, requirement, faults, groups, spared);
+  }
+
+  /** Returns these waivers with what the history tells of roles. */
+  public Waivers in(Map<String, String> groupsByNode, List<FaultRecord> sparedLeaders) {
+    return new Waivers(run, system, required, faults, groupsByNode, sparedLeaders);
+  }
+
+  /** Returns the guarantee under the faults as they happened, as the requirement has changed it. */
+  public Promise promise() {
+    return run.audit() == null
+        ? Promises.required(required, Promises.under(run, faults).promise())
+        : run.criteria().promise();
+  }
+
+  /**
+   * Returns the strictest ruling on some anomalies that a check found, with the first few facts on
+   * which it rests.
+   *
+   * @param found at least one
+   */
+  public Ruling rule(CheckResult result, Set<AnomalyKind> found) {
+    List<Ruling> reasons = new ArrayList<>();
+    List<Ruling> facts = new ArrayList<>();
+    Map<String, Long> waived = new TreeMap<>();
+    for (AnomalyKind anomaly : found) {
+      Ruling reason = byLimitation(result, anomaly);
+      if (reason.state() != State.WAIVED) {
+        Ruling loss = byGuarantee(result, anomaly, facts);
+        reason =
+            loss.state().compareTo(reason.state()) < 0 || reason.state() == State.BROKEN
+                ? loss
+                : reason;
+      }
+      reasons.add(reason);
+      reason.waived().forEach((row, count) -> waived.merge(row, count, Long::sum));
     }
-    if (known.filter(fault -> costly.test(faults.indexOf(fault), candidate.cause())).isEmpty()) {
-      return new Ruling(Ruling.State.BROKEN, "");
-    }
-    Copies copies = candidate.copies();
-    String successor = candidate.cause() == LossCause.UNREPLICATED ? copies.leader() : null;
-    String when =
-        successor == null ? "After " + candidate.fault() : "When %s took over".formatted(successor);
-    if (copies.leaderHolds() || replicas - copies.holding().size() < reliedOn) {
-      String fact =
-          "%s, the log of %s had what is missing.".formatted(when, names(copies.holding()));
-      return new Ruling(Ruling.State.BROKEN, copies.assumed() ? "" : fact);
-    }
-    if (!copies.leaderLacks() || copies.lacking().size() < reliedOn) {
-      return new Ruling(
-          Ruling.State.UNDECIDED,
-          "The history does not tell %s after %s, so it is not known whether this is permitted."
-              .formatted(
-                  copies.leader() == null ? "which broker led" : "what the brokers' logs held",
-                  candidate.fault()));
-    }
-    if (copies.assumed()
-        && !audit
-        && candidate.cause() == LossCause.UNSYNCED
-        && known.orElseThrow().traits().dropsUnsynced()) {
-      return byDisk(known.orElseThrow(), String.valueOf(copies.leader()), when);
-    }
+    State worst = Collections.max(reasons.stream().map(Ruling::state).toList());
     return new Ruling(
-        Ruling.State.WAIVED,
-        (copies.assumed()
-                ? "%s, %s may have lacked what is missing: an assumption from its time, since no files were read for it."
-                : "%s, the log of %s lacked what is missing, as read in the files.")
-            .formatted(when, successor == null ? names(copies.lacking()) : successor));
+        worst, (describe(worst, reasons) + " " + describe(worst, facts)).strip(), waived);
   }
 
-  /** Rules on what no log shows, such as a topic: the leader's disk must have dropped something. */
-  private static Ruling byDisk(FaultRecord fault, String leader, String when) {
-    Predicate<Fact> seen =
-        fact -> fault.seen(fact).stream().anyMatch(one -> one.node().equals(leader));
-    String disk = "%s, the disk of %s ".formatted(when, leader);
-    if (seen.test(Fact.DROPPED_UNSYNCED) || seen.test(Fact.DROPPED_BY_FAILED_SYNC)) {
-      return new Ruling(
-          Ruling.State.WAIVED,
-          disk
-              + "had dropped unsynced data; that what is missing was among it is an assumption from its time.");
+  /** Decides whether the occurrences that an explanation counts are waived. */
+  public Ruling rule(Explanation explanation) {
+    if (required == Requirement.KEEPS) {
+      return new Ruling(State.BROKEN, "");
     }
-    return seen.test(Fact.DROPPED_NOTHING)
-        ? new Ruling(Ruling.State.BROKEN, disk + "had dropped nothing.")
-        : new Ruling(
-            Ruling.State.UNDECIDED,
-            disk + "was not seen to drop anything, so it is not known whether this is permitted.");
+    if (run.audit() != null) {
+      // The groups of an audit may differ: rely on the leader alone, of any number of replicas.
+      return new LossEvidence(faults, (n, _) -> promise().mayLoseTo(n), Integer.MAX_VALUE, 1, true)
+          .rule(explanation);
+    }
+    Promises table = Promises.under(run, faults);
+    Guarantee row = table.guarantee;
+    return new LossEvidence(faults, table::mayLose, row.replicas(), row.reliedOn(), false)
+        .rule(explanation);
   }
 
-  private static String names(List<String> nodes) {
-    return nodes.isEmpty() ? "no broker" : Promises.and(nodes);
+  private static String describe(State state, List<Ruling> rulings) {
+    return rulings.stream()
+        .filter(ruling -> ruling.state() == state && !ruling.fact().isEmpty())
+        .map(Ruling::fact)
+        .distinct()
+        .limit(3)
+        .collect(Collectors.joining(" "));
+  }
+
+  /** Rules on a loss, and adds the facts. An occurrence that no fault explains is a violation. */
+  private Ruling byGuarantee(CheckResult result, AnomalyKind anomaly, List<Ruling> facts) {
+    Map<State, Long> ruled = new EnumMap<>(State.class);
+    for (Explanation why : result.explanations()) {
+      if (why.anomaly() == anomaly) {
+        facts.add(rule(why));
+        ruled.merge(facts.getLast().state(), why.count(), Long::sum);
+      }
+    }
+    long explained = anomaly.causes().isEmpty() ? 0 : ruled.getOrDefault(State.WAIVED, 0L);
+    long open = Math.max(1, result.count(anomaly)) - explained;
+    long unrequired = 0;
+    if (required == Requirement.NONE) {
+      unrequired =
+          MISSING.contains(anomaly) ? open : result.counts().getOrDefault(anomaly.inLog(), 0L);
+    }
+    Map<String, Long> waived =
+        Map.of(Waiver.UNGUARANTEED_LOSS.id(), explained, Waiver.NOTHING_REQUIRED.id(), unrequired);
+    if (open <= unrequired) {
+      return new Ruling(State.WAIVED, promise().sentence(), waived);
+    }
+    boolean undecided =
+        !anomaly.causes().isEmpty() && open - unrequired <= ruled.getOrDefault(State.UNDECIDED, 0L);
+    return new Ruling(undecided ? State.UNDECIDED : State.BROKEN, "", waived);
+  }
+
+  /** Returns the rows of the system's limitations that concern a check. */
+  private Map<Waiver, Declared> limitations(String check) {
+    Map<Waiver, Declared> rows = new EnumMap<>(Waiver.class);
+    for (Waiver row : Waiver.values()) {
+      if (row.condition instanceof Declared declared
+          && declared.checks().contains(check)
+          && row.isDeclared(system, required)) {
+        rows.put(row, declared);
+      }
+    }
+    return rows;
+  }
+
+  /** Returns whether some anomaly of a check is waived even in a run without faults. */
+  public boolean waivesAlways(String check) {
+    return limitations(check).values().stream().anyMatch(row -> row.start() == WindowStart.RUN);
+  }
+
+  private Ruling byLimitation(CheckResult result, AnomalyKind anomaly) {
+    List<FaultRecord> atMasters = faults.stream().filter(one -> !spared.contains(one)).toList();
+    for (var entry : limitations(result.check()).entrySet()) {
+      Waiver row = entry.getKey();
+      if (covers(entry.getValue(), faults, result, anomaly)) {
+        return dependsOnSlaves(row, result) || covers(entry.getValue(), atMasters, result, anomaly)
+            ? new Ruling(State.WAIVED, row.reason(), Map.of(row.id(), result.count(anomaly)))
+            : new Ruling(
+                State.UNDECIDED,
+                "No master was hit or replaced, so it is not known whether this is permitted.");
+      }
+    }
+    return new Ruling(State.BROKEN, "");
+  }
+
+  /**
+   * Apache RocketMQ serves only what its slaves have confirmed, so a slave can delay reads. That
+   * includes the master's own reads of acknowledged pops, for which it waits only three seconds.
+   */
+  private boolean dependsOnSlaves(Waiver row, CheckResult result) {
+    return row == Waiver.READS_ACROSS_FAULTS
+        || (result.check().equals("pops")
+            && run.configuration().topology() == Topology.CONTROLLER
+            && run.configuration().acknowledgesInAllReplicas());
+  }
+
+  /** Returns whether every occurrence of an anomaly lies in the window of a row. */
+  private boolean covers(
+      Declared row, List<FaultRecord> causes, CheckResult result, AnomalyKind anomaly) {
+    if (!row.anomalies().contains(anomaly) || row.start() == WindowStart.ACKNOWLEDGEMENT) {
+      return false;
+    }
+    long covered =
+        result.occurrences().stream()
+            .filter(shown -> shown.anomaly() == anomaly)
+            .filter(shown -> inWindow(row, causes, shown.key(), shown.fromNanos()))
+            .filter(shown -> inWindow(row, causes, shown.key(), shown.toNanos()))
+            .mapToLong(Occurrences::count)
+            .sum();
+    return row.start() == WindowStart.RUN || (covered > 0 && covered >= result.count(anomaly));
+  }
+
+  private boolean inWindow(
+      Declared row, List<FaultRecord> causes, @Nullable String queue, long nanos) {
+    long since = nanos - Duration.ofSeconds(row.seconds()).toNanos();
+    return causes.stream()
+        .filter(fault -> fault.took() && fault.startNanos() <= nanos && fault.lastNanos() >= since)
+        .filter(fault -> queue == null || mayHit(fault, queue))
+        .anyMatch(fault -> Promises.under(run, List.of(fault)).disturbsBrokers());
+  }
+
+  private boolean mayHit(FaultRecord fault, String queue) {
+    String own = LogOperations.groupOf(queue, groups.values()).orElse(null);
+    return fault.nodes().isEmpty()
+        || fault.nodes().stream().map(groups::get).anyMatch(of -> of == null || of.equals(own));
+  }
+
+  /**
+   * Applies {@link Waiver#READS_BEFORE_INDEXING} to the result of a check. What Apache RocketMQ
+   * does not guarantee becomes unknown for a system that declares nothing.
+   *
+   * @param recheck runs the check again as if each read had begun so much earlier
+   */
+  public CheckResult review(CheckResult result, Function<Duration, CheckResult> recheck) {
+    CheckResult own = withLateReads(result, recheck);
+    if (system.lineage() != SystemTraits.Lineage.UNDECLARED || !fails(own)) {
+      return own;
+    }
+    Waivers apache = as(SystemTraits.apache("Apache RocketMQ", ""), required);
+    String why =
+        " Apache RocketMQ may do the same, and this system does not declare what it promises; --require keeps makes it a failure.";
+    return apache.fails(apache.withLateReads(own, recheck))
+        ? own
+        : own.with(Verdict.UNKNOWN, own.reason() + why);
+  }
+
+  /** Anomalies that remain exceed the window. If the recheck is undecided, so are stale reads. */
+  private CheckResult withLateReads(CheckResult result, Function<Duration, CheckResult> recheck) {
+    Waiver row = Waiver.READS_BEFORE_INDEXING;
+    Declared lag = limitations(result.check()).get(row);
+    if (lag == null || result.verdict() != Verdict.FAIL) {
+      return result;
+    }
+    CheckResult again = recheck.apply(Duration.ofSeconds(lag.seconds()));
+    long gone = lag.anomalies().stream().mapToLong(k -> result.count(k) - again.count(k)).sum();
+    Map<String, Long> waived = Map.of(row.id(), gone);
+    String reason = "%s This is permitted: %s".formatted(result.reason(), row.reason());
+    return switch (again.verdict()) {
+      case PASS -> result.with(Verdict.PASS, reason).inDoubt(null).withWaived(waived);
+      case FAIL -> again.withWaived(waived);
+      case UNKNOWN -> lag.anomalies().containsAll(result.violations()) ? again : result;
+    };
+  }
+
+  private boolean fails(CheckResult result) {
+    Set<AnomalyKind> found = result.violations();
+    return result.verdict() == Verdict.FAIL
+        && (found.isEmpty() || rule(result, found).state() != State.WAIVED);
   }
 }

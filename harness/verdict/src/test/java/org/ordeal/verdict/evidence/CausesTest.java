@@ -11,6 +11,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.ordeal.checks.availability.HistorySketch;
+import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
@@ -32,9 +34,10 @@ import org.ordeal.history.Results.Failure;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.history.format.HistorySource;
+import org.ordeal.history.typed.History;
 import org.ordeal.model.run.Promise;
 import org.ordeal.model.run.SampleRuns;
-import org.ordeal.verdict.promise.Excuses;
+import org.ordeal.verdict.promise.Waivers;
 
 /** Tests the sentences of cause and effect that a verdict begins with. */
 class CausesTest {
@@ -61,8 +64,8 @@ class CausesTest {
 
   @Test
   void shouldNameTheFaultTheMessagesAndWhoHadReadThem() throws Exception {
-    Histories history =
-        new Histories().sent(30, 0).sent(30.8, 1).sent(31, 2).read(31.1, "poll", 0, 2);
+    HistorySketch history =
+        new HistorySketch().sent(30, 0).sent(30.8, 1).sent(31, 2).read(31.1, "poll", 0, 2);
     assertThat(sentences(history, 3, List.of(CUT), AnomalyKind.LOST))
         .containsExactly(
             "The power of n0 was cut at 31.2 s. 3 messages that it had acknowledged between 30.0 and"
@@ -71,8 +74,8 @@ class CausesTest {
 
   @Test
   void shouldTellStoredMessagesThatNobodyServesFromLostOnes() throws Exception {
-    Histories history =
-        new Histories()
+    HistorySketch history =
+        new HistorySketch()
             .sent(5, 0)
             .sent(6, 1)
             .add(50, "found-in-files", null, OperationType.OK, List.of("m0", "m1"));
@@ -84,7 +87,7 @@ class CausesTest {
 
   @Test
   void shouldPutWhatFollowsFromALossUnderIt() throws Exception {
-    Histories history = new Histories().sent(30, 0);
+    HistorySketch history = new HistorySketch().sent(30, 0);
     CheckResult check =
         check(
             Map.of("lost", 1L, "consumed-then-lost", 1L, "stale-read", 2L),
@@ -120,7 +123,7 @@ class CausesTest {
             AnomalyKind.LOST,
             AnomalyKind.VANISHED);
 
-    assertThat(failures(new Histories().sent(30, 0), List.of(CUT, failing()), check))
+    assertThat(failures(new HistorySketch().sent(30, 0), List.of(CUT, failing()), check))
         .extracting(Failure::anomalies)
         .containsExactly(Map.of(AnomalyKind.LOST, 1L), Map.of(AnomalyKind.VANISHED, 1L));
   }
@@ -140,7 +143,7 @@ class CausesTest {
 
   @Test
   void shouldSayThatABrokerAcknowledgedWhileItsSyncsFailed() throws Exception {
-    assertThat(sentences(new Histories().sent(30, 0), 1, List.of(failing()), AnomalyKind.LOST))
+    assertThat(sentences(new HistorySketch().sent(30, 0), 1, List.of(failing()), AnomalyKind.LOST))
         .containsExactly(
             "Syncs of the disk of n0 failed from 29.0 to 40.0 s, and n0 went on acknowledging. 1"
                 + " message that it had acknowledged at 30.0 s is gone.");
@@ -168,7 +171,7 @@ class CausesTest {
           failing(
               new FaultRecord.Evidence(
                   dropped, "n0", "dropped", FaultRecord.Fact.DROPPED_BY_FAILED_SYNC));
-      assertThat(sentences(new Histories().sent(30, 0), 1, List.of(fault), AnomalyKind.LOST))
+      assertThat(sentences(new HistorySketch().sent(30, 0), 1, List.of(fault), AnomalyKind.LOST))
           .singleElement()
           .matches(
               sentence ->
@@ -179,7 +182,7 @@ class CausesTest {
 
   @Test
   void shouldSayThatNoFaultExplainsALoss() throws Exception {
-    Histories history = new Histories().sent(5, 0).sent(30, 1);
+    HistorySketch history = new HistorySketch().sent(5, 0).sent(30, 1);
     assertThat(sentences(history, 2, List.of(CUT), AnomalyKind.LOST))
         .containsExactly(
             "No fault explains it: 1 message that n0 had acknowledged at 5.0 s is gone.",
@@ -189,7 +192,7 @@ class CausesTest {
 
   @Test
   void shouldTellWhenAContradictionShowed() throws Exception {
-    assertThat(sentences(new Histories(), 1, List.of(CUT), AnomalyKind.DUPLICATE))
+    assertThat(sentences(new HistorySketch(), 1, List.of(CUT), AnomalyKind.DUPLICATE))
         .containsExactly("At 30.5 s, before any fault: It is wrong.");
   }
 
@@ -204,7 +207,7 @@ class CausesTest {
   }
 
   private List<String> sentences(
-      Histories history, long count, List<FaultRecord> faults, AnomalyKind kind)
+      HistorySketch history, long count, List<FaultRecord> faults, AnomalyKind kind)
       throws IOException {
     Explanation explanation =
         new Explanation(
@@ -221,7 +224,7 @@ class CausesTest {
   }
 
   /** Lets the first anomaly of a check break every send, and explains it from 20 s on. */
-  private List<Failure> failures(Histories written, List<FaultRecord> faults, CheckResult check)
+  private List<Failure> failures(HistorySketch written, List<FaultRecord> faults, CheckResult check)
       throws IOException {
     AnomalyKind kind = check.anomalies().getFirst().kind();
     Explanation why = check.explanations().isEmpty() ? null : check.explanations().getFirst();
@@ -232,10 +235,12 @@ class CausesTest {
                     new Ending(
                         State.BROKEN, kind.id(), kind, send.time() > 20 * SECOND ? why : null)));
     HistorySource history = written.in(directory);
-    Service service = Service.of(history, faults);
-    Excuses none = Excuses.of(SampleRuns.audit(new Promise(true, "It keeps.")), faults);
-    Accounts accounts = new Accounts(service, none);
-    accounts.add(history, List.of(check.ending(endings)), new Proofs(faults, service, 1, false));
+
+    Waivers none = Waivers.of(SampleRuns.audit(new Promise(true, "It keeps.")), faults);
+    Accounts accounts = new Accounts(History.of(history), none);
+    accounts.add(
+        List.of(check.ending(endings)),
+        new Proofs(faults, FaultTimeline.of(History.of(history)), 1, false));
     return new Causes(faults, accounts.lapses()).of(List.of(check));
   }
 
@@ -269,7 +274,11 @@ class CausesTest {
                     new Anomaly(kind, "q0", "It is wrong.", List.of(shown), AnomalyDetails.NONE))
             .toList(),
         Map.of(),
-        explanations);
+        explanations,
+        List.of(),
+        null,
+        Map.of(),
+        null);
   }
 
   /** Two of three replicas lose power while the third is frozen: the cut is the cause. */
@@ -315,7 +324,7 @@ class CausesTest {
                     1,
                     new Explanation.Copies("n0", List.of("n0"), List.of(), false))));
     CheckResult check = check(Map.of("lost", 2L), List.of(explanation), AnomalyKind.LOST);
-    Histories history = new Histories().sent(28, 0).sent(30.5, 1);
+    HistorySketch history = new HistorySketch().sent(28, 0).sent(30.5, 1);
     assertThat(failures(history, List.of(pause, cut), check))
         .extracting(Failure::sentence)
         .containsExactly(
@@ -376,7 +385,7 @@ class CausesTest {
                     "partition",
                     1,
                     new Explanation.Copies("n0", List.of("n0"), List.of(), false))));
-    Histories history = new Histories().sent(28, 0).sent(30.5, 1);
+    HistorySketch history = new HistorySketch().sent(28, 0).sent(30.5, 1);
     assertThat(
             failures(
                 history, faults, check(Map.of("lost", 2L), List.of(explanation), AnomalyKind.LOST)))
@@ -387,9 +396,9 @@ class CausesTest {
   @Test
   void shouldNameTheFaultThatTookACommittedMessage() throws IOException {
     AnomalyKind kind = AnomalyKind.COMMITTED_MISSING;
-    assertThat(sentences(new Histories().sent(30, 0), 1, List.of(CUT), kind).getFirst())
+    assertThat(sentences(new HistorySketch().sent(30, 0), 1, List.of(CUT), kind).getFirst())
         .startsWith("The power of n0 was cut at 31.2 s. When the queues");
-    assertThat(sentences(new Histories().sent(5, 0), 1, List.of(CUT), kind).getFirst())
+    assertThat(sentences(new HistorySketch().sent(5, 0), 1, List.of(CUT), kind).getFirst())
         .startsWith("When the queues");
   }
 
@@ -417,8 +426,10 @@ class CausesTest {
                 9 * SECOND,
                 true,
                 List.of()));
-    Histories history =
-        new Histories().sent(5, 0).add(50, "found-in-files", null, OperationType.OK, List.of("m0"));
+    HistorySketch history =
+        new HistorySketch()
+            .sent(5, 0)
+            .add(50, "found-in-files", null, OperationType.OK, List.of("m0"));
     assertThat(sentences(history, 1, faults, AnomalyKind.UNREADABLE).getFirst())
         .startsWith("n0 was frozen");
   }

@@ -19,7 +19,7 @@ import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.model.run.Promise;
 import org.ordeal.model.run.SampleRuns;
 import org.ordeal.verdict.Judgement;
-import org.ordeal.verdict.promise.Excuses;
+import org.ordeal.verdict.promise.Waivers;
 
 /** Tests that nothing is judged that a fault disk did and no local disk does. */
 class DiskFactsTest {
@@ -42,7 +42,7 @@ class DiskFactsTest {
             : List.of(new Anomaly(AnomalyKind.LOST, "q", "Gone.", List.of(), AnomalyDetails.NONE));
     return Judgement.of(
         new Judgement.Evidence(
-            Excuses.of(SampleRuns.audit(new Promise(true, "It keeps.")), List.of(fault)),
+            Waivers.of(SampleRuns.audit(new Promise(true, "It keeps.")), List.of(fault)),
             Map.of(
                 "durability",
                 new CheckResult("durability", check, "Judged.", 1, 0, Map.of(), lost, Map.of())),

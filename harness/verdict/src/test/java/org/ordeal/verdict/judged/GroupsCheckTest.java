@@ -1,4 +1,4 @@
-package org.ordeal.checks.delivery;
+package org.ordeal.verdict.judged;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,6 +11,9 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.ordeal.checks.delivery.GroupsCheck;
+import org.ordeal.checks.delivery.Script;
+import org.ordeal.checks.explanation.AnomalyJudge;
 import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
@@ -96,9 +99,9 @@ class GroupsCheckTest {
     at(300).on(QUEUE).done("settle", null, null).drained(queue.toArray(String[]::new));
     return script.check(
         switch (group.kind()) {
-          case POP -> new GroupsCheck.Pops();
-          case ORDERLY_POP -> new GroupsCheck.Ordered();
-          default -> new GroupsCheck();
+          case POP -> new WithWaivers(new GroupsCheck.Pops());
+          case ORDERLY_POP -> new WithWaivers(new GroupsCheck.Ordered());
+          default -> new WithWaivers(new GroupsCheck());
         });
   }
 
@@ -143,7 +146,7 @@ class GroupsCheckTest {
 
   @ParameterizedTest
   @CsvSource({"5,", "30, unexpected"})
-  void shouldLetAFaultExcuseNoDeadLetterThatWasPassedOverBefore(int fault, String anomaly) {
+  void shouldLetAFaultWaiveNoDeadLetterThatWasPassedOverBefore(int fault, String anomaly) {
     join(Kind.PUSH_POP, Filter.ALL, false, 1);
     send(1, "a");
     if (fault < 20) {
@@ -171,7 +174,7 @@ class GroupsCheckTest {
   }
 
   @Test
-  void shouldLetNoFaultExcuseADeadLetterThatTheFilterExcludes() {
+  void shouldLetNoFaultWaiveADeadLetterThatTheFilterExcludes() {
     join(Kind.PUSH_POP, Filter.TAGS, false, 1);
     List<String> values = List.of("abcdefghijklmnop".split(""));
     String wanted = values.stream().filter(Filter.TAGS::passes).findFirst().orElseThrow();
@@ -347,7 +350,7 @@ class GroupsCheckTest {
 
   @ParameterizedTest
   @CsvSource({"11, false, never-delivered", "11, true,", "19, false,"})
-  void shouldLetNoResetExcuseWhatWasPassedOverBefore(int passed, boolean fault, String anomaly) {
+  void shouldLetNoResetWaiveWhatWasPassedOverBefore(int passed, boolean fault, String anomaly) {
     join();
     send(10, "skipped", "a");
     consume(passed, "a");
@@ -480,7 +483,7 @@ class GroupsCheckTest {
   /** The fault lasts from 10 to 11 s; a pop fails just after the send. */
   @ParameterizedTest
   @CsvSource({"12, true,", "70, true, redelivered", "12, false, redelivered"})
-  void shouldLetOnlyAnEarlierPopThatAFaultHitExcuseASecond(
+  void shouldLetOnlyAnEarlierPopThatAFaultHitWaiveASecond(
       int sent, boolean earlier, String anomaly) {
     join(Kind.POP, Filter.ALL, false, Subscription.ENDLESS);
     send(1, "calm");
@@ -507,7 +510,7 @@ class GroupsCheckTest {
     consume(2, "a");
     settled();
     consume(301, "a");
-    assertThat(script.check(new GroupsCheck()).verdict()).isEqualTo(Verdict.PASS);
+    assertThat(script.check(new WithWaivers(new GroupsCheck())).verdict()).isEqualTo(Verdict.PASS);
   }
 
   @Test
@@ -522,9 +525,9 @@ class GroupsCheckTest {
     join();
     send(1, "a");
     giveBack(2, "a");
-    assertThat(GroupsCheck.awaited(History.of(script.source()))).isOne();
+    assertThat(GroupsCheck.awaited(History.of(script.source()), AnomalyJudge.STRICT)).isOne();
     consume(12, "a");
-    assertThat(GroupsCheck.awaited(History.of(script.source()))).isZero();
+    assertThat(GroupsCheck.awaited(History.of(script.source()), AnomalyJudge.STRICT)).isZero();
 
     Map<String, CheckResult> checks = Map.of("deliveries", settled());
     assertThat(Feature.PUSH.wasExercised(checks)).isTrue();

@@ -1,4 +1,4 @@
-package org.ordeal.checks.delivery;
+package org.ordeal.verdict.judged;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,6 +8,9 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.ordeal.checks.HistoryCheck;
+import org.ordeal.checks.delivery.Script;
+import org.ordeal.checks.delivery.TransactionCheck;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.OperationType;
@@ -15,7 +18,7 @@ import org.ordeal.history.Verdict;
 
 class TransactionCheckTest {
 
-  private final TransactionCheck check = new TransactionCheck();
+  private final HistoryCheck check = new WithWaivers(new TransactionCheck());
 
   private static Script half(Script script, String value) {
     return script.done("send", value, value);

@@ -1,4 +1,4 @@
-package org.ordeal.checks.log;
+package org.ordeal.verdict.judged;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,6 +10,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.NullSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.ordeal.checks.log.ConsumptionCheck;
+import org.ordeal.checks.log.LogHistory;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.Verdict;
@@ -21,7 +23,7 @@ class ConsumptionCheckTest {
   }
 
   private static CheckResult check(LogHistory history) {
-    return history.check(new ConsumptionCheck());
+    return history.check(new WithWaivers(new ConsumptionCheck()));
   }
 
   @Test

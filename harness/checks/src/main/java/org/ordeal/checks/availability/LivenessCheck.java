@@ -1,13 +1,11 @@
-package org.ordeal.verdict.evidence;
+package org.ordeal.checks.availability;
 
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -16,41 +14,46 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.checks.explanation.AnomalyJudge;
+import org.ordeal.checks.explanation.FaultTimeline;
+import org.ordeal.checks.explanation.Risk;
 import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.ClusterEvent;
-import org.ordeal.history.ClusterEvent.RoleChanged;
 import org.ordeal.history.Doubt;
 import org.ordeal.history.FaultRecord;
-import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.LogOperations;
-import org.ordeal.history.LossCause;
 import org.ordeal.history.NodeKind;
 import org.ordeal.history.Operation;
-import org.ordeal.history.OperationStream;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.history.anomaly.AnomalyDetails.ObservedState;
-import org.ordeal.history.format.HistorySource;
 import org.ordeal.history.messaging.DeliveryOperations;
 import org.ordeal.history.messaging.MetadataOperations;
+import org.ordeal.history.typed.History;
+import org.ordeal.history.typed.Op;
+import org.ordeal.history.typed.Op.NemesisOp;
+import org.ordeal.history.typed.Op.ScanEndOp;
 
 /**
- * The service that a cluster gave in a run: which requests it answered, and which servers stayed
- * up. A cluster that serves nothing loses nothing, so serving is a promise too. For one thread.
+ * Checks that a cluster kept serving: which requests it answered, and which servers stayed up. A
+ * cluster that serves nothing loses nothing, so liveness is a guarantee too. Belongs to every
+ * workload. For one thread.
  */
-public final class Service {
+public final class LivenessCheck {
 
-  /** Attempts after which an operation must have succeeded once for its promise to be tested. */
+  static final long SECOND = 1_000_000_000L;
+
+  /** Attempts after which an operation must have succeeded once for its guarantee to be tested. */
   static final long ATTEMPTS = 20;
 
   /** Time for which a cluster without a fault must refuse every send to fail. */
   private static final long REFUSING_NANOS = 10_000_000_000L;
 
-  /** Requests that a sound broker always answers with success. */
-  private static final Set<String> OWED =
+  /** Requests that a healthy broker always answers with success. */
+  private static final Set<String> MUST_SUCCEED =
       Set.of(
           LogOperations.SEND,
           LogOperations.APPEND,
@@ -72,7 +75,7 @@ public final class Service {
 
     /** Returns whether they are more than the end of the load cuts off. */
     boolean lasts() {
-      return count >= 3 && last.time() - first.time() >= 2 * Proofs.SECOND;
+      return count >= 3 && last.time() - first.time() >= 2 * SECOND;
     }
 
     /** Returns whether no client could wait for so long. */
@@ -86,26 +89,19 @@ public final class Service {
     }
   }
 
-  /** Operations that clients began, and how they ended. */
-  static final class Attempts {
+  /** Numbers of operations that clients began, and that succeeded. */
+  private static final class Attempts {
     long begun;
     long succeeded;
-    long failed;
-    long weaker;
 
-    void count(Operation operation) {
-      switch (operation.type()) {
-        case INVOKE -> begun++;
-        case OK -> succeeded++;
-        case FAIL -> failed++;
-        case INFO ->
-            weaker += String.valueOf(operation.error()).startsWith(LogOperations.WEAKER) ? 1 : 0;
-      }
+    void count(Operation line) {
+      begun += line.type() == OperationType.INVOKE ? 1 : 0;
+      succeeded += line.type() == OperationType.OK ? 1 : 0;
     }
   }
 
-  /** A stretch of the run with no fault in force: after the cold start, or after a recovery. */
-  private static final class Calm {
+  /** An interval of the run with no fault in force: after the cold start, or after a recovery. */
+  private static final class FaultFreeInterval {
     Attempts sends = new Attempts();
 
     /** The first of the refusals since the last acknowledgement, and their number. */
@@ -115,13 +111,13 @@ public final class Service {
     boolean reported;
   }
 
-  final Roles roles = new Roles();
+  private final History history;
+  private final AnomalyJudge judge;
+  private final Map<String, String> groups;
+  private final long firstFaultNanos;
 
   /** Sends, and writes of registers. */
-  final Attempts writes = new Attempts();
-
-  /** The names of the faults of the history, by the time at which each was ordered. */
-  final NavigableMap<Long, Set<String>> ordered = new TreeMap<>();
+  private final Attempts writes = new Attempts();
 
   /** Those with no fault in force. */
   private final Attempts commits = new Attempts();
@@ -138,91 +134,61 @@ public final class Service {
   /** As {@link #unserved}, for those that were served before, and since the last fault only. */
   private final Map<String, Unserved> outages = new TreeMap<>();
 
-  private final List<Calm> calms = new ArrayList<>(List.of(new Calm()));
-  private @Nullable Calm calm = calms.getFirst();
-
-  /** By process: the invocation of its poll, whose completion tells whether it counts. */
-  private final Map<Integer, Operation> polls = new HashMap<>();
+  private final List<FaultFreeInterval> intervals =
+      new ArrayList<>(List.of(new FaultFreeInterval()));
+  private @Nullable FaultFreeInterval current = intervals.get(0);
 
   /** By node and queue: the end of the last drain. */
-  private final Map<String, Map<String, Operation>> drains = new TreeMap<>();
+  private final Map<String, Map<String, ScanEndOp>> finalReads = new TreeMap<>();
 
   /** Operations that succeeded after the last fault. */
   private long writesAfter;
 
   private long readsAfter;
 
-  private final List<Anomaly> broken = new ArrayList<>();
+  private final List<Anomaly> anomalies = new ArrayList<>();
   private final Set<String> stayedDown = new HashSet<>();
-  private long recoveredNanos = Long.MIN_VALUE;
+  private long recoveredNanos = Long.MIN_VALUE / 2;
   private boolean restarting;
-  private @Nullable String truncated;
 
-  private Service(List<FaultRecord> faults) {
+  /** Checks a history; {@code faults} has the evidence of the run's faults. */
+  public LivenessCheck(History history, List<FaultRecord> faults, AnomalyJudge judge) {
+    this.history = history;
+    this.judge = judge;
     this.faults = faults.stream().filter(FaultRecord::took).toList();
-    this.lastHealNanos = Phases.of(this.faults, Long.MAX_VALUE).lastHealNanos();
+    lastHealNanos = this.faults.stream().mapToLong(FaultRecord::lastNanos).max().orElse(0);
+    groups = FaultTimeline.of(history).roles().groups();
+    firstFaultNanos = FaultTimeline.of(history).firstFaultNanos();
+    history.forEach((line, position) -> take(history.op(position), line));
   }
 
-  /**
-   * Reads a history once.
-   *
-   * @throws IOException if the history cannot be read
-   * @throws org.ordeal.history.HistoryFormatException if it is corrupt
-   */
-  public static Service of(HistorySource history, List<FaultRecord> faults) throws IOException {
-    Service service = new Service(faults);
-    try (OperationStream operations = history.open()) {
-      operations.forEachRemaining(service::take);
-      service
-          .polls
-          .values()
-          .forEach(
-              poll ->
-                  service.operations.computeIfAbsent(poll.f(), _ -> new Attempts()).count(poll));
-      service.truncated = operations.truncated().orElse(null);
-    }
-    return service;
-  }
-
-  private void take(Operation operation) {
-    String f = operation.f();
-    if (operation.byNemesis()) {
-      event(operation);
+  private void take(Op op, Operation operation) {
+    if (op instanceof NemesisOp nemesis) {
+      event(nemesis.event(), operation);
       return;
     }
-    if (f.equals(LogOperations.POLL) && operation.type() == OperationType.INVOKE) {
-      polls.put(operation.process(), operation);
-      return;
-    }
-    Operation poll = polls.remove(operation.process());
-    if (String.valueOf(operation.error()).startsWith(LogOperations.BESIDE_MASTER)) {
+    if (op.error().startsWith(LogOperations.BESIDE_MASTER)) {
       return; // A follower may lag, or refuse.
     }
-    if (poll != null) {
-      ofClient(poll);
-    }
-    ofClient(operation);
-  }
-
-  private void ofClient(Operation operation) {
     String f = operation.f();
-    String key = String.valueOf(operation.key());
-    operations.computeIfAbsent(f, _ -> new Attempts()).count(operation);
-    queues.computeIfAbsent(key, _ -> new QueueConsumption()).take(operation);
+    String key = op.key();
+    operations.computeIfAbsent(f, any -> new Attempts()).count(operation);
+    if (operation.type() != OperationType.INVOKE) {
+      queues.computeIfAbsent(key, any -> new QueueConsumption()).take(op);
+    }
     boolean ok = operation.type() == OperationType.OK;
-    // A review after the drain follows the closing restart.
-    boolean failsAtLast =
-        f.equals(LogOperations.REVIEW_END)
-            && operation.type() == OperationType.FAIL
-            && drains.getOrDefault(String.valueOf(operation.node()), Map.of()).containsKey(key);
-    if ((f.equals(LogOperations.DRAIN_END) || failsAtLast) && operation.node() != null) {
-      drains.computeIfAbsent(operation.node(), _ -> new TreeMap<>()).put(key, operation);
-    } else if (f.equals(LogOperations.COMMIT) && calm != null) {
+    if (op instanceof ScanEndOp end && !op.node().isEmpty()) {
+      // A read after the final read follows the closing restart.
+      boolean again = finalReads.getOrDefault(op.node(), Map.of()).containsKey(key);
+      if (end.isFinalRead() || (again && op.outcome() == OperationType.FAIL)) {
+        finalReads.computeIfAbsent(op.node(), any -> new TreeMap<>()).put(key, end);
+      }
+    } else if (op instanceof Op.CommitOp && current != null) {
       commits.count(operation);
     } else if (LogOperations.writes(f)) {
       writes.count(operation);
-      if (calm != null) {
-        sent(calm, operation);
+      if (current != null) {
+        sent(current, operation);
       }
     }
     String request = f + " " + key;
@@ -230,7 +196,9 @@ public final class Service {
       served.add(request);
       unserved.remove(request);
       outages.remove(request);
-    } else if (calm != null && operation.type() != OperationType.INVOKE && OWED.contains(f)) {
+    } else if (current != null
+        && operation.type() != OperationType.INVOKE
+        && MUST_SUCCEED.contains(f)) {
       Unserved one = new Unserved(operation, operation, 1);
       unserved.merge(request, one, Unserved::and);
       if (served.contains(request) && !restarting) {
@@ -243,7 +211,7 @@ public final class Service {
     }
   }
 
-  private void sent(Calm now, Operation send) {
+  private void sent(FaultFreeInterval now, Operation send) {
     if (send.type() == OperationType.OK
         && now.sends.succeeded == 0
         && send.time() < recoveredNanos + REFUSING_NANOS) {
@@ -258,9 +226,8 @@ public final class Service {
       now.refusal = first;
       now.reported = ++now.refusals >= ATTEMPTS && send.time() - first.time() >= REFUSING_NANOS;
       if (now.reported) {
-        broken.add(
-            anomaly(
-                AnomalyKind.NOT_SERVING,
+        anomalies.add(
+            notServing(
                 "The cluster began to refuse every send for 10 s or more, with no fault in force (%s)."
                     .formatted(first.error()),
                 first));
@@ -268,75 +235,47 @@ public final class Service {
     }
   }
 
-  private void event(Operation operation) {
-    switch (ClusterEvent.of(operation)) {
-      case RoleChanged change -> roles.take(change, operation.time());
-      case ClusterEvent.FaultChanged change -> {
-        calm = null;
-        outages.clear();
-        if (change.stage() == ClusterEvent.Stage.BEGINNING) {
-          ordered
-              .computeIfAbsent(operation.time(), _ -> new HashSet<>())
-              .add(change.fault().name());
-        }
+  private void event(ClusterEvent event, Operation line) {
+    if (event instanceof ClusterEvent.FaultChanged) {
+      current = null;
+      outages.clear();
+    } else if (event instanceof ClusterEvent.RecoveryEnded recovery) {
+      stayedDown.addAll(recovery.unrecovered());
+      recoveredNanos = recovery.recovered() ? line.time() : recoveredNanos;
+      if (recovery.recovered() && current == null) {
+        current = new FaultFreeInterval();
+        intervals.add(current);
       }
-      case ClusterEvent.RecoveryEnded recovery -> {
-        stayedDown.addAll(recovery.unrecovered());
-        recoveredNanos = recovery.recovered() ? operation.time() : recoveredNanos;
-        if (recovery.recovered() && calm == null) {
-          calm = new Calm();
-          calms.add(calm);
-        }
-      }
-      case ClusterEvent.LoadCarried _ when calm != null && ordered.isEmpty() -> {
-        calm = new Calm();
-        calms.set(0, calm);
-        broken.removeIf(refusal -> !refusal.operations().getFirst().byNemesis());
-      }
-      case ClusterEvent.BrokersRestarted restart -> restarting = !restart.complete();
-      case ClusterEvent.NodeStarted start
-          when !restarting && !mayEnd(start.node(), operation.time()) ->
-          broken.add(
-              new Anomaly(
-                  AnomalyKind.NOT_SERVING,
-                  operation.key(),
-                  start.node() + " had ended by itself.",
-                  List.of(operation),
-                  AnomalyDetails.NONE.node(start.node()).observed(ObservedState.PROCESS_ENDED)));
-      default -> {}
+    } else if (event instanceof ClusterEvent.LoadCarried
+        && current != null
+        && intervals.size() == 1) {
+      current = new FaultFreeInterval();
+      intervals.set(0, current);
+      anomalies.removeIf(refusal -> !refusal.operations().get(0).byNemesis());
+    } else if (event instanceof ClusterEvent.BrokersRestarted restart) {
+      restarting = !restart.complete();
+    } else if (event instanceof ClusterEvent.NodeStarted start && !restarting) {
+      exited(start.node(), line);
     }
   }
 
-  /**
-   * Returns whether a node that had ended by a time is a client, or did right to stop: its disk had
-   * been damaged, or was failing since the last recovery.
-   */
-  private boolean mayEnd(String node, long nanos) {
-    return NodeKind.CLIENT.names(node)
-        || faults.stream()
-            .filter(fault -> fault.nodes().contains(node) && fault.startNanos() <= nanos)
-            .filter(
-                fault ->
-                    Losses.end(fault) >= recoveredNanos
-                        || fault
-                            .traits()
-                            .has(Trait.DAMAGES_FILES, Trait.ROLLS_BACK_FILES, Trait.UNKNOWN))
-            .map(FaultRecord::traits)
-            .anyMatch(
-                traits ->
-                    traits.takes(LossCause.DAMAGED)
-                        || traits.has(
-                            Trait.FAILS_SYNCS,
-                            Trait.STALLS_SYNCS,
-                            Trait.FILLS_DISK,
-                            Trait.FAILS_READS));
+  /** Reports a server that the harness found dead, and had to start again. */
+  private void exited(String node, Operation start) {
+    if (!NodeKind.CLIENT.names(node)
+        && !judge.waives(Risk.PROCESS.during(recoveredNanos, start.time()).of(node))) {
+      AnomalyDetails details = AnomalyDetails.NONE.node(node).observed(ObservedState.PROCESS_ENDED);
+      String summary = node + " had ended by itself.";
+      anomalies.add(
+          new Anomaly(AnomalyKind.NOT_SERVING, start.key(), summary, List.of(start), details));
+    }
   }
 
-  private static Anomaly anomaly(AnomalyKind kind, String summary, Operation witness) {
-    return new Anomaly(kind, witness.key(), summary, List.of(witness), AnomalyDetails.NONE);
+  private static Anomaly notServing(String summary, Operation witness) {
+    return new Anomaly(
+        AnomalyKind.NOT_SERVING, witness.key(), summary, List.of(witness), AnomalyDetails.NONE);
   }
 
-  Attempts attempts(String f) {
+  private Attempts attempts(String f) {
     return operations.getOrDefault(f, new Attempts());
   }
 
@@ -345,23 +284,14 @@ public final class Service {
     return operations.isEmpty();
   }
 
-  /** Returns the names of broker groups by node, as far as the history tells them. */
-  public Map<String, String> groups() {
-    return Map.copyOf(roles.groups);
-  }
-
   /**
    * Returns whether a broker came back, answered for every queue, and ends one before the others.
    */
   public boolean isUpAndBehind(String node) {
-    Collection<Operation> ends = drains.getOrDefault(node, Map.of()).values();
+    Collection<ScanEndOp> ends = finalReads.getOrDefault(node, Map.of()).values();
     return !stayedDown.contains(node)
-        && ends.stream().anyMatch(Service::endsShort)
-        && ends.stream().allMatch(end -> end.type() == OperationType.OK || endsShort(end));
-  }
-
-  private static boolean endsShort(Operation end) {
-    return String.valueOf(end.error()).startsWith(LogOperations.ENDS_SHORT);
+        && ends.stream().anyMatch(ScanEndOp::endsShort)
+        && ends.stream().allMatch(end -> end.ok() || end.endsShort());
   }
 
   /**
@@ -373,36 +303,40 @@ public final class Service {
    *     symptom
    */
   public Optional<CheckResult> failure(List<String> behind, boolean ours, boolean explained) {
-    List<Anomaly> found = new ArrayList<>(ours ? List.of() : broken);
+    List<Anomaly> found = new ArrayList<>(ours ? List.of() : anomalies);
     if (!ours && !explained && found.isEmpty() && behind.isEmpty()) {
       outages.values().stream()
           .filter(Unserved::isOutage)
-          .forEach(one -> found.add(anomaly(AnomalyKind.NOT_SERVING, one.sentence(), one.first())));
+          .forEach(one -> found.add(notServing(one.sentence(), one.first())));
     }
     for (String node : behind) {
-      Operation end =
-          drains.getOrDefault(node, Map.of()).values().stream()
-              .filter(Service::endsShort)
+      ScanEndOp end =
+          finalReads.getOrDefault(node, Map.of()).values().stream()
+              .filter(ScanEndOp::endsShort)
               .findFirst()
               .orElseThrow();
-      String how = String.valueOf(end.error()).substring(LogOperations.ENDS_SHORT.length());
+      String how = end.error().substring(LogOperations.ENDS_SHORT.length());
       found.add(
           new Anomaly(
               AnomalyKind.DIVERGENCE,
               end.key(),
               "%s is up, and serves other messages than the rest of its group: %s"
                   .formatted(node, how),
-              List.of(end),
+              List.of(end.completion()),
               AnomalyDetails.NONE.node(node).observed(ObservedState.SHORT_QUEUE)));
     }
-    if (found.isEmpty()) {
-      return Optional.empty();
-    }
+    return found.stream().findFirst().map(first -> result(Verdict.FAIL, first.summary(), found));
+  }
+
+  /** Returns the result of a cluster whose only anomalies were waived. */
+  public CheckResult passed() {
+    return result(Verdict.PASS, "A server stopped after a fault of its disk.", List.of());
+  }
+
+  private CheckResult result(Verdict verdict, String why, List<Anomaly> found) {
     Map<String, Long> counts = new HashMap<>();
     found.forEach(one -> counts.merge(one.kind().id(), 1L, Long::sum));
-    String why = found.getFirst().summary();
-    return Optional.of(
-        new CheckResult("serving", Verdict.FAIL, why, writes.begun, 0, counts, found, Map.of()));
+    return new CheckResult("serving", verdict, why, writes.begun, 0, counts, found, Map.of());
   }
 
   /**
@@ -420,18 +354,16 @@ public final class Service {
               .formatted(writes.succeeded, acknowledged));
     }
     // A replica that was not read may lack messages, or have others.
-    Set<String> unread = new TreeSet<>(roles.groups.keySet());
-    unread.removeIf(node -> drains.containsKey(node) || excepted.contains(node));
+    Set<String> unread = new TreeSet<>(groups.keySet());
+    unread.removeIf(node -> finalReads.containsKey(node) || excepted.contains(node));
     if (!unread.isEmpty()) {
       String why = "The history has no drain of %s.".formatted(String.join(", ", unread));
       doubts.add(new Doubt(Doubt.Kind.NOT_DRAINED, why));
     }
-    if (!faults.isEmpty() && (ordered.isEmpty() || roles.groups.isEmpty())) {
+    if (!faults.isEmpty() && (firstFaultNanos == Long.MAX_VALUE || groups.isEmpty())) {
       doubts.add(new Doubt(Doubt.Kind.HARNESS, "The history has no faults, or no roles."));
     }
-    if (truncated != null) {
-      lacks.accept("The history was cut short: %s.".formatted(truncated));
-    }
+    history.truncated().map("The history was cut short: %s."::formatted).ifPresent(lacks);
     return doubts;
   }
 
@@ -443,20 +375,21 @@ public final class Service {
    * @param excepted brokers that need no drain
    */
   public Optional<Doubt> unread(List<String> created, int brokers, Collection<String> excepted) {
-    if (!created.isEmpty() && drains.size() + excepted.size() < brokers) {
-      String why = "The history has drains of %d of %d brokers.".formatted(drains.size(), brokers);
+    if (!created.isEmpty() && finalReads.size() + excepted.size() < brokers) {
+      String why =
+          "The history has drains of %d of %d brokers.".formatted(finalReads.size(), brokers);
       return Optional.of(new Doubt(Doubt.Kind.NOT_DRAINED, why));
     }
     Set<String> keys = new TreeSet<>(created);
-    drains.values().forEach(ends -> keys.addAll(ends.keySet()));
+    finalReads.values().forEach(ends -> keys.addAll(ends.keySet()));
     for (String key : keys) {
-      String group = LogOperations.groupOf(key, roles.groups.values()).orElse(null);
-      for (var drain : drains.entrySet()) {
+      String group = LogOperations.groupOf(key, groups.values()).orElse(null);
+      for (var drain : finalReads.entrySet()) {
         String node = drain.getKey();
-        Operation end = drain.getValue().get(key);
-        if ((group == null ? created.contains(key) : group.equals(roles.groups.get(node)))
+        ScanEndOp end = drain.getValue().get(key);
+        if ((group == null ? created.contains(key) : group.equals(groups.get(node)))
             && !excepted.contains(node)
-            && (end == null || end.type() == OperationType.INVOKE)) {
+            && (end == null || end.outcome() == OperationType.INVOKE)) {
           String why = "The history has no drain of %s on %s.".formatted(key, node);
           return Optional.of(new Doubt(Doubt.Kind.NOT_DRAINED, why));
         }
@@ -476,9 +409,9 @@ public final class Service {
     if (writes.succeeded + attempts("cas").succeeded == 0) {
       return List.of(new Doubt(Doubt.Kind.NOTHING_AT_STAKE, "Not one message was acknowledged."));
     }
-    broken.forEach(anomaly -> reasons.add(anomaly.summary()));
-    for (Calm stretch : calms) {
-      Attempts sends = stretch.sends;
+    anomalies.forEach(anomaly -> reasons.add(anomaly.summary()));
+    for (FaultFreeInterval interval : intervals) {
+      Attempts sends = interval.sends;
       if (sends.begun >= ATTEMPTS && sends.succeeded * 2 < sends.begun) {
         reasons.add(
             "With no fault in force, only %d of %d sends were acknowledged."

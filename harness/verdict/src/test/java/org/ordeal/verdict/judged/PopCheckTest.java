@@ -1,4 +1,4 @@
-package org.ordeal.checks.delivery;
+package org.ordeal.verdict.judged;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.checks.CheckBudget;
+import org.ordeal.checks.delivery.GroupsCheck;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.OlderFaults;
@@ -72,7 +73,7 @@ class PopCheckTest {
     done(3, LogOperations.DRAIN, 0L, List.of(messages));
     long end = messages.length;
     done(3, LogOperations.DRAIN_END, List.of(0L, end), List.of(0L, end));
-    return new GroupsCheck.Pops()
+    return new WithWaivers(new GroupsCheck.Pops())
         .check(HistorySource.of("test", operations), CheckBudget.standard());
   }
 
@@ -160,7 +161,7 @@ class PopCheckTest {
 
   @ParameterizedTest
   @CsvSource({"false, FAIL", "true, PASS"})
-  void shouldLetAPopOfAnotherQueueExcuseOnlyRetriedMessages(boolean retried, Verdict verdict)
+  void shouldLetAPopOfAnotherQueueWaiveOnlyRetriedMessages(boolean retried, Verdict verdict)
       throws IOException {
     done(0, LogOperations.SEND, "0.0", MESSAGE);
     if (retried) {
@@ -179,7 +180,7 @@ class PopCheckTest {
 
   @ParameterizedTest
   @CsvSource({"false, FAIL", "true, PASS"})
-  void shouldLetAFailedPopExcuseNothingWithoutAFault(boolean fault, Verdict verdict)
+  void shouldLetAFailedPopWaiveNothingWithoutAFault(boolean fault, Verdict verdict)
       throws IOException {
     done(0, LogOperations.SEND, "0.1", List.of(1L, "0.1"));
     done(1, DeliveryOperations.POP, 3_000L, List.of(List.of(1L, "0.1")));

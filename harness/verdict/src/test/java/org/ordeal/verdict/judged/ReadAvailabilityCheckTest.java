@@ -1,4 +1,4 @@
-package org.ordeal.checks.delivery;
+package org.ordeal.verdict.judged;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,6 +7,9 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.ordeal.checks.HistoryCheck;
+import org.ordeal.checks.delivery.ReadAvailabilityCheck;
+import org.ordeal.checks.delivery.Script;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.Verdict;
@@ -15,7 +18,7 @@ class ReadAvailabilityCheckTest {
 
   private static final String QUEUE = "t0-g0-0";
 
-  private final ReadAvailabilityCheck check = new ReadAvailabilityCheck();
+  private final HistoryCheck check = new WithWaivers(new ReadAvailabilityCheck());
 
   private static Script role(Script script, String node, String role) {
     return script.nemesis(
@@ -111,7 +114,7 @@ class ReadAvailabilityCheckTest {
   }
 
   @Test
-  void shouldNotExcuseTheTimeBeforeAFault() {
+  void shouldNotWaiveTheTimeBeforeAFault() {
     Script script = fault(masterDown().at(20_000), "partition", "in force", "n1");
     assertThat(masterBack(script).counts()).containsEntry("unserved-reads", 1L);
   }
@@ -140,6 +143,9 @@ class ReadAvailabilityCheckTest {
   }
 
   private static Script fault(Script script, String fault, String stage, String node) {
+    if (stage.equals("in force")) {
+      script.nemesis(OperationType.INVOKE, fault, Map.of("stage", "inject", "number", 0L));
+    }
     return script.nemesis(
         OperationType.INFO, fault, Map.of("stage", stage, "number", 0L, "nodes", List.of(node)));
   }

@@ -19,7 +19,6 @@ import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultTarget;
-import org.ordeal.history.Occurrences;
 import org.ordeal.history.OlderFaults;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
@@ -29,14 +28,13 @@ import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.configuration.Topology;
-import org.ordeal.model.configuration.Unpromised;
 import org.ordeal.model.run.Promise;
 import org.ordeal.model.run.RunInfo;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.run.SampleRuns;
 
 /** Tests what no promise covers, by anomaly and by system. */
-class ExcusesTest {
+class LimitationsTest {
 
   private static final Promise KEEPS = new Promise(true, "It keeps them.");
   private static final long SECOND = 1_000_000_000L;
@@ -58,25 +56,25 @@ class ExcusesTest {
   private Map<String, String> groups = Map.of();
 
   @Test
-  void shouldExcuseWhatApacheNeverPromised() {
-    assertThat(excused("rocketmq:5.1.0", false, "linearizable-register", found(1))).isTrue();
-    assertThat(excused("reference", false, "linearizable-register", found(1))).isFalse();
-    assertThat(excused("rocketmq:5.1.0", true, "linearizable-register", found(1))).isFalse();
-    assertThat(excused("rocketmq:5.1.0", false, "linearizable-cas-register", found(1))).isFalse();
+  void shouldWaiveWhatApacheNeverPromised() {
+    assertThat(waived("rocketmq:5.1.0", false, "linearizable-register", found(1))).isTrue();
+    assertThat(waived("reference", false, "linearizable-register", found(1))).isFalse();
+    assertThat(waived("rocketmq:5.1.0", true, "linearizable-register", found(1))).isFalse();
+    assertThat(waived("rocketmq:5.1.0", false, "linearizable-cas-register", found(1))).isFalse();
   }
 
   @Test
-  void shouldExcuseDisorderOfApacheFromTheFirstFaultOnOnly() {
+  void shouldWaiveDisorderOfApacheFromTheFirstFaultOnOnly() {
     Anomaly later = anomaly(AnomalyKind.ORDER_VIOLATION, 11);
     Anomaly before = anomaly(AnomalyKind.ORDER_VIOLATION, 5);
     Anomaly missing = anomaly(AnomalyKind.NEVER_DELIVERED, 11);
 
-    assertThat(excused("rocketmq:5.1.0", false, "ordered-delivery", List.of(later))).isTrue();
-    assertThat(excused("rocketmq:5.1.0", false, "ordered-delivery", List.of(later, before)))
+    assertThat(waived("rocketmq:5.1.0", false, "ordered-delivery", List.of(later))).isTrue();
+    assertThat(waived("rocketmq:5.1.0", false, "ordered-delivery", List.of(later, before)))
         .isFalse();
-    assertThat(excused("rocketmq:5.1.0", false, "ordered-delivery", List.of(later, missing)))
+    assertThat(waived("rocketmq:5.1.0", false, "ordered-delivery", List.of(later, missing)))
         .isFalse();
-    assertThat(excused("reference", false, "ordered-delivery", List.of(later))).isFalse();
+    assertThat(waived("reference", false, "ordered-delivery", List.of(later))).isFalse();
   }
 
   /** The master has kept its memory. But it serves only what its slaves have confirmed. */
@@ -86,10 +84,10 @@ class ExcusesTest {
     "ordered-delivery, ORDER_VIOLATION, UNDECIDED",
     "log, STALE_READ, WAIVED"
   })
-  void shouldNotExcuseWhatAMasterForgotByAFaultOfItsSlave(
+  void shouldNotWaiveWhatAMasterForgotByAFaultOfItsSlave(
       String check, AnomalyKind kind, Ruling.State state) {
     List<Anomaly> found = List.of(anomaly(kind, 11));
-    assertThat(excused("rocketmq:5.5.0", false, check, found)).isTrue();
+    assertThat(waived("rocketmq:5.5.0", false, check, found)).isTrue();
     spared = List.of(KILL);
     assertThat(state("rocketmq:5.5.0", false, check, found, KILL)).isEqualTo(state);
   }
@@ -101,7 +99,7 @@ class ExcusesTest {
     "pops, false, 11, UNDECIDED",
     "deliveries, true, 11, UNDECIDED"
   })
-  void shouldExcuseRepeatedPopsIfTheMasterWaitsForEverySlave(
+  void shouldWaiveRepeatedPopsIfTheMasterWaitsForEverySlave(
       String check, String waits, int second, Ruling.State state) {
     cluster =
         RunSpec.Cluster.of(Topology.CONTROLLER, Flush.SYNC)
@@ -112,17 +110,17 @@ class ExcusesTest {
   }
 
   @Test
-  void shouldNotExcuseApacheInQuietTimesAfterAFault() {
+  void shouldNotWaiveApacheInQuietTimesAfterAFault() {
     for (AnomalyKind kind : List.of(AnomalyKind.STALE_READ, AnomalyKind.END_OFFSET_REGRESSION)) {
-      assertThat(excused("rocketmq:5.5.0", false, "log", List.of(anomaly(kind, 20)))).isTrue();
-      assertThat(excused("rocketmq:5.5.0", false, "log", List.of(anomaly(kind, 60)))).isFalse();
-      assertThat(excused("rocketmq:5.5.0", false, "log", List.of(anomaly(kind, 9)))).isFalse();
+      assertThat(waived("rocketmq:5.5.0", false, "log", List.of(anomaly(kind, 20)))).isTrue();
+      assertThat(waived("rocketmq:5.5.0", false, "log", List.of(anomaly(kind, 60)))).isFalse();
+      assertThat(waived("rocketmq:5.5.0", false, "log", List.of(anomaly(kind, 9)))).isFalse();
     }
   }
 
   @ParameterizedTest
   @CsvSource({"CLIENT, c0", "PROXY, p0"})
-  void shouldNotExcuseAStaleReadOfApacheByAFaultOfAClientOrAProxy(FaultTarget target, String node) {
+  void shouldNotWaiveAStaleReadOfApacheByAFaultOfAClientOrAProxy(FaultTarget target, String node) {
     FaultRecord client =
         new FaultRecord(
             "partition",
@@ -135,30 +133,30 @@ class ExcusesTest {
             true,
             List.of());
     List<Anomaly> read = List.of(anomaly(STALE_READ, 11));
-    assertThat(excused("rocketmq:5.5.0", false, "log", read, client)).isFalse();
-    assertThat(excused("rocketmq:5.5.0", false, "log", read)).isTrue();
+    assertThat(waived("rocketmq:5.5.0", false, "log", read, client)).isFalse();
+    assertThat(waived("rocketmq:5.5.0", false, "log", read)).isTrue();
   }
 
   /** A fault of one group is no reason for another to read worse. */
   @Test
-  void shouldExcuseAStaleReadByAFaultOfItsOwnGroupOnly() {
+  void shouldWaiveAStaleReadByAFaultOfItsOwnGroupOnly() {
     Operation shown =
         new Operation(0, 11 * SECOND, 1, OperationType.OK, "read", 1L, "t0-g1-0", "n3", null);
     List<Anomaly> read =
         List.of(
             new Anomaly(
                 STALE_READ, "t0-g1-0", "It is wrong.", List.of(shown), AnomalyDetails.NONE));
-    assertThat(excused("rocketmq:5.5.0", false, "log", read)).isTrue();
+    assertThat(waived("rocketmq:5.5.0", false, "log", read)).isTrue();
     groups = Map.of("n0", "g0", "n3", "g1");
-    assertThat(excused("rocketmq:5.5.0", false, "log", read)).isFalse();
+    assertThat(waived("rocketmq:5.5.0", false, "log", read)).isFalse();
     groups = Map.of("n0", "g1");
-    assertThat(excused("rocketmq:5.5.0", false, "log", read)).isTrue();
+    assertThat(waived("rocketmq:5.5.0", false, "log", read)).isTrue();
   }
 
   /** Without a controller in it, a name server that is down replaces no master. */
   @ParameterizedTest
   @CsvSource({"nameserver, ns0", "controller-leader, ns1", "one, ns0"})
-  void shouldExcuseAStaleReadByAFaultOfANameServerOnlyWhereThatElects(String target, String node) {
+  void shouldWaiveAStaleReadByAFaultOfANameServerOnlyWhereThatElects(String target, String node) {
     FaultRecord down =
         new FaultRecord(
             "kill",
@@ -171,13 +169,13 @@ class ExcusesTest {
             true,
             List.of());
     List<Anomaly> read = List.of(anomaly(STALE_READ, 11));
-    assertThat(excused("rocketmq:5.5.0", false, "log", read, down)).isFalse();
+    assertThat(waived("rocketmq:5.5.0", false, "log", read, down)).isFalse();
     cluster = RunSpec.Cluster.of(Topology.CONTROLLER, Flush.SYNC);
-    assertThat(excused("rocketmq:5.5.0", false, "log", read, down)).isTrue();
+    assertThat(waived("rocketmq:5.5.0", false, "log", read, down)).isTrue();
   }
 
   @Test
-  void shouldNotExcuseAQueueOfApacheThatEndsTooEarlyInTheEnd() {
+  void shouldNotWaiveAQueueOfApacheThatEndsTooEarlyInTheEnd() {
     Operation drained =
         new Operation(0, 20 * SECOND, 1, OperationType.OK, "drain-end", null, "q", "n0", null);
     Anomaly early =
@@ -187,7 +185,7 @@ class ExcusesTest {
             "It is wrong.",
             List.of(drained),
             AnomalyDetails.NONE);
-    assertThat(excused("rocketmq:5.5.0", false, "log", List.of(early))).isFalse();
+    assertThat(waived("rocketmq:5.5.0", false, "log", List.of(early))).isFalse();
   }
 
   private static List<Anomaly> found(long second) {
@@ -200,12 +198,11 @@ class ExcusesTest {
     return new Anomaly(kind, "q", "It is wrong.", List.of(shown), AnomalyDetails.NONE);
   }
 
-  private boolean excused(
-      String system, boolean everything, String check, List<Anomaly> anomalies) {
-    return excused(system, everything, check, anomalies, KILL);
+  private boolean waived(String system, boolean everything, String check, List<Anomaly> anomalies) {
+    return waived(system, everything, check, anomalies, KILL);
   }
 
-  private boolean excused(
+  private boolean waived(
       String system, boolean everything, String check, List<Anomaly> anomalies, FaultRecord fault) {
     return state(system, everything, check, anomalies, fault) == Ruling.State.WAIVED;
   }
@@ -232,35 +229,29 @@ class ExcusesTest {
             examples,
             Map.of(),
             List.of(),
-            times.list());
+            times.list(),
+            null,
+            Map.of(),
+            null);
     Set<AnomalyKind> found = EnumSet.noneOf(AnomalyKind.class);
     anomalies.forEach(anomaly -> found.add(anomaly.kind()));
     RunInfo run = SampleRuns.info(RunSpec.of("log").withCluster(cluster), KEEPS);
     Requirement required = everything ? Requirement.KEEPS : Requirement.DOCUMENTED;
-    return new Excuses(run, traits(system), required, List.of(fault), groups, spared)
+    return new Waivers(run, traits(system), required, List.of(fault), groups, spared)
         .rule(result, found)
         .state();
   }
 
   @Test
-  void shouldNotExcuseTheEleventhStaleReadBecauseTenWereDuringAFault() {
+  void shouldNotWaiveTheEleventhStaleReadBecauseTenWereDuringAFault() {
     List<Anomaly> reads = new ArrayList<>(Collections.nCopies(10, anomaly(STALE_READ, 11)));
-    assertThat(excused("rocketmq:5.5.0", false, "log", reads)).isTrue();
+    assertThat(waived("rocketmq:5.5.0", false, "log", reads)).isTrue();
     reads.add(anomaly(STALE_READ, 60));
-    assertThat(excused("rocketmq:5.5.0", false, "log", reads)).isFalse();
+    assertThat(waived("rocketmq:5.5.0", false, "log", reads)).isFalse();
   }
 
   @Test
-  void shouldKnowTheTimeOfEveryAnomalyThatIsExcusedForAWhile() {
-    for (Unpromised entry : Unpromised.values()) {
-      if (entry.when() == Unpromised.When.AFTER_FAULTS) {
-        assertThat(entry.anomalies()).as(entry.name()).allMatch(Occurrences::timed);
-      }
-    }
-  }
-
-  @Test
-  void shouldExcuseByStandaloneControllersAndThenNotByNameServers() {
+  void shouldWaiveByStandaloneControllersAndThenNotByNameServers() {
     cluster =
         RunSpec.Cluster.of(Topology.CONTROLLER, Flush.SYNC)
             .withProperties(Map.of("enableControllerInNamesrv", "false"));
@@ -276,13 +267,13 @@ class ExcusesTest {
               null,
               true,
               List.of());
-      assertThat(excused("rocketmq:5.5.0", false, "log", List.of(anomaly(STALE_READ, 11)), down))
+      assertThat(waived("rocketmq:5.5.0", false, "log", List.of(anomaly(STALE_READ, 11)), down))
           .isEqualTo(node.equals("ctl0"));
     }
   }
 
   @Test
-  void shouldExcuseWhatALogStillHoldsOnlyWhereLossesAreWaived() {
+  void shouldWaiveWhatALogStillHoldsOnlyWhereLossesAreWaived() {
     AnomalyKind kind = AnomalyKind.COMMITTED_MISSING;
     CheckResult stuck =
         new CheckResult(
@@ -297,7 +288,7 @@ class ExcusesTest {
     for (Requirement require : List.of(Requirement.DOCUMENTED, Requirement.NONE)) {
       Promise promise = Promises.required(require, new Promise(false, "It may lose."));
       assertThat(
-              Excuses.of(
+              Waivers.of(
                           SampleRuns.info(RunSpec.of("delay").withRequirement(require), promise),
                           List.of())
                       .rule(stuck, Set.of(kind))

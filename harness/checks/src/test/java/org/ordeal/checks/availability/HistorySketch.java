@@ -1,4 +1,4 @@
-package org.ordeal.verdict.evidence;
+package org.ordeal.checks.availability;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -12,14 +12,14 @@ import org.ordeal.history.format.HistorySource;
 import org.ordeal.history.format.HistoryWriter;
 
 /** A history that a test writes operation by operation; all of one process. */
-final class Histories {
+public final class HistorySketch {
   private static final double SECOND = 1e9;
 
   private final List<Operation> operations = new ArrayList<>();
   private String queue = "q0";
 
   /** Adds an operation that begins and ends at about one moment. */
-  Histories add(
+  public HistorySketch add(
       double second, String f, @Nullable Object asked, OperationType end, @Nullable Object answer) {
     add(second, OperationType.INVOKE, f, asked);
     add(second + 0.001, end, f, answer);
@@ -27,7 +27,7 @@ final class Histories {
   }
 
   /** Adds the news that a node belongs to a group. */
-  Histories member(String node, String group) {
+  public HistorySketch member(String node, String group) {
     operations.add(
         new Operation(
             operations.size(),
@@ -43,24 +43,24 @@ final class Histories {
   }
 
   /** Names the queue of what is added from here on. */
-  Histories on(String key) {
+  public HistorySketch on(String key) {
     queue = key;
     return this;
   }
 
   /** Adds a send that was acknowledged. */
-  Histories sent(double second, long offset) {
+  public HistorySketch sent(double second, long offset) {
     String value = "m" + offset;
     return add(second, "send", value, OperationType.OK, List.of(offset, value));
   }
 
   /** Adds a commit of a group's offset that succeeded. */
-  Histories committed(double second, long offset) {
+  public HistorySketch committed(double second, long offset) {
     return add(second, "commit", offset, OperationType.OK, offset);
   }
 
   /** Adds an operation that returned these messages. */
-  Histories read(double second, String f, long from, long to) {
+  public HistorySketch read(double second, String f, long from, long to) {
     List<Object> messages = new ArrayList<>();
     for (long offset = from; offset < to; offset++) {
       messages.add(List.of(offset, "m" + offset));
@@ -82,7 +82,7 @@ final class Histories {
             type == OperationType.FAIL ? "refused" : null));
   }
 
-  HistorySource in(Path directory) throws IOException {
+  public HistorySource in(Path directory) throws IOException {
     Path file = directory.resolve("history.jsonl");
     try (HistoryWriter writer = HistoryWriter.create(file)) {
       for (Operation operation : operations) {

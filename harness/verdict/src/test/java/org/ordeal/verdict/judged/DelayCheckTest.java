@@ -1,4 +1,4 @@
-package org.ordeal.checks.delivery;
+package org.ordeal.verdict.judged;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,6 +9,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.history.Anomaly;
+import org.ordeal.checks.HistoryCheck;
+import org.ordeal.checks.delivery.DelayCheck;
+import org.ordeal.checks.delivery.Script;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.ClusterEvent;
 import org.ordeal.history.Operation;
@@ -23,7 +26,7 @@ class DelayCheckTest {
   private static final String VALUE = "1000ms-1.0";
   private static final long LATE = DelayCheck.LATE_BOUND.toMillis();
 
-  private final DelayCheck check = new DelayCheck();
+  private final HistoryCheck check = new WithWaivers(new DelayCheck());
 
   private static Script sent() {
     return new Script().at(0).done("send", VALUE, VALUE);
@@ -86,7 +89,7 @@ class DelayCheckTest {
   }
 
   @Test
-  void shouldLetNoNoteOfTheHarnessExcuseLateness() {
+  void shouldLetNoNoteOfTheHarnessWaiveLateness() {
     for (ClusterEvent note :
         List.of(new ClusterEvent.ThreadsDumped("n0"), new ClusterEvent.MessagesExpired(0, "old"))) {
       Operation written = note.at(0, 0);
@@ -257,7 +260,7 @@ class DelayCheckTest {
 
   @ParameterizedTest
   @CsvSource({"10000, PASS", "20000, FAIL"})
-  void shouldLetNoLaterFaultExcuseWhatWasLateAlready(long askedMillis, Verdict verdict) {
+  void shouldLetNoLaterFaultWaiveWhatWasLateAlready(long askedMillis, Verdict verdict) {
     Script script =
         nothingAt(sent(), askedMillis, 0)
             .at(21_000)

@@ -1,4 +1,4 @@
-package org.ordeal.checks.delivery;
+package org.ordeal.verdict.judged;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,6 +7,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.ordeal.checks.delivery.GroupsCheck;
+import org.ordeal.checks.delivery.Script;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.Verdict;
@@ -113,7 +115,7 @@ class LeasesTest {
         .sent("m", 0)
         .done(DeliveryOperations.CONSUME, List.of(0L, "m"), List.of(0L, "m"))
         .done(DeliveryOperations.SETTLE, null, null)
-        .check(new GroupsCheck.Ordered())
+        .check(new WithWaivers(new GroupsCheck.Ordered()))
         .verdict();
   }
 
@@ -123,6 +125,8 @@ class LeasesTest {
   }
 
   private long found() {
-    return script.check(new GroupsCheck.Ordered()).count(AnomalyKind.DOUBLE_OWNERSHIP);
+    return script
+        .check(new WithWaivers(new GroupsCheck.Ordered()))
+        .count(AnomalyKind.DOUBLE_OWNERSHIP);
   }
 }

@@ -1,4 +1,4 @@
-package org.ordeal.verdict.evidence;
+package org.ordeal.checks.explanation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,9 +7,9 @@ import org.junit.jupiter.api.Test;
 import org.ordeal.history.BrokerRole;
 import org.ordeal.history.ClusterEvent.RoleChanged;
 
-class RolesTest {
+class RoleTimelineTest {
 
-  private final Roles roles = new Roles();
+  private final RoleTimeline roles = new RoleTimeline();
   private long nanos;
 
   private void reports(String node, BrokerRole role) {
@@ -23,6 +23,6 @@ class RolesTest {
     reports("n0", BrokerRole.FOLLOWER);
     reports("n0", BrokerRole.LEADER);
 
-    assertThat(roles.takeOvers).endsWith(new Roles.TakeOver(4, "g0", "n1", "n0"));
+    assertThat(roles.takeOvers()).endsWith(new RoleTimeline.TakeOver(4, "g0", "n1", "n0"));
   }
 }

@@ -1,4 +1,4 @@
-package org.ordeal.verdict.evidence;
+package org.ordeal.verdict.judged;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,6 +12,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.history.Anomaly;
+import org.ordeal.checks.explanation.FaultTimeline;
+import org.ordeal.checks.metadata.FinalStateCheck;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.ClusterEvent;
@@ -25,8 +27,11 @@ import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.history.anomaly.AnomalyDetails.MetadataKind;
 import org.ordeal.history.anomaly.AnomalyDetails.ObservedState;
 import org.ordeal.history.format.HistorySource;
+import org.ordeal.history.typed.History;
+import org.ordeal.model.run.Promise;
+import org.ordeal.verdict.promise.WaiverTally;
 
-class InspectionTest {
+class FinalStateCheckTest {
 
   private final List<Operation> history = new ArrayList<>();
   private boolean keeps = true;
@@ -231,8 +236,10 @@ class InspectionTest {
     history.add(new Operation(at + 1, at + 1, 1, end, f, value, "q0", "n0", error));
   }
 
-  private Inspection inspection() throws IOException {
-    return Inspection.of(HistorySource.of("test", history), keeps);
+  private FinalStateCheck inspection() throws IOException {
+    History decoded = History.of(HistorySource.of("test", history));
+    return new FinalStateCheck(
+        decoded, WaiverTally.ofFinalState(FaultTimeline.of(decoded), new Promise(keeps, "")));
   }
 
   private CheckResult result() throws IOException {

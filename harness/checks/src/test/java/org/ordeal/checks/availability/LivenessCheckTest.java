@@ -1,4 +1,4 @@
-package org.ordeal.verdict.evidence;
+package org.ordeal.checks.availability;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,14 +11,16 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.ordeal.checks.explanation.AnomalyJudge;
 import org.ordeal.history.Doubt;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.OlderFaults;
 import org.ordeal.history.OperationType;
+import org.ordeal.history.typed.History;
 
 /** Tests each floor below which a run proves nothing: one history below it, one above. */
-class ServiceTest {
+class LivenessCheckTest {
 
   private static final long SECOND = 1_000_000_000L;
   private static final FaultRecord KILL = fault("kill", 10, 12);
@@ -27,30 +29,30 @@ class ServiceTest {
 
   @Test
   void shouldAskForSendsAfterTheFaults() throws Exception {
-    Histories all = history().sent(5, 0).sent(11, 1).sent(20, 2);
+    HistorySketch all = history().sent(5, 0).sent(11, 1).sent(20, 2);
     assertThat(doubts(all, false, KILL)).isEmpty();
 
-    Histories polls = history().sent(5, 0).sent(11, 1).read(20, "poll", 0, 2);
+    HistorySketch polls = history().sent(5, 0).sent(11, 1).read(20, "poll", 0, 2);
     assertThat(doubts(polls, false, KILL)).singleElement().asString().contains("after the faults");
   }
 
   @Test
   void shouldDoubtARunThatAcknowledgedNothing() throws Exception {
-    Histories refused = history().add(5, "send", "m1", OperationType.FAIL, "m1");
+    HistorySketch refused = history().add(5, "send", "m1", OperationType.FAIL, "m1");
     assertThat(doubts(refused, false)).containsExactly("Not one message was acknowledged.");
   }
 
   @Test
   void shouldAskThatConsumersCameToTheEnd() throws Exception {
-    Histories served =
+    HistorySketch served =
         sent(5).read(6, "poll", 0, 5).committed(6.5, 5).read(7, "poll", 5, 5).read(8, "poll", 5, 5);
     assertThat(doubts(served, true)).isEmpty();
 
-    Histories nothing =
+    HistorySketch nothing =
         sent(5).committed(5, 0).read(6, "poll", 0, 0).read(7, "poll", 0, 0).read(8, "poll", 0, 0);
     assertThat(doubts(nothing, true)).singleElement().asString().contains("the last 5 messages");
     assertThat(doubts(nothing, false)).hasSize(1);
-    Histories some =
+    HistorySketch some =
         sent(5).read(6, "poll", 0, 2).committed(6.5, 2).read(7, "poll", 2, 2).read(8, "poll", 2, 2);
     assertThat(doubts(some, true)).singleElement().asString().contains("the last 3 messages");
     assertThat(doubts(sent(5).committed(6, 0), true))
@@ -62,8 +64,8 @@ class ServiceTest {
   /** Also where the promise is about something else than consumers. */
   @Test
   void shouldDoubtARunWithOneQueueWhoseConsumersAreServedNothing() throws Exception {
-    Histories nothing = sent(5);
-    for (int i = 0; i < Service.ATTEMPTS; i++) {
+    HistorySketch nothing = sent(5);
+    for (int i = 0; i < LivenessCheck.ATTEMPTS; i++) {
       nothing.read(6 + i, "poll", 0, 0);
     }
     nothing.on("q1").sent(26, 0).read(27, "poll", 0, 1).on("q0").read(40, "drain", 0, 5);
@@ -79,8 +81,8 @@ class ServiceTest {
   @CsvSource({"25, 0, 1", "25, 1, 0", "5, 0, 0"})
   void shouldDoubtARunWhoseConsumersAreServedNothingAfterTheFaults(int end, int got, int doubts)
       throws Exception {
-    Histories history = sent(5).read(6, "poll", 0, 5).sent(13, end - 1);
-    for (int i = 0; i < Service.ATTEMPTS; i++) {
+    HistorySketch history = sent(5).read(6, "poll", 0, 5).sent(13, end - 1);
+    for (int i = 0; i < LivenessCheck.ATTEMPTS; i++) {
       history.read(14 + i, "poll", 5, 5);
     }
     history.read(35, "poll", 5, 5 + got).read(40, "drain", 0, end);
@@ -89,16 +91,16 @@ class ServiceTest {
 
   @Test
   void shouldAskThatConsumersGoOnUntilTheLoadEnds() throws Exception {
-    Histories left = sent(5).read(6, "poll", 0, 5).committed(7, 5).sent(10.9, 5);
+    HistorySketch left = sent(5).read(6, "poll", 0, 5).committed(7, 5).sent(10.9, 5);
     assertThat(doubts(left, true)).as("4.9 s before the last message").isEmpty();
 
-    Histories stopped = sent(5).read(6, "poll", 0, 5).committed(7, 5).sent(11.1, 5);
+    HistorySketch stopped = sent(5).read(6, "poll", 0, 5).committed(7, 5).sent(11.1, 5);
     assertThat(doubts(stopped, true)).singleElement().asString().contains("the last 1 messages");
   }
 
   @Test
   void shouldNotMissWhatAFaultTookFromTheEnd() throws Exception {
-    Histories truncated =
+    HistorySketch truncated =
         sent(5).read(6, "poll", 0, 3).committed(6.5, 3).read(7, "poll", 3, 3).read(8, "poll", 3, 3);
     assertThat(doubts(truncated, true)).hasSize(1);
     assertThat(doubts(truncated.read(30, "drain", 0, 3), true)).isEmpty();
@@ -107,25 +109,27 @@ class ServiceTest {
   @ParameterizedTest
   @CsvSource({"0, 0", "5, 1"})
   void shouldMissNothingOfAQueueThatAFaultEmptied(long end, int doubts) throws Exception {
-    Histories history = sent(5).read(6, "poll", 0, 0).read(7, "poll", 0, 0).read(8, "poll", 0, 0);
+    HistorySketch history =
+        sent(5).read(6, "poll", 0, 0).read(7, "poll", 0, 0).read(8, "poll", 0, 0);
     history.add(30, "drain-end", null, OperationType.OK, List.of(end, end));
     assertThat(doubts(history, false)).hasSize(doubts);
   }
 
   @Test
   void shouldAskThatOffsetsWereCommitted() throws Exception {
-    Histories done = sent(1).read(5, "poll", 0, 1).committed(6, 1);
+    HistorySketch done = sent(1).read(5, "poll", 0, 1).committed(6, 1);
     assertThat(doubts(done, true)).isEmpty();
-    Histories refused = sent(1).read(5, "poll", 0, 1).add(6, "commit", 1L, OperationType.FAIL, 1L);
+    HistorySketch refused =
+        sent(1).read(5, "poll", 0, 1).add(6, "commit", 1L, OperationType.FAIL, 1L);
     assertThat(doubts(refused, true)).singleElement().asString().contains("Only 0 of 1 commits");
-    Histories untried = sent(1).read(5, "poll", 0, 1);
+    HistorySketch untried = sent(1).read(5, "poll", 0, 1);
     assertThat(doubts(untried, true)).singleElement().asString().contains("Only 0 of 0 commits");
   }
 
   @Test
   void shouldAskThatEachOperationSucceededOnce() throws Exception {
-    Histories refused = sent(5);
-    for (int i = 0; i < Service.ATTEMPTS; i++) {
+    HistorySketch refused = sent(5);
+    for (int i = 0; i < LivenessCheck.ATTEMPTS; i++) {
       refused.add(5 + i, "max-offset", null, OperationType.FAIL, null);
     }
     assertThat(doubts(refused, false))
@@ -137,13 +141,13 @@ class ServiceTest {
 
   @Test
   void shouldAskThatEachQueueTookAMessage() throws Exception {
-    Histories refused = sent(10).on("q1");
+    HistorySketch refused = sent(10).on("q1");
     for (int i = 0; i < 3; i++) {
       refused.add(5 + i, "send", "x" + i, OperationType.FAIL, "x" + i);
     }
     assertThat(doubts(refused, false)).singleElement().asString().contains("q1 served none");
     assertThat(doubts(refused.sent(40, 0), false)).isEmpty();
-    for (int i = 0; i < Service.ATTEMPTS; i++) {
+    for (int i = 0; i < LivenessCheck.ATTEMPTS; i++) {
       refused.add(41 + i, "send", "y" + i, OperationType.FAIL, "y" + i);
     }
     assertThat(doubts(refused, false))
@@ -153,7 +157,7 @@ class ServiceTest {
   @ParameterizedTest
   @ValueSource(strings = {"send", "poll", "committed", "pop"})
   void shouldDoubtAQueueThatStopsServingOneKindOfRequest(String f) throws Exception {
-    Histories history = sent(10).add(3, f, 0L, OperationType.OK, List.of(10L, "m10"));
+    HistorySketch history = sent(10).add(3, f, 0L, OperationType.OK, List.of(10L, "m10"));
     for (int second : List.of(4, 5)) {
       history
           .add(second, f, 0L, OperationType.FAIL, 0L)
@@ -183,32 +187,38 @@ class ServiceTest {
   void shouldFailAQueueThatStopsServingOneKindOfRequestForGood(
       String f, OperationType first, int until, OperationType last, boolean fails)
       throws Exception {
-    Histories history = sent(10).add(3, f, 0L, first, 0L);
+    HistorySketch history = sent(10).add(3, f, 0L, first, 0L);
     for (int second = 4; second < until; second += 2) {
       history.add(second, f, 0L, OperationType.FAIL, 0L);
     }
-    Service service = Service.of(history.add(until, f, 0L, last, 0L).in(directory), List.of());
+    LivenessCheck service =
+        new LivenessCheck(
+            History.of(history.add(until, f, 0L, last, 0L).in(directory)),
+            List.of(),
+            AnomalyJudge.STRICT);
 
     assertThat(service.failure(List.of(), false, false).isPresent()).isEqualTo(fails);
     assertThat(service.failure(List.of(), true, false)).isEmpty();
   }
 
   /** A history in which something was read. */
-  private static Histories history() {
-    return new Histories().add(0, "read", 0L, OperationType.OK, List.of(0L, "m0"));
+  private static HistorySketch history() {
+    return new HistorySketch().add(0, "read", 0L, OperationType.OK, List.of(0L, "m0"));
   }
 
-  private static Histories sent(int messages) {
-    Histories history = history();
+  private static HistorySketch sent(int messages) {
+    HistorySketch history = history();
     for (int offset = 0; offset < messages; offset++) {
       history.sent(1 + offset / 10.0, offset);
     }
     return history;
   }
 
-  private List<String> doubts(Histories history, boolean consumes, FaultRecord... faults)
+  private List<String> doubts(HistorySketch history, boolean consumes, FaultRecord... faults)
       throws IOException {
-    List<Doubt> doubts = Service.of(history.in(directory), List.of(faults)).doubts(1, consumes);
+    List<Doubt> doubts =
+        new LivenessCheck(History.of(history.in(directory)), List.of(faults), AnomalyJudge.STRICT)
+            .doubts(1, consumes);
     return doubts.stream().map(Doubt::sentence).toList();
   }
 

@@ -1,4 +1,4 @@
-package org.ordeal.verdict.evidence;
+package org.ordeal.checks.explanation;
 
 import java.util.ArrayList;
 import java.util.Collection;
@@ -15,19 +15,19 @@ import org.ordeal.history.FaultProof.Role;
 import org.ordeal.history.NodeKind;
 
 /** The roles of the brokers over the time of a history. Not thread-safe. */
-final class Roles {
+public final class RoleTimeline {
 
   /** A broker became the leader of a group that another had led. */
-  record TakeOver(long nanos, String group, String former, String next) {}
+  public record TakeOver(long nanos, String group, String former, String next) {}
 
-  final Map<String, String> groups = new TreeMap<>();
-  final List<TakeOver> takeOvers = new ArrayList<>();
+  private final Map<String, String> groups = new TreeMap<>();
+  private final List<TakeOver> takeOvers = new ArrayList<>();
   private final Map<String, NavigableMap<Long, BrokerRole>> roles = new HashMap<>();
   private final Map<String, String> leaders = new HashMap<>();
 
   void take(RoleChanged change, long nanos) {
     groups.put(change.node(), change.group());
-    roles.computeIfAbsent(change.node(), _ -> new TreeMap<>()).put(nanos, change.role());
+    roles.computeIfAbsent(change.node(), any -> new TreeMap<>()).put(nanos, change.role());
     if (change.role() == BrokerRole.LEADER) {
       String former = leaders.put(change.group(), change.node());
       if (former != null && !former.equals(change.node())) {
@@ -46,8 +46,18 @@ final class Roles {
     }
   }
 
+  /** Returns the names of broker groups by node. */
+  public Map<String, String> groups() {
+    return Collections.unmodifiableMap(groups);
+  }
+
+  /** Returns the changes of leader, in order of time. */
+  public List<TakeOver> takeOvers() {
+    return Collections.unmodifiableList(takeOvers);
+  }
+
   /** Returns the different sizes of some groups, smallest first. */
-  List<Integer> sizes(Collection<String> names) {
+  public List<Integer> sizes(Collection<String> names) {
     return names.stream()
         .map(name -> Collections.frequency(groups.values(), name))
         .distinct()
@@ -56,7 +66,7 @@ final class Roles {
   }
 
   /** Returns a node with the role that it had just before a time. */
-  Hit hit(String node, long nanos) {
+  public Hit hit(String node, long nanos) {
     var last = roles.getOrDefault(node, Collections.emptyNavigableMap()).lowerEntry(nanos);
     Role role =
         switch (last == null ? BrokerRole.DOWN : last.getValue()) {

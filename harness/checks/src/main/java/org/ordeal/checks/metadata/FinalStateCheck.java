@@ -1,0 +1,321 @@
+package org.ordeal.checks.metadata;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.checks.delivery.DeliveryAnomalies;
+import org.ordeal.checks.explanation.AnomalyJudge;
+import org.ordeal.checks.explanation.FaultTimeline;
+import org.ordeal.checks.explanation.Risk;
+import org.ordeal.checks.explanation.RiskInterval;
+import org.ordeal.history.AnomalyKind;
+import org.ordeal.history.CheckResult;
+import org.ordeal.history.ClusterEvent;
+import org.ordeal.history.LogOperations;
+import org.ordeal.history.LogOperations.Lookup;
+import org.ordeal.history.OperationType;
+import org.ordeal.history.anomaly.AnomalyDetails;
+import org.ordeal.history.anomaly.AnomalyDetails.MetadataKind;
+import org.ordeal.history.anomaly.AnomalyDetails.ObservedState;
+import org.ordeal.history.typed.History;
+import org.ordeal.history.typed.IndexedMessage;
+import org.ordeal.history.typed.Op;
+import org.ordeal.history.typed.Op.NemesisOp;
+import org.ordeal.history.typed.Op.OffsetRange;
+import org.ordeal.history.typed.Op.ScanEndOp;
+import org.ordeal.history.typed.Op.TransactionDecision;
+import org.ordeal.history.typed.Sighting;
+
+/**
+ * Checks the state of a cluster at the end of every workload: NameServers have every route, a
+ * message that a broker serves is found by every lookup too, and it is still served after all
+ * brokers were killed and started again. A broker has the idle state that it had before the first
+ * fault, and a follower moves no consumer back. For one thread.
+ *
+ * <p>That kill waives nothing. It comes when all replicas agree and nothing is sent, and it takes
+ * nothing from the page cache.
+ */
+public final class FinalStateCheck {
+  private static final long NO_EXPIRY = Long.MIN_VALUE;
+
+  /** The precision of an expiry, as in the checks of logs. */
+  private static final long SECOND = 1_000_000_000;
+
+  private static final String IDLE_VALUES = "idle-values";
+
+  private record QueueReplica(String node, String queue) {}
+
+  private final long startNanos = System.nanoTime();
+  private final History history;
+  private final AnomalyJudge judge;
+  private final DeliveryAnomalies anomalies = new DeliveryAnomalies();
+  private final Map<String, Long> counts = new TreeMap<>();
+  private final Map<String, String> unrouted = new TreeMap<>();
+
+  /** Messages by offset, of the final reads that have not been repeated after the restart yet. */
+  private final Map<QueueReplica, Map<Long, IndexedMessage>> finalReads = new HashMap<>();
+
+  private final Map<QueueReplica, Map<Long, IndexedMessage>> readAgain = new HashMap<>();
+
+  /** By node: its idle state before the first fault, less what has been reported. */
+  private final Map<String, Map<String, String>> idle = new HashMap<>();
+
+  /** Nodes whose idle state was compared with that. */
+  private final Set<String> compared = new HashSet<>();
+
+  /** False if any change of the idle state would be waived, so that a comparison tests nothing. */
+  private final boolean testsIdleState;
+
+  /** The time until which sent messages may have expired. */
+  private long expiredUntilNanos = NO_EXPIRY;
+
+  private @Nullable String doubt;
+  private boolean restarted;
+
+  /** Checks a history. */
+  public FinalStateCheck(History history, AnomalyJudge judge) {
+    this.history = history;
+    this.judge = judge;
+    testsIdleState = !judge.wouldWaive(Risk.IDLE_STATE.during(0, Long.MAX_VALUE));
+    for (NemesisOp op : history.events()) {
+      if (op.event() instanceof ClusterEvent.MessagesExpired old) {
+        expiredUntilNanos = Math.max(expiredUntilNanos, old.beforeNanos() + SECOND);
+      }
+    }
+    history.all(Op.class).forEach(this::take);
+  }
+
+  private void take(Op op) {
+    if (op instanceof NemesisOp nemesis) {
+      restarted |= nemesis.event() instanceof ClusterEvent.BrokersRestarted;
+    } else if (op.outcome() == OperationType.INVOKE) {
+      return;
+    } else if (op instanceof Op.RoutesOp) {
+      answered(op);
+    } else if (op instanceof Op.LookupOp lookup && answered(op)) {
+      if (!lookup.found().contains(lookup.wanted())) {
+        notFound(
+            op,
+            Objects.requireNonNull(lookup.path()),
+            "the message " + lookup.wanted(),
+            lookup.found());
+      }
+    } else if (op instanceof Op.TimeLookupOp lookup && answered(op)) {
+      if (!borders(lookup.found(), lookup.wanted())
+          && !judge.waives(Risk.TIME_INDEX.at(op.endNanos()))) {
+        notFound(op, Lookup.TIME, "a message of the time " + lookup.wanted(), lookup.found());
+      }
+    } else if (op instanceof Op.IdleStateOp state) {
+      idleState(state);
+    } else if (op instanceof Op.PullAheadOp pull && pull.asked() != pull.next()) {
+      String summary =
+          "The follower %s moves a consumer that is ahead of it from offset %d to %d."
+              .formatted(op.node(), pull.asked(), pull.next());
+      report(AnomalyKind.GROUP_OFFSET_REGRESSION, op, summary, AnomalyDetails.NONE);
+    } else if (op instanceof Op.ReadBehindOp read) {
+      readBehind(read);
+    } else if (op.isFinalRead() || op.isRoundRead()) {
+      scanned(op, op.isFinalRead());
+    }
+  }
+
+  private void report(AnomalyKind kind, Op op, String summary, AnomalyDetails details) {
+    anomalies.add(kind, op.completion().key(), summary, details.node(op.node()), op.completion());
+  }
+
+  private void idleState(Op.IdleStateOp answer) {
+    Map<String, String> before = idle.get(answer.node());
+    boolean initial =
+        before == null && answer.endNanos() <= FaultTimeline.of(history).firstFaultNanos();
+    if (initial && answer.ok()) {
+      idle.put(answer.node(), new TreeMap<>(answer.state()));
+    } else if (testsIdleState && (initial || before != null)) {
+      answered(answer);
+    }
+    if (before == null || !answer.ok()) {
+      return;
+    }
+    compared.add(answer.node());
+    if (testsIdleState) {
+      counts.merge(IDLE_VALUES, (long) before.size(), Long::sum);
+    }
+    for (String what : List.copyOf(before.keySet())) {
+      if (!Objects.equals(before.get(what), answer.state().get(what))) {
+        forgotten(answer, what, before.remove(what));
+      }
+    }
+  }
+
+  private void forgotten(Op.IdleStateOp answer, String what, String was) {
+    MetadataKind kind = MetadataKind.of(what);
+    RiskInterval end = Risk.EXPIRED_QUEUE.at(answer.endNanos()).of(answer.node());
+    if (judge.waives(Risk.IDLE_STATE.during(0, answer.endNanos()))
+        || (kind == MetadataKind.QUEUE_END && judge.waives(end))) {
+      return;
+    }
+    String now = answer.state().get(what);
+    ObservedState state = now == null ? ObservedState.ABSENT : ObservedState.DIFFERENT;
+    String summary =
+        "On %s, %s was %s and is %s, though nobody changed it."
+            .formatted(answer.node(), what, was, now == null ? "gone" : now);
+    report(
+        AnomalyKind.FORGOTTEN, answer, summary, AnomalyDetails.NONE.metadata(kind).observed(state));
+  }
+
+  private void readBehind(Op.ReadBehindOp read) {
+    counts.merge(LogOperations.READ_BEHIND, 1L, Long::sum);
+    if (read.oldest() != read.first()) {
+      String got = read.first() < 0 ? "nothing" : "offset " + read.first();
+      String summary =
+          "After old messages have expired, a queue of %s begins at offset %d. A %s from before that gets %s."
+              .formatted(read.node(), read.oldest(), read.request(), got);
+      report(AnomalyKind.NEVER_DELIVERED, read, summary, AnomalyDetails.NONE);
+    }
+  }
+
+  /** Counts a request and returns true if it succeeded; otherwise notes why it did not. */
+  private boolean answered(Op op) {
+    if (op.ok()) {
+      counts.merge(op.invocation().f(), 1L, Long::sum);
+    } else if (op.error().startsWith(LogOperations.UNANSWERED) || op.node().isEmpty()) {
+      doubt = "%s could not be inspected (%s).".formatted(op.node(), op.error());
+    } else {
+      unrouted.put(op.node(), "For a new client, %s %s.".formatted(op.node(), op.error()));
+    }
+    return op.ok();
+  }
+
+  private void notFound(Op lookup, Lookup path, String wanted, List<?> found) {
+    AnomalyKind kind = path.usesKeyIndex() ? AnomalyKind.NOT_FOUND_BY_KEY : AnomalyKind.NOT_FOUND;
+    String summary =
+        "%s serves %s of %s, but does not find it by its %s."
+            .formatted(lookup.node(), wanted, lookup.key(), path.words());
+    report(kind, lookup, summary, AnomalyDetails.NONE.with("found", found));
+  }
+
+  /**
+   * Returns whether a search by time has ended between an older message and one that is not older.
+   * Any bisection does, even where times are out of order. Of messages with the very time that was
+   * asked for, older releases of Apache RocketMQ return any.
+   */
+  private static boolean borders(List<Long> found, long time) {
+    if (found.size() != 2) {
+      return false;
+    }
+    long before = found.get(0);
+    long at = found.get(1);
+    return at < 0
+        ? before >= 0 && before < time
+        : before < time ? at >= time : before == time && at == time;
+  }
+
+  private void scanned(Op op, boolean isFinal) {
+    QueueReplica replica = new QueueReplica(op.node(), op.key());
+    if (isFinal && restarted) {
+      finalReads.clear(); // a second final read, which the checks of the workload judge
+    } else if (isFinal || restarted) {
+      Map<Long, IndexedMessage> served =
+          (isFinal ? finalReads : readAgain).computeIfAbsent(replica, any -> new TreeMap<>());
+      op.sightings().forEach(seen -> served.put(seen.offset(), seen.message()));
+      Map<Long, IndexedMessage> before = finalReads.get(replica);
+      if (restarted && before != null) {
+        op.sightings().stream()
+            .filter(seen -> !before.containsKey(seen.offset()))
+            .forEach(this::appeared);
+        if (op instanceof ScanEndOp end && (end.ok() || end.endsShort())) {
+          compare(end, before, served);
+          finalReads.remove(replica);
+        }
+      }
+    }
+  }
+
+  /** A restart may bring a message that was held back, but none that must never be seen. */
+  private void appeared(Sighting seen) {
+    boolean undone = seen.message().decided(TransactionDecision.ROLLBACK).findAny().isPresent();
+    if (undone || history.send(seen.message()) == null) {
+      anomalies.add(
+          undone ? AnomalyKind.ROLLED_BACK_VISIBLE : AnomalyKind.UNEXPECTED,
+          seen.key(),
+          "Since all brokers were restarted, %s serves %s, which %s."
+              .formatted(seen.node(), seen.message(), undone ? "was rolled back" : "nobody sent"),
+          AnomalyDetails.NONE.offset(seen.offset()).otherMessage(seen.message().value()),
+          seen.witness());
+    }
+  }
+
+  private void compare(
+      ScanEndOp end, Map<Long, IndexedMessage> before, Map<Long, IndexedMessage> after) {
+    OffsetRange served = end.served();
+    long retainedFrom = expiredUntilNanos == NO_EXPIRY || served == null ? 0 : served.first();
+    before.forEach(
+        (offset, message) -> {
+          IndexedMessage now = after.get(offset);
+          if (message.equals(now)) {
+            counts.merge("read-again", 1L, Long::sum);
+          } else if (offset >= retainedFrom
+              || history.sends(message).anyMatch(send -> send.startNanos() > expiredUntilNanos)) {
+            String summary =
+                "%s served a message at offset %d of %s, and serves %s there since all brokers were restarted."
+                    .formatted(end.node(), offset, end.key(), now == null ? "none" : "another");
+            ObservedState state = now == null ? ObservedState.ABSENT : ObservedState.DIFFERENT;
+            report(
+                AnomalyKind.GONE_AFTER_RESTART,
+                end,
+                summary,
+                AnomalyDetails.NONE.offset(offset).observed(state));
+          }
+        });
+  }
+
+  /** Returns the NameServers that lacked a route for longer than a recovery, a sentence each. */
+  public Map<String, String> unrouted() {
+    return unrouted;
+  }
+
+  /** Returns the result; empty for a history without an inspection. */
+  public Optional<CheckResult> result() {
+    String open = doubt != null || !restarted ? doubt : notRepeated();
+    long operations = counts.values().stream().mapToLong(Long::longValue).sum();
+    String passed =
+        "%d answers of NameServers had every route, %d lookups found their message, and %d copies of messages were read again after a restart of all brokers. %s"
+            .formatted(
+                count(LogOperations.ROUTES),
+                count(LogOperations.LOOKUP),
+                count("read-again"),
+                idleSentence());
+    return Optional.of(anomalies.result("inspection", open, passed, operations, startNanos, counts))
+        .filter(any -> operations > 0 || open != null || !anomalies.none());
+  }
+
+  private @Nullable String notRepeated() {
+    if (!finalReads.isEmpty()) {
+      return "Not every queue was read again after the restart of all brokers.";
+    }
+    return count(LogOperations.ROUTES) == 0
+            || !testsIdleState
+            || compared.containsAll(idle.keySet())
+        ? null
+        : "Not every broker was asked for its topics, groups and offsets after the faults.";
+  }
+
+  private String idleSentence() {
+    return count(IDLE_VALUES) > 0
+        ? "Unused settings and offsets were unchanged in %d comparisons."
+            .formatted(count(IDLE_VALUES))
+        : "Unused settings and offsets were not compared: "
+            + (testsIdleState
+                ? "none were recorded before the first fault."
+                : "these faults may take them.");
+  }
+
+  private long count(String name) {
+    return counts.getOrDefault(name, 0L);
+  }
+}
