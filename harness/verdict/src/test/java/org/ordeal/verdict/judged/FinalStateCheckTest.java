@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.ordeal.history.Anomaly;
 import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.checks.metadata.FinalStateCheck;
+import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.ClusterEvent;
@@ -75,7 +75,7 @@ class FinalStateCheckTest {
         new ClusterEvent.FaultChanged(
             new ClusterEvent.Fault(
                 "f", 0, FaultTraits.of(trait), FaultTarget.ONE, List.of("n0"), Map.of(), null),
-            ClusterEvent.Stage.IN_FORCE,
+            ClusterEvent.Stage.BEGINNING,
             null));
     add(LogOperations.ROUTES, null, null);
     for (int look = 0; look < 2; look++) {
@@ -148,7 +148,7 @@ class FinalStateCheckTest {
         new ClusterEvent.FaultChanged(
             new ClusterEvent.Fault(
                 "f", 0, FaultTraits.of(trait), FaultTarget.ONE, List.of("n0"), Map.of(), null),
-            ClusterEvent.Stage.IN_FORCE,
+            ClusterEvent.Stage.BEGINNING,
             null));
     add(LogOperations.LOOKUP, List.of("TIME", 10L, List.of(11L, 12L)), null);
     assertThat(result().verdict()).isEqualTo(verdict);
