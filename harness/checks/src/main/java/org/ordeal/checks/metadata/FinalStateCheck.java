@@ -142,23 +142,26 @@ public final class FinalStateCheck {
       return;
     }
     compared.add(answer.node());
-    if (testsIdleState) {
-      counts.merge(IDLE_VALUES, (long) before.size(), Long::sum);
-    }
     for (String what : List.copyOf(before.keySet())) {
+      RiskInterval any = Risk.IDLE_STATE.during(0, answer.endNanos());
+      RiskInterval own =
+          MetadataKind.of(what) == MetadataKind.QUEUE_END
+              ? Risk.EXPIRED_QUEUE.at(answer.endNanos()).of(answer.node())
+              : any;
+      if (!judge.wouldWaive(any, own)) {
+        counts.merge(IDLE_VALUES, 1L, Long::sum);
+      }
       if (!Objects.equals(before.get(what), answer.state().get(what))) {
-        forgotten(answer, what, before.remove(what));
+        String was = before.remove(what);
+        if (!judge.waives(any, own)) {
+          forgotten(answer, what, was);
+        }
       }
     }
   }
 
   private void forgotten(Op.IdleStateOp answer, String what, String was) {
     MetadataKind kind = MetadataKind.of(what);
-    RiskInterval end = Risk.EXPIRED_QUEUE.at(answer.endNanos()).of(answer.node());
-    if (judge.waives(Risk.IDLE_STATE.during(0, answer.endNanos()))
-        || (kind == MetadataKind.QUEUE_END && judge.waives(end))) {
-      return;
-    }
     String now = answer.state().get(what);
     ObservedState state = now == null ? ObservedState.ABSENT : ObservedState.DIFFERENT;
     String summary =

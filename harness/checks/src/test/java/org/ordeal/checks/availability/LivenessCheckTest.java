@@ -157,7 +157,7 @@ class LivenessCheckTest {
   @ParameterizedTest
   @ValueSource(strings = {"send", "poll", "committed", "pop"})
   void shouldDoubtAQueueThatStopsServingOneKindOfRequest(String f) throws Exception {
-    HistorySketch history = sent(10).add(3, f, 0L, OperationType.OK, List.of(10L, "m10"));
+    HistorySketch history = sent(10).add(3, f, 0L, OperationType.OK, answer(f, 10));
     for (int second : List.of(4, 5)) {
       history
           .add(second, f, 0L, OperationType.FAIL, 0L)
@@ -172,8 +172,7 @@ class LivenessCheckTest {
         .singleElement()
         .asString()
         .contains("q0 served none of its last 4 operations '%s'".formatted(f));
-    assertThat(doubts(history.add(7, f, 0L, OperationType.OK, List.of(11L, "m11")), false))
-        .isEmpty();
+    assertThat(doubts(history.add(7, f, 0L, OperationType.OK, answer(f, 11)), false)).isEmpty();
   }
 
   @ParameterizedTest
@@ -187,18 +186,26 @@ class LivenessCheckTest {
   void shouldFailAQueueThatStopsServingOneKindOfRequestForGood(
       String f, OperationType first, int until, OperationType last, boolean fails)
       throws Exception {
-    HistorySketch history = sent(10).add(3, f, 0L, first, 0L);
+    HistorySketch history = sent(10).add(3, f, 0L, first, answer(f, 0));
     for (int second = 4; second < until; second += 2) {
       history.add(second, f, 0L, OperationType.FAIL, 0L);
     }
     LivenessCheck service =
         new LivenessCheck(
-            History.of(history.add(until, f, 0L, last, 0L).in(directory)),
+            History.of(history.add(until, f, 0L, last, answer(f, 0)).in(directory)),
             List.of(),
             AnomalyJudge.STRICT);
 
     assertThat(service.failure(List.of(), false, false).isPresent()).isEqualTo(fails);
     assertThat(service.failure(List.of(), true, false)).isEmpty();
+  }
+
+  private static Object answer(String f, long offset) {
+    return switch (f) {
+      case "send" -> List.of(offset, "m" + offset);
+      case "poll", "pop" -> List.of(List.of(offset, "m" + offset));
+      default -> offset;
+    };
   }
 
   /** A history in which something was read. */

@@ -48,10 +48,16 @@ class PlantedAnomaliesTest {
 
   private static final Map<String, HistoryCheck> CHECKS = HistoryChecks.byName();
 
-  /** Kinds of plug-ins, and those that the judge finds in any workload: they have own tests. */
+  /**
+   * Kinds of plug-ins and of crash images, and those that the judge finds in any workload: they
+   * have own tests.
+   */
   private static final Set<AnomalyKind> OF_NO_WORKLOAD =
       EnumSet.of(
           AnomalyKind.OTHER,
+          AnomalyKind.DOES_NOT_START,
+          AnomalyKind.HANGS,
+          AnomalyKind.STORED_ELSEWHERE,
           AnomalyKind.NOT_SERVING,
           AnomalyKind.SKIPPED_BY_TAG,
           AnomalyKind.NOT_FOUND,
