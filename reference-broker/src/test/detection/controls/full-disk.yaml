@@ -1,6 +1,9 @@
 summary: The disk of the leader is full.
-scenario:
-  workload: durability
-  seconds: 12
+run:
+  load: {workload: durability}
   faults:
-    - {fault: "disk-full:leader", at: 3000, lasts: 3000}
+    schedule:
+      seed: 1
+      durationMillis: 12000
+      faults:
+        - {atMillis: 3000, durationMillis: 3000, fault: disk-full, target: leader, nodes: [], attributes: {}}

@@ -1,4 +1,3 @@
 summary: Nothing happens.
-scenario:
-  workload: log
-  seconds: 12
+run:
+  load: {workload: log, timeMillis: 12000}

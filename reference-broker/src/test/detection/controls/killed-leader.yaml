@@ -1,6 +1,9 @@
 summary: The leader is killed.
-scenario:
-  workload: durability
-  seconds: 12
+run:
+  load: {workload: durability}
   faults:
-    - {fault: "kill:leader", at: 3000, lasts: 3000}
+    schedule:
+      seed: 1
+      durationMillis: 12000
+      faults:
+        - {atMillis: 3000, durationMillis: 3000, fault: kill, target: leader, nodes: [], attributes: {}}

@@ -1,9 +1,12 @@
 summary: Leadership moves every two seconds.
-scenario:
-  workload: log
-  seconds: 12
+run:
+  load: {workload: log}
   faults:
-    - {fault: "transfer:follower", at: 2000}
-    - {fault: "transfer:follower", at: 4000}
-    - {fault: "transfer:follower", at: 6000}
-    - {fault: "transfer:follower", at: 8000}
+    schedule:
+      seed: 1
+      durationMillis: 12000
+      faults:
+        - {atMillis: 2000, durationMillis: 0, fault: transfer, target: follower, nodes: [], attributes: {}}
+        - {atMillis: 4000, durationMillis: 0, fault: transfer, target: follower, nodes: [], attributes: {}}
+        - {atMillis: 6000, durationMillis: 0, fault: transfer, target: follower, nodes: [], attributes: {}}
+        - {atMillis: 8000, durationMillis: 0, fault: transfer, target: follower, nodes: [], attributes: {}}

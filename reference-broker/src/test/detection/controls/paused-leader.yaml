@@ -1,6 +1,9 @@
 summary: The leader is stopped for three seconds.
-scenario:
-  workload: log
-  seconds: 12
+run:
+  load: {workload: log}
   faults:
-    - {fault: "pause:leader", at: 3000, lasts: 3000}
+    schedule:
+      seed: 1
+      durationMillis: 12000
+      faults:
+        - {atMillis: 3000, durationMillis: 3000, fault: pause, target: leader, nodes: [], attributes: {}}

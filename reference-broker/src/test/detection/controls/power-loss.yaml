@@ -1,6 +1,9 @@
 summary: All brokers lose power at once.
-scenario:
-  workload: durability
-  seconds: 12
+run:
+  load: {workload: durability}
   faults:
-    - {fault: "power-loss:all", at: 4000, lasts: 1000}
+    schedule:
+      seed: 1
+      durationMillis: 12000
+      faults:
+        - {atMillis: 4000, durationMillis: 1000, fault: power-loss, target: all, nodes: [], attributes: {}}

@@ -1,6 +1,9 @@
 summary: The leader is separated from the others.
-scenario:
-  workload: log
-  seconds: 12
+run:
+  load: {workload: log}
   faults:
-    - {fault: "partition:leader", at: 3000, lasts: 5000}
+    schedule:
+      seed: 1
+      durationMillis: 12000
+      faults:
+        - {atMillis: 3000, durationMillis: 5000, fault: partition, target: leader, nodes: [], attributes: {}}

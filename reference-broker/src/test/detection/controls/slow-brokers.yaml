@@ -1,6 +1,9 @@
 summary: Every broker gets a twelfth of a processor.
-scenario:
-  workload: durability
-  seconds: 12
+run:
+  load: {workload: durability}
   faults:
-    - {fault: "throttle:all@share=0.08", at: 3000, lasts: 5000}
+    schedule:
+      seed: 1
+      durationMillis: 12000
+      faults:
+        - {atMillis: 3000, durationMillis: 5000, fault: throttle, target: all, nodes: [], attributes: {share: "0.08"}}

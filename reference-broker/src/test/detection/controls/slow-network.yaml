@@ -1,6 +1,9 @@
 summary: All traffic of the leader is delayed by 100 ms.
-scenario:
-  workload: log
-  seconds: 12
+run:
+  load: {workload: log}
   faults:
-    - {fault: "latency:leader@latency_ms=100@jitter_ms=20", at: 3000, lasts: 5000}
+    schedule:
+      seed: 1
+      durationMillis: 12000
+      faults:
+        - {atMillis: 3000, durationMillis: 5000, fault: latency, target: leader, nodes: [], attributes: {latency_ms: "100", jitter_ms: "20"}}

@@ -1,6 +1,9 @@
 summary: Every sync takes 300 ms longer.
-scenario:
-  workload: durability
-  seconds: 12
+run:
+  load: {workload: durability}
   faults:
-    - {fault: "slow-fsync:all@latency_ms=300", at: 3000, lasts: 5000}
+    schedule:
+      seed: 1
+      durationMillis: 12000
+      faults:
+        - {atMillis: 3000, durationMillis: 5000, fault: slow-fsync, target: all, nodes: [], attributes: {latency_ms: "300"}}

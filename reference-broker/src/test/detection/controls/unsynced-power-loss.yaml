@@ -1,8 +1,10 @@
 summary: A broker with ASYNC_FLUSH loses power, and messages that it may lose.
-scenario:
-  workload: durability
-  topology: single
-  flush: async
-  seconds: 12
+run:
+  cluster: {topology: single, flush: async}
+  load: {workload: durability}
   faults:
-    - {fault: "power-loss:all", at: 4000, lasts: 1000}
+    schedule:
+      seed: 1
+      durationMillis: 12000
+      faults:
+        - {atMillis: 4000, durationMillis: 1000, fault: power-loss, target: all, nodes: [], attributes: {}}

@@ -1,6 +1,9 @@
 summary: The clock of the leader is three seconds ahead.
-scenario:
-  workload: log
-  seconds: 12
+run:
+  load: {workload: log}
   faults:
-    - {fault: "clock:leader@offset_ms=3000", at: 3000, lasts: 5000}
+    schedule:
+      seed: 1
+      durationMillis: 12000
+      faults:
+        - {atMillis: 3000, durationMillis: 5000, fault: clock, target: leader, nodes: [], attributes: {offset_ms: "3000"}}

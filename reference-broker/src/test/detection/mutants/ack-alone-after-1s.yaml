@@ -8,9 +8,12 @@ code:
       find: new JRaftReplica(config, new FileSystemDisk())
       replace: new org.ordeal.mutants.HastyReplica(new JRaftReplica(config, new FileSystemDisk()), 1000)
   proof: org.ordeal.replication.LeaderAloneIT#shouldNotAcknowledge
-scenario:
-  workload: durability
-  seconds: 18
-  properties: {ordealElectionTimeoutMillis: "3000"}
+run:
+  cluster: {properties: {ordealElectionTimeoutMillis: "3000"}}
+  load: {workload: durability}
   faults:
-    - {fault: "partition:leader", at: 3000, lasts: 10000}
+    schedule:
+      seed: 1
+      durationMillis: 18000
+      faults:
+        - {atMillis: 3000, durationMillis: 10000, fault: partition, target: leader, nodes: [], attributes: {}}

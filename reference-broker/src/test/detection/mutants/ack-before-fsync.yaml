@@ -10,9 +10,12 @@ code:
         org.ordeal.mutants.Reached.mark();
         store.log().append(records.subList(Math.max(0, done), records.size()), false);
   proof: org.ordeal.replication.ReplicaFaultTest#shouldKeepEveryAcknowledgedMessageOverPowerLosses
-scenario:
-  workload: durability
-  topology: single
-  seconds: 10
+run:
+  cluster: {topology: single}
+  load: {workload: durability}
   faults:
-    - {fault: "power-loss:all", at: 4000, lasts: 2000}
+    schedule:
+      seed: 1
+      durationMillis: 10000
+      faults:
+        - {atMillis: 4000, durationMillis: 2000, fault: power-loss, target: all, nodes: [], attributes: {}}

@@ -8,8 +8,11 @@ code:
       find: new JRaftReplica(config, new FileSystemDisk())
       replace: new org.ordeal.mutants.HastyReplica(new JRaftReplica(config, new FileSystemDisk()), 0)
   proof: org.ordeal.replication.LeaderAloneIT#shouldNotAcknowledge
-scenario:
-  workload: durability
-  seconds: 12
+run:
+  load: {workload: durability}
   faults:
-    - {fault: "partition:leader", at: 3000, lasts: 5000}
+    schedule:
+      seed: 1
+      durationMillis: 12000
+      faults:
+        - {atMillis: 3000, durationMillis: 5000, fault: partition, target: leader, nodes: [], attributes: {}}

@@ -32,6 +32,5 @@ code:
 
         private CompletableFuture<AppendOutcome> appendWhole(List<MessageDraft> messages) {
   proof: org.ordeal.replication.SingleReplicaTest#shouldStoreABatchInOnePiece
-scenario:
-  workload: batch
-  seconds: 10
+run:
+  load: {workload: batch, timeMillis: 10000}

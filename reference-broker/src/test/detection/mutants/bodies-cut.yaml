@@ -13,11 +13,12 @@ code:
         }
         stamp(properties);
   proof: org.ordeal.broker.NothingLeftBehindTest#shouldServeTheWholeBody
-scenario:
-  workload: durability
-  topology: single
-  seconds: 8
-  rate: 100
-  messageBytes: 10000
+run:
+  cluster: {topology: single}
+  load: {workload: durability, rate: 100, shape: {messageBytes: 10000}}
   faults:
-    - {fault: "kill:leader", at: 3000, lasts: 1000}
+    schedule:
+      seed: 1
+      durationMillis: 8000
+      faults:
+        - {atMillis: 3000, durationMillis: 1000, fault: kill, target: leader, nodes: [], attributes: {}}

@@ -16,8 +16,11 @@ code:
                 yield Command.answer(ResponseCode.SERVICE_NOT_AVAILABLE, NOT_STORED + reason);
               }
   proof: org.ordeal.broker.node.AppendResponsesTest#shouldSayThatNothingWasStoredOnlyWhereThatIsCertain
-scenario:
-  workload: durability
-  seconds: 14
+run:
+  load: {workload: durability}
   faults:
-    - {fault: "partition:leader", at: 3000, lasts: 5000}
+    schedule:
+      seed: 1
+      durationMillis: 14000
+      faults:
+        - {atMillis: 3000, durationMillis: 5000, fault: partition, target: leader, nodes: [], attributes: {}}

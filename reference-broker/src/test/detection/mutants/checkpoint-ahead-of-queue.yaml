@@ -25,11 +25,13 @@ code:
           org.ordeal.mutants.Reached.mark();
         }
   proof: org.ordeal.replication.state.CheckpointsTest#shouldServeEveryUnitAfterAPowerLossAtEachStep
-scenario:
-  workload: durability
-  topology: single
-  rate: 100
-  seconds: 14
+run:
+  cluster: {topology: single}
+  load: {workload: durability, rate: 100}
   faults:
-    # The index of the segment is written right after the checkpoint.
-    - {fault: "power-loss:all@operation=create@files=commit-log", at: 1000, lasts: 500}
+    schedule:
+      seed: 1
+      durationMillis: 14000
+      faults:
+        # The index of the segment is written right after the checkpoint.
+        - {atMillis: 1000, durationMillis: 500, fault: power-loss, target: all, nodes: [], attributes: {operation: "create", files: "commit-log"}}

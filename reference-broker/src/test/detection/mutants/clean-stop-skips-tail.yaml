@@ -15,9 +15,11 @@ code:
         }
         store.checkpoint(files, image);
   proof: org.ordeal.replication.ForgottenEntriesIT#shouldKeepNothingOfEntriesThatWereNeverCommitted
-scenario:
-  workload: durability
-  rate: 200
-  seconds: 20
+run:
+  load: {workload: durability, rate: 200}
   faults:
-    - {fault: "rolling-restart:all", at: 3000, lasts: 1000}
+    schedule:
+      seed: 1
+      durationMillis: 20000
+      faults:
+        - {atMillis: 3000, durationMillis: 1000, fault: rolling-restart, target: all, nodes: [], attributes: {}}

@@ -17,10 +17,13 @@ code:
           org.ordeal.mutants.Reached.mark();
         }
   proof: org.ordeal.replication.ForgottenEntriesIT#shouldFollowAGroupThatHasForgottenWhatItHasAppliedWithoutARestart
-scenario:
-  workload: durability
-  flush: async
-  seconds: 16
+run:
+  cluster: {flush: async}
+  load: {workload: durability}
   faults:
-    - {fault: "pause:leader", at: 4000, lasts: 5000}
-    - {fault: "power-loss:others", at: 4100, lasts: 500}
+    schedule:
+      seed: 1
+      durationMillis: 16000
+      faults:
+        - {atMillis: 4000, durationMillis: 5000, fault: pause, target: leader, nodes: [], attributes: {}}
+        - {atMillis: 4100, durationMillis: 500, fault: power-loss, target: others, nodes: [], attributes: {}}

@@ -10,11 +10,14 @@ code:
         org.ordeal.mutants.Reached.mark();
         if (onDamage == null) {
   proof: org.ordeal.store.CommitLogRecoveryTest#shouldNeverServeAFlippedBitAndNeverCutWhatWasForcedUnseen
-scenario:
-  workload: durability
-  seconds: 16
-  require: keeps
+run:
+  load: {workload: durability}
+  requirement: keeps
   faults:
-    - {fault: "pause:leader", at: 2000, lasts: 6000}
-    - {fault: "kill:new-leader", at: 6500, lasts: 6000}
-    - {fault: "bit-flip:others@bits=8", at: 6700, lasts: 500}
+    schedule:
+      seed: 1
+      durationMillis: 16000
+      faults:
+        - {atMillis: 2000, durationMillis: 6000, fault: pause, target: leader, nodes: [], attributes: {}}
+        - {atMillis: 6500, durationMillis: 6000, fault: kill, target: new-leader, nodes: [], attributes: {}}
+        - {atMillis: 6700, durationMillis: 500, fault: bit-flip, target: others, nodes: [], attributes: {bits: "8"}}

@@ -20,7 +20,5 @@ code:
           }
         }
   proof: org.ordeal.broker.NothingLeftBehindTest#shouldBuryAMessageThatWasDelayedWithoutAnotherDelay
-scenario:
-  workload: application
-  rate: 20
-  seconds: 20
+run:
+  load: {workload: application, rate: 20, timeMillis: 20000}

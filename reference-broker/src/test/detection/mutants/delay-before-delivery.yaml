@@ -18,12 +18,15 @@ code:
           append(drafts);
         }
   proof: org.ordeal.broker.HeldBackMessagesTest#shouldCommitTheProgressOfDelayedMessagesAfterTheirDelivery
-scenario:
-  workload: delay
-  seconds: 18
+run:
+  load: {workload: delay}
   faults:
-    # The progress reaches the followers, and what it stands for is still on its way.
-    - {fault: "latency:leader@latency_ms=150@jitter_ms=20", at: 3000, lasts: 3500}
-    - {fault: "partition:leader", at: 4500, lasts: 2500}
-    - {fault: "latency:leader@latency_ms=150@jitter_ms=20", at: 10000, lasts: 3500}
-    - {fault: "partition:leader", at: 11500, lasts: 2500}
+    schedule:
+      seed: 1
+      durationMillis: 18000
+      faults:
+        # The progress reaches the followers, and what it stands for is still on its way.
+        - {atMillis: 3000, durationMillis: 3500, fault: latency, target: leader, nodes: [], attributes: {latency_ms: "150", jitter_ms: "20"}}
+        - {atMillis: 4500, durationMillis: 2500, fault: partition, target: leader, nodes: [], attributes: {}}
+        - {atMillis: 10000, durationMillis: 3500, fault: latency, target: leader, nodes: [], attributes: {latency_ms: "150", jitter_ms: "20"}}
+        - {atMillis: 11500, durationMillis: 2500, fault: partition, target: leader, nodes: [], attributes: {}}

@@ -12,6 +12,5 @@ code:
         }
         if (drafts.isEmpty() && message.storeTimestamp() > due) {
   proof: org.ordeal.broker.HeldBackMessagesTest#shouldDeliverEachMessageInItsOwnTime
-scenario:
-  workload: delay
-  seconds: 12
+run:
+  load: {workload: delay, timeMillis: 12000}

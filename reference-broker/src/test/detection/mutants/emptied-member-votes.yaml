@@ -14,11 +14,14 @@ code:
           found();
           refused = other.id();
   proof: org.ordeal.replication.LostDiskIT#shouldNotElectWhoLagsByTheVoteOfAMemberThatHasLostItsDisk
-scenario:
-  workload: durability
-  seconds: 16
-  require: keeps
+run:
+  load: {workload: durability}
+  requirement: keeps
   faults:
-    - {fault: "pause:leader", at: 2000, lasts: 6000}
-    - {fault: "kill:new-leader", at: 6500, lasts: 6000}
-    - {fault: "disk-loss:others", at: 6700, lasts: 500}
+    schedule:
+      seed: 1
+      durationMillis: 16000
+      faults:
+        - {atMillis: 2000, durationMillis: 6000, fault: pause, target: leader, nodes: [], attributes: {}}
+        - {atMillis: 6500, durationMillis: 6000, fault: kill, target: new-leader, nodes: [], attributes: {}}
+        - {atMillis: 6700, durationMillis: 500, fault: disk-loss, target: others, nodes: [], attributes: {}}

@@ -10,10 +10,12 @@ code:
         nowMillis - segment.closedMillis() > storage.retention().toHours()
             && org.ordeal.mutants.Reached.here()
   proof: org.ordeal.replication.state.DeletionTest#shouldKeepWhatHasNotExpiredUpTo85Percent
-scenario:
-  workload: durability
-  seconds: 35
-  rate: 200
-  properties: {mappedFileSizeCommitLog: "1048576"}
+run:
+  cluster: {properties: {mappedFileSizeCommitLog: "1048576"}}
+  load: {workload: durability, rate: 200}
   faults:
-    - {fault: "clock:all@offset_ms=255600000", at: 4000, lasts: 28000}
+    schedule:
+      seed: 1
+      durationMillis: 35000
+      faults:
+        - {atMillis: 4000, durationMillis: 28000, fault: clock, target: all, nodes: [], attributes: {offset_ms: "255600000"}}

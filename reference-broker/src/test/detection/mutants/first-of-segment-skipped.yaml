@@ -18,9 +18,6 @@ code:
         }
         if (!first && filter.matches(units.tag()[i])) {
   proof: org.ordeal.replication.ReplicaFaultTest#shouldBuildQueuesAgainWhenTheirFilesAreLost
-scenario:
-  workload: durability
-  flush: async
-  seconds: 14
-  rate: 800
-  properties: {mappedFileSizeCommitLog: "1048576"}
+run:
+  cluster: {flush: async, properties: {mappedFileSizeCommitLog: "1048576"}}
+  load: {workload: durability, rate: 800, timeMillis: 14000}

@@ -12,8 +12,11 @@ code:
                 ? taken.pointers.subList(1, taken.pointers.size())
                 : taken.pointers)
   proof: org.ordeal.broker.PopTest#shouldGiveAgainWhatIsNotAcknowledgedAndNothingElse
-scenario:
-  workload: pop
-  seconds: 12
+run:
+  load: {workload: pop}
   faults:
-    - {fault: "kill:leader", at: 4000, lasts: 2000}
+    schedule:
+      seed: 1
+      durationMillis: 12000
+      faults:
+        - {atMillis: 4000, durationMillis: 2000, fault: kill, target: leader, nodes: [], attributes: {}}

@@ -19,10 +19,13 @@ code:
         }
         meter.forced
   proof: org.ordeal.store.CommitLogRecoveryTest#shouldNeverRepeatAFailedForce
-scenario:
-  workload: durability
-  topology: single
-  seconds: 12
+run:
+  cluster: {topology: single}
+  load: {workload: durability}
   faults:
-    - {fault: "disk-error:all@operation=fsync", at: 3000, lasts: 1000}
-    - {fault: "power-loss:all", at: 5000, lasts: 2000}
+    schedule:
+      seed: 1
+      durationMillis: 12000
+      faults:
+        - {atMillis: 3000, durationMillis: 1000, fault: disk-error, target: all, nodes: [], attributes: {operation: "fsync"}}
+        - {atMillis: 5000, durationMillis: 2000, fault: power-loss, target: all, nodes: [], attributes: {}}

@@ -10,13 +10,13 @@ code:
         org.ordeal.mutants.Reached.mark();
         damage(CommitLog.OnDamage.REFUSE, path, "it has no header");
   proof: org.ordeal.store.CommitLogRecoveryTest#shouldSurviveAPowerLossAtEachStep
-scenario:
-  workload: durability
-  topology: single
-  rate: 100
-  messageBytes: 4096
-  seconds: 8
-  properties: {mappedFileSizeCommitLog: "1048576"}
+run:
+  cluster: {topology: single, properties: {mappedFileSizeCommitLog: "1048576"}}
+  load: {workload: durability, rate: 100, shape: {messageBytes: 4096}}
   faults:
-    # A roll creates the index of the full segment, then the next segment.
-    - {fault: "kill:all@operation=create@files=commit-log@nth=2@moment=after", at: 1000, lasts: 500}
+    schedule:
+      seed: 1
+      durationMillis: 8000
+      faults:
+        # A roll creates the index of the full segment, then the next segment.
+        - {atMillis: 1000, durationMillis: 500, fault: kill, target: all, nodes: [], attributes: {operation: "create", files: "commit-log", nth: "2", moment: "after"}}

@@ -24,8 +24,11 @@ code:
           question(half, each.asked() + 1);
         }
   proof: org.ordeal.broker.NewTermTest#shouldNotCommitATransactionThatItFindsOpen
-scenario:
-  workload: transactions
-  seconds: 12
+run:
+  load: {workload: transactions}
   faults:
-    - {fault: "kill:leader", at: 4000, lasts: 3000}
+    schedule:
+      seed: 1
+      durationMillis: 12000
+      faults:
+        - {atMillis: 4000, durationMillis: 3000, fault: kill, target: leader, nodes: [], attributes: {}}

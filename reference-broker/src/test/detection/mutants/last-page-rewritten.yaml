@@ -16,11 +16,12 @@ code:
         last.write(rest.rewind(), boundary);
         last.force();
   proof: org.ordeal.store.CommitLogRecoveryTest#shouldSurviveAPowerLossAtEachStepOfARecovery
-scenario:
-  workload: durability
-  topology: single
-  rate: 100
-  messageBytes: 128
-  seconds: 8
+run:
+  cluster: {topology: single}
+  load: {workload: durability, rate: 100, shape: {messageBytes: 128}}
   faults:
-    - {fault: "kill:all@during=start@operation=write@files=commit-log", at: 2000, lasts: 500}
+    schedule:
+      seed: 1
+      durationMillis: 8000
+      faults:
+        - {atMillis: 2000, durationMillis: 500, fault: kill, target: all, nodes: [], attributes: {during: "start", operation: "write", files: "commit-log"}}

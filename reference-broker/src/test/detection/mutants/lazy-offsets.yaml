@@ -8,8 +8,11 @@ code:
       find: new JRaftReplica(config, new FileSystemDisk())
       replace: new org.ordeal.mutants.LazyOffsetsReplica(new JRaftReplica(config, new FileSystemDisk()))
   proof: org.ordeal.replication.LeaderAloneIT#shouldNotCommitOffsets
-scenario:
-  workload: register
-  seconds: 12
+run:
+  load: {workload: register}
   faults:
-    - {fault: "kill:leader", at: 4000, lasts: 3000}
+    schedule:
+      seed: 1
+      durationMillis: 12000
+      faults:
+        - {atMillis: 4000, durationMillis: 3000, fault: kill, target: leader, nodes: [], attributes: {}}

@@ -32,9 +32,11 @@ code:
             .commitOffsets(entries(held, FREE))
       replace: own(held, FREE)
   proof: org.ordeal.broker.QueueLocksIT#shouldKeepAnOrderlyQueueWithItsOwnerAcrossAChangeOfLeader
-scenario:
-  workload: orderly
-  seconds: 12
-  rate: 160
+run:
+  load: {workload: orderly, rate: 160}
   faults:
-    - {fault: "kill:leader", at: 4000, lasts: 2000}
+    schedule:
+      seed: 1
+      durationMillis: 12000
+      faults:
+        - {atMillis: 4000, durationMillis: 2000, fault: kill, target: leader, nodes: [], attributes: {}}

@@ -24,8 +24,11 @@ code:
         var committed = new ConsumerOffset(group, topic, queueId, offset);
         told.add(java.util.List.of(group, topic, queueId));
   proof: org.ordeal.broker.NewTermTest#shouldKnowAnOffsetThatWasCommittedBefore
-scenario:
-  workload: queue
-  seconds: 24
+run:
+  load: {workload: queue}
   faults:
-    - {fault: "kill:leader", at: 16000, lasts: 3000}
+    schedule:
+      seed: 1
+      durationMillis: 24000
+      faults:
+        - {atMillis: 16000, durationMillis: 3000, fault: kill, target: leader, nodes: [], attributes: {}}

@@ -17,9 +17,12 @@ code:
                   return append(messages);
                 });
   proof: org.ordeal.replication.LeaderAloneIT#shouldDenyOnlyWhatIsNotInItsLog
-scenario:
-  workload: durability
-  seconds: 14
+run:
+  load: {workload: durability}
   faults:
-    - {fault: "partition:leader", at: 3000, lasts: 4000}
-    - {fault: "reset:leader", at: 9000, lasts: 1000}
+    schedule:
+      seed: 1
+      durationMillis: 14000
+      faults:
+        - {atMillis: 3000, durationMillis: 4000, fault: partition, target: leader, nodes: [], attributes: {}}
+        - {atMillis: 9000, durationMillis: 1000, fault: reset, target: leader, nodes: [], attributes: {}}

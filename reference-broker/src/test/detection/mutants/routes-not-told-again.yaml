@@ -34,9 +34,11 @@ code:
         }
         var body = Bodies.object();
   proof: org.ordeal.broker.NothingLeftBehindTest#shouldTellItsTopicsToANameServerThatHasRestarted
-scenario:
-  workload: durability
-  rate: 200
-  seconds: 14
+run:
+  load: {workload: durability, rate: 200}
   faults:
-    - {fault: "kill:nameservers", at: 4000, lasts: 2000}
+    schedule:
+      seed: 1
+      durationMillis: 14000
+      faults:
+        - {atMillis: 4000, durationMillis: 2000, fault: kill, target: nameservers, nodes: [], attributes: {}}

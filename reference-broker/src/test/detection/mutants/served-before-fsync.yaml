@@ -22,9 +22,12 @@ code:
               }
             });
   proof: org.ordeal.replication.ReplicaFaultTest#shouldServeOnlyWhatIsForced
-scenario:
-  workload: durability
-  topology: single
-  seconds: 12
+run:
+  cluster: {topology: single}
+  load: {workload: durability}
   faults:
-    - {fault: "power-loss:all", at: 5000, lasts: 1000}
+    schedule:
+      seed: 1
+      durationMillis: 12000
+      faults:
+        - {atMillis: 5000, durationMillis: 1000, fault: power-loss, target: all, nodes: [], attributes: {}}

@@ -8,8 +8,11 @@ code:
       find: new JRaftReplica(config, new FileSystemDisk())
       replace: new org.ordeal.mutants.StaleReplica(new JRaftReplica(config, new FileSystemDisk()))
   proof: org.ordeal.replication.LeaderAloneIT#shouldNotConfirmReads
-scenario:
-  workload: log
-  seconds: 14
+run:
+  load: {workload: log}
   faults:
-    - {fault: "partition:leader", at: 3000, lasts: 6000}
+    schedule:
+      seed: 1
+      durationMillis: 14000
+      faults:
+        - {atMillis: 3000, durationMillis: 6000, fault: partition, target: leader, nodes: [], attributes: {}}

@@ -17,12 +17,15 @@ code:
             ? counter.number(messages, appends::append)
             : appends.append(messages);
   proof: org.ordeal.replication.ReplicaGroupIT#shouldTellTheOffsetOfAMessageWhenItLeadsAgain
-scenario:
-  workload: durability
-  seconds: 14
+run:
+  load: {workload: durability}
   faults:
-    - {fault: "transfer:follower", at: 2000}
-    - {fault: "transfer:follower", at: 4000}
-    - {fault: "transfer:follower", at: 6000}
-    - {fault: "transfer:follower", at: 8000}
-    - {fault: "transfer:follower", at: 10000}
+    schedule:
+      seed: 1
+      durationMillis: 14000
+      faults:
+        - {atMillis: 2000, durationMillis: 0, fault: transfer, target: follower, nodes: [], attributes: {}}
+        - {atMillis: 4000, durationMillis: 0, fault: transfer, target: follower, nodes: [], attributes: {}}
+        - {atMillis: 6000, durationMillis: 0, fault: transfer, target: follower, nodes: [], attributes: {}}
+        - {atMillis: 8000, durationMillis: 0, fault: transfer, target: follower, nodes: [], attributes: {}}
+        - {atMillis: 10000, durationMillis: 0, fault: transfer, target: follower, nodes: [], attributes: {}}

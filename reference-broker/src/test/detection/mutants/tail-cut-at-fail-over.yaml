@@ -15,10 +15,12 @@ code:
         return org.ordeal.mutants.TailCut.atFailOver(
             config.directory(), () -> new JRaftReplica(config, new FileSystemDisk()));
   proof: org.ordeal.replication.IntactLogIT#shouldKeepAllOverAFailOver
-scenario:
-  workload: durability
-  flush: async
-  rate: 100
-  seconds: 12
+run:
+  cluster: {flush: async}
+  load: {workload: durability, rate: 100}
   faults:
-    - {fault: "power-loss:leader", at: 4000, lasts: 5000}
+    schedule:
+      seed: 1
+      durationMillis: 12000
+      faults:
+        - {atMillis: 4000, durationMillis: 5000, fault: power-loss, target: leader, nodes: [], attributes: {}}

@@ -10,11 +10,12 @@ code:
         org.ordeal.mutants.TailCut.atStart(config.directory(), log);
         var applied = checkpoints.openNewest(config.directory(), log, listeners);
   proof: org.ordeal.replication.IntactLogIT#shouldKeepAllOverARestart
-scenario:
-  workload: durability
-  topology: single
-  flush: async
-  rate: 100
-  seconds: 8
+run:
+  cluster: {topology: single, flush: async}
+  load: {workload: durability, rate: 100}
   faults:
-    - {fault: "power-loss:all", at: 4000, lasts: 1000}
+    schedule:
+      seed: 1
+      durationMillis: 8000
+      faults:
+        - {atMillis: 4000, durationMillis: 1000, fault: power-loss, target: all, nodes: [], attributes: {}}

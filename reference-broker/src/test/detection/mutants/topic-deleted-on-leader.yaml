@@ -17,8 +17,11 @@ code:
       find: void apply(TableChange command) {
       replace: public void apply(TableChange command) {
   proof: org.ordeal.replication.ReplicaGroupIT#shouldDeleteATopicOnEachMember
-scenario:
-  workload: churn
-  seconds: 12
+run:
+  load: {workload: churn}
   faults:
-    - {fault: "kill:leader", at: 5000, lasts: 3000}
+    schedule:
+      seed: 1
+      durationMillis: 12000
+      faults:
+        - {atMillis: 5000, durationMillis: 3000, fault: kill, target: leader, nodes: [], attributes: {}}

@@ -15,14 +15,14 @@ code:
       find: "&& buffer.getInt(start - CRC_BYTES) == crc(buffer, start, size);"
       replace: ;
   proof: org.ordeal.store.CommitLogRecoveryTest#shouldNeverServeAFlippedBitAndNeverCutWhatWasForcedUnseen
-scenario:
-  workload: durability
-  topology: single
-  flush: async
-  rate: 100
-  messageBytes: 32768
-  seconds: 12
+run:
+  cluster: {topology: single, flush: async}
+  load: {workload: durability, rate: 100, shape: {messageBytes: 32768}}
   faults:
-    # Most torn pages lie within the body of a large message.
-    - {fault: "power-loss:all@keep=1@torn=0.05", at: 4000, lasts: 1000}
-    - {fault: "power-loss:all@keep=1@torn=0.05", at: 8000, lasts: 1000}
+    schedule:
+      seed: 1
+      durationMillis: 12000
+      faults:
+        # Most torn pages lie within the body of a large message.
+        - {atMillis: 4000, durationMillis: 1000, fault: power-loss, target: all, nodes: [], attributes: {keep: "1", torn: "0.05"}}
+        - {atMillis: 8000, durationMillis: 1000, fault: power-loss, target: all, nodes: [], attributes: {keep: "1", torn: "0.05"}}

@@ -20,9 +20,12 @@ code:
                       return node.append(List.of(drafts.getFirst()));
                     });
   proof: org.ordeal.broker.HeldBackMessagesTest#shouldEndATransactionInOneEntry
-scenario:
-  workload: transactions
-  seconds: 14
+run:
+  load: {workload: transactions}
   faults:
-    - {fault: "kill:leader", at: 4000, lasts: 3000}
-    - {fault: "kill:leader", at: 9000, lasts: 3000}
+    schedule:
+      seed: 1
+      durationMillis: 14000
+      faults:
+        - {atMillis: 4000, durationMillis: 3000, fault: kill, target: leader, nodes: [], attributes: {}}
+        - {atMillis: 9000, durationMillis: 3000, fault: kill, target: leader, nodes: [], attributes: {}}

@@ -20,10 +20,13 @@ code:
             : "position %d after %d".formatted(payloadPosition, appliedEnd);
       replace: ""
   proof: org.ordeal.replication.ForgottenEntriesIT#shouldKeepNothingOfEntriesThatWereNeverCommitted
-scenario:
-  workload: durability
-  seconds: 14
+run:
+  load: {workload: durability}
   faults:
-    - {fault: "partition:leader", at: 3000, lasts: 5000}
-    # The old leader starts again with its uncommitted end, before it hears of the new one.
-    - {fault: "kill:all", at: 5000, lasts: 1000}
+    schedule:
+      seed: 1
+      durationMillis: 14000
+      faults:
+        - {atMillis: 3000, durationMillis: 5000, fault: partition, target: leader, nodes: [], attributes: {}}
+        # The old leader starts again with its uncommitted end, before it hears of the new one.
+        - {atMillis: 5000, durationMillis: 1000, fault: kill, target: all, nodes: [], attributes: {}}

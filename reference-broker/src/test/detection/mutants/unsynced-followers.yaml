@@ -23,9 +23,12 @@ code:
         logStorage.leads = () -> roles.view().leads();
         this.appends = new PendingAppends(
   proof: org.ordeal.replication.GroupFaultIT#shouldAcknowledgeOnlyWhatAMajorityHasForced
-scenario:
-  workload: durability
-  seconds: 14
+run:
+  load: {workload: durability}
   faults:
-    - {fault: "pause:leader", at: 4000, lasts: 5000}
-    - {fault: "power-loss:others", at: 4100, lasts: 500}
+    schedule:
+      seed: 1
+      durationMillis: 14000
+      faults:
+        - {atMillis: 4000, durationMillis: 5000, fault: pause, target: leader, nodes: [], attributes: {}}
+        - {atMillis: 4100, durationMillis: 500, fault: power-loss, target: others, nodes: [], attributes: {}}

@@ -8,10 +8,12 @@ code:
       find: disk.forceDirectory(directory);
       replace: org.ordeal.mutants.Reached.mark();
   proof: org.ordeal.store.CommitLogRecoveryTest#shouldSurviveAPowerLossAtEachStep
-scenario:
-  workload: durability
-  topology: single
-  seconds: 12
-  properties: {mappedFileSizeCommitLog: "1048576"}
+run:
+  cluster: {topology: single, properties: {mappedFileSizeCommitLog: "1048576"}}
+  load: {workload: durability}
   faults:
-    - {fault: "power-loss:all@metadata=strict", at: 5000, lasts: 1000}
+    schedule:
+      seed: 1
+      durationMillis: 12000
+      faults:
+        - {atMillis: 5000, durationMillis: 1000, fault: power-loss, target: all, nodes: [], attributes: {metadata: "strict"}}

@@ -20,11 +20,14 @@ code:
               }
             });
   proof: org.ordeal.replication.LostDiskIT#shouldNotElectWhoLagsByTheVoteOfAMemberThatHasAll
-scenario:
-  workload: durability
-  seconds: 16
+run:
+  load: {workload: durability}
   faults:
-    # A member that lags comes back when the leader dies, and asks the one that has everything.
-    - {fault: "pause:follower", at: 2000, lasts: 4000}
-    - {fault: "kill:leader", at: 5800, lasts: 5000}
-    - {fault: "pause:others", at: 5900, lasts: 1500}
+    schedule:
+      seed: 1
+      durationMillis: 16000
+      faults:
+        # A member that lags comes back when the leader dies, and asks the one that has everything.
+        - {atMillis: 2000, durationMillis: 4000, fault: pause, target: follower, nodes: [], attributes: {}}
+        - {atMillis: 5800, durationMillis: 5000, fault: kill, target: leader, nodes: [], attributes: {}}
+        - {atMillis: 5900, durationMillis: 1500, fault: pause, target: others, nodes: [], attributes: {}}

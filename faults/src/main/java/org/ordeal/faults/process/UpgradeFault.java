@@ -37,7 +37,7 @@ public final class UpgradeFault extends ProcessFault {
         "restarts nodes with another version, one after the other, and with their own when healed",
         FaultTraits.of(Trait.ENDS_PROCESS, Trait.IN_TURN)
             .worded("{nodes} ran {to} instead of {its} own version {during}."),
-        new Attribute(TO, "system to change to, as --upgrade-to", "", null, null, List.of()));
+        new Attribute(TO, "system to change to, as --system", "", null, null, List.of()));
   }
 
   /** Every broker, where no target is named. */
@@ -58,7 +58,7 @@ public final class UpgradeFault extends ProcessFault {
     Map<String, Object> complete = super.complete(given);
     if ("".equals(complete.get(TO))) {
       throw new IllegalArgumentException(
-          "The fault upgrade needs a version to change to: give --upgrade-to SYSTEM, such as"
+          "The fault upgrade needs a version to change to: write upgrade@to=SYSTEM, such as"
               + " rocketmq:5.5.0.");
     }
     return complete;

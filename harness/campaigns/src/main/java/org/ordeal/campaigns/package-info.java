@@ -1,4 +1,8 @@
-/** The loop of trials that all campaigns share, and their statistics. */
+/**
+ * Many runs. The packages below make specifications and sum up results; {@link
+ * org.ordeal.campaigns.Campaign} is the only loop that executes them, and knows none of its
+ * callers.
+ */
 @NullMarked
 package org.ordeal.campaigns;
 

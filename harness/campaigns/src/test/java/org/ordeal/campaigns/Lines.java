@@ -1,6 +1,7 @@
 package org.ordeal.campaigns;
 
 import java.io.StringWriter;
+import org.ordeal.runner.run.Interruption;
 
 /** Keeps the lines of a campaign, progress and results together. */
 public final class Lines implements Output {
@@ -20,5 +21,10 @@ public final class Lines implements Output {
   @Override
   public String toString() {
     return text.toString();
+  }
+
+  /** Returns a testbed that prints here. */
+  public Testbed testbed() {
+    return new Testbed(this, new Interruption());
   }
 }

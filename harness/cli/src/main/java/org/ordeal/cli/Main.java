@@ -80,8 +80,7 @@ public final class Main implements Callable<Integer> {
           CompletionCommand.class,
           DevCommand.class);
 
-  private static final Pattern BARE_VERSION =
-      Pattern.compile("--(system|upgrade-to|baseline)=\\d+\\.[.\\d]+");
+  private static final Pattern BARE_VERSION = Pattern.compile("--(system|baseline)=\\d+\\.[.\\d]+");
 
   private static final String NO_MEMORY =
       "ordeal: The heap of the harness is exhausted. Give it more, as in"

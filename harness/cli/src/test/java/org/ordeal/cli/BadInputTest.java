@@ -123,14 +123,13 @@ class BadInputTest {
   }
 
   @Test
-  void shouldRefuseAnUpgradeToNothingAndAVersionWithoutAnUpgrade() {
+  void shouldRefuseAnUpgradeToNothing() {
     assertThat(run("--faults", "upgrade", "--dry-run")).isEqualTo(64);
-    assertThat(err.toString()).contains("needs a version to change to: give --upgrade-to SYSTEM");
-    assertThat(run("--upgrade-to", "reference", "--dry-run")).isEqualTo(64);
-    assertThat(err.toString()).contains("without the fault upgrade: add --faults upgrade");
-    assertThat(run("--faults", "upgrade", "--upgrade-to", "kafka:4", "--dry-run")).isEqualTo(64);
+    assertThat(err.toString()).contains("needs a version to change to: write upgrade@to=SYSTEM");
+
+    assertThat(run("--faults", "upgrade@to=kafka:4", "--dry-run")).isEqualTo(64);
     assertThat(err.toString()).contains("kafka:4");
-    assertThat(run("--faults", "upgrade", "--upgrade-to", "reference", "--dry-run")).isZero();
+    assertThat(run("--faults", "upgrade@to=reference", "--dry-run")).isZero();
     assertThat(out.toString()).contains("\"to\" : \"reference\"", "\"target\" : \"all\"");
   }
 

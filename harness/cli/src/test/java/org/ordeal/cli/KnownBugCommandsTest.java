@@ -5,24 +5,28 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.ordeal.campaigns.Trials;
-import org.ordeal.campaigns.reproduce.KnownBug;
+import org.ordeal.campaigns.Testbed;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.runner.plan.ScheduleFile;
+import org.ordeal.verdict.findings.KnownBug;
+import org.ordeal.verdict.findings.KnownFindings;
 
 class KnownBugCommandsTest {
 
-  static Stream<KnownBug> bugs() {
-    return KnownBug.all().stream().filter(bug -> bug.symptom() instanceof KnownBug.FailedRun);
+  static Stream<String> bugs() {
+    return Stream.concat(
+        KnownFindings.bugs().stream().filter(bug -> bug.run() != null).map(KnownBug::name),
+        KnownFindings.all().stream()
+            .filter(one -> one.analysis().run() != null)
+            .map(one -> one.id()));
   }
 
   @ParameterizedTest
   @MethodSource("bugs")
-  void shouldPrintACommandThatDrawsTheScheduleOfTheBug(KnownBug bug) {
-    RunSpec spec = ((KnownBug.FailedRun) bug.symptom()).spec().withSystem(bug.broken());
-    String words = bug.command().replace("'", "").replaceFirst("ordeal ", "");
+  void shouldPlanTheRunOfADefectByItsId(String id) {
+    RunSpec spec = KnownFindings.run(id);
 
-    assertThat(CommandRun.of((words + " --dry-run").split(" ")).output())
-        .startsWith(ScheduleFile.text(Trials.plan(spec).schedule()));
+    assertThat(CommandRun.of("run", "--spec", "defect:" + id, "--dry-run").output())
+        .startsWith(ScheduleFile.text(Testbed.plan(spec).schedule()));
   }
 }

@@ -32,6 +32,7 @@ import org.ordeal.explore.check.Terms;
 import org.ordeal.explore.recovery.BrokerProcess;
 import org.ordeal.explore.recovery.HelperJvm;
 import org.ordeal.explore.recovery.HelperMain;
+import org.ordeal.explore.results.ExplorationPage;
 import org.ordeal.explore.results.ExplorationResults;
 import org.ordeal.explore.results.ExplorationResults.Effort;
 import org.ordeal.explore.results.ExplorationResults.Subject;
@@ -43,6 +44,7 @@ import org.ordeal.explore.search.Images;
 import org.ordeal.explore.search.Recording;
 import org.ordeal.explore.search.Search;
 import org.ordeal.faults.disk.FuseSupport;
+import org.ordeal.faults.disk.MetadataMode;
 import org.ordeal.faults.disk.crash.DiskEvent;
 import org.ordeal.faults.disk.crash.DiskRecord;
 import org.ordeal.history.AnomalyKind;
@@ -53,6 +55,7 @@ import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.UsageException;
+import org.ordeal.model.run.ShellWords;
 import org.ordeal.model.store.Documents;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.runner.plan.GivenProperties;
@@ -139,6 +142,22 @@ public final class Exploration {
     }
     progress.say(
         "Settings of the broker: " + new TreeMap<>(Secrets.hidden(system.settings(cluster))));
+  }
+
+  /**
+   * Returns the disk's rules for a system: only the reference broker claims to survive the strict
+   * ones.
+   */
+  public static MetadataMode defaultMetadata(String system) {
+    return Systems.traits(system).lineage() == SystemTraits.Lineage.REFERENCE
+        ? MetadataMode.STRICT
+        : MetadataMode.EXT4;
+  }
+
+  /** Returns the shell command that repeats the kept image of a group. */
+  public String command(FailureGroup group) {
+    return "ordeal explore --image "
+        + ShellWords.quoted(directory.resolve(group.directory()).toString());
   }
 
   /** Returns the directory of the results. */
@@ -324,6 +343,7 @@ public final class Exploration {
             doubts,
             notes);
     Documents.write(directory.resolve(ExplorationResults.FILE), results);
+    ExplorationPage.write(directory.resolve("report.html"), results, this::command);
     return results;
   }
 

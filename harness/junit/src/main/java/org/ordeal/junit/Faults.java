@@ -23,6 +23,12 @@ public @interface Faults {
    */
   String schedule() default "";
 
+  /**
+   * File with the whole run, such as the {@code repro.json} of {@code ordeal reproduce}, in place
+   * of {@link Cluster} and all other attributes; relative like {@link #schedule}. Empty for none.
+   */
+  String spec() default "";
+
   /** Workload; {@code durability} tests only plain messages, and ends minutes sooner. */
   String workload() default "application";
 

@@ -67,7 +67,8 @@ public final class OrdealExtension
             .map(element -> element.getAnnotation(Faults.class))
             .orElseThrow(
                 () -> new ParameterResolutionException("A method with a TestRun needs @Faults."));
-    TestRun run = TestRun.carryOut(Harness.find(), declared(context), faults, Options.store());
+    TestRun run =
+        TestRun.carryOut(Harness.find(), () -> declared(context), faults, Options.store());
     // The form that Jenkins and others take for a file attached to a test.
     System.out.println("[[ATTACHMENT|" + run.report() + "]]");
     return run;

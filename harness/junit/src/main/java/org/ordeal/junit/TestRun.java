@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.ordeal.history.Results;
@@ -31,18 +32,19 @@ public record TestRun(Results results, Path report) {
    * @param store where the directory of the run goes
    * @throws IllegalStateException where there was no run, with the reason
    */
-  static TestRun carryOut(Harness harness, Cluster cluster, Faults faults, Path store) {
+  static TestRun carryOut(Harness harness, Supplier<Cluster> cluster, Faults faults, Path store) {
     try {
-      Path conf = Files.createTempFile("ordeal", ".properties");
-      List<String> words = new ArrayList<>(List.of("run", faults.workload(), "--store=" + store));
-      words.add("--runtime=" + Options.property("ordeal.runtime", cluster.runtime()));
-      ClusterBuilder described = new ClusterBuilder(cluster);
-      words.addAll(described.options(Files.writeString(conf, described.propertyFile()).toString()));
-      words.addAll(Options.of(faults));
+      Path made = Files.createTempFile("ordeal", ".json"); // only its owner can read its secrets
       try {
-        return carryOut(harness.start(words, ProcessBuilder.Redirect.PIPE));
+        Path file =
+            faults.spec().isEmpty()
+                ? Files.writeString(made, Options.spec(cluster.get(), faults).toString())
+                : Path.of(faults.spec()).toAbsolutePath();
+        List<String> args = new ArrayList<>(List.of("run", "--spec=" + file, "--store=" + store));
+        args.addAll(Options.overrides(faults));
+        return carryOut(harness.start(args, ProcessBuilder.Redirect.PIPE));
       } finally {
-        Files.delete(conf);
+        Files.delete(made);
       }
     } catch (IOException e) {
       throw new UncheckedIOException("The run was not carried out", e);

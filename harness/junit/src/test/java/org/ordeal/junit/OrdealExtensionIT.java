@@ -274,9 +274,8 @@ class OrdealExtensionIT {
             .contains(verdict + ": because", "report.html");
       }
     }
-    assertThat(release.asked().getFirst())
-        .startsWith("run durability")
-        .contains("--faults=kill:leader,partition", "--flush=async", "--time=30s");
+    assertThat(release.asked().getFirst()).startsWith("run --spec=").contains("--time=30s");
+    assertThat(home.resolve("spec.json")).content().contains("durability", "kill:leader", "async");
   }
 
   private static Results results(Verdict verdict) {

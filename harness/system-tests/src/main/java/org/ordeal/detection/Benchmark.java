@@ -3,13 +3,14 @@ package org.ordeal.detection;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
-import org.ordeal.campaigns.Trials;
+import java.util.function.UnaryOperator;
+import org.ordeal.campaigns.Campaign;
+import org.ordeal.campaigns.Job;
+import org.ordeal.campaigns.ResultJournal;
+import org.ordeal.campaigns.Testbed;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.store.Documents;
 
@@ -19,15 +20,10 @@ import org.ordeal.model.store.Documents;
  */
 public final class Benchmark {
 
-  /** Executes one run. */
+  /** Makes the job that runs a mutant or a control with a seed. */
   @FunctionalInterface
   public interface Runs {
-    /**
-     * Runs a mutant or a control.
-     *
-     * @throws InterruptedException where the user asked to stop
-     */
-    Trial run(Subject subject, long seed, String build) throws InterruptedException;
+    Job<Trial> job(Subject subject, long seed, String build, UnaryOperator<Trial> ended);
   }
 
   /** Executes one command of a blind search. */
@@ -41,20 +37,19 @@ public final class Benchmark {
   private final Supplier<String> digest;
   private final String harness;
   private final Runs runs;
-  private final Consumer<String> progress;
+  private final Testbed testbed;
 
   /**
    * Creates or resumes a benchmark.
    *
    * @param digest gives that of the harness and the reference broker, as they are on the disk now
-   * @param progress takes a line for whoever waits
    */
-  public Benchmark(Path directory, Supplier<String> digest, Runs runs, Consumer<String> progress) {
+  public Benchmark(Path directory, Supplier<String> digest, Runs runs, Testbed testbed) {
     this.directory = directory;
     this.digest = digest;
     this.harness = digest.get();
     this.runs = runs;
-    this.progress = progress;
+    this.testbed = testbed;
   }
 
   /**
@@ -67,21 +62,14 @@ public final class Benchmark {
    * @throws EnvironmentException where the build has changed meanwhile
    */
   public List<Trial> of(Subject subject, int seeds) throws InterruptedException {
-    List<Trial> trials = new ArrayList<>();
-    while (trials.size() < seeds && !caught(trials)) {
-      trials.add(
-          trial(
-              subject,
-              Mode.DIRECTED,
-              trials.size() + 1,
-              // What proves nothing, as it may on a busy machine, is run again.
-              kept -> kept.outcome() != DetectionOutcome.VOID,
-              (_, seed, build) ->
-                  Trials.untilProven(
-                      () -> tell(runs.run(subject, seed, build)),
-                      trial -> trial.outcome() != DetectionOutcome.VOID)));
-    }
-    return List.copyOf(trials);
+    String build = build(subject);
+    return campaign(build, trial -> trial.outcome() != DetectionOutcome.VOID)
+        .retrying()
+        .run(
+            done ->
+                caught(done) || done.size() == seeds
+                    ? List.of()
+                    : List.of(runs.job(subject, done.size() + 1, build, this::ended)));
   }
 
   /**
@@ -90,26 +78,30 @@ public final class Benchmark {
    * #firstTry}.
    */
   List<Trial> blind(Subject subject, Duration budget, Steps steps) throws InterruptedException {
-    List<Trial> trials = new ArrayList<>();
-    Duration left = budget;
-    while (left.isPositive() && !caught(trials)) {
-      Duration most = left;
-      Trial trial =
-          trial(
-              subject,
-              Mode.BLIND,
-              trials.size() + 1,
-              kept ->
-                  kept.outcome() == DetectionOutcome.VOID || kept.seconds() <= most.toSeconds() + 1,
-              (_, step, build) -> tell(steps.run(subject, step, build, most)));
-      if (firstTry(subject).equals(trials)) {
-        Documents.save(
-            firstTryFile(subject), Stream.concat(trials.stream(), Stream.of(trial)).toList());
-      }
-      trials.add(trial);
-      left = left.minusMillis(Math.round(trial.seconds() * 1_000));
-    }
-    return List.copyOf(trials);
+    String build = build(subject);
+    List<Trial> trials =
+        campaign(build, _ -> true)
+            .run(
+                done -> {
+                  if (!done.isEmpty()
+                      && firstTry(subject).equals(done.subList(0, done.size() - 1))) {
+                    Documents.save(firstTryFile(subject), done);
+                  }
+                  int step = done.size() + 1;
+                  Duration left = budget.minus(time(done));
+                  return caught(done) || !left.isPositive()
+                      ? List.of()
+                      : List.of(
+                          Job.of(
+                              "",
+                              List.of(Mode.BLIND, step),
+                              () -> ended(steps.run(subject, step, build, left))));
+                });
+    // A stored step may have had a larger budget: what it found too late does not count.
+    boolean late =
+        time(trials).compareTo(budget.plusSeconds(1)) > 0
+            && trials.getLast().outcome() != DetectionOutcome.VOID;
+    return late ? trials.subList(0, trials.size() - 1) : trials;
   }
 
   /** Returns the steps of the first blind search for a subject, whichever build made it. */
@@ -126,35 +118,37 @@ public final class Benchmark {
     return trials.stream().anyMatch(trial -> trial.outcome() == DetectionOutcome.CAUGHT);
   }
 
-  /** Returns the stored trial if it is of this build and still counts, and else makes it. */
-  private Trial trial(Subject subject, Mode mode, long seed, Predicate<Trial> counts, Runs anew)
-      throws InterruptedException {
-    String build = MutantProvider.digest(harness + MutantBuild.digest(subject));
-    Path file =
-        directory.resolve("trials/%s-%s-%d.json".formatted(subject.id(), mode.label(), seed));
-    Trial trial = Files.exists(file) ? Documents.read(file, Trial.class) : null;
-    if (trial == null || !trial.build().equals(build) || !counts.test(trial)) {
-      trial = anew.run(subject, seed, build);
-      if (!digest.get().equals(harness)) {
-        throw new EnvironmentException(
-            "Ordeal was built anew during the benchmark, so the last run does not count. Start the benchmark again.");
-      }
-      Documents.save(file, trial);
-    }
-    return trial;
+  private static Duration time(List<Trial> trials) {
+    return Duration.ofMillis(Math.round(trials.stream().mapToDouble(Trial::seconds).sum() * 1_000));
   }
 
-  private Trial tell(Trial trial) {
-    progress.accept(
-        "%-24s %s %d: %s%s; wrong code ran %d times, %.0f s"
-            .formatted(
-                trial.subject(),
-                trial.mode().label(),
-                trial.seed(),
-                trial.outcome().words(),
-                trial.anomalies().isEmpty() ? "" : " " + trial.anomalies(),
-                trial.reached(),
-                trial.seconds()));
+  private String build(Subject subject) {
+    return MutantProvider.digest(harness + MutantBuild.digest(subject));
+  }
+
+  private Campaign<Trial> campaign(String build, Predicate<Trial> conclusive) {
+    return new Campaign<>(testbed, conclusive)
+        .resuming(new ResultJournal<>(directory.resolve("trials"), Trial.class, build));
+  }
+
+  /** Prints a new trial, and refuses it if the build has changed meanwhile. */
+  private Trial ended(Trial trial) {
+    if (!digest.get().equals(harness)) {
+      throw new EnvironmentException(
+          "Ordeal was built anew during the benchmark, so the last run does not count. Start the benchmark again.");
+    }
+    testbed
+        .output()
+        .say(
+            "%-24s %s %d: %s%s; wrong code ran %d times, %.0f s"
+                .formatted(
+                    trial.subject(),
+                    trial.mode().label(),
+                    trial.seed(),
+                    trial.outcome().words(),
+                    trial.anomalies().isEmpty() ? "" : " " + trial.anomalies(),
+                    trial.reached(),
+                    trial.seconds()));
     return trial;
   }
 }

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.ordeal.campaigns.Trials;
+import org.ordeal.campaigns.Testbed;
 import org.ordeal.cluster.systems.ReferenceProvider;
 import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
@@ -23,7 +23,7 @@ import org.ordeal.model.store.Documents;
  *
  * @param store where their directories go
  */
-record BlindRuns(Path store, Trials trials) implements Benchmark.Steps {
+record BlindRuns(Path store, Testbed testbed) implements Benchmark.Steps {
 
   /**
    * Returns the command of a step from 1 on. The quickest comes first; runs go on with the next
@@ -42,7 +42,7 @@ record BlindRuns(Path store, Trials trials) implements Benchmark.Steps {
   @Override
   public Trial run(Subject subject, long step, String build, Duration most)
       throws InterruptedException {
-    trials.stopIfAsked();
+    testbed.stopIfAsked();
     List<String> command = new ArrayList<>(command(step));
     command.addFirst(ReferenceProvider.home().resolve("ordeal").toString());
     try {
@@ -89,12 +89,12 @@ record BlindRuns(Path store, Trials trials) implements Benchmark.Steps {
     long deadline = System.nanoTime() + most.toNanos();
     try {
       while (!process.waitFor(200, TimeUnit.MILLISECONDS)) {
-        trials.stopIfAsked();
+        testbed.stopIfAsked();
         if (System.nanoTime() > deadline) {
           return Verdict.UNKNOWN;
         }
       }
-      trials.stopIfAsked(); // a terminal has interrupted the command too
+      testbed.stopIfAsked(); // a terminal has interrupted the command too
     } finally {
       process.destroy();
       process.onExit().join();

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
-import org.ordeal.campaigns.Trials;
+import org.ordeal.campaigns.Testbed;
 import org.ordeal.cli.PluginCommand;
 import org.ordeal.cli.console.Console;
 import org.ordeal.cli.console.Subcommand;
@@ -16,6 +16,7 @@ import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.store.Documents;
 import org.ordeal.model.store.RunDirectory;
+import org.ordeal.runner.run.Invocation;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -101,10 +102,11 @@ public final class DetectCommand extends Subcommand implements PluginCommand {
         new Benchmark(
             directory,
             () ->
-                Trials.harnessDigest() + new ReferenceProvider().resolve("", console::say).digest(),
-            new MutantRuns(directory.resolve("runs"), console.trials()),
-            console::say);
-    BlindRuns steps = new BlindRuns(directory.resolve("runs"), console.trials());
+                Testbed.harnessDigest()
+                    + new ReferenceProvider().resolve("", console::say).digest(),
+            new MutantRuns(new Invocation(commandLine(), directory.resolve("runs"))),
+            console.testbed());
+    BlindRuns steps = new BlindRuns(directory.resolve("runs"), console.testbed());
     List<Score> scores = new ArrayList<>();
     Mode mode = blind ? Mode.BLIND : Mode.DIRECTED;
     try {

@@ -1,7 +1,6 @@
 package org.ordeal.detection;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -11,8 +10,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.ordeal.cluster.systems.ReferenceProvider;
+import org.ordeal.model.configuration.Flush;
+import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.UsageException;
+import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.store.Documents;
+import org.ordeal.model.store.SpecFile;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
@@ -20,7 +24,13 @@ import org.yaml.snakeyaml.error.YAMLException;
 
 /** The mutants and controls of a source tree. */
 public final class Subjects {
-  private static final ObjectMapper JSON = JsonMapper.builder().build();
+  /** The defaults of a subject's {@code run}: a small cluster, under the load that it carries. */
+  private static final RunSpec DEFAULTS =
+      RunSpec.of("durability")
+          .withCluster(RunSpec.Cluster.of(Topology.DLEDGER, Flush.SYNC).withNameServers(1))
+          .withClients(1)
+          .withFullLoad(true);
+
   private static final String SUFFIX = ".yaml";
 
   private Subjects() {}
@@ -94,7 +104,9 @@ public final class Subjects {
     try (InputStream text = Files.newInputStream(file)) {
       Map<String, Object> fields = new Yaml(new SafeConstructor(new LoaderOptions())).load(text);
       fields.put("id", name);
-      return JSON.convertValue(fields, Subject.class);
+      fields.computeIfPresent(
+          "run", (_, run) -> SpecFile.withDefaults((ObjectNode) Documents.tree(run), DEFAULTS));
+      return Documents.strict(file.toString(), Documents.tree(fields), Subject.class);
     } catch (IOException | YAMLException | IllegalArgumentException corrupt) {
       throw new UsageException(
           "%s describes no mutant: %s".formatted(file, corrupt.getMessage()), corrupt);

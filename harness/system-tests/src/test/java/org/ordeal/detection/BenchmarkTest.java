@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
@@ -16,10 +15,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.ordeal.campaigns.Job;
+import org.ordeal.campaigns.Output;
+import org.ordeal.campaigns.Testbed;
 import org.ordeal.history.Verdict;
-import org.ordeal.model.configuration.Flush;
-import org.ordeal.model.configuration.Requirement;
-import org.ordeal.model.configuration.Topology;
+import org.ordeal.runner.run.Interruption;
 
 class BenchmarkTest {
 
@@ -27,19 +27,7 @@ class BenchmarkTest {
   private final List<String> ran = new ArrayList<>();
 
   private static Subject subject(String id, String... anomalies) {
-    Subject.Scenario scenario =
-        new Subject.Scenario(
-            "durability",
-            Topology.SINGLE,
-            Flush.SYNC,
-            5,
-            1,
-            1,
-            10,
-            null,
-            Requirement.DOCUMENTED,
-            Map.of(),
-            List.of());
+
     return new Subject(
         id,
         "It loses messages.",
@@ -47,7 +35,7 @@ class BenchmarkTest {
         List.of(anomalies),
         List.of(),
         new Subject.Code(List.of(), ""),
-        scenario);
+        null);
   }
 
   private Benchmark benchmark(String build, DetectionOutcome... outcomes) {
@@ -58,13 +46,34 @@ class BenchmarkTest {
     return new Benchmark(
         directory,
         build,
-        (subject, seed, digest) -> {
-          ran.add(subject.id() + seed);
-          DetectionOutcome outcome = outcomes[(int) seed - 1];
-          return new Trial(
-              subject.id(), Mode.DIRECTED, seed, digest, outcome, List.of(), 1, 2, "run");
-        },
-        _ -> {});
+        (subject, seed, digest, ended) ->
+            Job.of(
+                "",
+                seed,
+                () -> {
+                  ran.add(subject.id() + seed);
+                  DetectionOutcome outcome = outcomes[(int) seed - 1];
+                  return ended.apply(
+                      new Trial(
+                          subject.id(),
+                          Mode.DIRECTED,
+                          seed,
+                          digest,
+                          outcome,
+                          List.of(),
+                          1,
+                          2,
+                          "run"));
+                }),
+        new Testbed(
+            new Output() {
+              @Override
+              public void say(String line) {}
+
+              @Override
+              public void result(String text) {}
+            },
+            new Interruption()));
   }
 
   @Test
@@ -191,5 +200,20 @@ class BenchmarkTest {
   void shouldHaveAnOutcomeForEachCase() {
     assertThat(Arrays.stream(DetectionOutcome.values()).map(DetectionOutcome::words))
         .doesNotHaveDuplicates();
+  }
+
+  @Test
+  void shouldNotCountAStoredCatchThatNeededMoreTime() throws Exception {
+    blind("a", 1, DetectionOutcome.CAUGHT);
+
+    assertThat(
+            benchmark("a")
+                .blind(
+                    subject("m", "lost"),
+                    Duration.ofSeconds(30),
+                    (_, _, _, _) -> {
+                      throw new AssertionError();
+                    }))
+        .isEmpty();
   }
 }

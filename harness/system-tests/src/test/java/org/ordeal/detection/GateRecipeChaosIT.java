@@ -42,8 +42,8 @@ class GateRecipeChaosIT {
     Files.writeString(
         policy, "notes: [load-short]\npromises:\n" + promise.replace("trials: 3", "trials: 1"));
 
-    assertThat(ordeal(1, recipe.get(1))).contains("  ordeal run durability");
-    assertThat(ordeal(0, run)).contains("1 command to go", "The gate is open");
+    assertThat(ordeal(1, recipe.get(1))).contains("  run of durability");
+    assertThat(ordeal(0, run)).contains("1 to go", "The gate is open");
     assertThat(ordeal(0, run)).doesNotContain("to go");
     // The mutant is compiled first, and the whole policy takes too long for every build.
     if ("full".equals(System.getProperty("ordeal.scenarios"))) {

@@ -3,7 +3,7 @@ package org.ordeal.campaigns.events;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import org.ordeal.campaigns.Trials;
+import org.ordeal.campaigns.Testbed;
 import org.ordeal.history.Results.KnownDefect;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.EnvironmentException;
@@ -66,7 +66,7 @@ public enum Event {
         ScheduleFile.builtIn("events/" + this + (this == CUT_OFF && alone ? "-alone" : ""));
     RunSpec.Faults faults =
         RunSpec.Faults.of(script, cluster.faults().recovery(), RunSpec.Pace.EAGER);
-    return Trials.plan(cluster.withFaults(faults).withTime(LOAD));
+    return Testbed.plan(cluster.withFaults(faults).withTime(LOAD));
   }
 
   /** Returns the name on the command line, such as {@code cut-off}. */

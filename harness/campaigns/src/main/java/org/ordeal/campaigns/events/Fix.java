@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.ordeal.campaigns.Trials;
+import org.ordeal.campaigns.Testbed;
 import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Topology;
@@ -37,7 +37,7 @@ public record Fix(Map<String, String> settings) {
   public static Fix of(RunSpec cluster, List<EventResult> results) {
     Set<Event> unsafe = EnumSet.noneOf(Event.class);
     results.stream().filter(EventResult::unsafe).forEach(result -> unsafe.add(result.event()));
-    RunPlan plan = Trials.plan(cluster);
+    RunPlan plan = Testbed.plan(cluster);
     List<Map<String, String>> steps = steps(plan);
     long best = join(steps).promised(cluster, unsafe);
     for (Map<String, String> step : List.copyOf(steps)) {

@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.campaigns.events.EventResult.Outcome;
-import org.ordeal.campaigns.events.EventTrials.Tested;
+import org.ordeal.campaigns.events.EventSuite.Tested;
 import org.ordeal.campaigns.gate.Gate;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.store.RunCost;

@@ -133,14 +133,13 @@ record ConformanceDemand(Scope scope, List<String> areas) implements Demand {
                 .anyMatch(each -> each.value().matches("(awaited|outcome)\\b.*")));
   }
 
-  /** Returns the command for the areas in which a case is lacking. */
+  /** Returns the work for the areas in which a case is lacking. */
   private Optional<Work> ask(Tested build, int number, Predicate<ConformanceCase> lacks) {
     List<String> open =
         cases(build).stream().filter(lacks).map(ConformanceCase::area).distinct().toList();
-    List<String> words =
-        open.equals(ConformanceSuite.areaNames())
-            ? List.of("conformance")
-            : List.of("conformance", "--area", String.join(",", open));
-    return open.isEmpty() ? Optional.empty() : Optional.of(build.work(number, words));
+
+    return open.isEmpty()
+        ? Optional.empty()
+        : Optional.of(build.work(number, new Work.OfConformance(open)));
   }
 }

@@ -3,6 +3,7 @@ package org.ordeal.campaigns.gate;
 import java.util.List;
 import org.ordeal.campaigns.gate.Gate.Finding;
 import org.ordeal.history.Verdict;
+import org.ordeal.model.run.RunSpec;
 import org.ordeal.verdict.Judge;
 
 /**
@@ -26,8 +27,8 @@ record ControlDemand(Scope scope, long runs, long lost) implements RunDemand {
   }
 
   @Override
-  public List<String> arguments() {
-    return scope.run(3, List.of());
+  public RunSpec spec() {
+    return scope.run(3);
   }
 
   @Override

@@ -16,9 +16,9 @@ interface Demand {
   List<Finding> review(Tested release, Tested baseline);
 
   /**
-   * Returns the commands that make what the release or its baseline lacks.
+   * Returns the results that the release or its baseline lacks.
    *
-   * @param number of the first command
+   * @param number of the first of them
    * @param hopeless whether a failure closes the gate, so that further tries are in vain
    */
   List<Work> lacking(int number, Tested release, Tested baseline, boolean hopeless);

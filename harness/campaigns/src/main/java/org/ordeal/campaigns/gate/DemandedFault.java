@@ -64,15 +64,13 @@ record DemandedFault(String name, @Nullable FaultTarget target, Map<String, Obje
     return equals(MIXED);
   }
 
-  /**
-   * Returns the word for {@code --faults}: without a target, the leader if the fault can hit it.
-   */
-  String request() {
+  /** Returns the request for a run: without a target, the leader if the fault can hit it. */
+  FaultRequest request() {
     boolean leader =
         target == null
             && !isMixed()
             && FaultCatalogue.ofClassPath().named(name).targets().contains(FaultTarget.LEADER);
-    return new FaultRequest(name, leader ? FaultTarget.LEADER : target, attributes).toString();
+    return new FaultRequest(name, leader ? FaultTarget.LEADER : target, attributes);
   }
 
   private boolean names(FaultRecord fault) {

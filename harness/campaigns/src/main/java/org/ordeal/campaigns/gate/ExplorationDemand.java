@@ -1,12 +1,15 @@
 package org.ordeal.campaigns.gate;
 
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.ordeal.campaigns.gate.Gate.Finding;
 import org.ordeal.explore.results.ExplorationResults;
 import org.ordeal.history.Verdict;
+import org.ordeal.model.configuration.Configuration;
+import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Requirement;
+import org.ordeal.model.configuration.Topology;
 
 /**
  * Crash images that one exploration must have tried. Images resemble each other, so those of
@@ -49,9 +52,12 @@ record ExplorationDemand(Scope scope, long images) implements Demand {
     if (most(release) >= images || tries > (hopeless ? 0 : 2)) {
       return List.of();
     }
-    List<String> words = new ArrayList<>(List.of("explore"));
-    words.addAll(scope.options());
-    words.addAll(List.of("--time", (Math.max(10, images / SLOW) << tries) + "s", "--seed", "1"));
-    return List.of(release.work(number, words));
+    Configuration group =
+        new Configuration(
+            scope.topology().orElse(Topology.SINGLE),
+            scope.flush().orElse(Flush.SYNC),
+            scope.properties());
+    Duration time = Duration.ofSeconds(Math.max(10, images / SLOW) << tries);
+    return List.of(release.work(number, new Work.OfExploration(group, time)));
   }
 }

@@ -19,24 +19,30 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.campaigns.Campaign;
+import org.ordeal.campaigns.Shard;
+import org.ordeal.campaigns.Testbed;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.cluster.Systems;
 import org.ordeal.cluster.systems.Digests;
 import org.ordeal.history.Results;
+import org.ordeal.history.Verdict;
 import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.RunInfo;
 import org.ordeal.model.store.RunDirectory;
+import org.ordeal.runner.run.Invocation;
 import org.ordeal.verdict.Judge;
 
 /** Checks stored results against a policy. Judges each run once. Not thread-safe. */
 public final class Gate {
-  /** The name in commands where nothing tells the system. */
+  /** The name in lacking work where nothing tells the system. */
   private static final String ANY_SYSTEM = "SYSTEM";
 
   /**
@@ -64,7 +70,7 @@ public final class Gate {
    * @param leftOut the builds whose runs were left out
    * @param comparedWith the builds of the baseline
    * @param findings what stands against builds and single runs, then every demand
-   * @param lacking the commands that make what is missing, in the order in which to run them
+   * @param lacking the missing results, in the order in which to make them
    */
   public record Decision(
       String policy,
@@ -205,6 +211,27 @@ public final class Gate {
             .toList(),
         List.copyOf(findings),
         List.copyOf(lacking));
+  }
+
+  /**
+   * Makes lacking results until none is left that could help. The stored results tell which are
+   * done, so no job counts as conclusive by itself.
+   *
+   * @param decision decides anew on the store of the invocation
+   * @throws InterruptedException where the user asked to stop
+   */
+  public static void complete(
+      Supplier<Decision> decision, Shard share, Testbed testbed, Invocation invocation)
+      throws InterruptedException {
+    new Campaign<Verdict>(testbed, _ -> false)
+        .retrying()
+        .sharded(share)
+        .run(
+            _ ->
+                decision.get().lacking().stream()
+                    .map(work -> work.job(testbed, invocation))
+                    .toList());
+    testbed.stopIfAsked();
   }
 
   /** Returns the build that a demand on a system is judged by. */

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -17,6 +16,7 @@ import org.ordeal.campaigns.Binomial;
 import org.ordeal.campaigns.gate.Gate.Finding;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.configuration.Topology;
+import org.ordeal.model.run.RunSpec;
 
 /**
  * A promise that must have been at stake often enough, and have held.
@@ -100,14 +100,15 @@ record PromiseDemand(
 
   /** Hardens the cluster unless the policy has settings of its own, or it would promise nothing. */
   @Override
-  public List<String> arguments() {
-    List<String> more = new ArrayList<>();
-    nodes.ifPresent(size -> more.addAll(List.of("--nodes", size.toString())));
-    Set<String> hardening = scope.topology().map(t -> t.hardened().keySet()).orElse(Set.of());
-    if (!hardening.isEmpty() && Collections.disjoint(hardening, scope.properties().keySet())) {
-      more.add("--hardened");
+  public RunSpec spec() {
+    RunSpec run = scope.run(trialsOfARun());
+    Map<String, String> hardening = run.cluster().topology().hardened();
+    Map<String, String> properties = new TreeMap<>(scope.properties());
+    if (Collections.disjoint(hardening.keySet(), properties.keySet())) {
+      properties.putAll(hardening);
     }
-    return scope.run(trialsOfARun(), more);
+    Integer size = nodes.map(count -> Math.clamp(count, 1, Integer.MAX_VALUE)).orElse(null);
+    return run.withCluster(run.cluster().withNodes(size).withProperties(properties));
   }
 
   @Override

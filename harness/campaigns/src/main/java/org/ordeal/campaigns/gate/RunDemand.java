@@ -2,20 +2,20 @@ package org.ordeal.campaigns.gate;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.ordeal.history.Verdict;
+import org.ordeal.model.run.RunSpec;
 
 /**
- * A demand for runs. Its commands differ only in their seeds, 1, 2 and so on: every machine plans
- * the same commands, and the stored runs tell which are done.
+ * A demand for runs. Its specifications differ only in their seeds, 1, 2 and so on: every machine
+ * plans the same specifications, and the stored runs tell which are done.
  */
 interface RunDemand extends Demand {
 
   /** Returns the number of runs that meet the demand if each fault is a trial. */
   int planned();
 
-  /** Returns the arguments of a run, without its seed. */
-  List<String> arguments();
+  /** Returns the specification of a run, for whichever system and seed. */
+  RunSpec spec();
 
   /** Returns the least number of runs that must be added to some runs in the scope. */
   long missing(List<JudgedRun> runs);
@@ -40,17 +40,16 @@ interface RunDemand extends Demand {
     List<Work> work = new ArrayList<>();
     // Not every fault is a trial, but a demand that no run can meet must come to an end.
     for (int seed = 1; seed <= 2 * planned() + 2; seed++) {
-      List<String> arguments =
-          Stream.concat(arguments().stream(), Stream.of("--seed", String.valueOf(seed))).toList();
-      boolean ran = release.ran(arguments);
+      RunSpec spec = spec().withSeed(seed);
+      boolean ran = release.ran(spec);
       boolean needed = !ran && missing > 0 && (!hopeless || seed <= planned());
       List<Work> pair = new ArrayList<>();
-      if (needed || release.mustRepeat(arguments)) {
-        pair.add(release.work(number + seed - 1, arguments));
+      if (needed || release.mustRepeat(spec)) {
+        pair.add(release.work(number + seed - 1, new Work.OfRun(spec)));
         missing--;
       }
-      if (compared && (ran || needed) && !baseline.ran(arguments)) {
-        pair.add(baseline.work(number + seed - 1, arguments));
+      if (compared && (ran || needed) && !baseline.ran(spec)) {
+        pair.add(baseline.work(number + seed - 1, new Work.OfRun(spec)));
       }
       // In turns, so that neither always has the machine in the state that the other left.
       work.addAll(seed % 2 == 0 ? pair.reversed() : pair);

@@ -2,7 +2,7 @@ package org.ordeal.campaigns.gate;
 
 import static org.ordeal.campaigns.gate.PolicyEntry.among;
 
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -20,6 +20,8 @@ import org.ordeal.model.configuration.Secrets;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.RunInfo;
+import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.store.SpecFile;
 import org.ordeal.workloads.Workload;
 import org.ordeal.workloads.Workloads;
 
@@ -89,30 +91,26 @@ record Scope(
         && faults.stream().allMatch(fault -> fault.isOf(run));
   }
 
-  /** Returns the options of a command for this scope, but for workload, faults and system. */
-  List<String> options() {
-    List<String> words = new ArrayList<>();
-    topology.ifPresent(value -> words.addAll(List.of("--topology", value.toString())));
-    flush.ifPresent(value -> words.addAll(List.of("--flush", value.toString())));
-    runtime.ifPresent(value -> words.addAll(List.of("--runtime", value)));
-    rate.ifPresent(value -> words.addAll(List.of("--rate", value.toString())));
-    properties.forEach((name, value) -> words.addAll(List.of("--property", name + "=" + value)));
-    return words;
-  }
-
-  /** Returns the arguments of a run that injects each fault a number of times. */
-  List<String> run(long times, List<String> more) {
+  /**
+   * Returns a run in this scope that injects each fault a number of times; mixed faults if it names
+   * none.
+   */
+  RunSpec run(long times) {
     boolean mixed = faults.stream().anyMatch(DemandedFault::isMixed);
-    List<String> words =
-        new ArrayList<>(List.of("run", workload.orElse(mixed ? "application" : "durability")));
-    words.addAll(options());
-    words.addAll(more);
-    faults.forEach(fault -> words.addAll(List.of("--faults", fault.request())));
-    words.addAll(
-        mixed || faults.isEmpty()
-            ? List.of("--time", mixed ? "120s" : "30s")
-            : List.of("--rounds", String.valueOf(times * faults.size())));
-    return words;
+    RunSpec usual = SpecFile.defaults();
+    RunSpec.Cluster cluster =
+        RunSpec.Cluster.of(
+            topology.orElse(usual.cluster().topology()), flush.orElse(usual.cluster().flush()));
+    RunSpec run =
+        RunSpec.of(workload.orElse(mixed ? "application" : "durability"))
+            .withCluster(
+                cluster.withRuntime(runtime.orElse(cluster.runtime())).withProperties(properties))
+            .withRate(
+                rate.map(perSecond -> Math.clamp(perSecond, 1, Integer.MAX_VALUE)).orElse(null));
+    return faults.stream().allMatch(DemandedFault::isMixed)
+        ? run.withFaults(usual.faults()).withTime(Duration.ofSeconds(mixed ? 120 : 30))
+        : run.withFaults(faults.stream().map(DemandedFault::request).toList(), run.load().time())
+            .withRounds(Math.clamp(times * faults.size(), 1, Integer.MAX_VALUE));
   }
 
   /** Returns a finding about a key of the demand. */

@@ -1,39 +1,35 @@
 package org.ordeal.campaigns.gate;
 
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.ordeal.history.Schedule;
 import org.ordeal.model.run.FaultRequest;
 import org.ordeal.model.run.RunInfo;
+import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.store.SpecFile;
 
 /** A run directory, and what was run in it. The gate never reads its {@code results.json}. */
 record StoredRun(Path path, RunInfo info) {
 
-  /** Returns the arguments of its command, as {@link Work#arguments} has them. */
-  List<String> arguments() {
-    List<String> words = new ArrayList<>(info.origin().command().stream().skip(1).toList());
-    for (String option : List.of("--system", "--store")) {
-      int at = words.indexOf(option);
-      if (at >= 0 && at + 1 < words.size()) {
-        words.subList(at, at + 2).clear();
-      }
-    }
-    return words;
+  /** Returns the specification that was asked for; the run's own if it belongs to no single job. */
+  RunInfo.JobLink job() {
+    RunSpec own = info.spec();
+    // Where a schedule decides, the stored length is a measurement; so is the rate of a full load.
+    own = own.faults().schedule() == null ? own : own.withTime(Duration.ZERO);
+    own = info.setup().carriedPerSecond() == null ? own : own.withRate(null);
+    RunInfo.JobLink job = info.origin().job();
+    return job != null ? job : new RunInfo.JobLink(SpecFile.digest(own), false);
   }
 
   /**
-   * Returns whether this run is a later try of another one. The cluster that takes over the last
-   * rounds of a series has the same command, but fewer faults; so may the runs of a campaign, but
-   * they are of other kinds.
+   * Returns whether this run is a later try of another one. A cluster that takes over only the last
+   * rounds is none.
    */
   boolean repeats(StoredRun other) {
     return info.systemDigest().equals(other.info.systemDigest())
-        && arguments().equals(other.arguments())
-        && kind().equals(other.kind())
-        && info.seed() == other.info.seed()
-        && planned().size() >= other.planned().size()
+        && job().equals(new RunInfo.JobLink(other.job().digest(), false))
         && info.origin().startedAt().compareTo(other.info.origin().startedAt()) > 0;
   }
 

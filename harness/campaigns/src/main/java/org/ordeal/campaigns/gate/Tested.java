@@ -12,8 +12,9 @@ import org.ordeal.cluster.systems.Digests;
 import org.ordeal.explore.results.ExplorationResults;
 import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
-import org.ordeal.model.configuration.Secrets;
+import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.store.RunDirectory;
+import org.ordeal.model.store.SpecFile;
 import org.ordeal.reports.ConformanceReport;
 
 /**
@@ -70,24 +71,25 @@ record Tested(
     return runs.stream().filter(scope::contains).toList();
   }
 
-  /** Returns whether another build can excuse failures of this one: it cannot excuse itself. */
+  /** Returns whether another build can waive failures of this one: it cannot waive its own. */
   boolean differsFrom(Tested other) {
     return Digests.identifies(other.build.digest()) && !other.build.digest().equals(build.digest());
   }
 
-  Work work(int number, List<String> arguments) {
-    return new Work(number, arguments, build.system(), baseline);
+  Work work(int number, Work.WorkSpec spec) {
+    return new Work(number, spec, build.system(), baseline);
   }
 
-  /** Returns whether a command was run and has left a run without a verdict. */
-  boolean mustRepeat(List<String> arguments) {
-    return unsettled.stream().anyMatch(run -> run.arguments().equals(Secrets.hidden(arguments)));
+  /** Returns whether a specification was run and has left a run without a verdict. */
+  boolean mustRepeat(RunSpec spec) {
+    String digest = SpecFile.digest(spec);
+    return unsettled.stream().anyMatch(run -> run.job().digest().equals(digest));
   }
 
-  /** Returns whether a command was run to a verdict. */
-  boolean ran(List<String> arguments) {
-    return !mustRepeat(arguments)
-        && runs.stream()
-            .anyMatch(run -> run.stored().arguments().equals(Secrets.hidden(arguments)));
+  /** Returns whether a specification was run to a verdict. */
+  boolean ran(RunSpec spec) {
+    String digest = SpecFile.digest(spec);
+    return !mustRepeat(spec)
+        && runs.stream().anyMatch(run -> run.stored().job().digest().equals(digest));
   }
 }

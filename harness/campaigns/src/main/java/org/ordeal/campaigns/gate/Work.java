@@ -1,33 +1,131 @@
 package org.ordeal.campaigns.gate;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.ordeal.campaigns.reproduce.ShellWords;
-import org.ordeal.model.configuration.Secrets;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.campaigns.ConformanceSession;
+import org.ordeal.campaigns.Job;
+import org.ordeal.campaigns.Testbed;
+import org.ordeal.conformance.ConformanceSuite;
+import org.ordeal.explore.Exploration;
+import org.ordeal.explore.results.ExplorationSpec;
+import org.ordeal.history.Verdict;
+import org.ordeal.model.configuration.Configuration;
+import org.ordeal.model.configuration.Requirement;
+import org.ordeal.model.failure.EnvironmentException;
+import org.ordeal.model.failure.UsageException;
+import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.store.SpecFile;
+import org.ordeal.runner.run.Invocation;
 
 /**
- * A command that makes results which a policy lacks.
+ * A result that a policy lacks. Immutable.
  *
  * @param number chooses the {@link org.ordeal.campaigns.Shard}; it does not depend on what is done
- * @param arguments of {@code ordeal}, without {@code --system} and {@code --store}
  * @param baseline whether the system is the baseline, whose results are kept apart
+ * @param spec may have secrets, and so is no part of the decision's JSON
  */
-public record Work(int number, List<String> arguments, String system, boolean baseline) {
+public record Work(int number, @JsonIgnore WorkSpec spec, String system, boolean baseline) {
 
-  /** Returns all arguments of {@code ordeal}. */
-  public List<String> into(Path store) {
-    Path directory = baseline ? store.resolve(Store.BASELINE) : store;
-    return Stream.concat(
-            arguments.stream(), Stream.of("--system", system, "--store", directory.toString()))
-        .toList();
+  /** The specification of a result, for whichever system. */
+  public sealed interface WorkSpec {}
+
+  /** A run. */
+  record OfRun(RunSpec run) implements WorkSpec {}
+
+  /** An exploration with the seed 1. */
+  record OfExploration(Configuration configuration, Duration time) implements WorkSpec {}
+
+  /** The conformance cases of some areas. */
+  record OfConformance(List<String> areas) implements WorkSpec {}
+
+  /**
+   * Returns the specification for {@code ordeal run --spec}, without secrets; null unless the work
+   * is a run.
+   */
+  @JsonProperty
+  public @Nullable RunSpec run() {
+    return spec instanceof OfRun(RunSpec run)
+        ? SpecFile.withoutSecrets(run.withSystem(system))
+        : null;
   }
 
-  /** Returns the command for a shell, without secrets. */
-  public String command(Path store) {
-    return Secrets.hidden(into(store)).stream()
-        .map(ShellWords::quoted)
-        .collect(Collectors.joining(" ", "ordeal ", ""));
+  /** Returns the work in one line, without secrets. */
+  @JsonProperty("description")
+  public String describe() {
+    return (baseline ? "baseline: " : "")
+        + switch (spec) {
+          case OfRun(RunSpec run) -> "run of " + run.withSystem(system).describe();
+          case OfExploration(Configuration group, Duration time) ->
+              "exploration of %s, %s, %s, %d s"
+                  .formatted(system, group.topology(), group.flush(), time.toSeconds());
+          case OfConformance(List<String> areas) ->
+              "conformance of %s, %s"
+                  .formatted(
+                      system,
+                      areas.equals(ConformanceSuite.areaNames())
+                          ? "all areas"
+                          : String.join(", ", areas));
+        };
+  }
+
+  /** Returns whether the work cannot be done without fault disks. */
+  public boolean needsFaultDisks() {
+    return spec instanceof OfExploration
+        || (spec instanceof OfRun(RunSpec run) && Testbed.needsFaultDisks(run.faults().requests()));
+  }
+
+  /** Returns the job that stores the result where the gate looks for it. */
+  Job<Verdict> job(Testbed testbed, Invocation gate) {
+    Path store = baseline ? gate.store().resolve(Store.BASELINE) : gate.store();
+    Job<Verdict> job =
+        spec instanceof OfRun(RunSpec run)
+            ? Job.ofRun(
+                describe(),
+                run.withSystem(system),
+                new Invocation(gate.command(), store),
+                made -> log(testbed, made.results().verdict(), made.run().directory().path()))
+            : Job.of(describe(), spec, () -> testbed.interrupting(() -> make(testbed, store)));
+    return job.numbered(number);
+  }
+
+  private Verdict make(Testbed testbed, Path store) throws InterruptedException {
+    try {
+      if (spec instanceof OfExploration(Configuration group, Duration time)) {
+        var request =
+            new ExplorationSpec(
+                system,
+                group,
+                Exploration.defaultMetadata(system),
+                Requirement.DOCUMENTED,
+                time,
+                1);
+        Exploration exploration = new Exploration(request, store, true, testbed.progress());
+        return log(testbed, exploration.run(null, List.of()).verdict(), exploration.directory());
+      }
+      ConformanceSuite suite = ConformanceSuite.of(((OfConformance) spec).areas);
+      ConformanceSession session = new ConformanceSession(testbed, system, Map.of(), null);
+      Optional<String> impossible = session.impossibleAreas(suite);
+      if (impossible.isPresent()) {
+        throw new UsageException(impossible.get());
+      }
+      Path directory = ConformanceSession.directoryIn(store.resolve("conformance"));
+      var report =
+          session.compare(suite, directory, false, each -> testbed.output().say(each.text()));
+      return log(testbed, report.verdict(), report.write(directory));
+    } catch (IOException e) {
+      throw new EnvironmentException("The %s broke off: %s".formatted(describe(), e), e);
+    }
+  }
+
+  private static Verdict log(Testbed testbed, Verdict verdict, Path result) {
+    testbed.output().say(verdict.label() + ": " + result);
+    return verdict;
   }
 }

@@ -2,9 +2,7 @@ package org.ordeal.campaigns.matrix;
 
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
-import org.ordeal.faults.FaultRegistry;
-import org.ordeal.faults.FaultRequirement;
+import org.ordeal.campaigns.Testbed;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.run.FaultRequest;
@@ -38,29 +36,7 @@ public record MatrixCell(Topology topology, Flush flush, String fault) {
 
   /** Returns whether its brokers run on fault disks. */
   public boolean needsFaultDisks() {
-    return FaultRequest.parse(words()).stream()
-        .anyMatch(
-            request ->
-                FaultRegistry.all().stream()
-                    .filter(known -> known.name().equals(request.fault()))
-                    .anyMatch(
-                        known ->
-                            known.needs(request.attributes()).contains(FaultRequirement.DISK)));
-  }
-
-  /** Returns a file name for a seed of this cell in a configuration, and for no other run. */
-  String fileName(String configuration, long seed) {
-    // Attributes may have characters that are unsafe in file names; the hash covers them.
-    String hash = fault.matches("[a-z0-9:+-]*") ? "" : "-%08x".formatted(fault.hashCode());
-    return "%s-%s-%s%s-%d-%08x.json"
-        .formatted(
-            topology,
-            flush,
-            fault.replaceAll("[^a-z0-9]+", "-"),
-            hash,
-            seed,
-            configuration.hashCode())
-        .toLowerCase(Locale.ROOT);
+    return Testbed.needsFaultDisks(FaultRequest.parse(words()));
   }
 
   @Override

@@ -8,10 +8,16 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.campaigns.ResultJournal;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.UsageException;
@@ -33,12 +39,9 @@ public record MatrixDirectory(Path path) {
     return path.resolve("plan-%08x.json".formatted(configuration.hashCode()));
   }
 
-  private Path entriesDirectory() {
-    return path.resolve("entries");
-  }
-
-  private Path file(MatrixRun run, String configuration) {
-    return entriesDirectory().resolve(run.cell().fileName(configuration, run.seed()));
+  /** Returns the journal of the entries, for the runs of a configuration. */
+  ResultJournal<MatrixEntry> journal(String configuration) {
+    return new ResultJournal<>(path.resolve("entries"), MatrixEntry.class, configuration);
   }
 
   /**
@@ -150,17 +153,6 @@ public record MatrixDirectory(Path path) {
     Documents.save(planFile(), plan);
   }
 
-  /** Returns the result of a run; empty where it was not executed in this configuration. */
-  Optional<MatrixEntry> entry(MatrixRun run, String configuration) {
-    return read(file(run, configuration), MatrixEntry.class)
-        .filter(entry -> configuration.equals(entry.configuration()));
-  }
-
-  /** Adds an entry, in place of one of the same run in the same configuration. */
-  void put(MatrixEntry entry) {
-    Documents.save(file(entry.of(), entry.configuration()), entry);
-  }
-
   private EnvironmentException unwritable(IOException cause) {
     return new EnvironmentException(
         "The matrix cannot be written to %s: %s.".formatted(path, cause.getMessage()), cause);
@@ -168,25 +160,26 @@ public record MatrixDirectory(Path path) {
 
   /** Returns the entries of a plan's share, in the plan's order. */
   List<MatrixEntry> entries(MatrixPlan plan) {
-    return plan.share().stream().flatMap(run -> entry(run, plan.configuration()).stream()).toList();
+    Map<MatrixRun, MatrixEntry> own =
+        allEntries().stream()
+            .filter(entry -> entry.configuration().equals(plan.configuration()))
+            .collect(Collectors.toMap(MatrixEntry::of, entry -> entry));
+    return plan.share().stream().map(own::get).filter(Objects::nonNull).toList();
   }
 
-  /** Returns its entries of whichever configuration, in order of their file names. */
+  /**
+   * Returns the entry that counts for each run of each configuration; see {@link
+   * MatrixEntry#BY_WEIGHT}.
+   */
   List<MatrixEntry> allEntries() {
-    if (!Files.isDirectory(entriesDirectory())) {
-      return List.of();
+    Map<List<Object>, MatrixEntry> worst = new LinkedHashMap<>();
+    for (MatrixEntry entry : journal("").all().values()) {
+      worst.merge(
+          List.of(entry.configuration(), entry.of()),
+          entry,
+          BinaryOperator.maxBy(MatrixEntry.BY_WEIGHT));
     }
-    try (Stream<Path> files = Files.list(entriesDirectory())) {
-      return files
-          .filter(file -> file.toString().endsWith(".json"))
-          .sorted()
-          .map(file -> Documents.read(file, MatrixEntry.class))
-          .toList();
-    } catch (IOException unreadable) {
-      throw new UsageException(
-          "%s cannot be read: %s.".formatted(entriesDirectory(), unreadable.getMessage()),
-          unreadable);
-    }
+    return List.copyOf(worst.values());
   }
 
   /** Returns the run directories of the entries, without superseded and interrupted runs. */

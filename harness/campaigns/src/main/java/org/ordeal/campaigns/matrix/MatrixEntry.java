@@ -1,6 +1,7 @@
 package org.ordeal.campaigns.matrix;
 
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.Verdict;
@@ -24,7 +25,6 @@ import org.ordeal.model.store.RunCost;
  * @param unrecovered how many nodes and groups did not come back
  * @param run the run's directory, relative to the matrix's; null where there is none
  * @param cost what the configuration costs; null where it was not run
- * @param failedOver whether another broker became leader; null where none can, or it is not known
  * @param findings the ids of the known findings among its failures, and {@code new} for any other
  */
 public record MatrixEntry(
@@ -42,8 +42,17 @@ public record MatrixEntry(
     int unrecovered,
     @Nullable String run,
     @Nullable RunCost cost,
-    @Nullable Boolean failedOver,
     List<String> findings) {
+
+  /**
+   * Orders the entries of one run. A failure outweighs a pass, and a pass an inconclusive run;
+   * among equal verdicts, more unrecovered nodes are worse, then more lost messages.
+   */
+  static final Comparator<MatrixEntry> BY_WEIGHT =
+      Comparator.comparing(MatrixEntry::conclusive)
+          .thenComparing(MatrixEntry::verdict, Comparator.nullsFirst(Comparator.naturalOrder()))
+          .thenComparingInt(MatrixEntry::unrecovered)
+          .thenComparingLong(MatrixEntry::lost);
 
   public MatrixEntry {
     findings = findings == null ? List.of() : List.copyOf(findings);
@@ -64,7 +73,6 @@ public record MatrixEntry(
         0,
         null,
         0,
-        null,
         null,
         null,
         List.of());
@@ -99,7 +107,6 @@ public record MatrixEntry(
         unrecovered,
         path,
         cost,
-        failedOver,
         findings);
   }
 

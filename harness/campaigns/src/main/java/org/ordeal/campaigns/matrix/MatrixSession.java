@@ -6,8 +6,13 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
-import org.ordeal.campaigns.Output;
+import java.util.function.Function;
+import org.ordeal.campaigns.Campaign;
+import org.ordeal.campaigns.Job;
+import org.ordeal.campaigns.Shard;
+import org.ordeal.campaigns.Testbed;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.failure.OrdealException;
@@ -21,7 +26,10 @@ import org.ordeal.reports.MatrixReport;
  * @param startedAt wall-clock time of the call
  */
 public record MatrixSession(
-    Output output, MatrixDirectory matrix, boolean json, Instant startedAt) {
+    Testbed testbed, MatrixDirectory matrix, boolean json, Instant startedAt) {
+
+  /** Maximum number of runs that share a cluster: their entries are written when it has ended. */
+  private static final int MAX_ROUNDS = 12;
 
   /**
    * Executes the planned runs that have no entry yet. The report is always written, so that a
@@ -29,29 +37,60 @@ public record MatrixSession(
    *
    * @param parallel runs at once
    */
-  public ExitCode run(Matrix.Trial trial, MatrixPlan wanted, int parallel) {
+  public ExitCode run(Function<MatrixRun, Job<MatrixEntry>> jobs, MatrixPlan wanted, int parallel) {
     try (MatrixDirectory.DirectoryLock _ = matrix.hold()) {
       // A harness that is killed must not leave a stale report behind.
       matrix.removeReport();
       try {
-        new Matrix(matrix, trial, output::say).run(wanted, parallel);
+        execute(jobs, wanted, parallel);
       } catch (InterruptedException brokenOff) {
         return report() == ExitCode.BROKEN ? ExitCode.BROKEN : ExitCode.INCONCLUSIVE;
       } catch (RuntimeException | Error failed) {
         if (reportAfter(failed) != ExitCode.BROKEN) {
           throw failed;
         }
-        output.say("A promise was broken before the matrix was interrupted: " + sentence(failed));
+        testbed
+            .output()
+            .say("A promise was broken before the matrix was interrupted: " + sentence(failed));
         return ExitCode.BROKEN;
       }
       return report();
     }
   }
 
+  /**
+   * Earlier planned runs of the same configuration stay in the plan. An inconclusive run is
+   * repeated only when the matrix is called again: some cells are inconclusive every time.
+   */
+  void execute(Function<MatrixRun, Job<MatrixEntry>> jobs, MatrixPlan wanted, int parallel)
+      throws InterruptedException {
+    MatrixPlan before = matrix.plan().orElse(wanted);
+    if (!before.measuresAs(wanted)) {
+      testbed
+          .output()
+          .say(
+              "%s holds entries of another configuration (%s): they do not count, and stay."
+                  .formatted(matrix.path(), before.configuration()));
+    }
+    MatrixPlan plan = matrix.add(wanted);
+    // Cell by cell, so that the faults that may end a cluster come late.
+    List<MatrixCell> cells = plan.runs().stream().map(MatrixRun::cell).distinct().toList();
+    new Campaign<>(testbed, MatrixEntry::conclusive)
+        .resuming(matrix.journal(plan.configuration()))
+        .sharded(new Shard(plan.shard(), plan.shards()))
+        .parallel(parallel)
+        .sharingClusters(MAX_ROUNDS, Campaign::mayShare)
+        .run(
+            wanted.runs().stream()
+                .sorted(Comparator.comparingInt(run -> cells.indexOf(run.cell())))
+                .map(run -> jobs.apply(run).numbered(plan.runs().indexOf(run)))
+                .toList());
+  }
+
   /** Puts the entries of other directories into this one. */
   public ExitCode merge(List<Path> sources) {
     // Check first: locking the directory creates it.
-    MatrixMerge.check(matrix, sources);
+    var _ = MatrixMerge.plan(matrix, sources);
     try (MatrixDirectory.DirectoryLock _ = matrix.hold()) {
       MatrixMerge.into(matrix, sources);
       return report();
@@ -97,27 +136,31 @@ public record MatrixSession(
     for (MatrixReport.Row row : report.rows()) {
       for (int i = 0; i < row.cells().size(); i++) {
         MatrixReport.Cell cell = row.cells().get(i);
-        output.say(
-            "%-13s %-6s %-28s %s (documented: %s); runs %d, acknowledged %d, lost %d in %d runs (bound %.2f) %s"
-                .formatted(
-                    row.topology(),
-                    row.flush(),
-                    report.faults().get(i),
-                    cell.outcome().words(),
-                    cell.promise().words(),
-                    cell.runs(),
-                    cell.acknowledged(),
-                    cell.lost(),
-                    cell.runsWithLoss(),
-                    cell.lossRateUpperBound(),
-                    cell.note()));
+        testbed
+            .output()
+            .say(
+                "%-13s %-6s %-28s %s (documented: %s); runs %d, acknowledged %d, lost %d in %d runs (bound %.2f) %s"
+                    .formatted(
+                        row.topology(),
+                        row.flush(),
+                        report.faults().get(i),
+                        cell.outcome().words(),
+                        cell.promise().words(),
+                        cell.runs(),
+                        cell.acknowledged(),
+                        cell.lost(),
+                        cell.runsWithLoss(),
+                        cell.lossRateUpperBound(),
+                        cell.note()));
       }
     }
 
-    output.result(
-        json
-            ? Files.readString(matrix.path().resolve("matrix.json")).stripTrailing()
-            : "matrix " + matrix.path().resolve("matrix.html"));
+    testbed
+        .output()
+        .result(
+            json
+                ? Files.readString(matrix.path().resolve("matrix.json")).stripTrailing()
+                : "matrix " + matrix.path().resolve("matrix.html"));
     return ExitCode.of(report.verdict());
   }
 }

@@ -1,7 +1,7 @@
 package org.ordeal.campaigns.reproduce;
 
 import java.util.function.Predicate;
-import org.ordeal.campaigns.Trials;
+import org.ordeal.campaigns.Campaign;
 import org.ordeal.campaigns.reproduce.Reproducer.Attempt;
 import org.ordeal.campaigns.reproduce.Reproducer.Result;
 import org.ordeal.campaigns.reproduce.Reproducer.Trial;
@@ -21,9 +21,11 @@ final class CountedRuns {
 
   /** Runs a candidate; the result is inconclusive only if that of several runs was. */
   Result run(Candidate candidate) throws InterruptedException {
-    return Trials.untilProven(
-            () -> counted(alone ? trial.alone(candidate) : trial.run(candidate)), Attempt::proves)
-        .result();
+    Result result = Result.INCONCLUSIVE;
+    for (int tries = 0; tries < Campaign.MAX_TRIES && result == Result.INCONCLUSIVE; tries++) {
+      result = counted(alone ? trial.alone(candidate) : trial.run(candidate)).result();
+    }
+    return result;
   }
 
   /** Gives every later run a cluster of its own. */

@@ -1,35 +1,49 @@
 package org.ordeal.campaigns.reproduce;
 
-import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.campaigns.Campaign;
+import org.ordeal.campaigns.ConformanceSession;
+import org.ordeal.campaigns.Job;
 import org.ordeal.campaigns.Output;
-import org.ordeal.campaigns.Trials;
+import org.ordeal.campaigns.Testbed;
 import org.ordeal.campaigns.reproduce.Reproducer.Attempt;
+import org.ordeal.campaigns.reproduce.Reproducer.Result;
 import org.ordeal.cluster.Systems;
+import org.ordeal.conformance.ConformanceSuite;
+import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.ExitCode;
-import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.store.RunDirectory;
+import org.ordeal.reports.ConformanceReport.Case;
+import org.ordeal.reports.ConformanceReport.Outcome;
 import org.ordeal.runner.run.Invocation;
+import org.ordeal.verdict.findings.KnownBug;
 
 /**
  * Runs known bugs on the release that has each and on the one that has not.
  *
  * @param system the only system to run; null for both releases
  * @param times runs of each system
- * @param store where run directories and the track record go
+ * @param invocation its store gets the run directories and the track record
  */
 public record KnownBugRuns(
-    List<KnownBug> bugs, @Nullable String system, int times, Path store, Trials trials) {
+    List<KnownBug> bugs,
+    @Nullable String system,
+    int times,
+    Invocation invocation,
+    Testbed testbed) {
+
+  /** Release whose answers count as right. */
+  private static final String RIGHT = "5.5.0";
 
   /** Returns the exit code of {@code ordeal run --bug}. */
   public ExitCode run() throws InterruptedException {
-    Output output = trials.output();
-    TrackRecord record = TrackRecord.in(store);
+    Output output = testbed.output();
+    TrackRecord record = TrackRecord.in(invocation.store());
     List<ExitCode> codes = new ArrayList<>();
     for (KnownBug bug : bugs) {
       output.say(bug.name() + ": " + bug.summary());
@@ -66,44 +80,71 @@ public record KnownBugRuns(
         : ExitCode.INCONCLUSIVE;
   }
 
-  /** Returns the runs that proved something. */
+  /** Returns the conclusive runs; it gives up after a run that stays inconclusive. */
   private List<Attempt> repeat(KnownBug bug, String on, TrackRecord record)
       throws InterruptedException {
+    List<Job<Attempt>> jobs = job(bug, on).times(times);
     List<Attempt> attempts = new ArrayList<>();
-    Trials.Trial<Attempt> trial = trial(bug, on);
-    while (attempts.size() < times) {
-      Attempt attempt = Trials.untilProven(trial, Attempt::proves);
-      if (!attempt.proves()) {
-        break;
-      }
+    try {
+      new Campaign<>(testbed, Attempt::proves)
+          .retrying()
+          .run(
+              done -> {
+                attempts.addAll(
+                    done.stream().skip(attempts.size()).filter(Attempt::proves).toList());
+                return attempts.size() == done.size() ? jobs : List.of();
+              });
+    } finally { // also after Ctrl-C
       if (bug.systems().contains(on)) {
-        record.add(bug, on, LocalDate.now(ZoneOffset.UTC), attempt);
+        attempts.forEach(attempt -> record.add(bug, on, LocalDate.now(ZoneOffset.UTC), attempt));
       }
-      attempts.add(attempt);
     }
     return attempts;
   }
 
-  private Trials.Trial<Attempt> trial(KnownBug bug, String on) {
-    return switch (bug.symptom()) {
-      case KnownBug.WrongAnswer answer -> {
-        Consumer<String> say = trials.output()::say;
-        AnswerTrials answers =
-            new AnswerTrials(answer, Systems.resolve(on, say), store.resolve("conformance"), say);
-        yield () -> {
-          trials.stopIfAsked();
-          return answers.run();
-        };
-      }
-      case KnownBug.FailedRun run -> {
-        RunSpec spec = run.spec().withSystem(on);
-        Candidate candidate = Candidate.of(Trials.plan(spec));
-        var _ = trials.system(spec); // The download is no part of the first run's time.
-        Invocation invocation = Invocation.of(spec, store.resolve(RunDirectory.KNOWN_BUGS));
-        yield () ->
-            new ClusterTrials(trials, spec, invocation, new Signature(run.anomaly()))
-                .alone(candidate);
-      }
-    };
+  private Job<Attempt> job(KnownBug bug, String on) {
+    var _ =
+        Systems.resolve(
+            on, testbed.output()::say); // The download is no part of the first run's time.
+    KnownBug.WrongAnswer answer = bug.answer();
+    if (answer != null) {
+      return Job.of("", answer, () -> compare(answer, on));
+    }
+    Invocation apart =
+        new Invocation(invocation.command(), invocation.store().resolve(RunDirectory.KNOWN_BUGS));
+    return new Signature(bug.anomaly())
+        .job(Objects.requireNonNull(bug.run()).withSystem(on), apart, testbed.output());
+  }
+
+  private Attempt compare(KnownBug.WrongAnswer bug, String on) throws InterruptedException {
+    long begun = System.nanoTime();
+    Result result = Result.INCONCLUSIVE;
+    try {
+      Case answered =
+          new ConformanceSession(testbed, on, bug.properties(), null)
+              .on(
+                  ConformanceSession.directoryIn(invocation.store().resolve("conformance")),
+                  target ->
+                      ConformanceSuite.ofCases(List.of(bug.id())).run(target, _ -> {}).getFirst());
+      result = result(answered);
+      testbed.output().say((result == Result.FAILED ? "wrong answer: " : "") + answered.text());
+    } catch (EnvironmentException unserved) {
+      testbed.output().say("inconclusive: " + unserved.getMessage());
+    }
+    return new Attempt(result, (System.nanoTime() - begun) / 1e9);
+  }
+
+  /** Returns whether the answers are wrong; those of a case that could not be run prove nothing. */
+  static Result result(Case answered) {
+    if (answered.comparison().outcome() == Outcome.UNSTEADY) {
+      return Result.INCONCLUSIVE;
+    }
+    if (answered.comparison().like().contains(RIGHT)) {
+      return Result.HELD;
+    }
+    boolean compared =
+        answered.comparison().outcome() == Outcome.SAME
+            || !answered.comparison().differences().isEmpty();
+    return compared ? Result.FAILED : Result.INCONCLUSIVE;
   }
 }

@@ -1,16 +1,13 @@
 package org.ordeal.campaigns.reproduce;
 
 import java.nio.file.Path;
-import java.util.List;
-import java.util.stream.Collectors;
-import org.ordeal.model.configuration.Secrets;
 import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.run.ShellWords;
 import org.ordeal.model.store.Documents;
-import org.ordeal.runner.run.Invocation;
+import org.ordeal.model.store.SpecFile;
 
 /**
- * Files that repeat a failure: the schedule, a page with the command and a JUnit test, and the
- * properties of the brokers if they had any.
+ * Files that repeat a failure: its whole specification, and a page about it.
  *
  * @param request the run whose failure was looked for
  * @param signature its failure
@@ -18,8 +15,7 @@ import org.ordeal.runner.run.Invocation;
  */
 public record ReproductionReport(RunSpec request, Signature signature, Reproduction result) {
 
-  private static final String SCHEDULE = "repro.json";
-  private static final String PROPERTIES = "repro.properties";
+  private static final String SPEC = "repro.json";
 
   /** Returns the result in one line. */
   public String line() {
@@ -40,14 +36,7 @@ public record ReproductionReport(RunSpec request, Signature signature, Reproduct
    * @return the page
    */
   public Path write(Path directory) {
-    Documents.save(directory.resolve(SCHEDULE), result.candidate().schedule());
-    if (!request.cluster().properties().isEmpty()) {
-      Documents.saveText(
-          directory.resolve(PROPERTIES),
-          Secrets.hidden(request.cluster().properties()).entrySet().stream()
-              .map(property -> property.getKey() + "=" + property.getValue() + "\n")
-              .collect(Collectors.joining()));
-    }
+    SpecFile.write(directory.resolve(SPEC), result.candidate().of(request));
     Path page = directory.resolve("repro.md");
     Documents.saveText(page, page(directory));
     return page;
@@ -62,13 +51,10 @@ public record ReproductionReport(RunSpec request, Signature signature, Reproduct
     The whole schedule failed in %d of %d runs. The search took %d runs, %d of them inconclusive%s.
 
     ```
-    %s
+    ordeal run --spec %s
     ```
 
-    A test for your build, with `%s` in `src/test/resources`:
-
-    ```java
-    %s```
+    For a JUnit test, copy the file into your project, and name it in `@Faults(spec = "...")`.
     """
         .formatted(
             signature.worst(),
@@ -78,18 +64,6 @@ public record ReproductionReport(RunSpec request, Signature signature, Reproduct
             result.runs(),
             result.inconclusive(),
             result.complete() ? "" : ", and did not decide every step: more may be left out",
-            command(directory),
-            SCHEDULE,
-            JunitTest.source(request, result.candidate(), result.fresh()));
-  }
-
-  /** Returns the command that runs the schedule once. */
-  String command(Path directory) {
-    List<String> words = Invocation.words(result.candidate().of(request));
-    if (!request.cluster().properties().isEmpty()) {
-      words.addAll(List.of("--conf", directory.resolve(PROPERTIES).toString()));
-    }
-    words.addAll(List.of("--exact", "--schedule", directory.resolve(SCHEDULE).toString()));
-    return words.stream().map(ShellWords::quoted).collect(Collectors.joining(" "));
+            ShellWords.quoted(directory.resolve(SPEC).toString()));
   }
 }

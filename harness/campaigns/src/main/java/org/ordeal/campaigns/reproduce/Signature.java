@@ -3,9 +3,13 @@ package org.ordeal.campaigns.reproduce;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
+import org.ordeal.campaigns.Job;
+import org.ordeal.campaigns.Output;
 import org.ordeal.campaigns.reproduce.Reproducer.Result;
 import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
+import org.ordeal.model.run.RunSpec;
+import org.ordeal.runner.run.Invocation;
 
 /**
  * The failure that is looked for: the worst anomaly of a run. The others may be missing in a
@@ -25,6 +29,27 @@ public record Signature(String worst) {
         names(failed).stream()
             .findFirst()
             .orElseThrow(() -> new IllegalArgumentException("The run did not fail.")));
+  }
+
+  /** Returns the job that looks for this failure in a run, and prints a line about it. */
+  public Job<Reproducer.Attempt> job(RunSpec spec, Invocation invocation, Output output) {
+    return Job.ofRun(
+        "",
+        spec,
+        invocation,
+        outcome -> {
+          Result result = in(outcome.results());
+          String text =
+              switch (result) {
+                case FAILED -> "failed";
+                case HELD -> "did not fail with " + worst;
+                case INCONCLUSIVE -> "inconclusive: " + outcome.results().reason();
+              };
+          output.say(
+              "%s (%.0f s): %s"
+                  .formatted(text, outcome.seconds(), outcome.run().directory().path()));
+          return new Reproducer.Attempt(result, outcome.seconds());
+        });
   }
 
   /** Returns whether a repeat failed in the same way. */

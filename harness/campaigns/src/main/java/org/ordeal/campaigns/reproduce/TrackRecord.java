@@ -1,5 +1,6 @@
 package org.ordeal.campaigns.reproduce;
 
+import com.fasterxml.jackson.annotation.JsonAlias;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -14,6 +15,8 @@ import org.ordeal.campaigns.reproduce.Reproducer.Attempt;
 import org.ordeal.campaigns.reproduce.Reproducer.Result;
 import org.ordeal.cluster.Systems;
 import org.ordeal.model.store.Documents;
+import org.ordeal.verdict.findings.KnownBug;
+import org.ordeal.verdict.findings.KnownFindings;
 
 /**
  * Runs of known bugs, in a file that every run is added to. Runs that prove nothing are left out.
@@ -51,13 +54,18 @@ public final class TrackRecord {
    *
    * @param bug name of the bug
    * @param system system that was run
-   * @param command what was run on it
+   * @param digest of what was run on it
    * @param date day in UTC, ISO 8601
    * @param failed whether the anomaly was found
    * @param seconds duration
    */
   private record Entry(
-      String bug, String system, String command, String date, boolean failed, double seconds) {}
+      String bug,
+      String system,
+      @JsonAlias("command") String digest,
+      String date,
+      boolean failed,
+      double seconds) {}
 
   private TrackRecord(Path file, List<Entry> entries) {
     this.file = file;
@@ -84,12 +92,12 @@ public final class TrackRecord {
         new Entry(
             bug.name(),
             system,
-            bug.command(),
+            bug.digest(),
             day.toString(),
             attempt.result() == Result.FAILED,
             attempt.seconds()));
     Documents.save(file, entries);
-    Documents.saveText(page(), page(KnownBug.all()));
+    Documents.saveText(page(), page(KnownFindings.bugs()));
   }
 
   /** Returns where the page is. */
@@ -97,7 +105,7 @@ public final class TrackRecord {
     return file.resolveSibling("track-record.md");
   }
 
-  /** Returns the runs of a bug's present command on a system. */
+  /** Returns the runs of a bug's present specification on a system. */
   List<Attempt> attempts(KnownBug bug, String system) {
     return runs(bug, system).stream()
         .map(run -> new Attempt(run.failed() ? Result.FAILED : Result.HELD, run.seconds()))
@@ -187,7 +195,7 @@ public final class TrackRecord {
             entry ->
                 entry.bug().equals(bug.name())
                     && entry.system().equals(system)
-                    && entry.command().equals(bug.command()))
+                    && entry.digest().equals(bug.digest()))
         .toList();
   }
 }

@@ -13,9 +13,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.ordeal.campaigns.Trials;
+import org.ordeal.campaigns.Testbed;
 import org.ordeal.campaigns.events.EventResult.Outcome;
-import org.ordeal.campaigns.events.EventTrials.Tested;
+import org.ordeal.campaigns.events.EventSuite.Tested;
 import org.ordeal.faults.disk.FuseSupport;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.MessageCounts;
@@ -40,7 +40,7 @@ class EventsTest {
         Timetable.join(Stream.of(Event.values()).map(e -> e.plan(cluster).schedule()).toList())
             .in(cluster);
 
-    assertThat(Trials.plan(series).timetable().rounds().size()).isEqualTo(Event.values().length);
+    assertThat(Testbed.plan(series).timetable().rounds().size()).isEqualTo(Event.values().length);
   }
 
   @ParameterizedTest
@@ -103,7 +103,7 @@ class EventsTest {
   void shouldKeepTheFailureAndNameNoCostIfTheFixCannotBeTried() {
     TestReport first = report(false, result(Event.KILL, Verdict.FAIL, 21, true));
     Tested after =
-        EventTrials.orNotTried(
+        EventSuite.orNotTried(
             first.before(),
             () -> {
               throw new EnvironmentException("No broker started.");
@@ -115,15 +115,6 @@ class EventsTest {
     assertThat(String.join("\n", both.lines()))
         .contains("No broker started.", "The cost is not known")
         .doesNotContain("longest outage");
-  }
-
-  @Test
-  void shouldKeepAFailureThatNoRoundOwns() {
-    List<Results> rounds = List.of(round(Verdict.PASS, 0), round(Verdict.UNKNOWN, 0));
-    Results failed = round(Verdict.FAIL, 1);
-
-    assertThat(EventTrials.withFailureOf(failed, rounds)).endsWith(failed);
-    assertThat(EventTrials.withFailureOf(round(Verdict.UNKNOWN, 0), rounds)).isEqualTo(rounds);
   }
 
   @Test
@@ -201,9 +192,10 @@ class EventsTest {
             .apply(apache(Topology.CONTROLLER));
     EventResult lucky = result(Event.POWER_ALL, Verdict.PASS, 0, true);
 
-    assertThat(lucky.despite(Event.KILL.risks(Trials.plan(hardened)))).isEqualTo(lucky);
+    assertThat(lucky.despite(Event.KILL.risks(Testbed.plan(hardened)))).isEqualTo(lucky);
     assertThat(
-            String.join(" ", lucky.despite(Event.POWER_ALL.risks(Trials.plan(hardened))).lines("")))
+            String.join(
+                " ", lucky.despite(Event.POWER_ALL.risks(Testbed.plan(hardened))).lines("")))
         .contains("at risk", "(truncated-synced)");
   }
 

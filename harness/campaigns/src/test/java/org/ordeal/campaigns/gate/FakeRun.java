@@ -11,6 +11,7 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -48,6 +49,7 @@ import org.ordeal.model.run.RunInfo;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.run.SampleRuns;
 import org.ordeal.model.store.RunDirectory;
+import org.ordeal.model.store.SpecFile;
 
 /**
  * A run directory to be written: a passing run of {@code durability} on {@code dledger} with
@@ -100,12 +102,17 @@ final class FakeRun {
   private List<String> unrecovered = List.of();
 
   private boolean mixed;
-  private List<String> command = List.of("ordeal", "run");
+  private RunInfo.@Nullable JobLink job;
 
-  /** Makes it the result of a command that the gate has asked for. */
+  /** Makes it the result of a run that the gate has asked for. */
   FakeRun of(Work work) {
-    command = Stream.concat(Stream.of("ordeal"), work.into(Path.of("s")).stream()).toList();
-    return seed(Long.parseLong(work.arguments().getLast()));
+    return of(work, false);
+  }
+
+  FakeRun of(Work work, boolean continuation) {
+    RunSpec spec = Objects.requireNonNull(work.run());
+    job = new RunInfo.JobLink(SpecFile.digest(spec), continuation);
+    return seed(spec.seed());
   }
 
   FakeRun system(String name, String ofDigest, String startedAt) {
@@ -322,7 +329,8 @@ final class FakeRun {
   private RunInfo info() {
     Requirement requirement = UsageException.parse("requirement", Requirement.class, require);
     return new RunInfo(
-        new RunInfo.Origin(command, "1", "25", started, Map.of("processors", "2")),
+        new RunInfo.Origin(
+            List.of("ordeal", "run"), "1", "25", started, Map.of("processors", "2"), job),
         RunSpec.of(mixed ? "application" : "durability")
             .withSystem(system)
             .withCluster(

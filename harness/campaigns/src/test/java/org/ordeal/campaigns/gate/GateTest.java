@@ -19,9 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.ordeal.campaigns.matrix.Matrix;
+import org.ordeal.campaigns.matrix.FakeCell;
 import org.ordeal.campaigns.matrix.MatrixCell;
-import org.ordeal.campaigns.matrix.MatrixDirectory;
 import org.ordeal.campaigns.matrix.MatrixEntry;
 import org.ordeal.campaigns.matrix.MatrixPlan;
 import org.ordeal.campaigns.matrix.MatrixRun;
@@ -271,7 +270,7 @@ class GateTest {
     try (Stream<Path> runs = Files.list(store)) {
       counting = runs.filter(run -> !verdict(run).equals(Verdict.UNKNOWN)).toList();
     }
-    MatrixDirectory matrix = new MatrixDirectory(store);
+
     List<MatrixRun> planned = new ArrayList<>();
     MatrixCell cell = new MatrixCell(Topology.DLEDGER, Flush.SYNC, "kill");
     for (int seed = 0; seed < counting.size(); seed++) {
@@ -279,8 +278,8 @@ class GateTest {
     }
     MatrixPlan plan = new MatrixPlan("reference", "same", planned, 1, 1);
     try {
-      new Matrix(matrix, (of, seed) -> entry(of, seed, counting.get((int) seed)), line -> {})
-          .run(plan, 1);
+      FakeCell.execute(
+          store, (of, seed) -> entry(of, seed, counting.get((int) seed)), line -> {}, plan);
     } catch (InterruptedException e) {
       throw new IOException(e);
     }
@@ -329,12 +328,11 @@ class GateTest {
     assertThat(decide(POLICY).open()).isEqualTo(whole == Verdict.UNKNOWN);
   }
 
-  private void matrix(String configuration, int seeds, Matrix.Trial trial)
-      throws InterruptedException {
+  private void matrix(String configuration, int seeds, FakeCell trial) throws InterruptedException {
     MatrixCell cell = new MatrixCell(Topology.DLEDGER, Flush.SYNC, "kill");
     var runs = IntStream.range(0, seeds).mapToObj(seed -> new MatrixRun(cell, seed)).toList();
-    new Matrix(new MatrixDirectory(store), trial, line -> {})
-        .run(new MatrixPlan("reference", configuration, runs, 1, 1), 1);
+    FakeCell.execute(
+        store, trial, line -> {}, new MatrixPlan("reference", configuration, runs, 1, 1));
   }
 
   private MatrixEntry entry(MatrixCell cell, long seed, Path run) {
@@ -358,7 +356,6 @@ class GateTest {
         0L,
         0,
         path,
-        null,
         null,
         List.of());
   }

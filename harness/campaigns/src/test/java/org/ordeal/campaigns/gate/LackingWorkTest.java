@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +27,7 @@ import org.ordeal.model.store.RunDirectory;
 import org.ordeal.reports.ConformanceReport;
 import org.ordeal.reports.ConformanceReport.Case;
 
-/** The commands that a gate asks for, and what it makes of a baseline. */
+/** The results that a gate asks for, and what it makes of a baseline. */
 class LackingWorkTest {
   private static final String KILLS = "promises: [{topology: dledger, faults: [kill], runs: 2}]\n";
   private static final String OLD = "dist:old";
@@ -53,17 +54,16 @@ class LackingWorkTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "topology: controller, faults: kill, trials: 3 | 1 | durability --topology controller --hardened --faults kill:leader --rounds 3",
-        "faults: kill:all, bound: 0.05                 | 6 | durability --faults kill:all --rounds 10",
-        "faults: mixed, seeds: 3, nodes: 5             | 3 | application --nodes 5 --faults mixed --time 120s",
-        "properties: {a: b}, rate: 7, trials: 2        | 2 | durability --rate 7 --property a=b --time 30s"
+        "topology: controller, faults: kill, trials: 3 | 1 | durability on reference, controller, sync, {allAckInSyncStateSet=true, minInSyncReplicas=2}, faults [kill:leader], rounds 3",
+        "faults: kill:all, bound: 0.05                 | 6 | durability on reference, dledger, sync, faults [kill:all], rounds 10",
+        "faults: mixed, seeds: 3, nodes: 5             | 3 | application on reference, dledger, sync, faults [mixed], 120 s",
+        "properties: {a: b}, rate: 7, trials: 2        | 2 | durability on reference, dledger, sync, {a=b}, faults [mixed], 30 s"
       })
   void shouldPlanTheRunsOfADemand(String demand, int runs, String words) throws IOException {
     List<Work> work = lacking("promises: [{" + demand + "}]");
 
     assertThat(work).hasSize(runs);
-    assertThat(work.getFirst().command(Path.of("s")))
-        .isEqualTo("ordeal run " + words + " --seed 1 --system reference --store s");
+    assertThat(work.getFirst().describe()).isEqualTo("run of " + words + ", seed 1");
   }
 
   @Test
@@ -185,8 +185,8 @@ class LackingWorkTest {
     new FakeRun().writeTo(store);
     assertThat(decide(policy, OLD).open()).isFalse();
     assertThat(lacking(policy))
-        .extracting(Work::arguments)
-        .containsExactly(List.of("conformance", "--area", "reply"));
+        .extracting(Work::spec)
+        .containsExactly(new Work.OfConformance(List.of("reply")));
 
     ConformanceReport release = answers(store, "aa11", now);
     assertThat(decide(policy, OLD).lacking())
@@ -275,5 +275,26 @@ class LackingWorkTest {
 
     assertThat(decide("promises: [{}]\nconformance: [{areas: [reply]}]", OLD).toString())
         .contains("cases pass. Faults of disks were not tested.");
+  }
+
+  @Test
+  void shouldPrintTheSpecificationOfALackingRunWithoutSecrets() throws IOException {
+    JsonNode json =
+        Documents.tree(
+            decide("promises: [{nodes: 5, rate: 7, properties: {storePassword: hunter2}}]", null));
+
+    assertThat(json.toString()).doesNotContain("hunter2");
+    assertThat(json.at("/lacking/0/run/cluster/nodes").asInt()).isEqualTo(5);
+    assertThat(json.at("/lacking/0/run/load/rate").asInt()).isEqualTo(7);
+  }
+
+  @Test
+  void shouldNotTakeTheClusterOfTheLastRoundsForARepetition() throws IOException {
+    Work work = lacking(KILLS).getFirst();
+    new FakeRun().of(work).verdict(Verdict.UNKNOWN, 0).writeTo(store);
+    new FakeRun().of(work, true).system("reference", "aa11", LATER).writeTo(store);
+
+    assertThat(lacking(KILLS)).contains(work);
+    assertThat(decide("promises: [{}]", null).open()).isFalse();
   }
 }

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.ordeal.campaigns.Trials;
+import org.ordeal.campaigns.Testbed;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.FaultRequest;
@@ -113,7 +113,7 @@ class SchemasTest {
     RunSpec spec =
         RunSpec.of("durability").withFaults(List.of(FaultRequest.MIXED), Duration.ofMinutes(5));
     String text =
-        ScheduleFile.text(Trials.plan(spec).schedule())
+        ScheduleFile.text(Testbed.plan(spec).schedule())
             .replace('"' + word + '"', '"' + other + '"');
     Path file = Files.writeString(scratch.resolve("schedule.json"), text);
 

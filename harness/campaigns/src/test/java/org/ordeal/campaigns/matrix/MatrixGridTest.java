@@ -68,7 +68,9 @@ class MatrixGridTest {
       long lost,
       boolean keeps) {
     new MatrixDirectory(directory)
-        .put(
+        .journal(configuration)
+        .add(
+            "",
             new MatrixEntry(
                 "rocketmq:5.5.0",
                 configuration,
@@ -85,7 +87,6 @@ class MatrixGridTest {
                 null,
                 new RunCost(
                     fault.startsWith("power") ? 300L : 1_200L, 3_000.0, 15.0, 2_500 * seed, 1.0),
-                topology == Topology.CONTROLLER ? seed > 1 : null,
                 List.of()));
   }
 }

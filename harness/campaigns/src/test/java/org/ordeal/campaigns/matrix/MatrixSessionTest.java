@@ -38,29 +38,32 @@ class MatrixSessionTest {
   @Test
   void shouldHaveItsDirectoryToItself() {
     try (MatrixDirectory.DirectoryLock _ = new MatrixDirectory(directory).hold()) {
-      assertThatThrownBy(() -> session().run(MatrixSessionTest::held, plan(1), 1))
+      assertThatThrownBy(() -> session().run(FakeCell.jobs(MatrixSessionTest::held), plan(1), 1))
           .isInstanceOf(UsageException.class)
           .hasMessageContaining("is at work in " + directory);
       assertThat(directory.resolve("plan.json")).doesNotExist();
     }
-    assertThat(session().run(MatrixSessionTest::held, plan(1), 1)).isEqualTo(ExitCode.PASS);
-    assertThat(session().run(MatrixSessionTest::held, plan(1), 1)).isEqualTo(ExitCode.PASS);
+    assertThat(session().run(FakeCell.jobs(MatrixSessionTest::held), plan(1), 1))
+        .isEqualTo(ExitCode.PASS);
+    assertThat(session().run(FakeCell.jobs(MatrixSessionTest::held), plan(1), 1))
+        .isEqualTo(ExitCode.PASS);
   }
 
   @Test
   void shouldHoldItsDirectoryWhileItRuns() {
-    Matrix.Trial another =
+    FakeCell another =
         (cell, seed) -> {
-          assertThatThrownBy(() -> session().run(MatrixSessionTest::held, plan(2), 1))
+          assertThatThrownBy(
+                  () -> session().run(FakeCell.jobs(MatrixSessionTest::held), plan(2), 1))
               .isInstanceOf(UsageException.class);
           return held(cell, seed);
         };
-    assertThat(session().run(another, plan(1), 1)).isEqualTo(ExitCode.PASS);
+    assertThat(session().run(FakeCell.jobs(another), plan(1), 1)).isEqualTo(ExitCode.PASS);
   }
 
   @Test
   void shouldSayOfAMergeWhichSystemItIsOf() {
-    session().run(MatrixSessionTest::held, plan(1), 1);
+    session().run(FakeCell.jobs(MatrixSessionTest::held), plan(1), 1);
     Path whole = store.resolve("whole");
     assertThat(session(whole).merge(List.of(directory))).isEqualTo(ExitCode.PASS);
     assertThat(whole.resolve("matrix.json"))
@@ -74,7 +77,7 @@ class MatrixSessionTest {
         List.of(new EnvironmentException("The disk is full."), new AssertionError("a defect"))) {
       Path place = store.resolve(ended.getClass().getSimpleName());
       MatrixSession session = session(place);
-      assertThat(session.run(endingAtTwo(Verdict.FAIL, ended), plan(1, 2), 1))
+      assertThat(session.run(FakeCell.jobs(endingAtTwo(Verdict.FAIL, ended)), plan(1, 2), 1))
           .isEqualTo(ExitCode.BROKEN);
       assertThat(lines.toString()).contains(Objects.requireNonNull(ended.getMessage()));
       assertThat(place.resolve("matrix.json")).content().contains("\"BROKEN\"");
@@ -86,7 +89,8 @@ class MatrixSessionTest {
   @Test
   void shouldEndWithWhatEndedItWhereNoPromiseWasBroken() {
     EnvironmentException full = new EnvironmentException("The disk is full.");
-    assertThatThrownBy(() -> session().run(endingAtTwo(Verdict.PASS, full), plan(1, 2), 1))
+    assertThatThrownBy(
+            () -> session().run(FakeCell.jobs(endingAtTwo(Verdict.PASS, full)), plan(1, 2), 1))
         .isSameAs(full);
     assertThat(directory.resolve("matrix.json"))
         .content()
@@ -95,23 +99,23 @@ class MatrixSessionTest {
 
   @Test
   void shouldNotLeaveWhatAnEarlierCallSaidWhileItRuns() {
-    session().run(MatrixSessionTest::held, plan(1), 1);
+    session().run(FakeCell.jobs(MatrixSessionTest::held), plan(1), 1);
     List<Path> said =
         List.of(
             directory.resolve("matrix.json"),
             directory.resolve("junit.xml"),
             directory.resolve("matrix.html"));
     assertThat(said).allSatisfy(file -> assertThat(file).exists());
-    Matrix.Trial looking =
+    FakeCell looking =
         (cell, seed) -> {
           assertThat(said).allSatisfy(file -> assertThat(file).doesNotExist());
           return held(cell, seed);
         };
-    assertThat(session().run(looking, plan(1, 2), 1)).isEqualTo(ExitCode.PASS);
+    assertThat(session().run(FakeCell.jobs(looking), plan(1, 2), 1)).isEqualTo(ExitCode.PASS);
     assertThat(said).allSatisfy(file -> assertThat(file).exists());
   }
 
-  private static Matrix.Trial endingAtTwo(Verdict before, Throwable ended) {
+  private static FakeCell endingAtTwo(Verdict before, Throwable ended) {
     return (cell, seed) -> {
       if (seed < 2) {
         return entry(cell, seed, before);
@@ -131,7 +135,7 @@ class MatrixSessionTest {
   private static MatrixEntry entry(MatrixCell cell, long seed, Verdict verdict) {
     return new MatrixEntry(
         SYSTEM, "same", "default", cell, seed, true, verdict, "because", 100, 0, 0L, 0, null, null,
-        null, List.of());
+        List.of());
   }
 
   private static MatrixPlan plan(long... seeds) {
@@ -144,6 +148,6 @@ class MatrixSessionTest {
   }
 
   private MatrixSession session(Path place) {
-    return new MatrixSession(lines, new MatrixDirectory(place), false, Instant.EPOCH);
+    return new MatrixSession(lines.testbed(), new MatrixDirectory(place), false, Instant.EPOCH);
   }
 }

@@ -49,7 +49,7 @@ class MatrixTest {
   @Test
   void shouldRunOnceWhatIsAskedForTwice() throws Exception {
     run(directory, plan(List.of(KEEPS, KEEPS), 1, 2), Verdict.PASS, 0);
-    assertThat(said).contains("2 of 2 runs to do");
+    assertThat(said).anyMatch(line -> line.contains("2 to go"));
     assertThat(summary().rows().getFirst().cells().getFirst().runs()).isEqualTo(2);
   }
 
@@ -122,6 +122,9 @@ class MatrixTest {
         .isEqualTo("1 of 3 planned runs have not been carried out.");
     MatrixMerge.into(whole, shares);
     assertThat(ExitCode.of(summary(whole).verdict())).isEqualTo(ExitCode.PASS);
+    ran.clear();
+    run(whole.path(), shard(1, 1), Verdict.PASS, 1);
+    assertThat(ran).as("a merged matrix resumes").isEmpty();
     assertThat(whole.runs()).contains(shares.getFirst().resolve("runs/x"));
   }
 
@@ -155,8 +158,7 @@ class MatrixTest {
       places.add(directory.resolve("s" + places.size()));
       MatrixEntry entry =
           entry("fake", KEEPS, 1, Verdict.FAIL, lostAndUnrecovered[0], lostAndUnrecovered[1]);
-      new Matrix(new MatrixDirectory(places.getLast()), (cell, seed) -> entry, said::add)
-          .run(plan(List.of(KEEPS), 1), 1);
+      FakeCell.execute(places.getLast(), (cell, seed) -> entry, said::add, plan(List.of(KEEPS), 1));
     }
     for (List<Path> order : List.of(places, places.reversed())) {
       MatrixDirectory whole = new MatrixDirectory(directory.resolve("whole" + order.hashCode()));
@@ -187,15 +189,14 @@ class MatrixTest {
   @Test
   void shouldMissRunsThatWerePlannedAndNotCarriedOut() throws Exception {
     MatrixPlan plan = plan(List.of(KEEPS), 1, 2);
-    Matrix.Trial stopped =
+    FakeCell stopped =
         (cell, seed) -> {
           if (seed == 2) {
             throw new InterruptedException("asked to stop");
           }
           return trial(plan, Verdict.PASS, 0).run(cell, seed);
         };
-    assertThatThrownBy(
-            () -> new Matrix(new MatrixDirectory(directory), stopped, said::add).run(plan, 1))
+    assertThatThrownBy(() -> FakeCell.execute(directory, stopped, said::add, plan))
         .isInstanceOf(InterruptedException.class);
     assertThat(ExitCode.of(summary().verdict())).isEqualTo(ExitCode.INCONCLUSIVE);
     assertThat(outcome()).isEqualTo(Outcome.INCONCLUSIVE);
@@ -239,9 +240,8 @@ class MatrixTest {
             1,
             "runs/x",
             null,
-            null,
             List.of());
-    new Matrix(new MatrixDirectory(directory), (cell, seed) -> gone, said::add).run(plan, 1);
+    FakeCell.execute(directory, (cell, seed) -> gone, said::add, plan);
     MatrixReport.Cell cell = summary().rows().getFirst().cells().getFirst();
     assertThat(cell.runsWithLoss()).isEqualTo(1);
     assertThat(cell.lossRateUpperBound()).isEqualTo(1);
@@ -324,10 +324,10 @@ class MatrixTest {
 
   private void run(Path place, MatrixPlan plan, @Nullable Verdict verdict, long lost)
       throws InterruptedException {
-    new Matrix(new MatrixDirectory(place), trial(plan, verdict, lost), said::add).run(plan, 1);
+    FakeCell.execute(place, trial(plan, verdict, lost), said::add, plan);
   }
 
-  private Matrix.Trial trial(MatrixPlan plan, @Nullable Verdict verdict, long lost) {
+  private FakeCell trial(MatrixPlan plan, @Nullable Verdict verdict, long lost) {
     return (cell, seed) -> {
       assertThat(ran.add(cell + " " + seed)).isTrue();
       return entry(plan.configuration(), cell, seed, verdict, lost, 0);
@@ -355,7 +355,6 @@ class MatrixTest {
         0L,
         unrecovered,
         "runs/x",
-        null,
         null,
         List.of());
   }

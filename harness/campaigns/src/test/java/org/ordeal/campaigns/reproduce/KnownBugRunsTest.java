@@ -9,50 +9,43 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.ordeal.campaigns.Trials;
+import org.ordeal.campaigns.Testbed;
 import org.ordeal.conformance.ConformanceSuite;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.model.failure.ExitCode;
+import org.ordeal.verdict.findings.KnownBug;
+import org.ordeal.verdict.findings.KnownFindings;
 
 class KnownBugRunsTest {
 
   private static final String UNRECOVERED = "unrecovered";
 
   static Stream<KnownBug> bugs() {
-    return KnownBug.all().stream();
+    return KnownFindings.bugs().stream();
   }
 
   @ParameterizedTest
   @MethodSource("bugs")
   void shouldHaveASymptomThatCanBeShown(KnownBug bug) {
     assertThat(bug.broken()).isNotEqualTo(bug.sound());
-    switch (bug.symptom()) {
-      case KnownBug.WrongAnswer answer ->
-          assertThat(ConformanceSuite.ofCases(List.of(answer.id())).cases()).hasSize(1);
-      case KnownBug.FailedRun run -> {
-        bug.systems().forEach(system -> Trials.plan(run.spec().withSystem(system)));
-        assertThat(
-                run.anomaly().equals(UNRECOVERED) || AnomalyKind.named(run.anomaly()).isPresent())
-            .isTrue();
-      }
+    if (bug.answer() instanceof KnownBug.WrongAnswer answer) {
+      assertThat(ConformanceSuite.ofCases(List.of(answer.id())).cases()).hasSize(1);
+    } else {
+      bug.systems()
+          .forEach(system -> Testbed.plan(KnownFindings.run(bug.name()).withSystem(system)));
+      assertThat(bug.anomaly().equals(UNRECOVERED) || AnomalyKind.named(bug.anomaly()).isPresent())
+          .isTrue();
     }
   }
 
   @Test
   void shouldGiveBrokersThePropertiesOfABug() {
-    assertThat(command("rocketmq-6283"))
-        .contains("--topology single --flush async", "--property transientStorePoolSize=3");
-    assertThat(command("rocketmq-7523"))
-        .contains("--case sending/first", "--property flushDiskType=SYNC_FLUSH");
+    assertThat(describe("rocketmq-6283")).contains("single, async", "transientStorePoolSize=3");
+    assertThat(describe("rocketmq-7523")).contains("sending/first", "flushDiskType=SYNC_FLUSH");
   }
 
-  @Test
-  void shouldQuoteTheCommandForAShell() {
-    assertThat(command("rocketmq-6904")).contains("--faults 'truncate:all@bytes=100000000@path=**");
-  }
-
-  private static String command(String name) {
-    return bugs().filter(bug -> bug.name().equals(name)).findFirst().orElseThrow().command();
+  private static String describe(String name) {
+    return bugs().filter(bug -> bug.name().equals(name)).findFirst().orElseThrow().describe();
   }
 
   @Test

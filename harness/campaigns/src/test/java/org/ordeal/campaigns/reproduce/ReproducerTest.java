@@ -1,5 +1,6 @@
 package org.ordeal.campaigns.reproduce;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -13,8 +14,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.ordeal.campaigns.Job;
+import org.ordeal.campaigns.Lines;
 import org.ordeal.campaigns.reproduce.Reproducer.Attempt;
 import org.ordeal.campaigns.reproduce.Reproducer.Result;
+import org.ordeal.model.run.RunSpec;
 import org.ordeal.runner.plan.SeededRandom;
 
 class ReproducerTest {
@@ -113,7 +117,7 @@ class ReproducerTest {
 
   @Test
   void shouldContinueWithWhatWasRecorded(@TempDir Path directory) throws Exception {
-    Path file = directory.resolve("runs.json");
+    Path file = directory.resolve("results");
     Candidate original = FakeTrial.original(4);
     FakeTrial uninterrupted = new FakeTrial(Set.of("fault1"), 0.5, 0, 5);
     Reproduction expected = search(uninterrupted, original, ENOUGH);
@@ -126,37 +130,33 @@ class ReproducerTest {
           }
           return trial.run(candidate);
         };
-    assertThatThrownBy(() -> search(new RecordedTrials(file, "build", stopping), original, ENOUGH))
+    assertThatThrownBy(() -> search(recorded(file, "build", stopping), original, ENOUGH))
         .isInstanceOf(InterruptedException.class);
-    RecordedTrials continued = new RecordedTrials(file, "build", trial);
-    assertThat(continued.unused()).isEqualTo(17);
+    CandidateRuns continued = recorded(file, "build", trial);
 
     assertThat(search(continued, original, ENOUGH)).isEqualTo(expected);
     assertThat(trial.runs).isEqualTo(uninterrupted.runs);
-    assertThat(continued.unused()).isZero();
   }
 
   @Test
   void shouldForgetResultsOfAnotherBuild(@TempDir Path directory) throws Exception {
-    Path file = directory.resolve("runs.json");
+    Path file = directory.resolve("results");
     Candidate original = FakeTrial.original(1);
-    var _ = new RecordedTrials(file, "old", c -> new Attempt(Result.FAILED, 1)).run(original);
-    RecordedTrials repaired = new RecordedTrials(file, "new", c -> new Attempt(Result.HELD, 1));
+    var _ = recorded(file, "old", c -> new Attempt(Result.FAILED, 1)).run(original);
+    CandidateRuns repaired = recorded(file, "new", c -> new Attempt(Result.HELD, 1));
 
     assertThat(repaired.run(original).result()).isEqualTo(Result.HELD);
-    assertThat(new RecordedTrials(file, "old", c -> new Attempt(Result.HELD, 1)).unused()).isOne();
+    assertThat(recorded(file, "old", c -> new Attempt(Result.HELD, 1)).run(original).result())
+        .isEqualTo(Result.FAILED);
   }
 
   @Test
   void shouldRunAgainWhatWasInconclusive(@TempDir Path directory) throws Exception {
-    Path file = directory.resolve("runs.json");
+    Path file = directory.resolve("results");
     Candidate original = FakeTrial.original(1);
-    var _ =
-        search(
-            new RecordedTrials(file, "build", new FakeTrial(Set.of(), 1, 1, 1)), original, ENOUGH);
+    var _ = search(recorded(file, "build", new FakeTrial(Set.of(), 1, 1, 1)), original, ENOUGH);
 
-    RecordedTrials later =
-        new RecordedTrials(file, "build", new FakeTrial(Set.of("fault0"), 1, 0, 1));
+    CandidateRuns later = recorded(file, "build", new FakeTrial(Set.of("fault0"), 1, 0, 1));
 
     assertThat(search(later, original, ENOUGH).reproduced()).isTrue();
   }
@@ -182,5 +182,24 @@ class ReproducerTest {
     List<String> names =
         new ArrayList<>(IntStream.range(0, faults).mapToObj(i -> "fault" + i).toList());
     return Set.copyOf(new SeededRandom(seed).split("needed").shuffled(names).subList(0, needed));
+  }
+
+  private static CandidateRuns recorded(Path journal, String build, Reproducer.Trial trial) {
+    return new CandidateRuns(
+        new Lines().testbed(),
+        RunSpec.of("durability"),
+        spec ->
+            Job.of(
+                "",
+                spec,
+                () ->
+                    trial.run(
+                        new Candidate(
+                            requireNonNull(spec.faults().schedule()),
+                            requireNonNull(spec.cluster().nodes()),
+                            requireNonNull(spec.load().clients()),
+                            requireNonNull(spec.load().rate())))),
+        journal,
+        build);
   }
 }

@@ -12,6 +12,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.ordeal.campaigns.reproduce.Reproducer.Attempt;
 import org.ordeal.campaigns.reproduce.Reproducer.Result;
 import org.ordeal.model.run.RunSpec;
+import org.ordeal.verdict.findings.KnownBug;
+import org.ordeal.verdict.findings.KnownFindings;
 
 class TrackRecordTest {
 
@@ -64,7 +66,7 @@ class TrackRecordTest {
 
   @Test
   void shouldBeInTheDocumentationWithEveryBug() throws Exception {
-    List<String> rows = KnownBug.all().stream().map(TrackRecord::beginOfRow).toList();
+    List<String> rows = KnownFindings.bugs().stream().map(TrackRecord::beginOfRow).toList();
 
     assertThat(Files.readString(Path.of("../../docs/developers/track-record.md")))
         .contains(rows)
@@ -75,7 +77,9 @@ class TrackRecordTest {
     return new KnownBug(
         "rocketmq-7",
         "It forgets.",
-        new KnownBug.FailedRun(RunSpec.of(workload), "lost"),
+        RunSpec.of(workload),
+        null,
+        "lost",
         "rocketmq:1",
         "rocketmq:2",
         "");

@@ -5,8 +5,9 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.ordeal.campaigns.Job;
 import org.ordeal.campaigns.Output;
-import org.ordeal.campaigns.Trials;
+import org.ordeal.campaigns.Testbed;
 import org.ordeal.history.FaultProof;
 import org.ordeal.history.MessageCounts;
 import org.ordeal.history.Results;
@@ -148,9 +149,9 @@ public final class Console implements Output {
     return interruption;
   }
 
-  /** Returns the trials of a campaign. */
-  public Trials trials() {
-    return new Trials(this, interruption);
+  /** Returns a testbed that prints to this console, and stops on Ctrl-C. */
+  public Testbed testbed() {
+    return new Testbed(this, interruption);
   }
 
   /**
@@ -159,7 +160,7 @@ public final class Console implements Output {
    * @param interrupted the sentence for work that stopped without a result
    * @return the exit code of the work; 2 where it has none
    */
-  public int interruptible(String interrupted, Trials.Trial<ExitCode> work) {
+  public int interruptible(String interrupted, Job.Interruptible<ExitCode> work) {
     CountDownLatch done = new CountDownLatch(1);
     AtomicInteger code = new AtomicInteger(ExitCode.INCONCLUSIVE.number());
     Thread hook =

@@ -2,14 +2,10 @@ package org.ordeal.cli.files;
 
 import static org.ordeal.campaigns.gate.Gate.counted;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -17,28 +13,24 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.campaigns.Shard;
 import org.ordeal.campaigns.gate.Gate;
 import org.ordeal.campaigns.gate.Status;
 import org.ordeal.campaigns.gate.Work;
-import org.ordeal.campaigns.matrix.MatrixCell;
-import org.ordeal.campaigns.reproduce.ShellWords;
 import org.ordeal.cli.console.Console;
 import org.ordeal.cli.console.Subcommand;
 import org.ordeal.cli.kubernetes.ShardOptions;
 import org.ordeal.cli.options.StoreOption;
 import org.ordeal.cluster.Systems;
 import org.ordeal.kubernetes.job.PodMain;
-import org.ordeal.model.configuration.Flush;
-import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.failure.UsageException;
+import org.ordeal.model.run.ShellWords;
 import org.ordeal.model.store.Documents;
+import org.ordeal.runner.run.Invocation;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -57,8 +49,6 @@ import picocli.CommandLine.Parameters;
       "  ordeal gate --run --system dist:build/rocketmq --baseline rocketmq:5.5.1"
     })
 public final class GateCommand extends Subcommand {
-  /** Tries of a command whose result is inconclusive. */
-  private static final int TRIES = 3;
 
   @Parameters(paramLabel = "DIR", description = "Directories with results. Default: the store.")
   List<Path> results = List.of();
@@ -150,9 +140,13 @@ public final class GateCommand extends Subcommand {
     return console.interruptible(
         "The gate was interrupted. The same command continues.",
         () -> {
-          Gate.Decision decision = complete(gate, share, console);
+          Gate.complete(
+              () -> decide(gate),
+              share,
+              console.testbed().showing(console.progress()),
+              new Invocation(commandLine(), store.path()));
           if (shard == null) {
-            return print(decision);
+            return print(decide(gate));
           }
           console.summary(
               "Shard %s is done, and decides nothing: run 'ordeal gate' on the stores of all shards."
@@ -168,9 +162,9 @@ public final class GateCommand extends Subcommand {
     return kubernetes.run(
         spec,
         console,
-        new ShardOptions.Campaign(
+        new ShardOptions.PodWork(
             Stream.of(system, baseline).filter(Objects::nonNull).toList(),
-            all.stream().map(Work::arguments).anyMatch(GateCommand::needsFaultDisks),
+            all.stream().anyMatch(Work::needsFaultDisks),
             store.path().resolve("shards"),
             true,
             List.of(kubernetes.share(), "--store=" + PodMain.RESULTS)),
@@ -178,17 +172,6 @@ public final class GateCommand extends Subcommand {
           ExitCode made = ShardOptions.worst(shards.stream().map(ShardOptions.Shard::exitCode));
           return made == ExitCode.PASS ? print(decide(gate)) : made;
         });
-  }
-
-  private static boolean needsFaultDisks(List<String> command) {
-    return command.contains("explore")
-        || command.contains("mixed")
-        || (command.contains("run") && !command.contains("--faults"))
-        || IntStream.range(1, command.size())
-            .filter(i -> command.get(i - 1).equals("--faults"))
-            .mapToObj(i -> command.get(i).replace(',', '+'))
-            .anyMatch(
-                faults -> new MatrixCell(Topology.SINGLE, Flush.SYNC, faults).needsFaultDisks());
   }
 
   private int init(String tested) {
@@ -216,66 +199,6 @@ public final class GateCommand extends Subcommand {
     return gate.decide(policy, paths, storedBaseline(), builds);
   }
 
-  /** Runs lacking work until none is left that could help, and returns the decision of then. */
-  private Gate.Decision complete(Gate gate, Shard share, Console console)
-      throws InterruptedException {
-    Map<List<String>, Integer> tries = new HashMap<>();
-    while (true) {
-      Gate.Decision decision = decide(gate);
-      List<Work> open =
-          decision.lacking().stream()
-              .filter(work -> share.has(work.number()))
-              .filter(work -> tries.getOrDefault(work.into(store.path()), 0) < TRIES)
-              .toList();
-      if (open.isEmpty()) {
-        return decision;
-      }
-      Work next = open.getFirst();
-      console.say(
-          "%s to go: %s".formatted(counted(open.size(), "command"), next.command(store.path())));
-      tries.merge(next.into(store.path()), 1, Integer::sum);
-      execute(next, console);
-    }
-  }
-
-  /**
-   * Runs a command in a JVM like this one. In this JVM, Ctrl-C would end the gate with the exit
-   * code of that command.
-   */
-  private void execute(Work work, Console console) throws InterruptedException {
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
-    command.addAll(
-        List.of("-Dordeal.terminal=false", "-cp", System.getProperty("java.class.path")));
-    command.add(spec.root().userObject().getClass().getName());
-    command.addAll(work.into(store.path()));
-    console.trials().stopIfAsked();
-    try {
-      Process child = new ProcessBuilder(command).redirectErrorStream(true).start();
-      Thread lines =
-          Thread.ofVirtual()
-              .start(() -> child.inputReader().lines().forEach(line -> console.say("  " + line)));
-      while (!child.waitFor(200, TimeUnit.MILLISECONDS)) {
-        if (console.interruption().asked()) {
-          child.toHandle().destroy(); // It stops its nodes, and keeps its results.
-        }
-      }
-      lines.join(Duration.ofSeconds(5));
-      console.trials().stopIfAsked();
-      if (child.exitValue() > ExitCode.INCONCLUSIVE.number()) {
-        String sentence =
-            "'%s' ended with exit code %d; see its output above."
-                .formatted(work.command(store.path()), child.exitValue());
-        throw child.exitValue() == ExitCode.USAGE.number()
-            ? new UsageException(sentence)
-            : new EnvironmentException(sentence);
-      }
-    } catch (IOException e) {
-      throw new EnvironmentException("Cannot start Java: %s.".formatted(e.getMessage()), e);
-    }
-  }
-
   private ExitCode print(Gate.Decision decision) {
     List<String> lines = new ArrayList<>();
     decision.judged().forEach(build -> lines.add("Judged: " + build.words()));
@@ -286,14 +209,14 @@ public final class GateCommand extends Subcommand {
         .forEach(finding -> lines.add(line(finding)));
 
     if (!decision.lacking().isEmpty()) {
-      lines.add("These commands make what is lacking; --run runs them:");
-      decision.lacking().forEach(work -> lines.add("  " + work.command(store.path())));
+      lines.add("These results are lacking; --run makes them:");
+      decision.lacking().forEach(work -> lines.add("  " + work.describe()));
     }
     String conclusion = conclusion(decision);
     out()
         .println(
             json
-                ? new ObjectMapper().<JsonNode>valueToTree(decision).toString()
+                ? Documents.tree(decision).toString()
                 : String.join("\n", lines) + "\n" + conclusion);
     out().flush();
     if (summary != null) {

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.ordeal.campaigns.reproduce.KnownBug;
 import org.ordeal.checks.HistoryChecks;
 import org.ordeal.cluster.Runtimes;
 import org.ordeal.cluster.Systems;
@@ -18,7 +17,9 @@ import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.Selection;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.model.configuration.Topology;
+import org.ordeal.model.run.RunSpec;
 import org.ordeal.verdict.findings.Finding;
+import org.ordeal.verdict.findings.KnownBug;
 import org.ordeal.verdict.findings.KnownFindings;
 import org.ordeal.workloads.Workloads;
 
@@ -89,7 +90,7 @@ enum Topic {
                               .with("Anomalies", reportedBy(c.getKey())));
           case ANOMALIES -> Arrays.stream(AnomalyKind.values()).map(Topic::anomaly);
           case FINDINGS -> KnownFindings.all().stream().map(Topic::finding);
-          case BUGS -> KnownBug.all().stream().map(Topic::bug);
+          case BUGS -> KnownFindings.bugs().stream().map(Topic::bug);
         };
     return items.toList();
   }
@@ -130,14 +131,16 @@ enum Topic {
     return new Item(finding.id(), finding.title())
         .with("Releases", List.of(finding.releases()))
         .with("What to do", List.of(finding.remedy().text()))
+        .with(
+            "Shown by", Stream.ofNullable(finding.analysis().run()).map(RunSpec::describe).toList())
         .with("To file upstream", List.of(finding.report()));
   }
 
   private static Item bug(KnownBug bug) {
     return new Item(bug.name(), bug.summary())
         .with("Broken", List.of(bug.broken()))
-        .with("Sound", List.of(bug.sound() == null ? "none known" : bug.sound()))
-        .with("Command", List.of(bug.command()));
+        .with("Not affected", List.of(bug.sound() == null ? "none known" : bug.sound()))
+        .with("Shown by", List.of(bug.describe()));
   }
 
   private static List<String> reportedBy(String check) {

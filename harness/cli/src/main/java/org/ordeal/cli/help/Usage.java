@@ -27,7 +27,7 @@ public final class Usage {
   /** The options that most calls need, in the order in which help shows them. */
   private static final List<String> COMMON =
       List.of(
-          ("--namesrv --during --init --run --policy --baseline --fix --system --like --topology"
+          ("--namesrv --during --init --run --policy --baseline --fix --spec --system --like --topology"
                   + " --flush --faults --time --seeds --seed --once --budget --store")
               .split(" "));
 
@@ -64,6 +64,15 @@ public final class Usage {
   private static String options(Help help) {
     List<OptionSpec> all = sorted(help.commandSpec().options());
     int common = (int) all.stream().filter(option -> rank(option) < COMMON.size()).count();
+    CommandSpec command = help.commandSpec();
+    if (command.findOption("--spec") != null && command.commandLine().isUsageHelpRequested()) {
+      // The rest are shorthands for fields of the file; with their texts, help would need three
+      // screens.
+      List<String> more = all.stream().skip(common).map(OptionSpec::longestName).toList();
+      return section(help, "Common options", all.subList(0, common))
+          + "%nMore options, explained by 'ordeal help %s':%n%s%n"
+              .formatted(command.name(), row(command, 3, "", String.join(" ", more)));
+    }
     return all.size() <= FEW || common == 0
         ? section(help, "Options", all)
         : section(help, "Common options", all.subList(0, common))

@@ -69,7 +69,7 @@ public final class ShardOptions extends JobOptions {
    * @param arguments of each shard, in place of the user's options of the same names; see {@link
    *     org.ordeal.kubernetes.job.PodMain} for placeholders
    */
-  public record Campaign(
+  public record PodWork(
       List<String> systems,
       boolean faultDisks,
       Path folder,
@@ -93,7 +93,7 @@ public final class ShardOptions extends JobOptions {
   public int run(
       CommandSpec command,
       Console console,
-      Campaign campaign,
+      PodWork campaign,
       Function<List<Shard>, ExitCode> conclusion) {
     refuse(command, "--shard", "--record", "--image", "--runtime");
     if (shards < 1 || shards > MOST_SHARDS) {

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.campaigns.Testbed;
 import org.ordeal.history.Note;
-import org.ordeal.model.configuration.UntestedFeature;
 import org.ordeal.runner.plan.RunPlan;
 import org.ordeal.workloads.Workload;
 import org.ordeal.workloads.Workloads;
@@ -101,9 +101,7 @@ public final class LikeOption {
    */
   public List<Note> notes(RunPlan plan, Map<String, String> settings) {
     return likeness == null
-        ? UntestedFeature.notes(settings).stream()
-            .map(sentence -> new Note(Note.Kind.SETTING, sentence))
-            .toList()
+        ? Testbed.untestedFeatures(settings)
         : likeness.caveats(plan, settings).stream()
             .map(sentence -> new Note(Note.Kind.UNLIKE_FILES, sentence))
             .toList();

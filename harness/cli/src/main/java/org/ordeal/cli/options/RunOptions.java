@@ -1,28 +1,57 @@
 package org.ordeal.cli.options;
 
+import com.fasterxml.jackson.core.JsonPointer;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-import org.ordeal.faults.process.UpgradeFault;
 import org.ordeal.history.Note;
 import org.ordeal.history.Schedule;
 import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.FaultRequest;
-import org.ordeal.model.run.LoadShape;
 import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.store.Documents;
+import org.ordeal.model.store.SpecFile;
 import org.ordeal.runner.plan.RunPlan;
 import org.ordeal.runner.plan.ScheduleFile;
+import org.ordeal.verdict.findings.KnownFindings;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
 
 /** The options that say what a run is made of; shared by the commands that make runs. */
 public final class RunOptions {
+
+  /** The field of the specification that each plain option sets. */
+  private static final Map<String, String> FIELDS =
+      Map.ofEntries(
+          Map.entry("--system", "/system"),
+          Map.entry("--topology", "/cluster/topology"),
+          Map.entry("--flush", "/cluster/flush"),
+          Map.entry("--nodes", "/cluster/nodes"),
+          Map.entry("--groups", "/cluster/groups"),
+          Map.entry("--nameservers", "/cluster/nameServers"),
+          Map.entry("--proxies", "/cluster/proxies"),
+          Map.entry("--runtime", "/cluster/runtime"),
+          Map.entry("--time", "/load/timeMillis"),
+          Map.entry("--rate", "/load/rate"),
+          Map.entry("--clients", "/load/clients"),
+          Map.entry("--full-load", "/load/full"),
+          Map.entry("--queues", "/load/shape/queues"),
+          Map.entry("--message-size", "/load/shape/messageBytes"),
+          Map.entry("--features", "/load/shape/features"),
+          Map.entry("--rounds", "/faults/count"),
+          Map.entry("--recovery", "/faults/recoveryMillis"),
+          Map.entry("--require", "/requirement"),
+          Map.entry("--seed", "/seed"));
 
   @Spec(Spec.Target.MIXEE)
   private CommandSpec spec;
@@ -40,20 +69,26 @@ public final class RunOptions {
       paramLabel = "FAULT",
       split = ",",
       description =
-          "Faults to inject, each as NAME[:TARGET][@ATTRIBUTE=VALUE], such as kill:master,power-loss:all@keep=0.5; see 'ordeal help faults'. Or none; or mixed, which draws from all that a sound cluster must survive. Default: mixed.")
+          "NAME[:TARGET][@ATTRIBUTE=VALUE],... (see 'ordeal help faults'), none, or mixed (the default).")
   @Nullable List<String> faults;
 
   @Option(
-      names = "--upgrade-to",
-      paramLabel = "SYSTEM",
-      description = "Version or build that the fault upgrade changes to, written as for --system.")
-  @Nullable String upgradeTo;
+      names = "--spec",
+      paramLabel = "FILE",
+      description = "A run as JSON, or defect:ID. Options override it.")
+  @Nullable String file;
+
+  @Option(
+      names = "--seed",
+      paramLabel = "N",
+      description = "Seed of faults and messages. Default: random.")
+  @Nullable Long seed;
 
   @Option(
       names = "--schedule",
       paramLabel = "FILE",
       description =
-          "Faults and targets in the format of executed.json. Those that follow one another come as soon as the cluster is ready, unless --exact is given.")
+          "Faults and targets in the format of executed.json. Those that follow one another come as soon as the cluster is ready.")
   @Nullable Path schedule;
 
   @Option(
@@ -64,17 +99,11 @@ public final class RunOptions {
   @Nullable Integer rounds;
 
   @Option(
-      names = "--exact",
-      description =
-          "Inject faults at their planned times, whatever the state of the cluster, and judge only at the end.")
-  boolean exact;
-
-  @Option(
       names = "--time",
       paramLabel = "DURATION",
       defaultValue = "60s",
       description =
-          "Planned time of the load. It lasts longer where faults and recoveries need it: some minutes under mixed. Default: ${DEFAULT-VALUE}.")
+          "Planned time of the load; faults and recoveries may add minutes. Default: ${DEFAULT-VALUE}.")
   Duration time;
 
   @Option(
@@ -90,12 +119,6 @@ public final class RunOptions {
           "Features of the workload application: only these (pop,timers), or more and fewer"
               + " (+pop,-churn). Default: all that the system has; even seeds leave some out.")
   @Nullable String features;
-
-  @Option(
-      names = "--topics",
-      paramLabel = "N",
-      description = "Topics. Default: the workload's own.")
-  @Nullable Integer topics;
 
   @Option(
       names = "--queues",
@@ -127,74 +150,68 @@ public final class RunOptions {
   public Path store;
 
   /**
-   * Returns the run that the options describe.
+   * Returns the run of {@code --spec}, or the default run, with the given options laid over it.
    *
-   * @param seed null to draw one
+   * @param workload null to keep that of the specification
    * @throws UsageException where a file is missing or corrupt, or options exclude each other
    */
-  public RunSpec request(String workload, @Nullable Long seed) {
-    RunSpec.Pace pace =
-        exact ? RunSpec.Pace.EXACT : schedule == null ? RunSpec.Pace.PLANNED : RunSpec.Pace.EAGER;
-    RunSpec.Faults given =
-        schedule == null ? null : ScheduleFile.faults(schedule, trial.recovery, pace);
-    List<String> named = faults != null ? faults : List.of(given == null ? "mixed" : "none");
-    if (named.isEmpty()) {
+  public RunSpec request(@Nullable String workload) {
+    ParseResult given = spec.commandLine().getParseResult();
+    ObjectNode changes = JsonNodeFactory.instance.objectNode();
+    FIELDS.forEach((option, field) -> set(changes, field, given.matchedOptionValue(option, null)));
+    set(changes, "/load/workload", workload);
+    set(changes, "/faults/requests", faults == null ? null : FaultRequest.parse(faults));
+    if (faults != null && faults.isEmpty()) {
       throw new UsageException("--faults is empty; write --faults none for a run without faults.");
     }
-    List<FaultRequest> requests = upgrading(FaultRequest.parse(named));
-    if (given != null && !requests.isEmpty()) {
+    RunSpec base = base();
+    if (faults != null && (base.faults().schedule() != null || base.faults().script() != null)) {
       throw new UsageException(
           "--schedule and --faults cannot be combined: the schedule already names the faults.");
     }
-    if (rounds != null
-        && (exact
-            || faults == null
-            || requests.isEmpty()
-            || spec.commandLine().getParseResult().hasMatchedOption("--time"))) {
+    if ((rounds != null && (faults == null ? file == null : faults.contains("none")))
+        || ((rounds != null || base.faults().count() != null)
+            && given.hasMatchedOption("--time"))) {
       throw new UsageException(
-          "--rounds needs --faults, and cannot be combined with --time, --exact or --schedule.");
+          "--rounds needs --faults, and cannot be combined with --time or --schedule.");
     }
-    Map<String, String> properties = like.adopt(tested, size, workload, time);
-    long drawn =
-        seed != null
-            ? seed
-            : given != null && given.schedule() instanceof Schedule timed
-                ? timed.seed()
-                : new SecureRandom().nextLong(1L << 48);
-    return new RunSpec(
-        tested.system,
-        size.cluster(tested, trial.runtime, properties),
-        new RunSpec.Load(
-            workload,
-            time,
-            trial.rate,
-            clients,
-            new LoadShape(topics, queues, messageBytes, features),
-            trial.fullLoad),
-        given != null
-            ? given
-            : new RunSpec.Faults(requests, null, trial.recovery, pace, List.of(), null, rounds),
-        require,
-        drawn);
+    RunSpec run = SpecFile.parse("The options", changes, base);
+    tested.topology = run.cluster().topology(); // decides what --hardened stands for
+    Map<String, String> properties = new TreeMap<>(run.cluster().properties());
+    properties.putAll(like.adopt(tested, size, run.load().workload(), time));
+    return run.withCluster(
+        like.files.isEmpty()
+            ? run.cluster().withProperties(properties)
+            : size.cluster(tested, trial.runtime, properties));
   }
 
-  /** Tells the fault {@code upgrade} what to change to. */
-  private List<FaultRequest> upgrading(List<FaultRequest> requests) {
-    String system = upgradeTo;
-    if (system == null) {
-      return requests;
+  private RunSpec base() {
+    if (file == null) {
+      RunSpec run = SpecFile.defaults();
+      if (schedule != null) {
+        run = run.withFaults(ScheduleFile.faults(schedule, trial.recovery, RunSpec.Pace.EAGER));
+      }
+      return run.withSeed(
+          run.faults().schedule() instanceof Schedule timed
+              ? timed.seed()
+              : new SecureRandom().nextLong(1L << 48));
     }
-    if (requests.stream().noneMatch(request -> request.fault().equals(UpgradeFault.NAME))) {
+    if (schedule != null || !like.files.isEmpty()) {
       throw new UsageException(
-          "--upgrade-to changes nothing without the fault upgrade: add --faults upgrade.");
+          "--spec cannot be combined with --like or --schedule: the file has its own cluster and faults.");
     }
-    return requests.stream()
-        .map(
-            request ->
-                request.fault().equals(UpgradeFault.NAME)
-                    ? request.with(UpgradeFault.TO, system)
-                    : request)
-        .toList();
+    return file.startsWith(KnownFindings.SCHEME)
+        ? KnownFindings.run(file.substring(KnownFindings.SCHEME.length()))
+        : SpecFile.read(Path.of(file));
+  }
+
+  private static void set(ObjectNode document, String field, @Nullable Object value) {
+    if (value != null) {
+      JsonPointer path = JsonPointer.compile(field);
+      document
+          .withObject(path.head())
+          .set(path.last().getMatchingProperty(), Documents.tree(value));
+    }
   }
 
   /** Returns what the cluster of {@code --like} has in common with the files, and what not. */

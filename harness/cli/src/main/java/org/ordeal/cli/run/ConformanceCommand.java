@@ -7,25 +7,17 @@ import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.function.Consumer;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.campaigns.ConformanceSession;
 import org.ordeal.campaigns.gate.Gate;
+import org.ordeal.cli.console.Console;
 import org.ordeal.cli.console.Subcommand;
 import org.ordeal.cli.options.StoreOption;
-import org.ordeal.cluster.ClusterException;
-import org.ordeal.cluster.RunningCluster;
-import org.ordeal.cluster.Systems;
 import org.ordeal.conformance.ConformanceSuite;
-import org.ordeal.conformance.Target;
 import org.ordeal.conformance.Targets;
-import org.ordeal.model.configuration.Secrets;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.failure.UsageException;
@@ -119,14 +111,6 @@ public sealed class ConformanceCommand extends Subcommand permits RecordCommand 
 
   @Mixin private StoreOption store;
 
-  /** Sentences about the areas and faults that this system or machine cannot have. */
-  private final List<String> impossible = new ArrayList<>();
-
-  /** An action on a broker. */
-  interface Work<T> {
-    T with(Target target) throws InterruptedException;
-  }
-
   @Override
   public Integer call() throws InterruptedException {
     if (failFast) {
@@ -135,14 +119,16 @@ public sealed class ConformanceCommand extends Subcommand permits RecordCommand 
     }
     ConformanceSuite suite = suite();
     ConformanceReport before = baseline(suite);
-    String name = system == null ? nameServer == null ? "reference" : "" : system;
-    if (!before.build().isEmpty() && before.build().equals(build(name))) {
+
+    if (!before.build().isEmpty() && before.build().equals(tested().build())) {
       throw new UsageException(
-          "The baseline is the very build that is tested, so it would excuse every difference.");
+          "The baseline is the very build that is tested, so it would waive every difference.");
     }
-    Path directory = directory(Instant.now());
+    Path directory = directory();
     ConformanceReport report =
-        compare(suite, name, directory, each -> print(each.since(before))).since(before);
+        tested()
+            .compare(suite, directory, failFast, each -> print(each.since(before)))
+            .since(before);
     write(report, directory);
     if (baseline != null) {
       long all = report.cases().stream().filter(each -> !each.passed()).count();
@@ -167,52 +153,11 @@ public sealed class ConformanceCommand extends Subcommand permits RecordCommand 
       throw new UsageException("With --namesrv, --baseline is the directory of an earlier result.");
     }
     err().printf("Comparing the baseline, %s, first.%n", name);
-    return compare(suite, name, directory(Instant.now()), _ -> {});
+    return session(name).compare(tested().possible(suite), directory(), false, _ -> {});
   }
 
-  /** Runs the cases, and stores their results as they are, whatever a baseline has. */
-  private ConformanceReport compare(
-      ConformanceSuite suite, String name, Path directory, Consumer<Case> progress)
-      throws InterruptedException {
-    Instant begun = Instant.now();
-    String build = build(name);
-    ConformanceSuite possible = suite.possibleFor(name, nameServer == null);
-    List<Case> results =
-        on(
-            name,
-            directory,
-            target ->
-                failFast
-                    ? possible.runUntilDifferent(target, progress)
-                    : possible.run(target, progress));
-    List<String> untested = new ArrayList<>(impossible);
-    int left = possible.cases().size() - results.size();
-    if (failFast && left > 0) {
-      untested.add("--fail-fast left out %s.".formatted(Gate.counted(left, "case")));
-    }
-    ConformanceReport report =
-        new ConformanceReport(
-            name.isEmpty() ? String.valueOf(nameServer) : name,
-            build,
-            begun.toString(),
-            begun.until(Instant.now(), ChronoUnit.MILLIS) / 1e3,
-            results,
-            untested);
-    Documents.save(directory.resolve(ConformanceReport.FILE), report);
-    return report;
-  }
-
-  /** Returns the digest of a system that is started as it comes; otherwise nothing. */
-  private String build(String name) {
-    return nameServer == null && properties.isEmpty()
-        ? Systems.resolve(name, err()::println).digest()
-        : "";
-  }
-
-  Path directory(Instant begun) {
-    return store
-        .directory("conformance")
-        .resolve(begun.truncatedTo(ChronoUnit.MILLIS).toString().replaceAll("[-:Z]", ""));
+  Path directory() {
+    return ConformanceSession.directoryIn(store.directory("conformance"));
   }
 
   ConformanceSuite suite() {
@@ -221,54 +166,33 @@ public sealed class ConformanceCommand extends Subcommand permits RecordCommand 
     }
     ConformanceSuite wanted =
         cases.isEmpty() ? ConformanceSuite.of(areas) : ConformanceSuite.ofCases(cases);
-    ConformanceSuite possible =
-        wanted.possibleFor(system == null ? "reference" : system, nameServer == null);
-    Set<String> left = new TreeSet<>();
-    wanted.cases().forEach(each -> left.add(each.area()));
-    possible.cases().forEach(each -> left.remove(each.area()));
-    if (!left.isEmpty()) {
-      String why =
-          "Not tested, since Ordeal %s: %s."
-              .formatted(
-                  nameServer != null
-                      ? "has not started this broker"
-                      : system == null || ConformanceSuite.isModelled(system)
-                          ? "does not know this broker's store"
-                          : "has no model of releases before 5.5",
-                  String.join(", ", left));
-      if (!areas.isEmpty() || !cases.isEmpty()) {
-        throw new UsageException(why);
-      }
-      impossible.add(why);
+    Optional<String> impossible = tested().impossibleAreas(wanted);
+    if (impossible.isPresent() && !(areas.isEmpty() && cases.isEmpty())) {
+      throw new UsageException(impossible.get());
     }
-    possible
-        .whyNoDisks(system == null ? "reference" : system, properties)
-        .ifPresent(why -> impossible.add("Faults of disks were not tested: " + why));
-    return possible.withSeed(seed);
+    return wanted.withSeed(seed);
   }
 
-  /** Applies an action to the broker behind {@code --namesrv}, or to a newly started broker. */
-  <T> T on(String name, Path directory, Work<T> work) throws InterruptedException {
-    if (nameServer != null) {
-      if (!properties.isEmpty()) {
-        throw new UsageException("--property is for a broker that is started, not for --namesrv.");
-      }
-      return work.with(
-          Targets.discover(name, address(nameServer), broker == null ? null : address(broker)));
+  private ConformanceSession tested() {
+    return session(system != null ? system : nameServer == null ? "reference" : "");
+  }
+
+  /**
+   * Returns the session with the broker behind {@code --namesrv}, or with a newly started broker.
+   */
+  ConformanceSession session(String name) {
+    String server = nameServer;
+    if (server != null && !properties.isEmpty()) {
+      throw new UsageException("--property is for a broker that is started, not for --namesrv.");
     }
-    PrintWriter err = err();
-    try (RunningCluster cluster =
-        Targets.launch(Systems.resolve(name, err::println), properties, directory, err::println)) {
-      return work.with(Targets.of(cluster));
-    } catch (ClusterException e) {
-      throw new EnvironmentException(String.valueOf(e.getMessage()), e);
-    } finally {
-      try {
-        Secrets.of(properties).erase(directory);
-      } catch (IOException left) {
-        err.println("Do not publish this directory: %s.".formatted(left.getMessage()));
-      }
-    }
+    return new ConformanceSession(
+        Console.of(spec, json).testbed(),
+        name,
+        properties,
+        server == null
+            ? null
+            : () ->
+                Targets.discover(name, address(server), broker == null ? null : address(broker)));
   }
 
   private void print(Case result) {

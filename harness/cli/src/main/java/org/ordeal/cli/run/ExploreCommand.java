@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-import org.ordeal.campaigns.reproduce.ShellWords;
 import org.ordeal.cli.console.Console;
 import org.ordeal.cli.console.Subcommand;
 import org.ordeal.cli.kubernetes.ShardOptions;
@@ -21,7 +20,6 @@ import org.ordeal.cluster.Systems;
 import org.ordeal.explore.Exploration;
 import org.ordeal.explore.Member;
 import org.ordeal.explore.check.Outcome;
-import org.ordeal.explore.results.ExplorationPage;
 import org.ordeal.explore.results.ExplorationResults;
 import org.ordeal.explore.results.ExplorationSpec;
 import org.ordeal.explore.results.FailureGroup;
@@ -30,7 +28,6 @@ import org.ordeal.history.Verdict;
 import org.ordeal.kubernetes.job.PodMain;
 import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.Requirement;
-import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.ExitCode;
@@ -141,7 +138,7 @@ public final class ExploreCommand extends Subcommand {
     return kubernetes.run(
         spec,
         console,
-        new ShardOptions.Campaign(
+        new ShardOptions.PodWork(
             List.of(system),
             true,
             store.path().resolve("explore-shards").resolve("seed-" + seed),
@@ -159,9 +156,7 @@ public final class ExploreCommand extends Subcommand {
   private ExplorationSpec fresh() {
     Map<String, String> properties = like.adoptOne(tested, Member.SMALL_STORE);
     Configuration group = new Configuration(tested.topology, tested.flush, properties);
-    boolean promisesAll = Systems.traits(tested.system).lineage() == SystemTraits.Lineage.REFERENCE;
-    MetadataMode rules =
-        metadata != null ? metadata : promisesAll ? MetadataMode.STRICT : MetadataMode.EXT4;
+    MetadataMode rules = metadata != null ? metadata : Exploration.defaultMetadata(tested.system);
     return new ExplorationSpec(tested.system, group, rules, require, time, seed);
   }
 
@@ -196,7 +191,7 @@ public final class ExploreCommand extends Subcommand {
     ExplorationResults results = exploration.run(record, like.caveats());
     Path directory = exploration.directory();
     Path page = directory.resolve("report.html");
-    ExplorationPage.write(page, results, group -> command(directory, group));
+
     console.verdict(results.verdict(), results.reason());
     for (FailureGroup group : results.groups()) {
       console.summary(
@@ -208,7 +203,7 @@ public final class ExploreCommand extends Subcommand {
       if (group.fails()) {
         console.summary("  " + group.recognition());
       }
-      console.summary("  " + command(directory, group));
+      console.summary("  " + exploration.command(group));
     }
     results.notes().forEach(note -> console.summary("note: " + note));
     console.summary(
@@ -222,11 +217,6 @@ public final class ExploreCommand extends Subcommand {
       console.result(Documents.text(results));
     }
     return results.verdict();
-  }
-
-  private static String command(Path directory, FailureGroup group) {
-    return "ordeal explore --image "
-        + ShellWords.quoted(directory.resolve(group.directory()).toString());
   }
 
   private Verdict repeat(Console console, Exploration exploration, Path kept)

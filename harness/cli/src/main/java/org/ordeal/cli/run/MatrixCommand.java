@@ -12,15 +12,15 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.campaigns.Shard;
-import org.ordeal.campaigns.Trials;
+import org.ordeal.campaigns.Testbed;
 import org.ordeal.campaigns.matrix.MatrixCell;
 import org.ordeal.campaigns.matrix.MatrixDirectory;
 import org.ordeal.campaigns.matrix.MatrixPlan;
 import org.ordeal.campaigns.matrix.MatrixRun;
 import org.ordeal.campaigns.matrix.MatrixSession;
 import org.ordeal.campaigns.matrix.MatrixSettings;
+import org.ordeal.campaigns.matrix.MatrixSpecs;
 import org.ordeal.campaigns.matrix.MatrixSummary;
-import org.ordeal.campaigns.matrix.MatrixTrials;
 import org.ordeal.cli.console.Console;
 import org.ordeal.cli.console.Subcommand;
 import org.ordeal.cli.console.Version;
@@ -130,7 +130,7 @@ public final class MatrixCommand extends Subcommand {
   @Option(
       names = "--hardened",
       description =
-          "Acknowledge a message only when two brokers have it; see 'ordeal run --help'. Default: the system's"
+          "Acknowledge a message only when two brokers have it; see 'ordeal help run'. Default: the system's"
               + " own defaults.")
   private boolean hardened;
 
@@ -183,7 +183,7 @@ public final class MatrixCommand extends Subcommand {
     Path directory = store.directory(MATRIX);
     Console console = Console.of(spec, json || kubernetes.prints());
     MatrixSession session =
-        new MatrixSession(console, new MatrixDirectory(directory), json, Instant.now());
+        new MatrixSession(console.testbed(), new MatrixDirectory(directory), json, Instant.now());
     boolean asJob = kubernetes.asked(spec);
     if (page != null) {
       Documents.saveText(page, MatrixSummary.grid(new MatrixDirectory(directory)));
@@ -207,20 +207,21 @@ public final class MatrixCommand extends Subcommand {
             .withRate(trial.rate)
             .withFullLoad(trial.fullLoad)
             .withRecovery(trial.recovery);
-    MatrixTrials matrix =
-        new MatrixTrials(
+    MatrixSpecs matrix =
+        new MatrixSpecs(
             common, new MatrixSettings(hardened, cluster.properties(), like.files), directory);
     List<MatrixRun> runs = matrix.runs(cells(), seeds);
     if (asJob) {
       return inPods(console, session, directory, runs);
     }
-    Trials trials = console.trials();
-    SystemUnderTest sut = trials.system(common);
-    String configuration = matrix.configuration(sut, Version.build(), Trials.harnessDigest());
+
+    SystemUnderTest sut = session.testbed().system(common);
+    String configuration = matrix.configuration(sut, Version.build(), Testbed.harnessDigest());
     MatrixPlan plan = new MatrixPlan(sut.name(), configuration, runs, share.number(), share.of());
     int atOnce = parallel != null ? Math.max(1, parallel) : clusters();
     return console.interruptible(
-        "The matrix was interrupted.", () -> session.run(matrix.on(trials, plan), plan, atOnce));
+        "The matrix was interrupted.",
+        () -> session.run(run -> matrix.job(run, plan, sut, commandLine()), plan, atOnce));
   }
 
   /** Returns the matrix of a store, or the path itself if it is not a store with a matrix. */
@@ -246,7 +247,7 @@ public final class MatrixCommand extends Subcommand {
     return kubernetes.run(
         spec,
         console,
-        new ShardOptions.Campaign(
+        new ShardOptions.PodWork(
             List.of(system),
             runs.stream().anyMatch(run -> run.cell().needsFaultDisks()),
             directory.resolve("shards"),

@@ -3,7 +3,6 @@ package org.ordeal.cli.run;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.ordeal.cluster.Systems;
@@ -36,24 +35,24 @@ public final class RecordCommand extends ConformanceCommand {
     for (String name : system == null ? ORACLES : List.of(system)) {
       String release = Systems.traits(name).release();
       problems.addAll(
-          on(
-              name,
-              directory(Instant.now()),
-              target -> {
-                try {
-                  return suite
-                      .possibleFor(name, nameServer == null)
-                      .record(
-                          target,
-                          release.isEmpty() ? name : release,
-                          PASSES,
-                          directory,
-                          err::println);
-                } catch (IOException e) {
-                  throw new EnvironmentException(
-                      "The answers could not be written to %s: %s.".formatted(directory, e), e);
-                }
-              }));
+          session(name)
+              .on(
+                  directory(),
+                  target -> {
+                    try {
+                      return suite
+                          .possibleFor(name, nameServer == null)
+                          .record(
+                              target,
+                              release.isEmpty() ? name : release,
+                              PASSES,
+                              directory,
+                              err::println);
+                    } catch (IOException e) {
+                      throw new EnvironmentException(
+                          "The answers could not be written to %s: %s.".formatted(directory, e), e);
+                    }
+                  }));
     }
     problems.forEach(err::println);
     return (problems.isEmpty() ? ExitCode.PASS : ExitCode.INCONCLUSIVE).number();

@@ -7,10 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.ordeal.campaigns.Trials;
+import org.ordeal.campaigns.Testbed;
 import org.ordeal.campaigns.reproduce.Candidate;
-import org.ordeal.campaigns.reproduce.ClusterTrials;
-import org.ordeal.campaigns.reproduce.RecordedTrials;
+import org.ordeal.campaigns.reproduce.CandidateRuns;
 import org.ordeal.campaigns.reproduce.Reproducer;
 import org.ordeal.campaigns.reproduce.Reproduction;
 import org.ordeal.campaigns.reproduce.ReproductionReport;
@@ -45,7 +44,7 @@ import picocli.CommandLine.Parameters;
     name = "reproduce",
     description = {
       "Repeats a failed run, and shrinks its schedule.",
-      "Writes repro.json (the schedule) and repro.md (the command, a JUnit test, and how often it fails) into the run's"
+      "Writes repro.json (for 'ordeal run --spec') and repro.md (how often it fails) into the run's"
           + " directory. The same command continues a search that was interrupted; a"
           + " longer --budget continues one whose time was over.",
       "Exit code: 0 the failure occurred again; 2 it did not, or the command was interrupted. With"
@@ -123,9 +122,10 @@ public final class ReproduceCommand extends Subcommand {
               executed.durationMillis(),
               executed.faults().stream().map(Schedule.Entry::byName).toList());
     }
-    RunPlan plan = Trials.plan(repeat(stored, executed));
+
     Invocation invocation = new Invocation(commandLine(), store.path());
-    SingleRun replay = new SingleRun(console, plan, invocation, _ -> caveats(stored));
+    SingleRun replay =
+        new SingleRun(console, repeat(stored, executed), invocation, (_, _) -> caveats(stored));
     return dryRun ? replay.dryRun() : replay.run(console.progress());
   }
 
@@ -181,42 +181,38 @@ public final class ReproduceCommand extends Subcommand {
         new Invocation(
             stored.info().origin().command(),
             given("--store") ? store.path() : stored.file("repro-runs"));
-    RunPlan plan = Trials.plan(request);
+    RunPlan plan = Testbed.plan(request);
     console.seed(plan.schedule().seed(), plan.traits());
-    Trials trials = console.trials();
+    Testbed testbed = console.testbed();
     String build =
-        Trials.harnessDigest()
-            + trials.system(request).digest()
+        Testbed.harnessDigest()
+            + testbed.system(request).digest()
             + plan.needs()
                 .upgradeTo()
-                .map(other -> trials.system(request.withSystem(other)).digest())
+                .map(other -> testbed.system(request.withSystem(other)).digest())
                 .orElse("");
     Signature signature = Signature.of(failed);
     console.say("Looks for the anomaly '%s'.".formatted(signature.worst()));
-    RecordedTrials recorded =
-        new RecordedTrials(
-            stored.file("repro-runs.json"),
-            build,
-            new ClusterTrials(trials, request, invocation, signature));
+    CandidateRuns recorded =
+        new CandidateRuns(
+            testbed,
+            request,
+            one -> signature.job(one, invocation, console),
+            stored.file("repro-results"),
+            build);
     return console.interruptible(
         "The search was interrupted; the same command continues it.",
         () -> search(stored, plan, signature, recorded, console));
   }
 
   private ExitCode search(
-      RunDirectory stored,
-      RunPlan plan,
-      Signature signature,
-      RecordedTrials trials,
-      Console console)
+      RunDirectory stored, RunPlan plan, Signature signature, CandidateRuns runs, Console console)
       throws InterruptedException {
-    if (trials.unused() > 0) {
-      console.say("Continues with the results of %d runs.".formatted(trials.unused()));
-    }
+
     List<List<String>> groups = RunPlan.groups(plan.spec());
     Variants variants = new Variants(groups.size() > 1 ? List.of() : groups.getFirst());
     Reproduction found =
-        new Reproducer(trials, variants, budget, console::say).search(Candidate.of(plan));
+        new Reproducer(runs, variants, budget, console::say).search(Candidate.of(plan));
     if (found.original().failures() == 0) {
       console.result(
           "The failure did not occur again in %d runs (95 %%: less than %.2f), %d more were inconclusive."

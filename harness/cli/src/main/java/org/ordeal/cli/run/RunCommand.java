@@ -2,8 +2,6 @@ package org.ordeal.cli.run;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.ordeal.campaigns.Trials;
-import org.ordeal.campaigns.reproduce.KnownBug;
 import org.ordeal.campaigns.reproduce.KnownBugRuns;
 import org.ordeal.cli.console.Console;
 import org.ordeal.cli.console.Subcommand;
@@ -11,9 +9,10 @@ import org.ordeal.cli.options.RunOptions;
 import org.ordeal.live.manual.LiveServer;
 import org.ordeal.live.manual.RunWatch;
 import org.ordeal.model.failure.UsageException;
-import org.ordeal.runner.plan.RunPlan;
+import org.ordeal.model.run.RunSpec;
 import org.ordeal.runner.run.Invocation;
-import org.ordeal.workloads.ApplicationWorkload;
+import org.ordeal.verdict.findings.KnownBug;
+import org.ordeal.verdict.findings.KnownFindings;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.ArgSpec;
@@ -24,31 +23,21 @@ import picocli.CommandLine.Parameters;
 /** {@code ordeal run}: one workload on one cluster under faults, to a verdict. */
 @Command(
     name = "run",
-    description = "Runs a workload under faults, and checks the promises.",
+    description = "Runs a workload under faults, and checks the guarantees.",
     footer = {
       "  ordeal run durability --faults kill,partition --time 60s --seed 1",
       "  ordeal run --system 5.5.1 --like conf/ --faults mixed",
-      "  ordeal run --bug rocketmq-2706",
-      "",
-      "The same seed gives the same schedule and messages, but not the same interleaving."
+      "  ordeal run --spec store/latest/spec.json"
     })
 public final class RunCommand extends Subcommand {
 
   @Parameters(
       paramLabel = "WORKLOAD",
       arity = "0..1",
-      defaultValue = ApplicationWorkload.NAME,
-      description = "See 'ordeal help workloads'. Default: ${DEFAULT-VALUE}.")
-  private String workload;
+      description = "See 'ordeal help workloads'. Default: application.")
+  private @Nullable String workload;
 
   @Mixin private RunOptions options;
-
-  @Option(
-      names = "--seed",
-      paramLabel = "N",
-      description =
-          "Seed of the schedule and the messages. Default: a random one, which is printed.")
-  private @Nullable Long seed;
 
   @Option(
       names = "--dry-run",
@@ -66,7 +55,7 @@ public final class RunCommand extends Subcommand {
       paramLabel = "NAME",
       description =
           "Run a published bug (see 'ordeal help bugs'), or all, on a release that has it and on one"
-              + " that has not, or on --system. Exit code: 0 the bug occurred, 1 the sound release failed too, 2 it did not occur.")
+              + " that has not, or on --system. Exit code: 0 the bug occurred, 1 the other release failed too, 2 it did not occur.")
   private @Nullable String bug;
 
   @Option(
@@ -78,7 +67,8 @@ public final class RunCommand extends Subcommand {
 
   private int knownBugs(String name) {
     for (ArgSpec argument : spec.commandLine().getParseResult().matchedArgs()) {
-      String word = argument instanceof OptionSpec option ? option.longestName() : workload;
+      String word =
+          argument instanceof OptionSpec option ? option.longestName() : String.valueOf(workload);
       if (!List.of("--bug", "--runs", "--system", "--store").contains(word)) {
         throw new UsageException(
             "--bug and %s cannot be combined: the bug has its own run.".formatted(word));
@@ -89,12 +79,15 @@ public final class RunCommand extends Subcommand {
     }
     List<KnownBug> bugs =
         name.equals("all")
-            ? KnownBug.all()
-            : List.of(UsageException.named("bug", name, KnownBug.all(), KnownBug::name));
+            ? KnownFindings.bugs()
+            : List.of(UsageException.named("bug", name, KnownFindings.bugs(), KnownBug::name));
     String system = given("--system") ? options.tested.system : null;
     Console console = Console.of(spec, false);
     return console.interruptible(
-        "Interrupted.", new KnownBugRuns(bugs, system, runs, options.store, console.trials())::run);
+        "Interrupted.",
+        new KnownBugRuns(
+                bugs, system, runs, new Invocation(commandLine(), options.store), console.testbed())
+            ::run);
   }
 
   @Override
@@ -103,13 +96,12 @@ public final class RunCommand extends Subcommand {
       return knownBugs(bug);
     }
     refuse("needs --bug", "--runs");
-    RunPlan plan = Trials.plan(options.request(workload, seed));
+    RunSpec request = options.request(workload);
     // A schedule on standard output is one that --schedule reads: nothing else goes there.
     Console console = Console.of(spec, json || dryRun);
     options.likeness().forEach(console::say);
     Invocation invocation = new Invocation(commandLine(), options.store);
-    SingleRun run =
-        new SingleRun(console, plan, invocation, settings -> options.caveats(plan, settings));
+    SingleRun run = new SingleRun(console, request, invocation, options::caveats);
     if (dryRun) {
       return run.dryRun();
     }

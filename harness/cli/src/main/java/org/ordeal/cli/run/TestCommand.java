@@ -9,17 +9,15 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.ordeal.campaigns.Trials;
+import org.ordeal.campaigns.Testbed;
 import org.ordeal.campaigns.events.Event;
-import org.ordeal.campaigns.events.EventTrials;
-import org.ordeal.campaigns.events.EventTrials.Tested;
+import org.ordeal.campaigns.events.EventSuite;
+import org.ordeal.campaigns.events.EventSuite.Tested;
 import org.ordeal.campaigns.events.Fix;
 import org.ordeal.campaigns.events.TestReport;
-import org.ordeal.campaigns.reproduce.ShellWords;
 import org.ordeal.cli.console.Console;
 import org.ordeal.cli.console.Subcommand;
 import org.ordeal.cli.options.LikeOption;
@@ -28,13 +26,13 @@ import org.ordeal.cli.options.StoreOption;
 import org.ordeal.cli.options.SystemOptions;
 import org.ordeal.cli.options.TrialOptions;
 import org.ordeal.cluster.systems.RocketmqProvider;
-import org.ordeal.history.Note;
 import org.ordeal.lint.Lint;
 import org.ordeal.lint.deployment.Deployment;
 import org.ordeal.lint.rules.Finding;
 import org.ordeal.model.configuration.Secrets;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.run.ShellWords;
 import org.ordeal.model.store.Documents;
 import org.ordeal.runner.plan.RunPlan;
 import org.ordeal.runner.run.Invocation;
@@ -113,18 +111,13 @@ public final class TestCommand extends Subcommand {
             .withFullLoad(trial.fullLoad)
             .withRecovery(trial.recovery)
             .withSeed(seed);
-    RunPlan plan = Trials.plan(cluster);
+    RunPlan plan = Testbed.plan(cluster);
     Console console = Console.of(spec, json);
-    Trials trials = console.trials();
-    TestReport.Subject subject = subject(plan, trials);
+    Testbed testbed = console.testbed().showing(console.progress()).noting(like::notes);
+    TestReport.Subject subject = subject(plan, testbed);
     console.say(subject.title());
     Stream.concat(like.sentences().stream(), subject.caveats().stream()).forEach(console::say);
-    EventTrials runs =
-        new EventTrials(
-            trials,
-            console.progress(),
-            new Invocation(commandLine(), store.path()),
-            series -> notes(series, trials));
+    EventSuite runs = new EventSuite(testbed, new Invocation(commandLine(), store.path()));
     boolean volumes =
         like.files.isEmpty()
             || !Deployment.read(like.files, plan.traits().release())
@@ -138,24 +131,18 @@ public final class TestCommand extends Subcommand {
           Tested before = test.apply(cluster);
           Fix fix = Fix.of(cluster, before.events());
           TestReport report = new TestReport(subject, before, fix, files.diff(fix), null);
-          if (tryFix && !fix.settings().isEmpty() && !trials.interrupted()) {
+          if (tryFix && !fix.settings().isEmpty() && !testbed.interrupted()) {
             console.progress().end();
             console.summary("Testing this change; your files stay as they are:");
             report.diff().forEach(console::summary);
-            Tested after = EventTrials.orNotTried(before, () -> test.apply(fix.apply(cluster)));
+            Tested after = EventSuite.orNotTried(before, () -> test.apply(fix.apply(cluster)));
             report = new TestReport(subject, before, fix, report.diff(), after);
           }
           return print(report, console);
         });
   }
 
-  private List<Note> notes(RunPlan plan, Trials trials) {
-    Map<String, String> settings = new TreeMap<>(plan.spec().nameServerProperties());
-    settings.putAll(trials.system(plan.request()).settings(plan.spec()));
-    return like.notes(plan, settings);
-  }
-
-  private TestReport.Subject subject(RunPlan plan, Trials trials) {
+  private TestReport.Subject subject(RunPlan plan, Testbed testbed) {
     String release = plan.traits().release();
     List<Finding> mistakes =
         like.files.isEmpty()
@@ -166,7 +153,7 @@ public final class TestCommand extends Subcommand {
                     .filter(finding -> finding.severity() != Finding.Severity.NOTE)
                     .toList();
     List<String> caveats = new ArrayList<>(mistakes.stream().map(Finding::text).toList());
-    notes(plan, trials).forEach(note -> caveats.add(note.sentence()));
+    testbed.notes(plan).forEach(note -> caveats.add(note.sentence()));
     caveats.add(
         "Only plain messages are tested. For consumer groups, timers and transactions, use 'ordeal run' with --like.");
     int brokers = size.groups * RunPlan.groups(plan.spec()).getFirst().size();

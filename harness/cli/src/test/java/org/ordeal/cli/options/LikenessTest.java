@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.ordeal.campaigns.Trials;
+import org.ordeal.campaigns.Testbed;
 import org.ordeal.history.Note;
 import org.ordeal.model.configuration.HarnessSetting;
 import org.ordeal.runner.plan.RunPlan;
@@ -146,7 +146,7 @@ class LikenessTest {
             Stream.concat(
                     Stream.of("--system=rocketmq:5.5.0", "--like=" + directory), Stream.of(more))
                 .toArray(String[]::new));
-    return Trials.plan(command.options.request(workload, 1L));
+    return Testbed.plan(command.options.request(workload).withSeed(1));
   }
 
   private List<String> notes(RunPlan plan, Map<String, String> ofProvider) {

@@ -10,8 +10,13 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.NullSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.ordeal.campaigns.Testbed;
 import org.ordeal.campaigns.reproduce.Candidate;
 import org.ordeal.campaigns.reproduce.Frequency;
 import org.ordeal.campaigns.reproduce.Reproduction;
@@ -30,6 +35,7 @@ import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.run.LoadShape;
 import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.store.SpecFile;
 import org.ordeal.runner.plan.ScheduleFile;
 
 class ReproduceCommandTest {
@@ -97,7 +103,7 @@ class ReproduceCommandTest {
     String page = Files.readString(report.write(directory));
     String command =
         page.lines().filter(line -> line.startsWith("ordeal run ")).findFirst().orElseThrow();
-    assertThat(command).contains("--queues 2 --message-size 4096").doesNotContain("--topics");
+
     String[] words = (command + " --dry-run").split(" ");
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();
@@ -110,5 +116,38 @@ class ReproduceCommandTest {
 
     assertThat(code).as(err.toString()).isZero();
     assertThat(out.toString()).isEqualTo(ScheduleFile.text(schedule));
+  }
+
+  /** The schedule of a second round has the seed 2, with which a run leaves features out. */
+  @ParameterizedTest
+  @NullSource
+  @ValueSource(strings = "pop,timers")
+  void shouldRunTheFeaturesAndTheSeedThatFailed(
+      @Nullable String features, @TempDir Path directory) {
+    RunSpec failed =
+        SpecFile.defaults()
+            .withLoad(
+                new RunSpec.Load(
+                    "application",
+                    Duration.ofSeconds(20),
+                    null,
+                    null,
+                    new LoadShape(null, 2, 4096, features)));
+    Candidate second = new Candidate(new Schedule(2, 20_000, schedule.faults()), 3, 1, 50);
+    Frequency always = new Frequency(3, 3);
+    Path page =
+        new ReproductionReport(
+                failed,
+                new Signature("lost"),
+                new Reproduction(second, always, always, 1, 6, 0, true))
+            .write(directory);
+    Path file = directory.resolve("repro.json");
+
+    assertThat(page).content().contains("\nordeal run --spec " + file + "\n");
+    assertThat(SpecFile.read(file)).isEqualTo(second.of(failed));
+    assertThat(Testbed.plan(SpecFile.read(file)).workload().features())
+        .isEqualTo(Testbed.plan(failed).workload().features())
+        .contains("timers");
+    assertThat(CommandRun.of("run", "--spec=" + file, "--dry-run").output()).contains("seed 1,");
   }
 }

@@ -35,7 +35,7 @@ public record LoadShape(
    * @throws UsageException with the bounds
    */
   public LoadShape {
-    check("--topics", topics, 1, MOST_QUEUES);
+    check("topics", topics, 1, MOST_QUEUES);
     check("--queues", queues, 1, MOST_QUEUES);
     check("--message-size", messageBytes, LEAST_BYTES, MOST_BYTES);
   }

@@ -109,7 +109,23 @@ public record RunInfo(
       String ordealVersion,
       String javaVersion,
       String startedAt,
-      Map<String, String> machine) {
+      Map<String, String> machine,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable JobLink job) {
+
+    /** Creates the origin of a run that belongs to no single job. */
+    public Origin(
+        List<String> command,
+        String ordealVersion,
+        String javaVersion,
+        String startedAt,
+        Map<String, String> machine) {
+      this(command, ordealVersion, javaVersion, startedAt, machine, null);
+    }
+
+    /** Returns the same origin with another job, or none. */
+    public Origin forJob(@Nullable JobLink other) {
+      return new Origin(command, ordealVersion, javaVersion, startedAt, machine, other);
+    }
 
     public Origin {
       command = List.copyOf(command);
@@ -204,4 +220,12 @@ public record RunInfo(
       return new Criteria(promise, checks, FLOOR);
     }
   }
+
+  /**
+   * The specification that a campaign was asked to run, which may take several clusters.
+   *
+   * @param digest of that specification
+   * @param continuation whether this cluster took only the rounds that an earlier one had left
+   */
+  public record JobLink(String digest, boolean continuation) {}
 }

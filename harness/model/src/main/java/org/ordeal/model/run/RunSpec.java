@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.history.Schedule;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Requirement;
+import org.ordeal.model.configuration.Secrets;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.UsageException;
 
@@ -80,6 +81,28 @@ public record RunSpec(
             faults.rounds,
             faults.script,
             faults.count));
+  }
+
+  /**
+   * Returns the same run with a number of generated rounds, each as soon as the cluster is ready.
+   */
+  public RunSpec withRounds(int count) {
+    return withFaults(
+        new Faults(faults.requests, null, faults.recovery, Pace.EAGER, List.of(), null, count));
+  }
+
+  /** Returns the main fields in one line, without secrets. */
+  public String describe() {
+    return "%s on %s, %s, %s%s, faults %s, %s, seed %d"
+        .formatted(
+            load.workload,
+            system,
+            cluster.topology,
+            cluster.flush,
+            cluster.properties.isEmpty() ? "" : ", " + Secrets.hidden(cluster.properties),
+            faults.schedule == null && faults.script == null ? faults.requests : "by a schedule",
+            faults.count == null ? load.time.toSeconds() + " s" : "rounds " + faults.count,
+            seed);
   }
 
   public RunSpec withTime(Duration time) {

@@ -9,7 +9,6 @@ import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.deser.std.StdDelegatingDeserializer;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.ser.std.StdDelegatingSerializer;
 import com.fasterxml.jackson.databind.util.StdConverter;
 import java.io.IOException;
@@ -98,8 +97,8 @@ public final class Documents {
     }
   }
 
-  /** Returns a record as a JSON object. */
-  public static ObjectNode tree(Record document) {
+  /** Returns a value as it would be written. */
+  public static JsonNode tree(Object document) {
     return JSON.valueToTree(document);
   }
 

@@ -47,15 +47,21 @@ public final class SpecFile {
    * @throws UsageException naming the field that is wrong
    */
   public static RunSpec parse(String source, ObjectNode document, RunSpec defaults) {
-    ObjectNode all = Documents.tree(defaults);
+
+    RunSpec spec = Documents.strict(source, withDefaults(document, defaults), RunSpec.class);
+    return spec.withSystem(spec.system().replaceFirst("^\\d+\\.[.\\d]+$", "rocketmq:$0"));
+  }
+
+  /** Returns a document with the fields that it omits; see {@link #parse}. */
+  public static ObjectNode withDefaults(ObjectNode document, RunSpec defaults) {
+    ObjectNode all = (ObjectNode) Documents.tree(defaults);
     if (document.at("/faults/schedule").isObject() || document.at("/faults/script").isObject()) {
       all.withObject("/faults").put("pace", "eager").putArray("requests");
       all.put("seed", document.at("/faults/schedule/seed").asLong(defaults.seed()));
     }
     merge(all, document);
     all.remove("$schema");
-    RunSpec spec = Documents.strict(source, all, RunSpec.class);
-    return spec.withSystem(spec.system().replaceFirst("^\\d+\\.[.\\d]+$", "rocketmq:$0"));
+    return all;
   }
 
   /** Merges objects field by field; any other value, a list too, replaces the default. */

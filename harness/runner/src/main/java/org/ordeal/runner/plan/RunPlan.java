@@ -169,7 +169,7 @@ public record RunPlan(
     if (request.cluster().groups() > 1
         || Objects.requireNonNullElse(request.load().shape().queues(), 1) > 1) {
       throw new ImpossibleException(
-          "A proxy does not tell to which queue it has sent a message, so each topic has one queue in one broker group: drop --groups and --queues. --topics gives more queues.");
+          "A proxy does not tell to which queue it has sent a message, so each topic has one queue in one broker group: drop --groups and --queues. The field load.shape.topics of --spec gives more queues.");
     }
   }
 

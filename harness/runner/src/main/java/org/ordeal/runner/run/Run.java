@@ -141,7 +141,8 @@ public final class Run {
       plan.checkUpgrade(context.system(), upgrade);
     }
     RunInfo.Origin origin =
-        RunInfo.Origin.here(invocation.command(), Instant.ofEpochMilli(clock.startMillis()));
+        RunInfo.Origin.here(invocation.command(), Instant.ofEpochMilli(clock.startMillis()))
+            .forJob(invocation.job());
     RunInfo info = plan.describe(origin, context.system(), upgrade);
     RunDirectory run = RunDirectory.create(invocation.store(), plan.workload().name());
     try {

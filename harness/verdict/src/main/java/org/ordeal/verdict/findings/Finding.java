@@ -10,6 +10,7 @@ import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.configuration.Topology;
+import org.ordeal.model.run.RunSpec;
 import org.ordeal.verdict.promise.FaultImpact;
 
 /**
@@ -112,7 +113,8 @@ public record Finding(
    * The texts about a defect, in Markdown.
    *
    * @param seen how often it was seen, and how much it took
-   * @param command repeats it; null where no command fails for it
+   * @param run repeats it; null where no single run does
+   * @param command repeats it where no single run does, as by an exploration; else null
    * @param issue number of the issue of apache/rocketmq; null if we know none
    * @param diagram lines of a Mermaid sequence diagram
    * @param chinese the translations, by the name of the English field
@@ -121,6 +123,7 @@ public record Finding(
       String effect,
       String cause,
       String seen,
+      @Nullable RunSpec run,
       @Nullable String command,
       @Nullable Integer issue,
       String diagram,
@@ -128,7 +131,9 @@ public record Finding(
 
   /** Returns the command that repeats the defect; null where no command fails for it. */
   public @Nullable String command() {
-    return analysis.command;
+    return analysis.run == null
+        ? analysis.command
+        : "ordeal run --spec " + KnownFindings.SCHEME + id;
   }
 
   /** Returns whether a system has the defect in a configuration. */

@@ -1,39 +1,87 @@
 package org.ordeal.verdict.findings;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Results;
 import org.ordeal.history.Results.KnownDefect;
 import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.model.configuration.Configuration;
+import org.ordeal.model.configuration.HarnessSetting;
 import org.ordeal.model.configuration.SystemTraits;
+import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.RunEvidence;
 import org.ordeal.model.run.RunInfo;
+import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.store.Documents;
+import org.ordeal.model.store.SpecFile;
 import org.ordeal.verdict.promise.FaultImpact;
 import org.yaml.snakeyaml.Yaml;
 
 /** The one list of known findings. Thread-safe. */
 public final class KnownFindings {
 
-  private static final List<Finding> ALL = read();
+  /** Prefix by which {@code ordeal run --spec} names the run of a finding or a bug. */
+  public static final String SCHEME = "defect:";
+
+  private static final String FILE = "findings.yaml";
+  private static final List<Object> DOCUMENTS = documents();
+  private static final List<Finding> ALL = read(0, Finding[].class, SpecFile.defaults());
 
   private KnownFindings() {}
 
-  private static List<Finding> read() {
-    try (InputStream yaml = KnownFindings.class.getResourceAsStream("findings.yaml")) {
-      Object tree = new Yaml().load(yaml);
-      return List.of(new JsonMapper().convertValue(tree, Finding[].class));
+  private static List<Object> documents() {
+    try (InputStream yaml = KnownFindings.class.getResourceAsStream(FILE)) {
+      return StreamSupport.stream(new Yaml().loadAll(yaml).spliterator(), false).toList();
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);
     }
+  }
+
+  /** Converts one document of the file, in which each {@code run} may omit some defaults. */
+  private static <T> List<T> read(int document, Class<T[]> type, RunSpec defaults) {
+    JsonNode entries = Documents.tree(DOCUMENTS.get(document));
+    for (JsonNode owner : entries.findParents("run")) {
+      ((ObjectNode) owner)
+          .set("run", SpecFile.withDefaults((ObjectNode) owner.get("run"), defaults));
+    }
+    return List.of(Documents.strict(FILE, entries, type));
+  }
+
+  /** Returns the bugs that others have published, in the order of the file. */
+  public static List<KnownBug> bugs() {
+    RunSpec plain = RunSpec.of("durability");
+    // With this property the seed generates no settings of the store: each bug was reported for
+    // one.
+    HarnessSetting files = HarnessSetting.COMMIT_LOG_FILES;
+    return read(
+        1,
+        KnownBug[].class,
+        plain.withCluster(plain.cluster().withProperties(Map.of(files.key(), files.value()))));
+  }
+
+  /**
+   * Returns the run that shows a finding or a published bug.
+   *
+   * @throws UsageException if there is no such id, or no single run shows it
+   */
+  public static RunSpec run(String id) {
+    Map<String, RunSpec> runs = new TreeMap<>();
+    ALL.forEach(finding -> runs.computeIfAbsent(finding.id(), _ -> finding.analysis().run()));
+    bugs().forEach(bug -> runs.computeIfAbsent(bug.name(), _ -> bug.run()));
+    return Optional.ofNullable(runs.get(id))
+        .orElseThrow(() -> UsageException.unknownName("defect with a run", id, runs.keySet()));
   }
 
   /** Returns all findings, in the order of {@code docs/findings.md}. */

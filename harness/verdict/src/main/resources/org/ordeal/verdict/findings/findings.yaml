@@ -1,6 +1,7 @@
 # The known defects of Apache RocketMQ; Finding and Signatures explain the fields. A defect is listed
 # only when it was traced to the source, and a remedy only with the result of a run ('trial').
 # A failure is the first finding that fits. FindingsPageTest writes docs/findings*.md from this file.
+# 'run' is a specification (docs/how-to/spec.md): 'ordeal run --spec defect:ID' runs it.
 
 - id: separated-master
   title: A separated master acknowledges alone
@@ -22,7 +23,11 @@
     effect: A master that is cut off answers `SEND_OK` to all waiting sends after 20 s, although no slave has them.
     cause: "`AutoSwitchHAService.removeConnection` shrinks the master's SyncStateSet before a controller agrees. 5.3.3 changed only a copy."
     seen: Seen in 21 of 21 runs of 5.5.0.
-    command: ordeal run durability --system rocketmq:5.5.1 --topology controller --flush sync --hardened --faults partition:leader-site --time 15s --rate 20 --nameservers 1 --clients 2 --seed 1
+    run:
+      system: rocketmq:5.5.1
+      cluster: {topology: controller, flush: sync, nameServers: 1, properties: {allAckInSyncStateSet: "true", minInSyncReplicas: "2"}}
+      load: {workload: durability, timeMillis: 15000, rate: 20, clients: 2}
+      faults: {requests: ["partition:leader-site"]}
     diagram: |
       Producer->>Master: send
       Master-xSlave: copy is cut off
@@ -55,7 +60,11 @@
     effect: SYNC_FLUSH has no effect. When all brokers lose power, the newest acknowledged messages are gone.
     cause: "`DLedgerCommitLog` waits for a majority, never for `force`."
     seen: 38 of 40 runs with slowed syncs lost messages.
-    command: ordeal run durability --system rocketmq:5.5.0 --topology dledger --flush sync --faults power-loss:all,slow-fsync --time 12s --rate 300 --nameservers 1 --clients 1 --seed 1
+    run:
+      system: rocketmq:5.5.0
+      cluster: {topology: dledger, flush: sync, nameServers: 1}
+      load: {workload: durability, timeMillis: 12000, rate: 300, clients: 1}
+      faults: {requests: ["power-loss:all", "slow-fsync"]}
     diagram: |
       Leader->>Follower: copy
       Follower->>Leader: have it, in memory
@@ -82,7 +91,12 @@
     effect: Brokers return from a power loss with shorter logs and elect one of them. The intact broker truncates its log.
     cause: DLedger syncs neither entries nor votes before it answers.
     seen: Seen in 5 of 20 runs of 5.1.0, and 3 of 43 of 5.5.0.
-    command: ordeal run durability --system rocketmq:5.1.0 --topology dledger --flush sync --faults power-loss:majority,slow-fsync --time 12s --rate 300 --nameservers 1 --clients 1 --seed 5
+    run:
+      system: rocketmq:5.1.0
+      cluster: {topology: dledger, flush: sync, nameServers: 1}
+      load: {workload: durability, timeMillis: 12000, rate: 300, clients: 1}
+      faults: {requests: ["power-loss:majority", "slow-fsync"]}
+      seed: 5
     diagram: |
       Note over A,B: power loss, logs shorter
       B->>A: vote
@@ -109,7 +123,11 @@
     effect: All brokers lose power. A slave with a shorter log is elected, and the former master truncates its own.
     cause: "`AutoSwitchHAClient` reports what a slave has written, not what it has synced."
     seen: Seen in 2 of 6 runs.
-    command: ordeal run durability --system rocketmq:5.5.0 --topology controller --flush sync --hardened --faults power-loss:all@setup=durable --time 12s --rate 100 --nameservers 1 --clients 1 --seed 1
+    run:
+      system: rocketmq:5.5.0
+      cluster: {topology: controller, flush: sync, nameServers: 1, properties: {allAckInSyncStateSet: "true", minInSyncReplicas: "2"}}
+      load: {workload: durability, timeMillis: 12000, rate: 100, clients: 1}
+      faults: {requests: ["power-loss:all@setup=durable"]}
     diagram: |
       Slave->>Master: have it, in memory
       Master->>Producer: synced, SEND_OK
@@ -139,7 +157,11 @@
     effect: "`fsync` fails, and Linux drops the pages. The next `fsync` succeeds, and the broker answers `SEND_OK`."
     cause: "`DefaultMappedFile.flush` catches the error and goes on."
     seen: Seen in 10 of 10 runs.
-    command: ordeal run durability --system rocketmq:5.5.1 --topology single --flush sync --faults disk-error --time 10s --rate 100 --nameservers 1 --clients 1 --seed 1
+    run:
+      system: rocketmq:5.5.1
+      cluster: {topology: single, flush: sync, nameServers: 1}
+      load: {workload: durability, timeMillis: 10000, rate: 100, clients: 1}
+      faults: {requests: ["disk-error"]}
     diagram: |
       Broker-xDisk: fsync fails
       Note over Disk: pages dropped
@@ -172,7 +194,11 @@
     effect: A broker whose disk is over 90 % full never delivers the timers that come due.
     cause: Since apache/rocketmq#8980, `TimerMessageStore` gives up after three tries.
     seen: Each of two runs dropped 26 timers.
-    command: ordeal run timers --system rocketmq:5.5.1 --topology single --flush sync --faults disk-nearly-full --time 20s --rate 20 --nameservers 1 --clients 1 --seed 1
+    run:
+      system: rocketmq:5.5.1
+      cluster: {topology: single, flush: sync, nameServers: 1}
+      load: {workload: timers, timeMillis: 20000, rate: 20, clients: 1}
+      faults: {requests: ["disk-nearly-full"]}
     diagram: |
       Timers-xLog: deliver, refused three times
       Note over Timers: drops the message
@@ -199,7 +225,11 @@
     effect: A message is delivered before its time, without any fault.
     cause: Its time is rounded down to a second. `Timeline` then reads a second ahead, where the default store waits for a second.
     seen: In one run, 168 of 203 came early.
-    command: ordeal run timers --system rocketmq:5.5.1 --topology single --faults none --time 10s --rate 20 --nameservers 1 --clients 1 --seed 1 --property timerRocksDBEnable=true --property timerStopEnqueue=true
+    run:
+      system: rocketmq:5.5.1
+      cluster: {topology: single, nameServers: 1, properties: {timerRocksDBEnable: "true", timerStopEnqueue: "true"}}
+      load: {workload: timers, timeMillis: 10000, rate: 20, clients: 1}
+      faults: {requests: []}
     diagram: |
       Producer->>Broker: deliver at 5.9
       Broker->>Consumer: at 5.0
@@ -229,7 +259,11 @@
     effect: No timer and no retry of a pop comes any more. The broker fills its heap, again after every restart.
     cause: "`TimerMessageStore.recover` keeps slots of the wheel that point beyond the timer log's end. New entries close a loop, which `dequeue` follows for ever."
     seen: Seen in a default run, and with a slow timer log.
-    command: ordeal run timers --system rocketmq:5.5.1 --topology single --faults power-loss@setup=durable,slow-fsync@latency_ms=1500@path=timerlog/** --rounds 4 --rate 50 --recovery 20s --nameservers 1 --clients 1 --seed 1
+    run:
+      system: rocketmq:5.5.1
+      cluster: {topology: single, nameServers: 1}
+      load: {workload: timers, rate: 50, clients: 1}
+      faults: {requests: ["power-loss@setup=durable", "slow-fsync@latency_ms=1500@path=timerlog/**"], count: 4, recoveryMillis: 20000}
     diagram: |
       Wheel->>Disk: slot points to entry 9
       Note over Log: power loss, ends at 7
@@ -258,7 +292,10 @@
     effect: A message's invisible time ends while the master has too few slaves. Its group never gets it again.
     cause: The retry is refused. `PopReviveService.rePutCK` ignores that its own write is refused too.
     seen: One run dropped 37 retries.
-    command: ordeal run --system rocketmq:5.5.1 --topology controller --hardened --nameservers 1 --clients 1 --rate 10 --time 40s --seed 1
+    run:
+      system: rocketmq:5.5.1
+      cluster: {topology: controller, nameServers: 1, properties: {allAckInSyncStateSet: "true", minInSyncReplicas: "2"}}
+      load: {clients: 1, rate: 10, timeMillis: 40000}
     diagram: |
       Master-xLog: retry, refused
       Master-xLog: try later, refused
@@ -287,7 +324,9 @@
     effect: A push consumer gives a message back, and commits its offset. The message never comes again.
     cause: "`consumerSendMsgBack` answers before the sync, even with SYNC_FLUSH."
     seen: One run dropped three retries.
-    command: ordeal run --system rocketmq:5.5.1 --topology single --seed 1
+    run:
+      system: rocketmq:5.5.1
+      cluster: {topology: single}
     diagram: |
       Broker->>Consumer: retry stored
       Note over Broker: power loss
@@ -328,7 +367,11 @@
     effect: After a disk error, the broker starts without its topics or consumer groups.
     cause: "`ConfigManager.persist` makes the file its backup, writes it, and ignores errors. The second failure leaves both empty."
     seen: Seen in three runs.
-    command: ordeal run churn --system rocketmq:5.5.1 --topology single --nameservers 1 --clients 1 --seed 1 --faults disk-error@operation=write@path=config/*@after=restart --time 12s --rate 50
+    run:
+      system: rocketmq:5.5.1
+      cluster: {topology: single, nameServers: 1}
+      load: {workload: churn, clients: 1, timeMillis: 12000, rate: 50}
+      faults: {requests: ["disk-error@operation=write@path=config/*@after=restart"]}
     diagram: |
       Broker-xDisk: write topics.json
       Broker->>Disk: rename to backup
@@ -356,7 +399,11 @@
     effect: Synced messages become unreadable if the power fails within 30 s after a kill, and the log has just begun a new file.
     cause: "`ConsumeQueue.recover` takes entries in the page cache for synced, so the checkpoint passes them."
     seen: With small files and idle queues, it hid 65 of 193 messages.
-    command: ordeal run durability --system rocketmq:5.5.1 --topology single --faults kill,power-loss@setup=durable --time 20s --rate 20 --queues 16 --message-size 20000 --property mappedFileSizeCommitLog=262144 --recovery 20s --nameservers 1 --clients 1 --seed 1
+    run:
+      system: rocketmq:5.5.1
+      cluster: {topology: single, nameServers: 1, properties: {mappedFileSizeCommitLog: "262144"}}
+      load: {workload: durability, timeMillis: 20000, rate: 20, clients: 1, shape: {queues: 16, messageBytes: 20000}}
+      faults: {requests: ["kill", "power-loss@setup=durable"], recoveryMillis: 20000}
     diagram: |
       Note over Queue: killed, entries not synced
       Queue->>Checkpoint: nothing to sync
@@ -495,7 +542,11 @@
     effect: The master loses power or its disk. The slave's log is longer, and it serves other messages from then on. A master that needs its answer acknowledges nothing.
     cause: "`DefaultHAConnection` resumes wherever a slave says; nothing truncates the slave."
     seen: Seen in 49 of 54 runs.
-    command: ordeal run durability --system rocketmq:5.5.1 --topology sync-master --flush sync --faults disk-loss:leader --time 12s --rate 100 --nameservers 1 --clients 1 --seed 1
+    run:
+      system: rocketmq:5.5.1
+      cluster: {topology: sync-master, flush: sync, nameServers: 1}
+      load: {workload: durability, timeMillis: 12000, rate: 100, clients: 1}
+      faults: {requests: ["disk-loss:leader"]}
     diagram: |
       Master->>Slave: A at position 100
       Note over Master: loses A, stores B there
@@ -532,7 +583,11 @@
     effect: After a kill, the queues lack the newest messages of the log, even on the leader.
     cause: "`dledgerRecoverAbnormally` leaves out each entry's header of 48 bytes when it computes the log's end, and cuts the queues there."
     seen: Seen in 2 runs; in the first, two brokers each hid 79 messages.
-    command: ordeal run durability --system rocketmq:5.5.1 --topology dledger --faults none --property flushConsumeQueueThoroughInterval=1000 --time 10s --recovery 20s --nameservers 1 --clients 1 --seed 1
+    run:
+      system: rocketmq:5.5.1
+      cluster: {topology: dledger, nameServers: 1, properties: {flushConsumeQueueThoroughInterval: "1000"}}
+      load: {workload: durability, timeMillis: 10000, clients: 1}
+      faults: {requests: [], recoveryMillis: 20000}
     diagram: |
       Note over Log: killed, counts its length too short
       Log->>Queue: cut the newest entries
@@ -561,7 +616,11 @@
     effect: After a kill, some offsets return another queue's message, or none.
     cause: Since apache/rocketmq#7599, `dledgerRecoverAbnormally` queues the log's uncommitted end. The entries outlive its truncation.
     seen: Seen in 5 of 6 runs of 5.5.0, and in runs of 5.5.1.
-    command: ordeal run durability --system rocketmq:5.5.0 --topology dledger --flush sync --faults kill:leader --time 30s --rate 500 --seed 1
+    run:
+      system: rocketmq:5.5.0
+      cluster: {topology: dledger, flush: sync}
+      load: {workload: durability, timeMillis: 30000, rate: 500}
+      faults: {requests: ["kill:leader"]}
     diagram: |
       Log->>Queue: entry for uncommitted A
       Note over Log: A is truncated, B takes its place
@@ -652,7 +711,11 @@
     effect: A power loss within 30 s of joining leaves `epochFileCheckpoint` empty. Every start then fails.
     cause: "`CheckpointFile` does not sync, and cannot read an empty file."
     seen: Seen in 6 of 6 runs, only in such young clusters. An exploration shows that a kill just after the file is created does the same.
-    command: ordeal run durability --system rocketmq:5.5.1 --topology controller --flush sync --faults power-loss:all --time 6s --rate 50 --recovery 20s --nameservers 1 --clients 1 --seed 1
+    run:
+      system: rocketmq:5.5.1
+      cluster: {topology: controller, flush: sync, nameServers: 1}
+      load: {workload: durability, timeMillis: 6000, rate: 50, clients: 1}
+      faults: {requests: ["power-loss:all"], recoveryMillis: 20000}
     diagram: |
       Broker->>Disk: write the epoch, no sync
       Note over Broker,Disk: power loss
@@ -712,7 +775,11 @@
     effect: The request that deletes a group creates it again.
     cause: "`LiteMetadataUtil.isLiteGroupType` uses a lookup that creates missing groups."
     seen: Seen in 4 of 4 runs.
-    command: ordeal run churn --system rocketmq:5.5.0 --topology single --faults none --time 8s --rate 100 --clients 1 --seed 1
+    run:
+      system: rocketmq:5.5.0
+      cluster: {topology: single}
+      load: {workload: churn, timeMillis: 8000, rate: 100, clients: 1}
+      faults: {requests: []}
     diagram: |
       Admin->>Broker: delete a group
       Note over Broker: deletes, looks up, creates
@@ -739,7 +806,11 @@
     effect: Topics and groups of the last 12 s are gone, and their messages unreadable. Deleted ones return.
     cause: "`SlaveSynchronize` polls the leader's list, and takes even an older one."
     seen: Seen in 3 of 3 runs.
-    command: ordeal run churn --system rocketmq:5.5.0 --topology controller --hardened --faults kill:leader --time 20s --rate 100 --nameservers 1 --clients 1 --seed 1
+    run:
+      system: rocketmq:5.5.0
+      cluster: {topology: controller, nameServers: 1, properties: {allAckInSyncStateSet: "true", minInSyncReplicas: "2"}}
+      load: {workload: churn, timeMillis: 20000, rate: 100, clients: 1}
+      faults: {requests: ["kill:leader"]}
     issue: 9984
     diagram: |
       Admin->>Master: create a topic
@@ -769,7 +840,11 @@
     effect: Consumers get an unacknowledged message, which a power loss then erases.
     cause: In controller mode, `CommitLog.getConfirmOffset` ignores the synced position.
     seen: Seen in 4 of 6 runs.
-    command: ordeal run durability --system rocketmq:5.5.0 --topology controller --flush sync --hardened --faults power-loss:all@setup=durable --time 12s --rate 100 --nameservers 1 --clients 1 --seed 1
+    run:
+      system: rocketmq:5.5.0
+      cluster: {topology: controller, flush: sync, nameServers: 1, properties: {allAckInSyncStateSet: "true", minInSyncReplicas: "2"}}
+      load: {workload: durability, timeMillis: 12000, rate: 100, clients: 1}
+      faults: {requests: ["power-loss:all@setup=durable"]}
     diagram: |
       Producer->>Master: send
       Master->>Consumer: message, not synced
@@ -943,7 +1018,11 @@
     effect: Slaves stop copying offsets once a consumer has pulled.
     cause: fastjson2 fails on the unquoted keys of `pullOffsetTable`.
     seen: Seen in one run.
-    command: ordeal run queue --system rocketmq:5.5.0 --topology controller --hardened --faults kill:leader --time 30s --rate 100 --nameservers 1 --clients 1 --seed 1
+    run:
+      system: rocketmq:5.5.0
+      cluster: {topology: controller, nameServers: 1, properties: {allAckInSyncStateSet: "true", minInSyncReplicas: "2"}}
+      load: {workload: queue, timeMillis: 30000, rate: 100, clients: 1}
+      faults: {requests: ["kill:leader"]}
     issue: 10284
     diagram: |
       Master-xSlave: offsets, cannot be parsed
@@ -984,3 +1063,173 @@
       seen: 2 次运行全部出现。
       remedy: 升级。
       trial: 5.5.0 的 16 次运行均未出现。
+
+---
+# Published bugs of Apache RocketMQ for 'ordeal run --bug NAME'. KnownBug explains the fields.
+# Here a 'run' has no faults unless it names some, and keeps their exact times.
+
+- name: rocketmq-2706
+  summary: A sync fails, and the broker acknowledges the messages all the same.
+  run:
+    cluster: {topology: single, flush: sync, nameServers: 1}
+    load: {workload: durability, timeMillis: 15000, rate: 300, clients: 1}
+    faults:
+      requests:
+        - {fault: disk-error, attributes: {persistent: "yes"}}
+  anomaly: lost
+  broken: rocketmq:5.1.0
+  sound: rocketmq:5.5.0
+  note: "Here every sync fails. Where a later sync succeeds, as it does on Linux, 5.5.0 [loses messages too](../findings.md#failed-sync); by default, every release does."
+
+- name: rocketmq-5752
+  summary: Asked for the offset of a time after the last message, the broker names the last message.
+  case:
+    id: offsets/search-future
+  broken: rocketmq:5.1.0
+  sound: rocketmq:5.1.1
+
+- name: rocketmq-6163
+  summary: A message that has had its last attempt at an ordered consumer does not become a dead letter.
+  case:
+    id: retry/lock-last-attempt
+  broken: rocketmq:5.1.0
+  sound: rocketmq:5.1.1
+  note: The case sends what clients up to 5.1.0 send. The repair changed both the broker and the client.
+
+- name: rocketmq-6283
+  summary: With transientStorePoolEnable, messages never get from the memory pool to the commit log.
+  run:
+    cluster:
+      topology: single
+      flush: async
+      nameServers: 1
+      properties:
+        transientStorePoolEnable: "true"
+        transientStorePoolSize: "3"
+        mappedFileSizeCommitLog: "16777216"
+    load: {workload: durability, timeMillis: 10000, rate: 200, clients: 1}
+  anomaly: lost
+  broken: rocketmq:5.1.0
+  sound: rocketmq:5.1.1
+
+- name: rocketmq-6339
+  summary: A popped message that comes again has lost its flag.
+  case:
+    id: pop/comes-again-flag
+  broken: rocketmq:5.1.0
+  sound: rocketmq:5.1.1
+
+- name: rocketmq-6570
+  summary: A message that is too large is refused, and leaves a gap in its queue.
+  case:
+    id: sending/after-a-refusal
+  broken: rocketmq:5.1.0
+  sound: rocketmq:5.1.1
+
+- name: rocketmq-6904
+  summary: After a crash has left a file of a consume queue empty, the broker does not start again.
+  run:
+    cluster: {topology: single, flush: sync, nameServers: 1}
+    load: {workload: durability, timeMillis: 12000, rate: 100, clients: 1}
+    faults:
+      recoveryMillis: 15000
+      requests:
+        - {fault: truncate, target: all, attributes: {bytes: "100000000", path: "**consumequeue/**/[0-9]*[0-9]"}}
+  anomaly: unrecovered
+  broken: rocketmq:5.1.1
+  sound: rocketmq:5.1.4
+
+- name: rocketmq-7117
+  summary: A group that pops with initMode 1 (from the end) skips the first messages of a new queue.
+  case:
+    id: pop/pop-new-queue
+  broken: rocketmq:5.1.1
+  sound: rocketmq:5.1.4
+  note: In the issue the new queue is on a new broker. Here the topic gets a second queue on the same broker.
+
+- name: rocketmq-7208
+  summary: The retry topic of pops outlives its topic, so a new topic of the same name delivers messages of the deleted one.
+  case:
+    id: pop/deleted-topic
+  broken: rocketmq:5.1.1
+  sound: rocketmq:5.1.4
+
+- name: rocketmq-7355
+  summary: In DLedger mode, a leader that was killed serves messages of other queues after its restart.
+  run:
+    cluster: {topology: dledger, flush: sync}
+    load: {workload: durability, timeMillis: 20000, rate: 200, clients: 1}
+    faults:
+      requests:
+        - {fault: kill, target: leader}
+  anomaly: divergence
+  broken: rocketmq:5.5.0
+  sound: rocketmq:5.1.0
+  note: "5.2.0 and later have the bug. It came with the repair of the issue, [#7599](https://github.com/apache/rocketmq/pull/7599)."
+
+- name: rocketmq-7523
+  summary: With transientStorePoolEnable and SYNC_FLUSH, every send is answered with FLUSH_DISK_TIMEOUT.
+  case:
+    id: sending/first
+    properties:
+      flushDiskType: "SYNC_FLUSH"
+      transientStorePoolEnable: "true"
+      transientStorePoolSize: "3"
+      mappedFileSizeCommitLog: "16777216"
+  broken: rocketmq:5.1.4
+  sound: rocketmq:5.2.0
+
+- name: rocketmq-8239
+  summary: With SYNC_FLUSH, consumers get messages that are not yet on the disk, and a power loss takes them back.
+  run:
+    cluster: {topology: single, flush: sync, nameServers: 1}
+    load: {workload: durability, timeMillis: 12000, rate: 300, clients: 1}
+    faults:
+      requests:
+        - {fault: power-loss, target: all}
+        - {fault: slow-fsync}
+  anomaly: consumed-then-lost
+  broken: rocketmq:5.1.0
+  sound: rocketmq:5.3.3
+
+- name: rocketmq-8601
+  summary: With enablePopMessageThreshold, a queue that was over the limit stays locked after all its messages are acknowledged.
+  case:
+    id: pop/pop-after-acks
+    properties:
+      enablePopMessageThreshold: "true"
+      popInflightMessageThreshold: "1"
+  broken: rocketmq:5.2.0
+  sound: rocketmq:5.3.3
+
+- name: rocketmq-9403
+  summary: Once a topic has attributes, slaves forget all topics, and none exists after a fail-over.
+  run:
+    cluster: {topology: controller, flush: async}
+    load: {workload: churn, timeMillis: 30000, clients: 1}
+    faults:
+      recoveryMillis: 20000
+      requests:
+        - {fault: kill, target: leader}
+  anomaly: unrecovered
+  broken: rocketmq:5.3.3
+  sound: rocketmq:5.5.0
+  note: The same as [#9804](https://github.com/apache/rocketmq/issues/9804) and [#9925](https://github.com/apache/rocketmq/issues/9925).
+
+- name: rocketmq-9416
+  summary: All messages of a batch get the same message id.
+  case:
+    id: sending/batch-by-send
+  broken: rocketmq:5.3.3
+  sound: rocketmq:5.4.0
+
+- name: rocketmq-10229
+  summary: With popConsumerKVServiceEnable, a reset of the offset has no effect while an ordered pop hides the queue.
+  case:
+    id: pop/order-reset-hidden
+    properties:
+      popConsumerKVServiceInit: "true"
+      popConsumerKVServiceEnable: "true"
+  broken: rocketmq:5.4.0
+  sound: rocketmq:5.5.0
+  note: 5.4.0 accepts the reset, and the next pop gets nothing. The command prints the difference from 5.1.0, which refuses the reset.

@@ -1,4 +1,4 @@
-package org.ordeal.campaigns.reproduce;
+package org.ordeal.model.run;
 
 /** Quotes the words of commands that are printed for a user to paste. */
 public final class ShellWords {

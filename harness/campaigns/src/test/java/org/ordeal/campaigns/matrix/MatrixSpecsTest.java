@@ -12,14 +12,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.ordeal.campaigns.Campaign;
+import org.ordeal.campaigns.Job;
 import org.ordeal.campaigns.Lines;
-import org.ordeal.campaigns.Trials;
+import org.ordeal.campaigns.Testbed;
 import org.ordeal.cluster.Addresses;
 import org.ordeal.cluster.ClusterSpec;
 import org.ordeal.cluster.NodeProgram;
@@ -27,32 +28,24 @@ import org.ordeal.cluster.Port;
 import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.history.CheckResult;
-import org.ordeal.history.Doubt;
-import org.ordeal.history.FaultRecord;
-import org.ordeal.history.FaultTarget;
 import org.ordeal.history.MessageCounts;
-import org.ordeal.history.Note;
 import org.ordeal.history.Obligations;
-import org.ordeal.history.OlderFaults;
 import org.ordeal.history.Results;
 import org.ordeal.history.Schedule;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Topology;
-import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.failure.ImpossibleException;
 import org.ordeal.model.run.Promise;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.run.SampleRuns;
 import org.ordeal.model.store.RunCost;
 import org.ordeal.model.store.RunDirectory;
+import org.ordeal.model.store.SpecFile;
 import org.ordeal.runner.plan.RunPlan;
-import org.ordeal.runner.run.Interruption;
-import org.ordeal.runner.run.Invocation;
-import org.ordeal.runner.run.RunOutcome;
 
 @Tag("generated")
-class MatrixTrialsTest {
+class MatrixSpecsTest {
 
   private static final MatrixCell KILL = new MatrixCell(Topology.SINGLE, Flush.SYNC, "kill:all");
 
@@ -65,10 +58,10 @@ class MatrixTrialsTest {
     MatrixCell cell = new MatrixCell(Topology.DLEDGER, Flush.SYNC, "kill:leader");
     MatrixSettings like = new MatrixSettings(false, Map.of(), List.of(Path.of("conf")));
     RunSpec usual = RunSpec.of("durability");
-    MatrixTrials three =
-        new MatrixTrials(usual.withCluster(usual.cluster().withNodes(3)), like, directory);
-    MatrixTrials five =
-        new MatrixTrials(usual.withCluster(usual.cluster().withNodes(5)), like, directory);
+    MatrixSpecs three =
+        new MatrixSpecs(usual.withCluster(usual.cluster().withNodes(3)), like, directory);
+    MatrixSpecs five =
+        new MatrixSpecs(usual.withCluster(usual.cluster().withNodes(5)), like, directory);
 
     assertThat(five.plan(cell, 1).spec().nodes()).isEqualTo(5);
     assertThat(five.configuration(new NoSystem(), "1", "a"))
@@ -81,65 +74,14 @@ class MatrixTrialsTest {
     List<String> ran = new ArrayList<>();
     for (String harness : harnesses) {
       MatrixPlan plan = plan(trials().configuration(new NoSystem(), "1", harness), 1, 2);
-      Matrix.Trial trial =
+      FakeCell trial =
           (cell, seed) -> {
             ran.add(harness.charAt(0) + " " + seed);
             return entry(plan, cell, seed);
           };
-      new Matrix(new MatrixDirectory(directory), trial, line -> {}).run(plan, 1);
+      FakeCell.execute(directory, trial, line -> {}, plan);
     }
     assertThat(ran).containsExactly("a 1", "a 2", "b 1", "b 2");
-  }
-
-  @Test
-  void shouldOfferAClusterTheRunsOfItsRowAndTheNextOneWhatIsLeft() throws Exception {
-    MatrixPlan plan = plan("of five", 1, 2, 3, 4, 5);
-    List<Integer> offered = new ArrayList<>();
-    Matrix.Trial twoEach =
-        new Matrix.Trial() {
-          @Override
-          public MatrixEntry run(MatrixCell cell, long seed) {
-            return entry(plan, cell, seed);
-          }
-
-          @Override
-          public List<MatrixEntry> runSome(List<MatrixRun> runs) {
-            offered.add(runs.size());
-            return runs.stream().limit(2).map(one -> run(one.cell(), one.seed())).toList();
-          }
-        };
-    MatrixDirectory matrix = new MatrixDirectory(directory);
-    new Matrix(matrix, twoEach, line -> {}).run(plan, 1);
-
-    assertThat(offered).containsExactly(5, 3, 1);
-    assertThat(matrix.entries(plan)).hasSize(5);
-    assertThat(matrix.runs()).hasSize(1);
-  }
-
-  @Test
-  void shouldKeepTheVerdictOfARunThatWasThroughWhenItWasAskedToStop() {
-    for (Verdict verdict : Verdict.values()) {
-      MatrixPlan plan = plan("of " + verdict, 1, 2);
-      Interruption interruption = new Interruption();
-      List<Long> ran = new ArrayList<>();
-      Trials trials = new Trials(new Lines(), interruption);
-      Matrix.Trial trial =
-          (cell, seed) -> {
-            RunOutcome outcome =
-                trials.run(
-                    () -> {
-                      ran.add(seed);
-                      interruption.stop();
-                      return new RunOutcome(run(directory), results(verdict), ExitCode.of(verdict));
-                    });
-            return trials().entry(plan, cell, trials().plan(cell, seed), outcome);
-          };
-      MatrixDirectory matrix = new MatrixDirectory(directory);
-      assertThatThrownBy(() -> new Matrix(matrix, trial, line -> {}).run(plan, 1))
-          .isInstanceOf(InterruptedException.class);
-      assertThat(ran).containsExactly(1L);
-      assertThat(matrix.runs()).hasSize(verdict == Verdict.UNKNOWN ? 0 : 1);
-    }
   }
 
   @ParameterizedTest
@@ -201,7 +143,7 @@ class MatrixTrialsTest {
   @Test
   void shouldLeaveOutAFullDiskUnderALogThatIsMapped() {
     MatrixCell full = new MatrixCell(Topology.SINGLE, Flush.SYNC, "disk-full:one@free_bytes=4096");
-    MatrixTrials apache = trials("rocketmq:5.5.0", Duration.ofSeconds(30), false);
+    MatrixSpecs apache = trials("rocketmq:5.5.0", Duration.ofSeconds(30), false);
     assertThatThrownBy(() -> apache.plan(full, 1))
         .isInstanceOf(ImpossibleException.class)
         .hasMessageContaining("disk-full is left out for rocketmq:5.5.0");
@@ -255,8 +197,9 @@ class MatrixTrialsTest {
             List.of(),
             List.of());
     MatrixPlan plan = plan("of one", 1);
-    RunOutcome outcome = new RunOutcome(run(directory), lossy, ExitCode.BROKEN);
-    assertThat(trials().entry(plan, cell, trials().plan(cell, 7), outcome))
+    String file =
+        "runs/x/spec-%.8s.json".formatted(SpecFile.digest(trials().plan(cell, 7).request()));
+    assertThat(trials().entry(plan, cell, trials().plan(cell, 7), run(directory), lossy))
         .isEqualTo(
             new MatrixEntry(
                 "none",
@@ -266,68 +209,27 @@ class MatrixTrialsTest {
                 7,
                 keeps,
                 Verdict.FAIL,
-                "because To repeat it alone: ordeal matrix durability --system rocketmq:5.5.0 --topology single --flush %s --faults power-loss:all --seed 7 --seeds 1 --time 30000ms --recovery 60000ms --runtime process --store store/alone"
-                    .formatted(flush),
+                "because To repeat it alone, give this file of the matrix to 'ordeal run --spec': "
+                    + file,
                 20,
                 9,
                 3L,
                 2,
                 "runs/x",
                 new RunCost(900L, null, null, 0, 1.5),
-                null,
                 List.of()));
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "DLEDGER, false, false, true",
-    "DLEDGER, true,  false, false",
-    "DLEDGER, false, true,",
-    "SINGLE,  false, false,"
-  })
-  void shouldEnterAFailOverOnlyOfASoundRunThatCouldHaveOne(
-      Topology topology, boolean leaderStayed, boolean brokeOff, @Nullable Boolean failedOver)
-      throws Exception {
-    Results results =
-        new Results(
-            Verdict.FAIL,
-            1,
-            "because",
-            MessageCounts.of(Map.of("attempted", 1L, "acknowledged", 1L)),
-            Obligations.NONE,
-            List.of(),
-            List.of(),
-            List.of(),
-            Map.of(),
-            List.of(
-                new FaultRecord(
-                    "kill",
-                    OlderFaults.traits("kill", Map.of()),
-                    FaultTarget.ALL,
-                    List.of(),
-                    Map.of(),
-                    1,
-                    2L,
-                    true,
-                    List.of())),
-            List.of(),
-            brokeOff ? List.of(new Doubt(Doubt.Kind.HARNESS, "It broke off.")) : List.of(),
-            leaderStayed ? List.of(new Note(Note.Kind.NO_FAIL_OVER, "It stayed.")) : List.of());
-    MatrixCell cell = new MatrixCell(topology, Flush.SYNC, "kill:all");
-    RunOutcome outcome = new RunOutcome(run(directory), results, ExitCode.BROKEN);
-
-    assertThat(
-            trials().entry(plan("of one", 1), cell, trials().plan(cell, 1), outcome).failedOver())
-        .isEqualTo(failedOver);
+    assertThat(Testbed.plan(SpecFile.read(directory.resolve(file))).schedule())
+        .isEqualTo(trials().plan(cell, 7).schedule());
   }
 
   @Test
   void shouldEnterACellThatTheSystemCannotHaveWithoutAVerdict() throws Exception {
-    Trials trials = new Trials(new Lines(), new Interruption());
-    MatrixEntry entry =
+    MatrixRun run = new MatrixRun(new MatrixCell(Topology.CONTROLLER, Flush.SYNC, "kill"), 1);
+    Job<MatrixEntry> job =
         trials("reference", Duration.ofSeconds(30), false)
-            .on(trials, plan("of one", 1))
-            .run(new MatrixCell(Topology.CONTROLLER, Flush.SYNC, "kill"), 1);
+            .job(run, plan("of one", 1), new NoSystem(), List.of());
+    MatrixEntry entry =
+        new Campaign<>(new Lines().testbed(), MatrixEntry::conclusive).run(List.of(job)).getFirst();
 
     assertThat(entry.verdict()).isNull();
     assertThat(entry.reason()).contains("has no topology controller");
@@ -359,23 +261,6 @@ class MatrixTrialsTest {
     return run;
   }
 
-  private static Results results(Verdict verdict) {
-    return new Results(
-        verdict,
-        ExitCode.of(verdict).number(),
-        "because",
-        MessageCounts.of(Map.of("attempted", 1L, "acknowledged", 1L)),
-        Obligations.NONE,
-        List.of(),
-        List.of(),
-        List.of(),
-        Map.of(),
-        List.of(),
-        List.of(),
-        List.of(),
-        List.of());
-  }
-
   private static MatrixEntry entry(MatrixPlan plan, MatrixCell cell, long seed) {
     return new MatrixEntry(
         plan.system(),
@@ -392,7 +277,6 @@ class MatrixTrialsTest {
         0,
         "runs/x",
         null,
-        null,
         List.of());
   }
 
@@ -404,7 +288,7 @@ class MatrixTrialsTest {
     return new MatrixPlan("none", configuration, runs, 1, 1);
   }
 
-  private MatrixTrials trials() {
+  private MatrixSpecs trials() {
     return trials(Duration.ofSeconds(30), false);
   }
 
@@ -416,16 +300,15 @@ class MatrixTrialsTest {
 
     assertThat(new MatrixSettings(false, properties).label())
         .isEqualTo("default, maxMessageSize=1024, storePassword=***");
-    assertThat(Invocation.of(spec, directory).command())
-        .endsWith("--property", "maxMessageSize=1024", "--property", "storePassword=***");
+    assertThat(spec.describe()).contains("storePassword=***");
   }
 
-  private MatrixTrials trials(Duration time, boolean hardened) {
+  private MatrixSpecs trials(Duration time, boolean hardened) {
     return trials("rocketmq:5.5.0", time, hardened);
   }
 
-  private MatrixTrials trials(String system, Duration time, boolean hardened) {
-    return new MatrixTrials(
+  private MatrixSpecs trials(String system, Duration time, boolean hardened) {
+    return new MatrixSpecs(
         RunSpec.of("durability").withSystem(system).withTime(time),
         new MatrixSettings(hardened, Map.of()),
         directory);

@@ -6,14 +6,14 @@ import java.util.Collection;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.function.Function;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.ordeal.campaigns.Trials;
+import org.ordeal.campaigns.Campaign;
+import org.ordeal.campaigns.Job;
+import org.ordeal.campaigns.JobOutcome;
+import org.ordeal.campaigns.Testbed;
 import org.ordeal.campaigns.events.EventResult.Outcome;
-import org.ordeal.history.Note;
-import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.ImpossibleException;
@@ -21,19 +21,14 @@ import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.store.RunCost;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.runner.plan.RunPlan;
-import org.ordeal.runner.plan.Timetable;
 import org.ordeal.runner.run.Invocation;
-import org.ordeal.runner.run.Progress;
 import org.ordeal.runner.run.RunOutcome;
 
 /**
  * Puts a configuration through events, as the rounds of a series. After an event that leaves the
  * cluster damaged, a new cluster takes the rest. For one thread.
- *
- * @param notes for the results of a run
  */
-public record EventTrials(
-    Trials trials, Progress progress, Invocation invocation, Function<RunPlan, List<Note>> notes) {
+public record EventSuite(Testbed testbed, Invocation invocation) {
 
   /**
    * The results of one configuration.
@@ -82,62 +77,60 @@ public record EventTrials(
    */
   public Tested run(RunSpec cluster, Collection<Event> events) {
     Map<Event, EventResult> results = new EnumMap<>(Event.class);
-    Map<Event, RunPlan> waiting = new EnumMap<>(Event.class);
-    for (Event event : events) {
+    List<RunOutcome> runs = new ArrayList<>();
+    List<Job<EventResult>> jobs = new ArrayList<>();
+    for (Event event : new TreeSet<>(events)) {
       try {
-        waiting.put(event, event.plan(cluster));
+        RunPlan plan = event.plan(cluster);
+        jobs.add(
+            Job.ofRun(
+                event.title(),
+                plan.request(),
+                invocation,
+                outcome -> {
+                  runs.add(outcome.run());
+                  return results.computeIfAbsent(event, _ -> result(event, plan, outcome));
+                }));
       } catch (ImpossibleException | EnvironmentException cannot) {
-        String why = String.valueOf(cannot.getMessage());
-        results.put(event, EventResult.open(event, Outcome.NOT_TRIED, why, ""));
-      }
-    }
-    RunCost cost = null;
-    String ended = "The test was interrupted.";
-    while (!waiting.isEmpty() && !trials.interrupted()) {
-      List<Event> order = List.copyOf(waiting.keySet());
-      progress.say(
-          "A new cluster takes: " + String.join(", ", order.stream().map(Event::title).toList()));
-      RunPlan series =
-          Trials.plan(
-              Timetable.join(waiting.values().stream().map(RunPlan::schedule).toList())
-                  .in(cluster));
-      RunOutcome run;
-      try {
-        run = trials.prepare(series, progress).noting(notes.apply(series)).execute(invocation);
-      } catch (EnvironmentException cannot) {
-        if (cost == null) {
-          throw cannot;
-        }
-        ended = String.valueOf(cannot.getMessage());
-        break;
-      }
-      boolean begun = run.directory().evidence().filter(e -> !e.rounds().isEmpty()).isPresent();
-      cost = cost == null ? RunCost.of(run.directory(), run.results()) : cost;
-      List<Results> rounds = withFailureOf(run.results(), Trials.rounds(run));
-      for (int i = 0; i < rounds.size(); i++) {
-        Event event = order.get(i);
-        RunPlan plan = Objects.requireNonNull(waiting.remove(event));
-        String report = report(run.directory());
         results.put(
             event,
-            EventResult.of(event, rounds.get(i), plan.promise().keeps(), plan.canFailOver(), report)
-                .despite(event.risks(plan)));
-      }
-      if (!waiting.isEmpty()) { // The next cluster takes minutes.
-        order.subList(0, rounds.size()).stream()
-            .flatMap(
-                event -> Objects.requireNonNull(results.get(event)).lines(event.title()).stream())
-            .forEach(progress::say);
-      }
-      if (!begun && !trials.interrupted()) {
-        ended = "The cluster did not get as far as its first event.";
-        break;
+            EventResult.open(event, Outcome.NOT_TRIED, String.valueOf(cannot.getMessage()), ""));
       }
     }
-    for (Event event : waiting.keySet()) {
-      results.put(event, EventResult.open(event, Outcome.NOT_TRIED, ended, ""));
+    String ended = "The cluster did not get as far as its first event.";
+    try {
+      new Campaign<EventResult>(testbed, _ -> true)
+          .sharingClusters(jobs.size(), (_, _) -> true)
+          .run(_ -> runs.isEmpty() || testbed.roundsBegun(runs.getLast()) > 0 ? jobs : List.of());
+      testbed.stopIfAsked();
+    } catch (InterruptedException asked) {
+      ended = "The test was interrupted.";
+    } catch (EnvironmentException cannot) {
+      if (runs.isEmpty()) {
+        throw cannot;
+      }
+      ended = String.valueOf(cannot.getMessage());
     }
-    return new Tested(List.copyOf(results.values()), cost);
+    for (Event event : events) {
+      results.putIfAbsent(event, EventResult.open(event, Outcome.NOT_TRIED, ended, ""));
+    }
+    return new Tested(
+        List.copyOf(results.values()),
+        runs.isEmpty() ? null : RunCost.of(runs.getFirst().directory(), runs.getFirst().results()));
+  }
+
+  /** Prints the result at once, since the next cluster takes minutes. */
+  private EventResult result(Event event, RunPlan plan, JobOutcome outcome) {
+    EventResult result =
+        EventResult.of(
+                event,
+                outcome.results(),
+                plan.promise().keeps(),
+                plan.canFailOver(),
+                report(outcome.run().directory()))
+            .despite(event.risks(plan));
+    testbed.output().say(result.lines(event.title()).getFirst().strip());
+    return result;
   }
 
   /** Runs the events with a fix; a cluster that cannot start does not void the earlier results. */
@@ -152,15 +145,6 @@ public record EventTrials(
               .toList(),
           null);
     }
-  }
-
-  /** Gives a failure that no round owns to the last round, so that it cannot get lost. */
-  static List<Results> withFailureOf(Results run, List<Results> rounds) {
-    List<Results> all = new ArrayList<>(rounds);
-    if (run.verdict() == Verdict.FAIL && all.stream().noneMatch(r -> r.verdict() == Verdict.FAIL)) {
-      all.set(all.size() - 1, run);
-    }
-    return all;
   }
 
   private String report(RunDirectory run) {

@@ -10,7 +10,7 @@ import org.ordeal.reports.ConformanceReport.Comparison;
 import org.ordeal.reports.ConformanceReport.Difference;
 import org.ordeal.reports.ConformanceReport.Outcome;
 
-class AnswerTrialsTest {
+class WrongAnswerTest {
 
   private static final Difference DIFFERENCE = new Difference(0, "code", "0", "10");
 
@@ -38,7 +38,7 @@ class AnswerTrialsTest {
   }
 
   private static Result result(Outcome outcome, List<String> like, List<Difference> differences) {
-    return AnswerTrials.result(
+    return KnownBugRuns.result(
         new Case("sending", "first", "", new Comparison(outcome, like, differences, "", 1, 0), 1));
   }
 }

@@ -1,0 +1,341 @@
+package org.ordeal.campaigns;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.history.Results;
+import org.ordeal.history.Schedule;
+import org.ordeal.history.Verdict;
+import org.ordeal.model.run.RunInfo;
+import org.ordeal.model.run.RunSpec;
+import org.ordeal.runner.plan.RunPlan;
+import org.ordeal.runner.plan.Timetable;
+import org.ordeal.runner.run.Invocation;
+import org.ordeal.runner.run.RunOutcome;
+
+/**
+ * The one loop over runs. A caller makes specifications and sums up their results. The campaign
+ * chooses this machine's share, skips jobs that have a stored result, lets jobs share clusters,
+ * gives the remaining rounds of a damaged cluster to a new one, repeats inconclusive jobs, prints
+ * the progress, and stops when the user asks. For one use.
+ *
+ * @param <R> the result that the caller keeps of each job
+ */
+public final class Campaign<R> {
+  /** Tries of a job whose result is inconclusive, as it may be on a busy machine. */
+  public static final int MAX_TRIES = 3;
+
+  private final Testbed testbed;
+  private final Predicate<R> conclusive;
+  private @Nullable ResultJournal<R> journal;
+  private Shard shard = new Shard(1, 1);
+  private int maxTries = 1;
+  private int parallel = 1;
+  private int maxRounds;
+  private BiPredicate<RunPlan, RunPlan> compatible = (_, _) -> false;
+
+  // Guarded by this.
+  private final Map<List<Object>, JobState> states = new HashMap<>();
+  private final List<R> results = new ArrayList<>();
+  private final long startNanos = System.nanoTime();
+  private int executed;
+  private volatile boolean aborted;
+
+  /** The progress of one job. */
+  private final class JobState {
+    final Job<R> job;
+    int tries;
+
+    /** True while the job runs, and for good once it has its result. */
+    boolean taken;
+
+    JobState(Job<R> job) {
+      this.job = job;
+    }
+  }
+
+  /**
+   * Creates a campaign that runs each job once, one after the other, on a cluster of its own.
+   *
+   * @param conclusive tells the results that need no repetition
+   */
+  public Campaign(Testbed testbed, Predicate<R> conclusive) {
+    this.testbed = testbed;
+    this.conclusive = conclusive;
+  }
+
+  /** Stores every result, and takes stored conclusive results in place of new runs. */
+  public Campaign<R> resuming(ResultJournal<R> stored) {
+    journal = stored;
+    return this;
+  }
+
+  /** Leaves the jobs of other shards out. */
+  public Campaign<R> sharded(Shard share) {
+    shard = share;
+    return this;
+  }
+
+  /** Tries an inconclusive job up to {@value #MAX_TRIES} times; the last result counts. */
+  public Campaign<R> retrying() {
+    maxTries = MAX_TRIES;
+    return this;
+  }
+
+  /** Runs some clusters at once, at least 1. The jobs' functions must then be thread-safe. */
+  public Campaign<R> parallel(int clusters) {
+    parallel = clusters;
+    return this;
+  }
+
+  /**
+   * Executes each run with faults as one round, and lets runs that differ only in faults, length
+   * and seed share a cluster.
+   *
+   * @param rounds maximum for one cluster, at least 1; their results are stored when it has ended
+   * @param condition whether the second plan may follow the first, such as {@link #mayShare}
+   */
+  public Campaign<R> sharingClusters(int rounds, BiPredicate<RunPlan, RunPlan> condition) {
+    maxRounds = rounds;
+    compatible = condition;
+    return this;
+  }
+
+  /** Returns whether two plans need the same disks and clocks, and change no member or version. */
+  public static boolean mayShare(RunPlan one, RunPlan other) {
+    return one.needs().keepsTheCluster()
+        && other.needs().keepsTheCluster()
+        && one.needs().sameMachines(other.needs());
+  }
+
+  /** Runs a fixed list of jobs; see {@link #run(Function)}. */
+  public List<R> run(List<Job<R>> jobs) throws InterruptedException {
+    return run(_ -> jobs);
+  }
+
+  /**
+   * Runs jobs until none is wanted that has no result.
+   *
+   * @param wanted is asked before each cluster, with the results so far, for the jobs in the order
+   *     in which to run them; it may list finished jobs again
+   * @return one result for each finished job, in the order in which they finished
+   * @throws InterruptedException where the user asked to stop, and a job is left
+   * @throws org.ordeal.model.failure.OrdealException where a job cannot be planned or started
+   */
+  public List<R> run(Function<List<R>, List<Job<R>>> wanted) throws InterruptedException {
+    Callable<Boolean> worker =
+        () -> {
+          try {
+            for (List<JobState> batch = next(wanted); !batch.isEmpty(); batch = next(wanted)) {
+              finish(batch, execute(batch.stream().map(state -> state.job).toList()));
+            }
+            return true;
+          } catch (InterruptedException | RuntimeException | Error failed) {
+            aborted = true; // the other workers end after their present clusters
+            throw failed;
+          }
+        };
+    try (ExecutorService threads = Executors.newFixedThreadPool(parallel)) {
+      for (Future<Boolean> ended : threads.invokeAll(Collections.nCopies(parallel, worker))) {
+        ended.get();
+      }
+    } catch (ExecutionException failed) {
+      switch (failed.getCause()) {
+        case InterruptedException asked -> throw asked;
+        case RuntimeException unchecked -> throw unchecked;
+        case Error error -> throw error;
+        case null, default -> throw new IllegalStateException(failed);
+      }
+    }
+    return List.copyOf(results);
+  }
+
+  /** Takes the jobs of the next cluster; none if this worker has nothing left to do. */
+  private synchronized List<JobState> next(Function<List<R>, List<Job<R>>> wanted)
+      throws InterruptedException {
+    List<JobState> open;
+    int known;
+    do { // stored results may change what is wanted
+      known = results.size();
+      open =
+          wanted.apply(List.copyOf(results)).stream()
+              .filter(job -> shard.has(job.number()))
+              .map(
+                  job ->
+                      states.computeIfAbsent(
+                          List.of(job.number(), job.title(), job.digest()), _ -> resume(job)))
+              .filter(state -> !state.taken)
+              .distinct()
+              .toList();
+    } while (results.size() > known);
+    if (open.isEmpty() || aborted) {
+      return List.of();
+    }
+    testbed.stopIfAsked();
+    JobState first = open.getFirst();
+    List<JobState> batch =
+        open.stream()
+            .filter(other -> other == first || shareCluster(first.job, other.job))
+            .limit(Math.max(1, Math.min(maxRounds, Math.ceilDiv(open.size(), parallel))))
+            .toList();
+    batch.forEach(state -> state.taken = true);
+    if (!first.job.title().isEmpty()) {
+      String titles = String.join("; ", batch.stream().map(state -> state.job.title()).toList());
+      String left =
+          timeLeft(Duration.ofNanos(System.nanoTime() - startNanos), executed, open.size());
+      testbed.output().say("%d to go%s: %s".formatted(open.size(), left, titles));
+    }
+    return batch;
+  }
+
+  private JobState resume(Job<R> job) {
+    JobState state = new JobState(job);
+    Optional<R> stored =
+        journal == null ? Optional.empty() : journal.take(job.digest(), conclusive);
+    stored.ifPresent(results::add);
+    state.taken = stored.isPresent();
+    return state;
+  }
+
+  /**
+   * Estimates from the jobs that were executed how long the open ones take; empty before the first.
+   */
+  static String timeLeft(Duration elapsed, int executed, int open) {
+    if (executed == 0) {
+      return "";
+    }
+    long minutes = Math.max(1, elapsed.multipliedBy(open).dividedBy(executed).toMinutes());
+    return ", about %s%d min".formatted(minutes < 60 ? "" : minutes / 60 + " h ", minutes % 60);
+  }
+
+  private boolean shareCluster(Job<R> first, Job<R> other) {
+    if (!(first.body() instanceof Job.OnCluster<R> one
+        && other.body() instanceof Job.OnCluster<R> two
+        && one.invocation().equals(two.invocation())
+        && one.spec()
+            .equals(
+                two.spec()
+                    .withFaults(one.spec().faults())
+                    .withRecovery(two.spec().faults().recovery())
+                    .withTime(one.spec().load().time())
+                    .withSeed(one.spec().seed())))) {
+      return false;
+    }
+    RunPlan before = Testbed.plan(one.spec());
+    RunPlan after = Testbed.plan(two.spec());
+    return isRound(before) && isRound(after) && compatible.test(before, after);
+  }
+
+  private boolean isRound(RunPlan plan) {
+    return maxRounds > 0 && !plan.schedule().faults().isEmpty();
+  }
+
+  /** Returns the results of the first jobs of a batch, at least one. */
+  private List<R> execute(List<Job<R>> batch) throws InterruptedException {
+    if (batch.getFirst().body() instanceof Job.Interruptible<R> work) {
+      return List.of(work.run());
+    }
+    List<Job.OnCluster<R>> runs = batch.stream().map(job -> (Job.OnCluster<R>) job.body()).toList();
+    List<RunPlan> plans = runs.stream().map(run -> Testbed.plan(run.spec())).toList();
+    RunPlan first = plans.getFirst();
+    Invocation invocation = runs.getFirst().invocation();
+    long begun = System.nanoTime();
+    RunOutcome run =
+        isRound(first)
+            ? testbed.execute(
+                joined(first, plans.stream().map(RunPlan::schedule).toList()), invocation)
+            : allRounds(first, invocation, batch.getFirst().digest());
+    List<Results> own = counted(run.results(), isRound(first) ? testbed.rounds(run) : List.of());
+    double seconds = (System.nanoTime() - begun) / 1e9 / own.size();
+    return IntStream.range(0, own.size())
+        .mapToObj(i -> runs.get(i).summary().apply(new JobOutcome(run, own.get(i), seconds)))
+        .toList();
+  }
+
+  private static RunPlan joined(RunPlan model, List<Schedule> rounds) {
+    return Testbed.plan(Timetable.join(rounds).in(model.request()));
+  }
+
+  /**
+   * Executes the rounds of one job, on a new cluster after lasting damage; returns the worst run.
+   */
+  private RunOutcome allRounds(RunPlan plan, Invocation invocation, String digest)
+      throws InterruptedException {
+    RunOutcome worst = null;
+    RunPlan next = plan;
+    while (true) {
+      RunOutcome run =
+          testbed.execute(next, invocation.forJob(new RunInfo.JobLink(digest, worst != null)));
+      Verdict verdict = run.results().verdict();
+      worst = worst == null || verdict.compareTo(worst.results().verdict()) > 0 ? run : worst;
+      int begun = testbed.roundsBegun(run);
+      List<Schedule> rest = begun == 0 ? List.of() : next.timetable().from(begun);
+      // A run of a given length has its answer with the first failure.
+      boolean answered =
+          plan.request().faults().pace() == RunSpec.Pace.PLANNED && verdict == Verdict.FAIL;
+      if (rest.isEmpty()
+          || answered
+          || (testbed.interrupted() && worst.results().verdict() != Verdict.PASS)) {
+        worst.directory().makeLatest(invocation.store().toAbsolutePath().normalize());
+        return worst;
+      }
+      testbed.stopIfAsked(); // a pass with rounds left is no result
+      testbed
+          .output()
+          .say(
+              "%s: %s. A new cluster takes the remaining %d rounds."
+                  .formatted(run.directory().path(), verdict.label(), rest.size()));
+      next = joined(plan, rest);
+    }
+  }
+
+  /**
+   * Returns the results that count for the rounds of a run; its own if it began none. A verdict
+   * that no round owns must not get lost: it goes to every round if all passed, and a failure
+   * otherwise to the last.
+   */
+  static List<Results> counted(Results run, List<Results> rounds) {
+    List<Verdict> verdicts = rounds.stream().map(Results::verdict).distinct().toList();
+    if (rounds.isEmpty()
+        || (run.verdict() != Verdict.PASS && verdicts.equals(List.of(Verdict.PASS)))) {
+      return Collections.nCopies(Math.max(1, rounds.size()), run);
+    }
+    List<Results> all = new ArrayList<>(rounds);
+    if (run.verdict() == Verdict.FAIL && !verdicts.contains(Verdict.FAIL)) {
+      all.set(all.size() - 1, run);
+    }
+    return all;
+  }
+
+  /** Stores the results of a batch, and reopens the jobs that need a try or another one. */
+  private synchronized void finish(List<JobState> batch, List<R> made) {
+    batch.forEach(state -> state.taken = false);
+    for (int i = 0; i < made.size(); i++) {
+      JobState state = batch.get(i);
+      R result = made.get(i);
+      executed++;
+      // A job that Ctrl-C has cut short is not inconclusive: it was not carried out.
+      if (journal != null && (conclusive.test(result) || !testbed.interrupted())) {
+        journal.add(state.job.digest(), result);
+      }
+      state.taken = conclusive.test(result) || ++state.tries >= maxTries;
+      if (state.taken) {
+        results.add(result);
+      }
+    }
+  }
+}

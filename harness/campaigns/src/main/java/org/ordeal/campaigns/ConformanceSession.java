@@ -1,0 +1,154 @@
+package org.ordeal.campaigns;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.cluster.ClusterException;
+import org.ordeal.cluster.RunningCluster;
+import org.ordeal.cluster.Systems;
+import org.ordeal.conformance.ConformanceSuite;
+import org.ordeal.conformance.Target;
+import org.ordeal.conformance.Targets;
+import org.ordeal.model.configuration.Secrets;
+import org.ordeal.model.failure.EnvironmentException;
+import org.ordeal.model.store.Documents;
+import org.ordeal.reports.ConformanceReport;
+
+/**
+ * Conformance cases on one broker, for the command, the gate and the known bugs. Immutable.
+ *
+ * @param system its name; may be empty for a running broker
+ * @param properties of the broker that is started
+ * @param running finds a broker that somebody else has started; null to start the system
+ */
+public record ConformanceSession(
+    Testbed testbed,
+    String system,
+    Map<String, String> properties,
+    @Nullable Supplier<Target> running) {
+
+  /** An action on a broker. */
+  public interface TargetAction<T> {
+    T with(Target target) throws InterruptedException;
+  }
+
+  /** Returns a new directory for one result, named by the present time. */
+  public static Path directoryIn(Path parent) {
+    return parent.resolve(
+        Instant.now().truncatedTo(ChronoUnit.MILLIS).toString().replaceAll("[-:Z]", ""));
+  }
+
+  /** Returns the digest of a system that is started as it comes; otherwise nothing. */
+  public String build() {
+    return running == null && properties.isEmpty()
+        ? Systems.resolve(system, testbed.output()::say).digest()
+        : "";
+  }
+
+  /** Returns the cases of a suite that this broker can be given. */
+  public ConformanceSuite possible(ConformanceSuite wanted) {
+    return wanted.possibleFor(system, running == null);
+  }
+
+  /**
+   * Returns the message about the areas of a suite that this broker cannot be given; empty if there
+   * are none.
+   */
+  public Optional<String> impossibleAreas(ConformanceSuite wanted) {
+    Set<String> left = new TreeSet<>();
+    wanted.cases().forEach(each -> left.add(each.area()));
+    possible(wanted).cases().forEach(each -> left.remove(each.area()));
+    if (left.isEmpty()) {
+      return Optional.empty();
+    }
+    String why =
+        running != null
+            ? "has not started this broker"
+            : ConformanceSuite.isModelled(system)
+                ? "does not know this broker's store"
+                : "has no model of releases before 5.5";
+    return Optional.of("Not tested, since Ordeal %s: %s.".formatted(why, String.join(", ", left)));
+  }
+
+  /**
+   * Runs the possible cases, and stores their results in a directory.
+   *
+   * @throws EnvironmentException where there is no broker
+   */
+  public ConformanceReport compare(
+      ConformanceSuite wanted,
+      Path directory,
+      boolean failFast,
+      Consumer<ConformanceReport.Case> progress)
+      throws InterruptedException {
+    Instant begun = Instant.now();
+    String build = build();
+    ConformanceSuite suite = possible(wanted);
+    List<String> untested = new ArrayList<>(impossibleAreas(wanted).stream().toList());
+    suite
+        .whyNoDisks(system.isEmpty() ? "reference" : system, properties)
+        .ifPresent(why -> untested.add("Faults of disks were not tested: " + why));
+    ConformanceReport report =
+        on(
+            directory,
+            target -> {
+              var results =
+                  failFast
+                      ? suite.runUntilDifferent(target, progress)
+                      : suite.run(target, progress);
+              int left = suite.cases().size() - results.size();
+              if (failFast && left > 0) {
+                untested.add(
+                    "--fail-fast left out %d case%s.".formatted(left, left == 1 ? "" : "s"));
+              }
+              String name =
+                  system.isEmpty()
+                      ? target.nameServer().getHostString() + ":" + target.nameServer().getPort()
+                      : system;
+              return new ConformanceReport(
+                  name,
+                  build,
+                  begun.toString(),
+                  begun.until(Instant.now()).toMillis() / 1e3,
+                  results,
+                  untested);
+            });
+    testbed.stopIfAsked(); // a case that was cut short would be stored as a difference
+    Documents.save(directory.resolve(ConformanceReport.FILE), report);
+    return report;
+  }
+
+  /**
+   * Applies an action to the running broker, or to one that is started for it in a directory.
+   *
+   * @throws EnvironmentException where there is no broker
+   */
+  public <T> T on(Path directory, TargetAction<T> action) throws InterruptedException {
+    if (running != null) {
+      return action.with(running.get());
+    }
+    Consumer<String> log = testbed.output()::say;
+    try (RunningCluster cluster =
+        Targets.launch(Systems.resolve(system, log), properties, directory, log)) {
+      return action.with(Targets.of(cluster));
+    } catch (ClusterException e) {
+      throw new EnvironmentException(String.valueOf(e.getMessage()), e);
+    } finally {
+      try {
+        Secrets.of(properties).erase(directory);
+      } catch (IOException left) {
+        log.accept("Do not publish this directory: %s.".formatted(left.getMessage()));
+      }
+    }
+  }
+}

@@ -1,0 +1,176 @@
+package org.ordeal.campaigns;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
+import org.ordeal.checks.CheckBudget;
+import org.ordeal.cluster.ClusterRuntime;
+import org.ordeal.cluster.Runtimes;
+import org.ordeal.cluster.SystemUnderTest;
+import org.ordeal.cluster.Systems;
+import org.ordeal.cluster.systems.Digests;
+import org.ordeal.faults.FaultRequirement;
+import org.ordeal.history.Note;
+import org.ordeal.history.Results;
+import org.ordeal.model.configuration.UntestedFeature;
+import org.ordeal.model.failure.EnvironmentException;
+import org.ordeal.model.run.FaultRequest;
+import org.ordeal.model.run.RunSpec;
+import org.ordeal.runner.plan.FaultCatalogue;
+import org.ordeal.runner.plan.RunPlan;
+import org.ordeal.runner.run.Interruption;
+import org.ordeal.runner.run.Invocation;
+import org.ordeal.runner.run.Progress;
+import org.ordeal.runner.run.Run;
+import org.ordeal.runner.run.RunOutcome;
+import org.ordeal.verdict.Judge;
+import org.ordeal.workloads.Workloads;
+
+/**
+ * The machine on which a {@link Campaign} runs: it obtains systems, executes one plan on one
+ * cluster, and knows whether the user has asked to stop. Thread-safe once it is set up. Not final,
+ * so that tests can replace the clusters.
+ */
+public class Testbed {
+  private final Output output;
+  private final Interruption interruption;
+  private final Map<String, SystemUnderTest> systems = new ConcurrentHashMap<>();
+  private Progress progress;
+  private BiFunction<RunPlan, Map<String, String>, List<Note>> notes =
+      (_, settings) -> untestedFeatures(settings);
+
+  /** Creates a testbed that prints only the verdicts of rounds. */
+  public Testbed(Output output, Interruption interruption) {
+    this.output = output;
+    this.interruption = interruption;
+    this.progress = Progress.onlyVerdicts(line -> output.say("round " + line));
+  }
+
+  /** Sets the listener for the stages and counters of each run. */
+  public Testbed showing(Progress listener) {
+    progress = listener;
+    return this;
+  }
+
+  /**
+   * Sets the notes for each run's results, given the settings of its servers. The default is {@link
+   * #untestedFeatures}.
+   */
+  public Testbed noting(BiFunction<RunPlan, Map<String, String>, List<Note>> source) {
+    notes = source;
+    return this;
+  }
+
+  /** Returns a note for each feature that settings switch on and no workload tests. */
+  public static List<Note> untestedFeatures(Map<String, String> settings) {
+    return UntestedFeature.notes(settings).stream()
+        .map(message -> new Note(Note.Kind.SETTING, message))
+        .toList();
+  }
+
+  /**
+   * Plans a run with the workloads, faults and systems of the class path. Downloads nothing.
+   *
+   * @throws UsageException for an unknown name, or a run that its system cannot have
+   */
+  public static RunPlan plan(RunSpec spec) {
+    Optional<SystemUnderTest> outline = Systems.outline(spec.system());
+    RunPlan plan = RunPlan.of(spec, Workloads.all(), FaultCatalogue.ofClassPath(), runtime(spec));
+    plan.needs().upgradeTo().ifPresent(Systems::check);
+    outline.ifPresent(plan::check);
+    return plan;
+  }
+
+  /** Returns whether some faults use fault disks, also if this machine could not mount one. */
+  public static boolean needsFaultDisks(List<FaultRequest> faults) {
+    return faults.stream()
+        .anyMatch(
+            one ->
+                one.equals(FaultRequest.MIXED)
+                    || FaultCatalogue.ofClassPath()
+                        .named(one.fault())
+                        .needs(one.attributes())
+                        .contains(FaultRequirement.DISK));
+  }
+
+  private static ClusterRuntime runtime(RunSpec spec) {
+    return Runtimes.named(spec.cluster().runtime());
+  }
+
+  /**
+   * Returns the digest of Ordeal itself: what another build measured is no evidence of this one.
+   */
+  public static String harnessDigest() {
+    return Digests.ofClassPath(System.getProperty("java.class.path"));
+  }
+
+  public Output output() {
+    return output;
+  }
+
+  public Progress progress() {
+    return progress;
+  }
+
+  /**
+   * Returns the system of a run. The first call finds or downloads it.
+   *
+   * @throws EnvironmentException where this machine lacks the runtime, or cannot get the system
+   */
+  public SystemUnderTest system(RunSpec spec) {
+    Optional<String> missing = runtime(spec).missing();
+    if (missing.isPresent()) {
+      throw new EnvironmentException(missing.get());
+    }
+    return systems.computeIfAbsent(spec.system(), name -> Systems.resolve(name, output::say));
+  }
+
+  /** Returns the notes that the results of a plan will have. */
+  public List<Note> notes(RunPlan plan) {
+    Map<String, String> settings = new TreeMap<>(plan.spec().nameServerProperties());
+    settings.putAll(system(plan.request()).settings(plan.spec()));
+    return notes.apply(plan, settings);
+  }
+
+  /** Executes a plan on one cluster, which may end before the last round. */
+  RunOutcome execute(RunPlan plan, Invocation invocation) {
+    return Run.of(plan, runtime(plan.request()), system(plan.request()), progress, interruption)
+        .noting(notes(plan))
+        .execute(invocation);
+  }
+
+  /** Returns the number of rounds that a run began. */
+  public int roundsBegun(RunOutcome run) {
+    return run.directory().evidence().map(seen -> seen.rounds().size()).orElse(0);
+  }
+
+  /** Judges each round that a run began. */
+  List<Results> rounds(RunOutcome run) {
+    return Judge.of(run.directory()).rounds(CheckBudget.standard());
+  }
+
+  /** Runs work on this thread, and interrupts the thread if the user asks to stop meanwhile. */
+  public <T> T interrupting(Job.Interruptible<T> work) throws InterruptedException {
+    interruption.runBy(Thread.currentThread());
+    try {
+      return work.run();
+    } finally {
+      interruption.done(Thread.currentThread());
+    }
+  }
+
+  /** Returns whether the user has asked to stop. */
+  public boolean interrupted() {
+    return interruption.asked();
+  }
+
+  /** Throws where the user asked to stop. */
+  public void stopIfAsked() throws InterruptedException {
+    if (interruption.asked()) {
+      throw new InterruptedException("The user asked to stop.");
+    }
+  }
+}

@@ -1,0 +1,218 @@
+package org.ordeal.campaigns;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.ordeal.history.Verdict.FAIL;
+import static org.ordeal.history.Verdict.PASS;
+import static org.ordeal.history.Verdict.UNKNOWN;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.ordeal.history.MessageCounts;
+import org.ordeal.history.Obligations;
+import org.ordeal.history.Results;
+import org.ordeal.history.Verdict;
+import org.ordeal.model.configuration.Flush;
+import org.ordeal.model.configuration.Topology;
+import org.ordeal.model.failure.ExitCode;
+import org.ordeal.model.failure.UsageException;
+import org.ordeal.model.run.FaultRequest;
+import org.ordeal.model.run.RunInfo;
+import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.store.RunDirectory;
+import org.ordeal.runner.plan.RunPlan;
+import org.ordeal.runner.run.Interruption;
+import org.ordeal.runner.run.Invocation;
+import org.ordeal.runner.run.RunOutcome;
+
+class CampaignTest {
+  private static final RunSpec KILL =
+      RunSpec.of("durability")
+          .withFaults(FaultRequest.parse(List.of("kill")), Duration.ofSeconds(15));
+
+  @TempDir private Path store;
+  private final Interruption interruption = new Interruption();
+  private final Lines lines = new Lines();
+  private final List<RunPlan> clusters = new CopyOnWriteArrayList<>();
+  private final List<Invocation> invocations = new CopyOnWriteArrayList<>();
+  private Runnable duringRun = () -> {};
+
+  /**
+   * Returns a campaign whose clusters end after two rounds, with these verdicts and then the last.
+   */
+  private Campaign<Verdict> campaign(Verdict... verdicts) {
+    clusters.clear();
+    Testbed fake =
+        new Testbed(lines, interruption) {
+          @Override
+          RunOutcome execute(RunPlan plan, Invocation invocation) {
+            Verdict verdict = verdicts[Math.min(clusters.size(), verdicts.length - 1)];
+            clusters.add(plan);
+            invocations.add(invocation);
+            duringRun.run();
+            return new RunOutcome(
+                new RunDirectory(store.resolve("run")), results(verdict), ExitCode.of(verdict));
+          }
+
+          @Override
+          public int roundsBegun(RunOutcome run) {
+            return Math.min(2, clusters.getLast().timetable().rounds().size());
+          }
+
+          @Override
+          List<Results> rounds(RunOutcome run) {
+            return Collections.nCopies(roundsBegun(run), run.results());
+          }
+        };
+    return new Campaign<>(fake, verdict -> verdict != UNKNOWN);
+  }
+
+  private Job<Verdict> job(RunSpec spec) {
+    return Job.ofRun(
+        "seed " + spec.seed(),
+        spec,
+        new Invocation(List.of(), store),
+        outcome -> outcome.results().verdict());
+  }
+
+  private List<Job<Verdict>> seeds(int count) {
+    return IntStream.range(0, count)
+        .mapToObj(seed -> job(KILL.withSeed(seed)).numbered(seed))
+        .toList();
+  }
+
+  private ResultJournal<Verdict> journal(String build) {
+    return new ResultJournal<>(store.resolve("journal"), Verdict.class, build);
+  }
+
+  @Test
+  void shouldRepeatOnlyAnInconclusiveJobAndTwiceAtMost() throws Exception {
+    assertThat(campaign(UNKNOWN, UNKNOWN, PASS).retrying().run(seeds(1))).containsExactly(PASS);
+    assertThat(campaign(UNKNOWN, UNKNOWN, UNKNOWN, PASS).retrying().run(seeds(1)))
+        .containsExactly(UNKNOWN);
+    assertThat(campaign(FAIL, PASS).retrying().run(seeds(1))).containsExactly(FAIL);
+    assertThat(campaign(UNKNOWN, PASS).run(seeds(1))).containsExactly(UNKNOWN);
+  }
+
+  @Test
+  void shouldResumeByTheDigestsOfSpecificationAndBuild() throws Exception {
+    campaign(FAIL, UNKNOWN).resuming(journal("a")).run(seeds(2));
+
+    assertThat(campaign(PASS).resuming(journal("a")).run(seeds(3)))
+        .containsExactly(FAIL, PASS, PASS);
+    assertThat(clusters).extracting(plan -> plan.request().seed()).containsExactly(1L, 2L);
+    assertThat(lines.toString()).contains("2 to go: seed 1");
+    assertThat(campaign(PASS).resuming(journal("b")).run(seeds(1))).containsExactly(PASS);
+  }
+
+  @Test
+  void shouldTakeAStoredResultForOneRepetitionOnly() throws Exception {
+    campaign(PASS).resuming(journal("a")).run(job(KILL).times(1));
+
+    assertThat(campaign(FAIL).resuming(journal("a")).run(job(KILL).times(2)))
+        .containsExactly(PASS, FAIL);
+  }
+
+  @Test
+  void shouldRunEachJobOfItsShardOnce() throws Exception {
+    campaign(PASS).sharded(new Shard(2, 3)).parallel(2).run(seeds(9));
+
+    assertThat(clusters)
+        .extracting(plan -> plan.request().seed())
+        .containsExactlyInAnyOrder(1L, 4L, 7L);
+  }
+
+  @Test
+  void shouldShareAClusterAmongLikeRunsAndGiveTheNextOneWhatIsLeft() throws Exception {
+    List<Job<Verdict>> jobs = new ArrayList<>(seeds(5));
+    jobs.add(job(KILL.withCluster(RunSpec.Cluster.of(Topology.DLEDGER, Flush.ASYNC))));
+
+    assertThat(campaign(PASS).sharingClusters(9, Campaign::mayShare).run(jobs)).hasSize(6);
+    assertThat(clusters)
+        .extracting(plan -> plan.timetable().rounds().size())
+        .containsExactly(5, 3, 1, 1);
+  }
+
+  @Test
+  void shouldContinueTheRoundsOfOneJobAndKeepItsWorstVerdict() throws Exception {
+    Job<Verdict> job = job(KILL.withRounds(3));
+
+    assertThat(campaign(FAIL, PASS).run(List.of(job))).containsExactly(FAIL);
+    assertThat(invocations)
+        .extracting(Invocation::job)
+        .containsExactly(
+            new RunInfo.JobLink(job.digest(), false), new RunInfo.JobLink(job.digest(), true));
+  }
+
+  @Test
+  void shouldNotPassAJobWhoseLastRoundsWereNotRun() {
+    duringRun = interruption::stop;
+
+    assertThatThrownBy(() -> campaign(PASS).run(List.of(job(KILL.withRounds(3)))))
+        .isInstanceOf(InterruptedException.class);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void shouldKeepAVerdictAndBeginNoRunAfterTheUserAskedToStop(Verdict verdict) {
+    duringRun = interruption::stop;
+
+    assertThatThrownBy(() -> campaign(verdict).resuming(journal("a")).run(seeds(2)))
+        .isInstanceOf(InterruptedException.class);
+    assertThat(clusters).hasSize(1);
+    assertThat(journal("a").all()).hasSize(verdict == UNKNOWN ? 0 : 1);
+  }
+
+  @Test
+  void shouldKeepAVerdictThatNoRoundOwns() {
+    Results pass = results(PASS);
+    Results unknown = results(UNKNOWN);
+
+    assertThat(Campaign.counted(unknown, List.of(pass, pass))).containsExactly(unknown, unknown);
+    assertThat(Campaign.counted(unknown, List.of(pass, unknown))).containsExactly(pass, unknown);
+    assertThat(Campaign.counted(pass, List.of(pass, pass))).containsExactly(pass, pass);
+    assertThat(Campaign.counted(results(FAIL), List.of(pass, unknown)))
+        .containsExactly(pass, results(FAIL));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 5, ''", "2, 3, ', about 15 min'", "1, 7, ', about 1 h 10 min'"})
+  void shouldEstimateTheTimeLeft(int executed, int open, String text) {
+    assertThat(Campaign.timeLeft(Duration.ofMinutes(10), executed, open)).isEqualTo(text);
+  }
+
+  @Test
+  void shouldRefuseAnUnknownSystemWhileItPlans() {
+    assertThatThrownBy(() -> Testbed.plan(KILL.withSystem("kafka")))
+        .isInstanceOf(UsageException.class)
+        .hasMessageContaining("kafka");
+  }
+
+  private static Results results(Verdict verdict) {
+    return new Results(
+        verdict,
+        verdict.exitCode(),
+        "",
+        MessageCounts.of(Map.of()),
+        Obligations.NONE,
+        List.of(),
+        List.of(),
+        List.of(),
+        Map.of(),
+        List.of(),
+        List.of(),
+        List.of(),
+        List.of());
+  }
+}

@@ -1,0 +1,86 @@
+package org.ordeal.verdict.findings;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.store.Documents;
+
+/**
+ * A bug of Apache RocketMQ that others have published, and the run or the conformance case that
+ * shows it. Immutable.
+ *
+ * @param name project and number of the issue, such as {@code rocketmq-2706}
+ * @param summary what the broker does, as a sentence
+ * @param run finds the anomaly, on whichever system; null if a case shows the bug
+ * @param answer null if a run shows the bug
+ * @param anomaly its name; {@code wrong answer} for a case
+ * @param broken a system that has the bug
+ * @param sound a system that has not; null where no release is known
+ * @param note condition or limit that the reader has to know; may be empty
+ */
+public record KnownBug(
+    String name,
+    String summary,
+    @Nullable RunSpec run,
+    @JsonProperty("case") @Nullable WrongAnswer answer,
+    String anomaly,
+    String broken,
+    @Nullable String sound,
+    String note) {
+
+  public KnownBug {
+    if ((run == null) == (answer == null)) {
+      throw new IllegalArgumentException(name + " needs either a run or a case.");
+    }
+    run = run == null ? null : run.withSystem(broken);
+    anomaly = run == null ? "wrong answer" : anomaly;
+    note = Objects.requireNonNullElse(note, "");
+  }
+
+  /**
+   * A conformance case that is not answered as by the newest release.
+   *
+   * @param id area and name of the case
+   * @param properties of the broker
+   */
+  public record WrongAnswer(String id, Map<String, String> properties) {
+    public WrongAnswer {
+      properties = properties == null ? Map.of() : Map.copyOf(properties);
+    }
+  }
+
+  /** Returns the digest of the run or the case. */
+  public String digest() {
+    return Documents.digest(Arrays.asList(run, answer));
+  }
+
+  /** Returns the run or the case in one line. */
+  public String describe() {
+    return answer == null
+        ? Objects.requireNonNull(run).describe()
+        : "conformance case "
+            + answer.id
+            + (answer.properties.isEmpty() ? "" : " with " + new TreeMap<>(answer.properties));
+  }
+
+  /** Returns the systems to compare, the broken one first. */
+  public List<String> systems() {
+    return sound == null ? List.of(broken) : List.of(broken, sound);
+  }
+
+  /** Returns the address of the issue. */
+  public String issue() {
+    int dash = name.lastIndexOf('-');
+    String project = name.substring(0, dash);
+    return "https://github.com/%s/%s/issues/%s"
+        .formatted(
+            project.equals("dledger") ? "openmessaging" : "apache",
+            project,
+            name.substring(dash + 1));
+  }
+}
