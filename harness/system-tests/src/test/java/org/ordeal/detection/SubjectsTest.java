@@ -19,7 +19,9 @@ import org.junit.jupiter.api.Test;
 import org.ordeal.cluster.systems.ReferenceProvider;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.FaultTarget;
+import org.ordeal.history.Schedule;
 import org.ordeal.model.failure.UsageException;
+import org.ordeal.model.run.RunSpec;
 
 class SubjectsTest {
 
@@ -106,10 +108,19 @@ class SubjectsTest {
   }
 
   @Test
-  void shouldTakeTheAttributesOfAFault() {
-    Subject.Step step = new Subject.Step("power-loss:one@keep=0.5", 10, 20, null);
-    assertThat(step.entry().attributes()).isEqualTo(Map.of("keep", "0.5"));
-    assertThat(step.entry().target()).isEqualTo(FaultTarget.ONE);
+  void shouldRunTheScheduleOfAMutantExactlyAndWithEachSeed() {
+    RunSpec run = MutantRuns.request(Subjects.named("ack-before-fsync"), 5);
+
+    assertThat(run.faults().pace()).isEqualTo(RunSpec.Pace.EXACT);
+    assertThat(run.load().full()).isTrue();
+    assertThat(run.faults().schedule())
+        .isEqualTo(
+            new Schedule(
+                5,
+                10_000,
+                List.of(
+                    new Schedule.Entry(
+                        4_000, 2_000, "power-loss", FaultTarget.ALL, List.of(), Map.of()))));
   }
 
   @Test
