@@ -250,7 +250,7 @@ class CommandLineTest {
 
   @Test
   void shouldShowCommonOptionsFirst() {
-    assertThat(ordeal("run", "--help")).isZero();
+    assertThat(ordeal("help", "run")).isZero();
     assertThat(out.toString())
         .containsSubsequence(
             "Common options:", "--system=", "--faults=", "More options:", "--clients=");

@@ -22,8 +22,7 @@ class FaultNamesTest {
   private static final Set<String> SCENARIOS =
       Set.of(
           "CacheTraining",
-          "ConfigurationGuide",
-          "FaultColumn",
+          "MatrixSummary",
           "LaggingReplicas",
           "MatrixCell",
           "TestCluster",

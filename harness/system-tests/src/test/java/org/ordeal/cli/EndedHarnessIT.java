@@ -151,7 +151,7 @@ class EndedHarnessIT {
             "10m",
             "--dir",
             matrix.toString()),
-        "runs to do");
+        "to go");
     await().atMost(PATIENCE).until(() -> nodes().size() > 1 || !harness().isAlive());
     harness().destroy();
     assertThat(harness().waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)).as(said()).isTrue();

@@ -66,15 +66,6 @@ public final class Documents {
   }
 
   /**
-   * Converts a part of a document.
-   *
-   * @throws IllegalArgumentException where it is none of that type
-   */
-  static <T> T convert(JsonNode part, Class<T> type) {
-    return DocumentErrors.requireComplete(JSON.convertValue(part, type));
-  }
-
-  /**
    * Converts a document that a person has written.
    *
    * @param source names the document in messages

@@ -175,11 +175,7 @@ public record RunDirectory(Path path) {
           "%s was written by version 1 of Ordeal, whose format is no longer read; repeat the run."
               .formatted(path));
     }
-    try {
-      return Documents.convert(document, RunInfo.class);
-    } catch (IllegalArgumentException corrupt) {
-      throw new UsageException("%s is corrupt: %s".formatted(file, corrupt.getMessage()), corrupt);
-    }
+    return Documents.read(file, RunInfo.class);
   }
 
   /** Writes {@code run.json}. */
