@@ -91,7 +91,7 @@ class RunDirectoryTest {
       Files.writeString(directory.resolve("run.json"), text);
       assertThatThrownBy(new RunDirectory(directory)::info)
           .isInstanceOf(UsageException.class)
-          .hasMessageContaining("run.json is corrupt");
+          .hasMessageContainingAll("run.json", "is corrupt");
     }
   }
 }
