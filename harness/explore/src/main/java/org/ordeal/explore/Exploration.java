@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.checks.explanation.Risk;
 import org.ordeal.cluster.ClusterException;
 import org.ordeal.cluster.ClusterNode;
 import org.ordeal.cluster.ClusterSpec;
@@ -28,7 +29,6 @@ import org.ordeal.explore.check.Ledger;
 import org.ordeal.explore.check.Load;
 import org.ordeal.explore.check.Moment;
 import org.ordeal.explore.check.Outcome;
-import org.ordeal.explore.check.Terms;
 import org.ordeal.explore.recovery.BrokerProcess;
 import org.ordeal.explore.recovery.HelperJvm;
 import org.ordeal.explore.recovery.HelperMain;
@@ -61,6 +61,7 @@ import org.ordeal.model.store.RunDirectory;
 import org.ordeal.runner.plan.GivenProperties;
 import org.ordeal.runner.run.Progress;
 import org.ordeal.verdict.findings.ImageEvidence;
+import org.ordeal.verdict.promise.WaiverTally;
 
 /**
  * One exploration, or the repetition of one of its images. For one use, by one thread; an interrupt
@@ -88,7 +89,7 @@ public final class Exploration {
   private final SystemUnderTest system;
   private final SystemTraits traits;
   private final ClusterSpec cluster;
-  private final Terms terms;
+  private final WaiverTally waivers;
   private final Path directory;
   private final String startedAt = Instant.now().toString();
   private final List<String> notes = new ArrayList<>();
@@ -129,9 +130,9 @@ public final class Exploration {
             sentence -> {
               throw new UsageException(sentence);
             });
-    this.terms = Terms.of(group, traits, spec.require());
+    this.waivers = WaiverTally.ofCrash(group, traits, spec.require());
     this.directory = RunDirectory.create(store, recording ? "explore" : "explore-again").path();
-    if (terms.losses() != Terms.Losses.NONE) {
+    if (waivers.wouldWaive(Risk.UNSYNCED_WRITE.at(0))) {
       notes.add(
           "The load is shorter than a flush interval, so it is not tested whether the broker syncs in time.");
     }
@@ -224,11 +225,12 @@ public final class Exploration {
     NodeProgram program = Member.program(system, cluster, bench.scratch());
     HelperMain.Setup setup =
         new HelperMain.Setup(
-            traits.lineage(),
+            traits,
             program.classPath().stream().map(Path::toString).toList(),
             Member.properties(program),
             ledger,
-            terms);
+            spec.configuration(),
+            spec.require());
     Path log = directory.resolve("nodes/helper.log");
     try (HelperJvm helper =
         new HelperJvm(setup, program.jvmFlags(), bench.scratch().resolve("helper"), log)) {
@@ -246,7 +248,7 @@ public final class Exploration {
 
   private BrokerProcess process(ClusterNode broker, Ledger ledger, Bench bench) {
     return new BrokerProcess(
-        broker, new Inspection(ledger, terms), bench.scratch().resolve("image"));
+        broker, new Inspection(ledger, waivers), bench.scratch().resolve("image"));
   }
 
   /**

@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.ordeal.checks.explanation.AnomalyJudge;
+import org.ordeal.checks.explanation.Risk;
 import org.ordeal.explore.check.Deliveries.Delivery;
 import org.ordeal.explore.check.Ledger.Action;
 import org.ordeal.explore.check.Ledger.Entry;
@@ -51,15 +53,16 @@ public final class Inspection {
   private static final int MOST_PULLS = 2000;
 
   private final Ledger ledger;
-  private final Terms terms;
+  private final AnomalyJudge judge;
   private final Deliveries deliveries;
   private final Map<String, Entry> messages = new HashMap<>();
   private final Map<String, Entry> decisions = new HashMap<>();
   private final Map<String, String> tags = new HashMap<>();
 
-  public Inspection(Ledger ledger, Terms terms) {
+  /** The judge is only asked what it would waive, which changes nothing in it. */
+  public Inspection(Ledger ledger, AnomalyJudge judge) {
     this.ledger = ledger;
-    this.terms = terms;
+    this.judge = judge;
     for (Entry entry : ledger.entries()) {
       Request request = entry.request();
       if (request.bytes() > 0) {
@@ -357,8 +360,8 @@ public final class Inspection {
     private Set<String> await(int queue, List<Entry> wanted, Duration patience, AnomalyKind missing)
         throws IOException, InterruptedException {
       // A broker is given less time for what it may have lost.
-      boolean promised = wanted.stream().anyMatch(e -> !terms.permitsLoss(e, crash, crashMillis));
-      Duration bound = promised ? patience : patience.dividedBy(16);
+      boolean guaranteed = wanted.stream().anyMatch(e -> !isLossWaived(e));
+      Duration bound = guaranteed ? patience : patience.dividedBy(16);
       Set<String> visible = new HashSet<>();
       Patience.until(
           ledger.untested().contains(missing) ? Duration.ZERO : bound,
@@ -378,8 +381,18 @@ public final class Inspection {
       if (kept) {
         count(entry, State.MET, "");
       } else {
-        breach(entry, loss, terms.permitsLoss(entry, crash, crashMillis));
+        breach(entry, loss, isLossWaived(entry));
       }
+    }
+
+    /** Tells the judge which state the crash put at risk, and for how long. */
+    private boolean isLossWaived(Entry entry) {
+      long from = entry.millis() * 1_000_000;
+      long to = crashMillis * 1_000_000;
+      Risk write = crash.lacksWriteOf(entry) ? Risk.UNSYNCED_WRITE : Risk.BUFFERED_WRITE;
+      return judge.wouldWaive(write.during(from, to))
+          || (entry.request().action() == Action.OFFSET
+              && judge.wouldWaive(Risk.CONSUMER_OFFSET.during(from, to)));
     }
 
     private void breach(Entry entry, AnomalyKind kind, boolean waived) {

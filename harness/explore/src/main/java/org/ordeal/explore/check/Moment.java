@@ -11,4 +11,14 @@ public record Moment(int point, int firstLost, int firstLostOfLog) {
 
   /** After the last request, with nothing lost. */
   public static final Moment END = new Moment(Ledger.NEVER, Ledger.NEVER, Ledger.NEVER);
+
+  /** Returns whether the image lacks a write that may hold the effect of a request. */
+  boolean lacksWriteOf(Ledger.Entry entry) {
+    return switch (entry.request().action()) {
+      case SEND, HALF, COMMIT, ROLLBACK -> firstLostOfLog < entry.acknowledged();
+      // The broker writes a delayed message again when it is due.
+      case TIMER, DELAY -> firstLostOfLog != Ledger.NEVER;
+      case OFFSET, TOPIC -> firstLost < entry.acknowledged();
+    };
+  }
 }

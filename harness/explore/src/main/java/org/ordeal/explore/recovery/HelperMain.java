@@ -24,10 +24,13 @@ import org.ordeal.explore.check.Ledger;
 import org.ordeal.explore.check.MessageAccess;
 import org.ordeal.explore.check.Moment;
 import org.ordeal.explore.check.Outcome;
-import org.ordeal.explore.check.Terms;
 import org.ordeal.history.AnomalyKind;
+import org.ordeal.model.configuration.Configuration;
+import org.ordeal.model.configuration.Requirement;
+import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.configuration.SystemTraits.Lineage;
 import org.ordeal.model.store.Documents;
+import org.ordeal.verdict.promise.WaiverTally;
 
 /**
  * The program of the {@link HelperJvm}: one question on each line of standard input, one answer on
@@ -45,16 +48,17 @@ public final class HelperMain {
    * @param properties of the broker
    */
   public record Setup(
-      Lineage lineage,
+      SystemTraits system,
       List<String> classPath,
       Map<String, String> properties,
       Ledger ledger,
-      Terms terms) {
+      Configuration member,
+      Requirement require) {
 
     /** Returns the number of stores that are open at a time; empty if there is no fast way. */
     public Optional<Integer> lanes() {
       // A store of Apache mostly waits for its threads.
-      return switch (lineage) {
+      return switch (system.lineage()) {
         case APACHE -> Optional.of(6);
         case REFERENCE -> Optional.of(2);
         case OTHER, UNDECLARED -> Optional.empty();
@@ -81,13 +85,15 @@ public final class HelperMain {
 
   private HelperMain(Setup setup) throws IOException {
     this.setup = setup;
-    this.inspection = new Inspection(setup.ledger, setup.terms);
+    this.inspection =
+        new Inspection(
+            setup.ledger, WaiverTally.ofCrash(setup.member, setup.system, setup.require));
     int lanes = setup.lanes().orElseThrow();
     this.loaders = new ArrayBlockingQueue<>(lanes);
     ClassLoader shared = loader();
     for (int lane = 0; lane < lanes; lane++) {
       // JRaft takes one node of a name in each class loader.
-      loaders.add(setup.lineage == Lineage.REFERENCE ? loader() : shared);
+      loaders.add(setup.system.lineage() == Lineage.REFERENCE ? loader() : shared);
     }
   }
 
@@ -139,7 +145,7 @@ public final class HelperMain {
     properties.put("brokerIP1", "127.0.0.1");
     AnomalyKind kind = AnomalyKind.DOES_NOT_START;
     try (OpenStore store =
-        setup.lineage == Lineage.REFERENCE
+        setup.system.lineage() == Lineage.REFERENCE
             ? new ReferenceBroker(loader)
             : new ApacheStore(loader)) {
       MessageAccess access = store.open(properties);

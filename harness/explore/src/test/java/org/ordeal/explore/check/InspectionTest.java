@@ -16,18 +16,25 @@ import org.apache.rocketmq.common.message.MessageAccessor;
 import org.apache.rocketmq.common.message.MessageDecoder;
 import org.apache.rocketmq.common.message.MessageExt;
 import org.junit.jupiter.api.Test;
+import org.ordeal.checks.explanation.AnomalyJudge;
 import org.ordeal.explore.check.Ledger.Action;
 import org.ordeal.explore.check.Ledger.Entry;
 import org.ordeal.explore.check.Ledger.Receipt;
 import org.ordeal.explore.check.Ledger.Request;
-import org.ordeal.explore.check.Terms.Losses;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Obligations.State;
+import org.ordeal.model.configuration.Configuration;
+import org.ordeal.model.configuration.Flush;
+import org.ordeal.model.configuration.Requirement;
+import org.ordeal.model.configuration.SystemTraits;
+import org.ordeal.model.configuration.Topology;
+import org.ordeal.verdict.promise.WaiverTally;
 
 class InspectionTest {
 
-  private static final Terms SYNC = new Terms(Losses.NONE, true, 15_000);
-  private static final Terms ASYNC = new Terms(Losses.UNSYNCED, true, 15_000);
+  private static final SystemTraits REFERENCE = SystemTraits.reference("reference");
+  private static final AnomalyJudge SYNC = judge(Flush.SYNC, REFERENCE, Requirement.DOCUMENTED);
+  private static final AnomalyJudge ASYNC = judge(Flush.ASYNC, REFERENCE, Requirement.DOCUMENTED);
   private static final Moment KILL = new Moment(100, Ledger.NEVER, Ledger.NEVER);
 
   private final long now = System.currentTimeMillis();
@@ -48,8 +55,14 @@ class InspectionTest {
           entry(new Request(Action.OFFSET, "offset-7", 1, 0, 7), -1, 60),
           entry(afterCrash, 2, 200));
 
+  /** At the crash, the first message is 17.5 s old and the second 14 s. */
   private static Entry entry(Request request, long offset, int point) {
-    return new Entry(request, new Receipt(offset, 0), point - 3, point, point * 10L);
+    return new Entry(request, new Receipt(offset, 0), point - 3, point, point * 350L);
+  }
+
+  private static AnomalyJudge judge(Flush flush, SystemTraits system, Requirement require) {
+    return WaiverTally.ofCrash(
+        new Configuration(Topology.SINGLE, flush, Map.of()), system, require);
   }
 
   /** A broker that has recovered everything up to point 100, until a test spoils it. */
@@ -150,11 +163,11 @@ class InspectionTest {
   }
 
   private Outcome inspect(
-      Terms terms, Moment crash, Set<AnomalyKind> untested, Consumer<FakeBroker> spoil)
+      AnomalyJudge judge, Moment crash, Set<AnomalyKind> untested, Consumer<FakeBroker> spoil)
       throws Exception {
     FakeBroker broker = new FakeBroker();
     spoil.accept(broker);
-    return new Inspection(new Ledger(entries, untested), terms).of(broker, crash, Duration.ZERO);
+    return new Inspection(new Ledger(entries, untested), judge).of(broker, crash, Duration.ZERO);
   }
 
   private void assertBroken(AnomalyKind kind, Consumer<FakeBroker> spoil) throws Exception {
@@ -164,7 +177,7 @@ class InspectionTest {
   }
 
   @Test
-  void shouldEndEveryObligationOfASoundStore() throws Exception {
+  void shouldEndEveryObligationOfAnIntactStore() throws Exception {
     Outcome outcome = inspect(SYNC, KILL, Set.of(), _ -> {});
     assertThat(outcome.findings()).isEmpty();
     assertThat(outcome.obligations().count(State.MET)).isEqualTo(6);
@@ -172,7 +185,7 @@ class InspectionTest {
   }
 
   @Test
-  void shouldCatchEachSymptom() throws Exception {
+  void shouldCatchEachAnomaly() throws Exception {
     assertBroken(AnomalyKind.LOST, broker -> broker.queues.getFirst().removeLast());
     assertBroken(AnomalyKind.SKIPPED_BY_TAG, broker -> broker.tags = false);
     assertBroken(AnomalyKind.NOT_FOUND_BY_KEY, broker -> broker.index = false);
@@ -192,7 +205,7 @@ class InspectionTest {
   }
 
   @Test
-  void shouldPermitOnlyTheLossOfWhatAnImageLacks() throws Exception {
+  void shouldWaiveOnlyTheLossOfWhatAnImageLacks() throws Exception {
     Consumer<FakeBroker> lose = broker -> broker.queues.getFirst().removeLast();
     Moment lacksIt = new Moment(100, 18, 18);
     Outcome waived = inspect(ASYNC, lacksIt, Set.of(), lose);
@@ -207,14 +220,28 @@ class InspectionTest {
     assertThat(inspect(ASYNC, new Moment(100, 18, Ledger.NEVER), Set.of(), lose).passed())
         .as("another file")
         .isFalse();
-    assertThat(inspect(new Terms(Losses.UNSYNCED, true, 100), lacksIt, Set.of(), lose).passed())
+    assertThat(
+            inspect(judge(Flush.ASYNC, REFERENCE, Requirement.KEEPS), lacksIt, Set.of(), lose)
+                .passed())
+        .isFalse();
+    assertThat(
+            inspect(judge(Flush.SYNC, REFERENCE, Requirement.NONE), KILL, Set.of(), lose).passed())
+        .isTrue();
+    assertThat(
+            inspect(
+                    ASYNC,
+                    new Moment(100, 8, 8),
+                    Set.of(),
+                    broker -> broker.queues.getFirst().clear())
+                .passed())
         .as("too old")
         .isFalse();
   }
 
   @Test
-  void shouldAskForNoMoreThanIsPromised() throws Exception {
-    Terms apache = new Terms(Losses.NONE, false, 15_000);
+  void shouldAskForNoMoreThanIsGuaranteed() throws Exception {
+    AnomalyJudge apache =
+        judge(Flush.SYNC, SystemTraits.apache("Apache", "5.5.1"), Requirement.DOCUMENTED);
     assertThat(inspect(apache, KILL, Set.of(), broker -> broker.offset = 0).passed()).isTrue();
     assertThat(inspect(apache, KILL, Set.of(), broker -> broker.offset = 8).passed()).isFalse();
     Outcome withoutIndex =
