@@ -14,6 +14,11 @@
   <name>Ordeal: cli</name>
   <description>The command line: options and printing.</description>
 
+  <properties>
+    <!-- All later modules wait for this one, so no other tests run meanwhile. -->
+    <forkCount>2</forkCount>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.ordeal</groupId>

@@ -42,7 +42,7 @@ class KnownVerdictsTest {
 
   @Test
   void shouldSayUnknownWithinItsBudgetWhereAHistoryWouldExplode() throws IOException {
-    CheckBudget budget = new CheckBudget(Duration.ofSeconds(20), 32L << 20);
+    CheckBudget budget = new CheckBudget(Duration.ofSeconds(20), 4L << 20);
 
     CheckResult queue =
         new LinearizabilityCheck("fifo-queue")

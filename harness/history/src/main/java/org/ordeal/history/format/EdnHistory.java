@@ -24,8 +24,8 @@ final class EdnHistory implements HistoryReader.Decoder {
   private long line = 1;
   private @Nullable String truncated;
 
-  EdnHistory(InputStream in, String name) {
-    this.input = new EdnInput(in, name, 1);
+  EdnHistory(InputStream in, String name, int maxGap) {
+    this.input = new EdnInput(in, name, 1, maxGap);
   }
 
   @Override

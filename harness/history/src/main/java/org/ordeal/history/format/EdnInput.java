@@ -24,6 +24,7 @@ final class EdnInput extends PushbackReader {
 
   private final InputStream in;
   private final String name;
+  private final int maxGap;
   private final CharsetDecoder decoder = StandardCharsets.UTF_8.newDecoder();
   private final ByteBuffer bytes = ByteBuffer.allocate(1 << 12).flip();
   private final CharBuffer characters = CharBuffer.allocate(1 << 12).flip();
@@ -37,10 +38,11 @@ final class EdnInput extends PushbackReader {
   /** The character that ends the current string or comment; {@link #END} outside of them. */
   private int terminator = END;
 
-  EdnInput(InputStream utf8, String name, long firstLine) {
+  EdnInput(InputStream utf8, String name, long firstLine, int maxGap) {
     super(Reader.nullReader());
     this.in = utf8;
     this.name = name;
+    this.maxGap = maxGap;
     this.line = firstLine;
   }
 
@@ -82,8 +84,8 @@ final class EdnInput extends PushbackReader {
     if (tokenLength > MAX_TOKEN_LENGTH) {
       throw error("a token of more than " + MAX_TOKEN_LENGTH + " characters");
     }
-    if (++sinceOperation > LineSource.MAX_LINE_BYTES) {
-      throw error("more than " + LineSource.MAX_LINE_BYTES + " characters without an operation");
+    if (++sinceOperation > maxGap) {
+      throw error("more than " + maxGap + " characters without an operation");
     }
   }
 

@@ -90,7 +90,8 @@ public final class HistoryReader implements OperationStream {
       }
       // The rest of an unfinished line may be written at any moment.
       InputStream lines = last == -1 ? InputStream.nullInputStream() : in;
-      return new HistoryReader(new JsonLines(lines, file.toString()), in, null);
+      return new HistoryReader(
+          new JsonLines(lines, file.toString(), LineSource.MAX_LINE_BYTES), in, null);
     } catch (IOException | RuntimeException e) {
       in.close();
       throw e;
@@ -103,6 +104,11 @@ public final class HistoryReader implements OperationStream {
    * @param name what to call it in messages
    */
   public static HistoryReader read(InputStream in, String name) throws IOException {
+    return read(in, name, LineSource.MAX_LINE_BYTES);
+  }
+
+  /** Reads a history that has at most {@code maxGap} characters without an operation. */
+  static HistoryReader read(InputStream in, String name, int maxGap) throws IOException {
     PushbackInputStream raw = new PushbackInputStream(in, 2);
     byte[] magic = raw.readNBytes(2);
     raw.unread(magic);
@@ -113,9 +119,11 @@ public final class HistoryReader implements OperationStream {
     Decoder decoder =
         switch (first) {
           case '{', -1 ->
-              startsLikeJson(plain) ? new JsonLines(plain, name) : new EdnHistory(plain, name);
-          case '[' -> new EdnHistory(notJson(plain, name), name);
-          case '(', ';', '#', '^' -> new EdnHistory(plain, name);
+              startsLikeJson(plain)
+                  ? new JsonLines(plain, name, maxGap)
+                  : new EdnHistory(plain, name, maxGap);
+          case '[' -> new EdnHistory(notJson(plain, name), name, maxGap);
+          case '(', ';', '#', '^' -> new EdnHistory(plain, name, maxGap);
           default -> {
             if (JepsenLog.beginsWith(head(plain))) {
               yield new JepsenLog(plain, name);

@@ -57,7 +57,7 @@ final class JepsenLog implements HistoryReader.Decoder {
           name, lines.line(), "this is no operation of Jepsen's, such as: 3 :ok :read 5");
     }
     byte[] text = operation.group(4).getBytes(StandardCharsets.UTF_8);
-    EdnInput rest = new EdnInput(new ByteArrayInputStream(text), name, lines.line());
+    EdnInput rest = new EdnInput(new ByteArrayInputStream(text), name, lines.line(), text.length);
     Map<String, @Nullable Object> fields =
         new HashMap<>(
             Map.of(

@@ -21,24 +21,23 @@ final class JsonLines implements HistoryReader.Decoder {
 
   private final LineSource lines;
   private final String name;
+  private final int maxGap;
   private @Nullable String truncated;
 
   /** Why a number of the current line cannot be kept; said only if the line is whole. */
   private @Nullable String inexact;
 
-  JsonLines(InputStream in, String name) {
+  JsonLines(InputStream in, String name, int maxGap) {
     this.lines = new LineSource(in, name);
     this.name = name;
+    this.maxGap = maxGap;
   }
 
   @Override
   public @Nullable Operation next(long nextIndex, long lastTime) throws IOException {
     for (long blanks = 0; lines.advance(); blanks += lines.bytes()) {
-      if (blanks > LineSource.MAX_LINE_BYTES) {
-        throw bad(
-            "more than "
-                + LineSource.MAX_LINE_BYTES
-                + " bytes of blank lines without an operation");
+      if (blanks > maxGap) {
+        throw bad("more than " + maxGap + " bytes of blank lines without an operation");
       }
       if (!lines.blank()) {
         Map<String, @Nullable Object> fields = fields();

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
 import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.history.HistoryFormatException;
@@ -18,6 +19,7 @@ class EndlessBlanksTest {
   private static final String JSON = "{\"process\":0,\"type\":\"invoke\",\"f\":\"read\"}\n";
   private static final String EDN = "{:process 0 :type :invoke :f :read}\n";
 
+  private static final int MAX_GAP = 1 << 16;
   private static final long LENGTH_BYTES = 100L << 20;
 
   /** Repeats a text, and counts what was taken. */
@@ -72,16 +74,25 @@ class EndlessBlanksTest {
           case "text" -> EDN + "{:f \"";
           default -> "";
         };
-    Repeated blanks = new Repeated(repeated);
+    Repeated blanks = new Repeated(repeated.translateEscapes());
     InputStream in =
         new SequenceInputStream(
             new ByteArrayInputStream(first.getBytes(StandardCharsets.UTF_8)), blanks);
-    try (HistoryReader reader = HistoryReader.read(in, "test")) {
+    try (HistoryReader reader = HistoryReader.read(in, "test", MAX_GAP)) {
       if (!first.isEmpty()) {
         reader.next();
       }
       assertThatThrownBy(reader::hasNext).isInstanceOf(HistoryFormatException.class);
     }
-    assertThat(blanks.taken).isLessThan(65L << 20);
+    assertThat(blanks.taken).isLessThan(1L << 20);
+  }
+
+  @Test
+  void shouldGiveUpOnAnEndlessLine() throws IOException {
+    Repeated line = new Repeated(JSON.strip());
+    try (HistoryReader reader = HistoryReader.read(line, "test")) {
+      assertThatThrownBy(reader::hasNext).hasMessageContaining("the line is longer than");
+    }
+    assertThat(line.taken).isLessThan(65L << 20);
   }
 }
