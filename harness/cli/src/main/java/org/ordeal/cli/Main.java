@@ -3,13 +3,16 @@ package org.ordeal.cli;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.ServiceLoader;
 import java.util.concurrent.Callable;
 import java.util.function.IntSupplier;
 import java.util.regex.Pattern;
+import org.ordeal.cli.console.TerminalFilter;
 import org.ordeal.cli.console.Version;
 import org.ordeal.cli.files.CheckCommand;
 import org.ordeal.cli.files.GateCommand;
@@ -34,6 +37,7 @@ import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.failure.UsageException;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.IHelpSectionRenderer;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.ScopeType;
@@ -100,6 +104,7 @@ public final class Main implements Callable<Integer> {
     if (System.getProperty(ClusterCommand.CLIENT_LOG) == null) {
       System.setProperty(ClusterCommand.CLIENT_LOG, "org/ordeal/cli/no-client-log.xml");
     }
+    Thread.setDefaultUncaughtExceptionHandler((_, failure) -> printDefect(System.err, failure));
     int code =
         guarded(
             System.err,
@@ -128,10 +133,15 @@ public final class Main implements Callable<Integer> {
       err.println(NO_MEMORY);
       return ExitCode.ENVIRONMENT.number();
     } catch (RuntimeException | Error unforeseen) {
-      err.println("ordeal: This is a defect of Ordeal: " + unforeseen);
-      unforeseen.printStackTrace(err);
+      printDefect(err, unforeseen);
       return ExitCode.INTERNAL.number();
     }
+  }
+
+  private static void printDefect(PrintStream err, Throwable failure) {
+    PrintWriter filtered = TerminalFilter.around(new PrintWriter(err, true, err.charset()));
+    filtered.println("ordeal: This is a defect of Ordeal: " + failure);
+    failure.printStackTrace(filtered);
   }
 
   /**
@@ -171,14 +181,23 @@ public final class Main implements Callable<Integer> {
         MetadataMode.class,
         word -> UsageException.parse("metadata mode", MetadataMode.class, word));
     line.registerConverter(Duration.class, new Durations());
-    line.setOut(out);
-    line.setErr(err);
-    Failures failures = new Failures(err, arguments);
+    line.setOut(TerminalFilter.around(out));
+    line.setErr(TerminalFilter.around(err));
+    trustHelp(line);
+    Failures failures = new Failures(line.getErr(), arguments);
     line.setParameterExceptionHandler(failures);
     line.setExecutionExceptionHandler(failures);
     line.setCaseInsensitiveEnumValuesAllowed(true);
     line.setUsageHelpAutoWidth(true);
     return line;
+  }
+
+  /** Lets the styles of the help, which is all Ordeal's own text, pass the filter. */
+  private static void trustHelp(CommandLine command) {
+    Map<String, IHelpSectionRenderer> sections = new LinkedHashMap<>(command.getHelpSectionMap());
+    sections.replaceAll((_, section) -> help -> TerminalFilter.trusted(section.render(help)));
+    command.getCommandSpec().usageMessage().sectionMap(sections);
+    command.getSubcommands().values().stream().distinct().forEach(Main::trustHelp);
   }
 
   /** Returns our spelling of a value of RocketMQ's, such as {@code SYNC_MASTER}. */

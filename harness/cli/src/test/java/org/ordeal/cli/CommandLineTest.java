@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.ordeal.cli.console.TerminalFilter;
 import org.ordeal.cli.console.VerdictColour;
 import org.ordeal.cli.run.MatrixCommand;
 import org.ordeal.history.Verdict;
@@ -277,7 +278,7 @@ class CommandLineTest {
   @Test
   void shouldColourAVerdictForPeopleWhoWantIt() {
     assertThat(VerdictColour.of(true, null, "xterm").name(Verdict.FAIL))
-        .isEqualTo("\u001b[1;31mfail\u001b[0m");
+        .isEqualTo(TerminalFilter.trusted("\u001b[1;31mfail\u001b[0m"));
     assertThat(VerdictColour.of(true, "1", "xterm").name(Verdict.FAIL)).isEqualTo("fail");
     assertThat(VerdictColour.of(true, null, "dumb").name(Verdict.PASS)).isEqualTo("pass");
     assertThat(VerdictColour.of(false, null, "xterm").name(Verdict.UNKNOWN)).isEqualTo("unknown");

@@ -11,8 +11,10 @@ import org.ordeal.runner.run.Progress;
 final class ConsoleProgress implements Progress {
 
   // The terminal cuts the line at its own edge: a line that wraps is not rewritten, but repeated.
-  private static final String NO_WRAP = "\u001b[?7l";
-  private static final String WRAP = "\u001b[?7h";
+  private static final String NO_WRAP = TerminalFilter.trusted("\u001b[?7l");
+  private static final String WRAP = TerminalFilter.trusted("\u001b[?7h");
+
+  private static final String ERASE_LINE = TerminalFilter.trusted("\r\u001b[K");
 
   private static final double PLAIN_INTERVAL_SECONDS = 10;
 
@@ -39,7 +41,7 @@ final class ConsoleProgress implements Progress {
   @Override
   public synchronized void say(String line) {
     if (live) {
-      err.print("\r\u001b[K");
+      err.print(ERASE_LINE);
       live = false;
     }
     err.println("  " + line);
@@ -61,7 +63,7 @@ final class ConsoleProgress implements Progress {
             attempted,
             inForce.isEmpty() ? "" : "  " + inForce);
     if (terminal) {
-      err.print("\r\u001b[K" + NO_WRAP + "  " + line + WRAP);
+      err.print(ERASE_LINE + NO_WRAP + "  " + line + WRAP);
       err.flush();
       live = true;
     } else if (elapsed - lastPlain >= PLAIN_INTERVAL_SECONDS) {

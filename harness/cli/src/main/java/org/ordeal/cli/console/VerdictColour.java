@@ -6,7 +6,7 @@ import org.ordeal.history.Verdict;
 /** Colours the name of a verdict where people read it on a terminal. */
 public final class VerdictColour {
 
-  private static final String RESET = "\u001b[0m";
+  private static final String RESET = TerminalFilter.trusted("\u001b[0m");
 
   private final boolean coloured;
 
@@ -34,9 +34,9 @@ public final class VerdictColour {
       return name;
     }
     return switch (verdict) {
-          case PASS -> "\u001b[1;32m";
-          case FAIL -> "\u001b[1;31m";
-          case UNKNOWN -> "\u001b[1;33m";
+          case PASS -> TerminalFilter.trusted("\u001b[1;32m");
+          case FAIL -> TerminalFilter.trusted("\u001b[1;31m");
+          case UNKNOWN -> TerminalFilter.trusted("\u001b[1;33m");
         }
         + name
         + RESET;

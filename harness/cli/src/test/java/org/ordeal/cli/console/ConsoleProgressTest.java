@@ -2,7 +2,6 @@ package org.ordeal.cli.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -19,7 +18,7 @@ final class ConsoleProgressTest {
   @ParameterizedTest
   @ValueSource(ints = {20, 80, 132})
   void shouldKeepTheLiveLineInOneRowOfTheTerminal(int columns) {
-    ConsoleProgress progress = new ConsoleProgress(new PrintWriter(written), true);
+    ConsoleProgress progress = new ConsoleProgress(TerminalFilter.around(written), true);
     for (int second = 1; second <= 3; second++) {
       progress.tick(second, 60, 1_000, 900, 300, FAULTS);
     }
@@ -30,7 +29,7 @@ final class ConsoleProgressTest {
 
   @Test
   void shouldWriteWholePlainLinesWithoutATerminal() {
-    new ConsoleProgress(new PrintWriter(written), false).tick(1, 60, 1_000, 900, 300, FAULTS);
+    new ConsoleProgress(TerminalFilter.around(written), false).tick(1, 60, 1_000, 900, 300, FAULTS);
     assertThat(written.toString()).contains(FAULTS).doesNotContain("\u001b", "\r");
   }
 
