@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.ServiceLoader;
 import java.util.regex.Pattern;
+import org.ordeal.model.configuration.Secrets;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.failure.OrdealException;
@@ -109,7 +110,7 @@ final class Failures implements IParameterExceptionHandler, IExecutionExceptionH
     try {
       Path file = Files.createTempFile("ordeal-internal-error-", ".log");
       try (PrintWriter writer = new PrintWriter(Files.newBufferedWriter(file))) {
-        writer.println(Instant.now() + " ordeal " + String.join(" ", arguments));
+        writer.println(Instant.now() + " ordeal " + String.join(" ", Secrets.hidden(arguments)));
         failure.printStackTrace(writer);
       }
       where = "The stack trace is in " + file + "; please report it with the command line.";

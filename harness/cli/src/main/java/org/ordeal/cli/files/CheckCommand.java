@@ -116,9 +116,6 @@ public final class CheckCommand extends Subcommand {
     if (named != null && !Models.names().contains(named)) {
       throw UsageException.unknownName("model", named, Models.names());
     }
-    if (budget.isZero()) {
-      throw new UsageException("--budget must be more than 0.");
-    }
     try {
       if (named == null) {
         return recheck(out).exitCode();

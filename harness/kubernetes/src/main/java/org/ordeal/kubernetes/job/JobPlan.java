@@ -13,7 +13,10 @@ import io.fabric8.kubernetes.api.model.rbac.PolicyRule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.ordeal.model.configuration.Secrets;
+import org.ordeal.model.failure.UsageException;
 
 /**
  * A Job that runs a command of Ordeal.
@@ -37,7 +40,24 @@ public record JobPlan(
    * @param memory a quantity, such as {@code 3Gi}
    * @param faultDisks whether it mounts fault disks, for which it must be privileged and root
    */
-  public record Needs(String cpu, String memory, boolean faultDisks) {}
+  public record Needs(String cpu, String memory, boolean faultDisks) {
+
+    /** A quantity of Kubernetes whose number has a digit other than 0. */
+    private static final Pattern POSITIVE_QUANTITY =
+        Pattern.compile("(?=[0.]*[1-9])(\\d+\\.?\\d*|\\.\\d+)([mkMGTPE]|[KMGTPE]i|[eE]\\d{1,2})?");
+
+    /** Throws a {@link UsageException} unless both quantities are well-formed and positive. */
+    public Needs {
+      requireQuantity(cpu, "processors: write 2, 1.5 or 500m");
+      requireQuantity(memory, "memory: write 3Gi or 512Mi");
+    }
+
+    private static void requireQuantity(String text, String advice) {
+      if (!POSITIVE_QUANTITY.matcher(text).matches()) {
+        throw new UsageException("'%s' is not a positive quantity of %s.".formatted(text, advice));
+      }
+    }
+  }
 
   boolean injects() {
     return !rules.isEmpty();
@@ -89,8 +109,20 @@ public record JobPlan(
   /**
    * Returns the manifests of a Job that no command waits for, as YAML. Its results go to a claim,
    * and its variables come from the Secret {@code ordeal-account}, if there is one.
+   *
+   * @throws UsageException if an argument holds a secret
    */
   public String print(Namespace namespace) {
+    // Without the names of options: --pull-secret only names a Secret.
+    List<String> values =
+        arguments.stream().map(word -> word.replaceFirst("^--[\\w-]+=", "")).toList();
+    for (String hidden : Secrets.hidden(values)) {
+      if (!values.contains(hidden)) {
+        throw new UsageException(
+            "--print would write the secret %s into a manifest; run without --print, which sends it straight to the pods."
+                .formatted(hidden));
+      }
+    }
     String name = "ordeal-" + arguments.getFirst();
     Job job = job(namespace, name);
     Container container = container(job);

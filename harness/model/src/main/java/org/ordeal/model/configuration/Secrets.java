@@ -28,7 +28,9 @@ public final class Secrets {
   /** Parts of the names of keys that hold passwords, in Apache's broker and in forks. */
   private static final Pattern NAME =
       Pattern.compile(
-          "(?i)passw|secret|credential|accessKey|token$|header$|initAuthenticationUser");
+          "(?i)passw|passphrase|pwd|secret|credential"
+              + "|(access|api|app|auth|private|signing|encryption|license)[-_.]?key"
+              + "|token$|header$|initAuthenticationUser");
 
   /** Values that any log has for other reasons: these are hidden only behind their name. */
   private static final Pattern COMMON = Pattern.compile(".{0,3}|true|false");

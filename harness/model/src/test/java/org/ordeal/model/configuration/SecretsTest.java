@@ -23,6 +23,24 @@ class SecretsTest {
   }
 
   @Test
+  void shouldKnowTheUsualNamesOfSecretsInAnySpelling() {
+    assertThat(
+            List.of(
+                "apiKey",
+                "API_KEY",
+                "tls.private-key",
+                "privateKey",
+                "pwd",
+                "dbPwd",
+                "access.key",
+                "keyPassphrase",
+                "signingKey"))
+        .allMatch(Secrets::isSecret);
+    assertThat(List.of("tlsKeyPath", "appendTopicForTimerDeleteKey", "authConfigPath"))
+        .noneMatch(Secrets::isSecret);
+  }
+
+  @Test
   void shouldHideSecretsInEitherSpellingOfAnOption() {
     assertThat(
             Secrets.hidden(
