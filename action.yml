@@ -19,6 +19,9 @@ inputs:
   archive:
     description: Address of ordeal-VERSION.tar.gz. Without it, Ordeal is built from the action's own source.
     default: ""
+  archive-sha256:
+    description: SHA-256 of the archive, from the release's SHA256SUMS. Required with 'archive'.
+    default: ""
 runs:
   using: composite
   steps:
@@ -32,11 +35,18 @@ runs:
         SHARD: ${{ inputs.shard }}
         STORE: ${{ inputs.store }}
         ARCHIVE: ${{ inputs.archive }}
+        ARCHIVE_SHA256: ${{ inputs.archive-sha256 }}
       run: |
         home=$GITHUB_ACTION_PATH
         if [ -n "$ARCHIVE" ]; then
           home=$(mktemp -d "$RUNNER_TEMP/ordeal.XXXXXX")
-          curl -fsSL "$ARCHIVE" | tar -xz --strip-components=1 -C "$home"
+          curl -fsSL -o "$home.tar.gz" -- "$ARCHIVE"
+          sum=$(sha256sum <"$home.tar.gz")
+          if [ "${sum%% *}" != "$ARCHIVE_SHA256" ]; then
+            echo "::error::The input archive-sha256 is missing, or is not the checksum of the archive; nothing was run."
+            exit 64
+          fi
+          tar -xzf "$home.tar.gz" --strip-components=1 -C "$home"
         fi
         "$home/ordeal" gate --run --system "$SYSTEM" --policy "$POLICY" --store "$STORE" \
           ${BASELINE:+--baseline "$BASELINE"} ${SHARD:+--shard "$SHARD"} --summary "$GITHUB_STEP_SUMMARY"
