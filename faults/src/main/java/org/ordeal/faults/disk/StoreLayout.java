@@ -1,6 +1,5 @@
 package org.ordeal.faults.disk;
 
-import java.nio.file.FileSystems;
 import java.nio.file.Path;
 import java.util.Map;
 
@@ -31,9 +30,7 @@ public record StoreLayout(Map<FileClass, String> globs) {
   /** Returns the class of a path within the store, such as {@code commitlog/00000}. */
   public FileClass classOf(String path) {
     for (Map.Entry<FileClass, String> glob : globs.entrySet()) {
-      if (FileSystems.getDefault()
-          .getPathMatcher("glob:" + glob.getValue())
-          .matches(Path.of(path))) {
+      if (PathGlob.matcher(glob.getValue()).matches(Path.of(path))) {
         return glob.getKey();
       }
     }

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param pagesDropped dirty pages that failed syncs have reported once and dropped
  * @param mappedWithoutSpace bytes of memory maps that a full disk refused after the store to the
  *     map had succeeded, as no local disk does
+ * @param globUnmatched whether it has a glob that has matched the file of no operation
  * @param firstNanos when it first hit an operation, or null
  * @param lastNanos when it last did, or null
  * @param samples the first operations that it hit, at most {@value #MAX_SAMPLES}
@@ -38,6 +39,7 @@ public record ToxicEvidence(
     long bytes,
     long pagesDropped,
     long mappedWithoutSpace,
+    boolean globUnmatched,
     @Nullable Long firstNanos,
     @Nullable Long lastNanos,
     List<Sample> samples) {

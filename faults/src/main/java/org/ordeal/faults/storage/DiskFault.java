@@ -1,6 +1,5 @@
 package org.ordeal.faults.storage;
 
-import java.nio.file.FileSystems;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
@@ -16,6 +15,7 @@ import org.ordeal.faults.Selection;
 import org.ordeal.faults.TargetNode;
 import org.ordeal.faults.TargetOption;
 import org.ordeal.faults.disk.DiskControl;
+import org.ordeal.faults.disk.PathGlob;
 import org.ordeal.history.FaultTraits;
 import org.ordeal.history.NodeKind;
 
@@ -42,7 +42,7 @@ abstract class DiskFault extends DescribedFault {
     Map<String, Object> complete = super.complete(given);
     if (complete.get("path") instanceof String glob) {
       try {
-        FileSystems.getDefault().getPathMatcher("glob:" + glob);
+        PathGlob.matcher(glob);
       } catch (PatternSyntaxException e) {
         throw new IllegalArgumentException(
             "The attribute path must be a glob such as '**/commitlog/*', not '%s': %s."

@@ -92,6 +92,7 @@ abstract class ToxicFault extends DiskFault {
     private final List<String> poisoned = new ArrayList<>();
     private final DiskToxic toxic;
     private final Set<String> struck = new HashSet<>();
+    private final Set<String> globUnmatched = new HashSet<>();
     private boolean wentDown = true;
 
     Poisoned(FaultEnvironment environment, Order order, DiskToxic toxic, Replacement.After after)
@@ -148,8 +149,14 @@ abstract class ToxicFault extends DiskFault {
       List<String> spared = spared(environment, nodes(), struck);
       took(wentDown && spared.isEmpty());
       replacement.end();
-      spared.forEach(
-          node -> log.add(node, "it met no operation on the disk of %s".formatted(node)));
+      for (String node : spared) {
+        log.add(
+            node,
+            globUnmatched.contains(node)
+                ? "its glob '%s' matched no file in use on the disk of %s; paths begin at the broker's store, as in 'commitlog/*'"
+                    .formatted(attributes().get(PATH.name()), node)
+                : "it met no operation on the disk of %s".formatted(node));
+      }
     }
 
     /** Followers of a leader whose disk failed first write nothing until they hold an election. */
@@ -218,6 +225,9 @@ abstract class ToxicFault extends DiskFault {
           poisoned.remove(node);
           if (evidence.hits() + hanging > 0) {
             struck.add(node);
+          }
+          if (evidence.globUnmatched()) {
+            globUnmatched.add(node);
           }
           noteDropped(node, evidence);
           noteMappedWithoutSpace(node, evidence);

@@ -330,6 +330,31 @@ class StorageFaultsOnDisksIT {
   }
 
   @Test
+  void shouldMatchTheDocumentedGlobAtTheTopOfTheDisk() throws Exception {
+    assertThat(stallAWrite("**/commitlog/**").took()).isTrue();
+
+    Injection flip = inject(new BitFlipFault(), Map.of("path", "**/commitlog/*"));
+    flip.heal();
+    assertThat(flip.took()).isTrue();
+  }
+
+  @Test
+  void shouldNameAGlobThatMatchesNoFile() throws Exception {
+    Injection stall = stallAWrite("**/absent/**");
+
+    assertThat(stall.took()).isFalse();
+    // The verdict quotes the last observation.
+    assertThat(words(stall).getLast()).contains("'**/absent/**' matched no file");
+  }
+
+  private Injection stallAWrite(String glob) throws Exception {
+    Injection stall = inject(new DiskStallFault(), Map.of("path", glob, "latency_ms", 1L));
+    write(world.of("n0").resolve(LOG), filled('b', 2 * PAGE), true);
+    stall.heal();
+    return stall;
+  }
+
+  @Test
   void shouldNotClaimToHaveDamagedWhatDoesNotMatch() throws Exception {
     for (Fault fault : List.of(new BitFlipFault(), new TruncateFault(), new StaleRestoreFault())) {
       Injection injection = inject(fault, Map.of("path", "**/absent"));

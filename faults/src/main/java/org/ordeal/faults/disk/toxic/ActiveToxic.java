@@ -1,6 +1,5 @@
 package org.ordeal.faults.disk.toxic;
 
-import java.nio.file.FileSystems;
 import java.nio.file.Path;
 import java.nio.file.PathMatcher;
 import java.util.ArrayList;
@@ -15,6 +14,7 @@ import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.faults.disk.DiskToxic;
+import org.ordeal.faults.disk.PathGlob;
 import org.ordeal.faults.disk.ToxicEvidence;
 import org.ordeal.faults.disk.ToxicEvidence.Sample;
 import org.ordeal.faults.disk.libc.Errno;
@@ -48,6 +48,7 @@ final class ActiveToxic {
   private final long addedNanos = System.nanoTime();
 
   private final Object dropping = new Object();
+  private volatile boolean pathMatched;
   private long left;
   private long freeBytes;
   private long busyUntil;
@@ -89,7 +90,7 @@ final class ActiveToxic {
     }
     kinds = kinds(spec);
     Object path = spec.attributes().get("path");
-    matcher = path == null ? null : FileSystems.getDefault().getPathMatcher("glob:" + path);
+    matcher = path == null ? null : PathGlob.matcher(path.toString());
     latencyMillis = number("latency", 0);
     jitterMillis = number("jitter", 0);
     bytesPerSecond = number("rate", 0) * 1000;
@@ -223,7 +224,11 @@ final class ActiveToxic {
   }
 
   boolean matches(String path) {
-    return matcher == null || isSprung() || matcher.matches(Path.of(path));
+    boolean matches = matcher == null || isSprung() || matcher.matches(Path.of(path));
+    if (matches) {
+      pathMatched = true;
+    }
+    return matches;
   }
 
   boolean hasPath() {
@@ -391,6 +396,7 @@ final class ActiveToxic {
         bytes,
         droppedPages,
         mappedWithoutSpace,
+        matcher != null && !pathMatched,
         first,
         last,
         samples);

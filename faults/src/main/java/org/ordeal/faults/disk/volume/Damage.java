@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
-import java.nio.file.FileSystems;
 import java.nio.file.Path;
 import java.nio.file.PathMatcher;
 import java.util.ArrayList;
@@ -19,6 +18,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import org.ordeal.faults.disk.Corruption;
 import org.ordeal.faults.disk.CorruptionReport;
+import org.ordeal.faults.disk.PathGlob;
 import org.ordeal.faults.disk.libc.ErrnoException;
 import org.ordeal.faults.disk.libc.FileStat;
 import org.ordeal.faults.disk.libc.Libc;
@@ -110,7 +110,7 @@ public final class Damage {
   }
 
   private List<String> matching(String glob) throws IOException {
-    PathMatcher matcher = FileSystems.getDefault().getPathMatcher("glob:" + glob);
+    PathMatcher matcher = PathGlob.matcher(glob);
     List<String> found = new ArrayList<>();
     walk("", matcher, found);
     return found;
