@@ -149,12 +149,9 @@ jobs:
         run: cat store/reach/reach.md >> "$GITHUB_STEP_SUMMARY"
 
   knossos:
-    # The repository variable CLOJARS_URL is the address of Clojars' Maven repository.
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-24.04
     timeout-minutes: 30
-    env:
-      ORDEAL_CLOJARS_URL: ${{ vars.CLOJARS_URL }}
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-java@v4
@@ -165,7 +162,7 @@ jobs:
           ./ordeal check history.edn --model register --engine both
       - name: Its tests, of which none may be skipped
         run: |
-          mvn -B test -Pknossos -Dclojars.url="$ORDEAL_CLOJARS_URL" -pl harness/checks -am \
+          mvn -B test -Pknossos -pl harness/checks -am \
             -Dtest=KnossosTest -Dsurefire.failIfNoSpecifiedTests=false
           grep -q '<testsuite .* skipped="0"' harness/checks/target/surefire-reports/TEST-*.KnossosTest.xml
 

@@ -45,13 +45,10 @@ jobs:
     env:
       VERSION: ${{ needs.test.outputs.version }}
       ORDEAL_RELEASE_URL: ${{ github.server_url }}/${{ github.repository }}/releases/download/v${{ needs.test.outputs.version }}
-      ORDEAL_CLOJARS_URL: ${{ vars.CLOJARS_URL }}
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-java@v4
         with: { distribution: temurin, java-version: "25", cache: maven }
-      - name: The release knows where to fetch Knossos
-        run: ': "${ORDEAL_CLOJARS_URL:?set the variable CLOJARS_URL of this repository}"'
       - run: mvn -B package -Parchive -DskipTests -pl harness/distribution -am
       - name: Images, for docker load
         working-directory: harness/distribution/target

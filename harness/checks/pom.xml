@@ -66,8 +66,11 @@
   <profiles>
     <profile>
       <!-- A second opinion on linearizability. Knossos (Eclipse Public License) is on Clojars only, so it is
-           never a dependency of the default build. -Dclojars.url=URL names that repository, or your mirror of it. -->
+           never a dependency of the default build. -Dclojars.url=URL names a mirror. -->
       <id>knossos</id>
+      <properties>
+        <clojars.url>https://repo.clojars.org/</clojars.url>
+      </properties>
       <repositories>
         <repository>
           <id>clojars</id>

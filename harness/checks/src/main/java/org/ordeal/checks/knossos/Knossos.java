@@ -1,12 +1,13 @@
 package org.ordeal.checks.knossos;
 
+import clojure.java.api.Clojure;
+import clojure.lang.IFn;
 import java.io.File;
 import java.io.IOException;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,7 +17,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.StringJoiner;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -25,6 +25,9 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.CheckBudget;
+import org.ordeal.checks.linearizability.Models;
+import org.ordeal.checks.linearizability.search.ModelMismatchException;
+import org.ordeal.checks.linearizability.search.ObjectModel;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationStream;
@@ -34,13 +37,10 @@ import org.ordeal.history.format.CanonicalText;
 import org.ordeal.history.format.HistorySource;
 
 /**
- * Knossos, loaded at run time. One instance keeps one Clojure runtime; safe for use by several
- * threads. A search that outlives its budget is abandoned on a daemon thread.
+ * Knossos, loaded at run time. Safe for use by several threads. A search that outlives its budget
+ * is abandoned on a daemon thread.
  */
 public final class Knossos {
-
-  private static final Set<String> MODELS =
-      Set.of("register", "cas-register", "fifo-queue", "unordered-queue");
 
   /** Knossos's stack depth grows with the history. */
   private static final long STACK_BYTES = 256L << 20;
@@ -49,19 +49,39 @@ public final class Knossos {
    * A function from model, initial value, history and time limit in milliseconds, all but the last
    * as text, to the result as text. The table of memoized states is kept small since the time limit
    * does not cover making it.
+   *
+   * <p>Knossos has no model of a log, so the program defines one. It shares no code with ours.
    */
   private static final String PROGRAM =
       """
       (do
+        (ns org.ordeal.knossos)
         (require '[clojure.edn] '[knossos.competition] '[knossos.model] '[knossos.history]
                  '[knossos.model.memo])
         (when-let [v (resolve 'knossos.model.memo/max-state-space)]
           (alter-var-root v (constantly 16)))
+        (defrecord Log [base entries]
+          knossos.model.Model
+          (step [this op]
+            (let [[argument result] (:value op)
+                  end    (+ base (count entries))
+                  offset (if (vector? argument) (first argument) argument)
+                  [expected successor]
+                  (case (:f op)
+                    (:append :send) [[end argument] (Log. base (conj entries argument))]
+                    :max-offset     [end this]
+                    :read           [(cond (>= offset end)  [offset 'null]
+                                           (>= offset base) [offset (entries (- offset base))])
+                                     this])]
+              (if (or (nil? result) (= result expected))
+                successor
+                (knossos.model/inconsistent "the log has another result")))))
         (fn [model initial history limit]
           (let [initial (clojure.edn/read-string initial)
                 model   (case model
                           "register"        (knossos.model/register initial)
                           "cas-register"    (knossos.model/cas-register initial)
+                          "log"             (Log. (if (number? initial) initial 0) [])
                           "fifo-queue"      (knossos.model/fifo-queue)
                           "unordered-queue" (knossos.model/unordered-queue))
                 history (knossos.history/parse-ops (clojure.edn/read-string history))
@@ -71,13 +91,11 @@ public final class Knossos {
       """;
 
   private final ClassLoader loader;
-  private final Object program;
-  private final Method invoke;
+  private final IFn program;
 
-  private Knossos(ClassLoader loader, Object program, Method invoke) {
+  private Knossos(ClassLoader loader, IFn program) {
     this.loader = loader;
     this.program = program;
-    this.invoke = invoke;
   }
 
   /**
@@ -95,7 +113,7 @@ public final class Knossos {
         loader = new URLClassLoader("knossos", urls(classpath), loader);
       }
       return load(loader);
-    } catch (ReflectiveOperationException | LinkageError | IOException e) {
+    } catch (RuntimeException | LinkageError | IOException e) {
       throw new KnossosMissingException(where, rootOf(e));
     }
   }
@@ -125,27 +143,19 @@ public final class Knossos {
     return urls.toArray(URL[]::new);
   }
 
-  private static Knossos load(ClassLoader loader) throws ReflectiveOperationException {
+  private static Knossos load(ClassLoader loader) throws IOException {
+    // Clojure would not look again if another class loader has supplied Knossos before.
+    if (loader.getResource("knossos/competition.clj") == null) {
+      throw new NoSuchFileException("knossos/competition.clj");
+    }
     Thread thread = Thread.currentThread();
     ClassLoader before = thread.getContextClassLoader();
     thread.setContextClassLoader(loader);
     try {
-      Class<?> clojure = Class.forName("clojure.java.api.Clojure", true, loader);
-      Class<?> function = Class.forName("clojure.lang.IFn", true, loader);
-      Method var = clojure.getMethod("var", Object.class, Object.class);
-      Object loadString = var.invoke(null, "clojure.core", "load-string");
-      Object program = function.getMethod("invoke", Object.class).invoke(loadString, PROGRAM);
-      Method invoke =
-          function.getMethod("invoke", Object.class, Object.class, Object.class, Object.class);
-      return new Knossos(loader, program, invoke);
+      return new Knossos(loader, (IFn) Clojure.var("clojure.core", "load-string").invoke(PROGRAM));
     } finally {
       thread.setContextClassLoader(before);
     }
-  }
-
-  /** Returns whether this model can be asked of Knossos at all. */
-  public static boolean knows(String model) {
-    return MODELS.contains(model);
   }
 
   /**
@@ -158,10 +168,7 @@ public final class Knossos {
       HistorySource history, String model, @Nullable Object initial, CheckBudget budget)
       throws IOException {
     long start = System.nanoTime();
-    if (!knows(model)) {
-      return result(
-          Verdict.UNKNOWN, "Knossos has no model " + model + "; it has " + MODELS, 0, start);
-    }
+    ObjectModel objectModel = Models.find(model, initial);
     Map<String, List<Operation>> objects = new LinkedHashMap<>();
     long operations = 0;
     boolean said = false;
@@ -170,8 +177,13 @@ public final class Knossos {
     try (OperationStream stream = history.open()) {
       while (stream.hasNext()) {
         Operation operation = stream.next();
-        if (operation.byNemesis()) {
+        if (operation.byNemesis() || objectModel.ignores(operation.f())) {
           continue;
+        }
+        if (objectModel.code(operation.f()) < 0) {
+          throw new ModelMismatchException(
+              "model %s has no operation %s (index %d)"
+                  .formatted(model, operation.f(), operation.index()));
         }
         if (operation.type() == OperationType.INVOKE) {
           operations++;
@@ -236,7 +248,7 @@ public final class Knossos {
     if (inexpressible != null) {
       return new Answer(Verdict.UNKNOWN, inexpressible);
     }
-    String history = edn(operations);
+    String history = edn(operations, model);
     String first = CanonicalText.of(initial);
     CompletableFuture<String> answer = new CompletableFuture<>();
     Thread thread =
@@ -245,11 +257,9 @@ public final class Knossos {
             () -> {
               try {
                 answer.complete(
-                    String.valueOf(invoke.invoke(program, model, first, history, left.toMillis())));
-              } catch (InvocationTargetException e) {
+                    String.valueOf(program.invoke(model, first, history, left.toMillis())));
+              } catch (Throwable e) { // Clojure throws checked exceptions without declaring them
                 answer.completeExceptionally(rootOf(e));
-              } catch (IllegalAccessException | RuntimeException | Error e) {
-                answer.completeExceptionally(e);
               }
             },
             "knossos",
@@ -281,8 +291,11 @@ public final class Knossos {
     };
   }
 
-  /** Returns why a history of a queue cannot be told to Knossos, or null. */
+  /** Returns why Knossos cannot express a history, or null. */
   private static @Nullable String inexpressible(List<Operation> operations, String model) {
+    if (model.equals("cas-register-strict")) {
+      return "Knossos ignores every failed operation, so it has no model " + model;
+    }
     if (!model.endsWith("queue")) {
       return null;
     }
@@ -304,29 +317,33 @@ public final class Knossos {
 
   /**
    * Returns the operations as one EDN vector. Knossos takes nil for "any value", so that stands
-   * only for the result that a read does not have yet; null is a symbol.
+   * only for the result that a read does not have yet; null is a symbol. The value of an operation
+   * on a log is {@code [argument result]}.
    */
-  static String edn(List<Operation> operations) {
+  static String edn(List<Operation> operations, String model) {
     StringJoiner text = new StringJoiner("\n", "[", "]");
     Map<Integer, @Nullable Object> arguments = new HashMap<>();
     for (Operation operation : operations) {
       String f = operation.f();
-      Object value = operation.value();
       if (operation.type() == OperationType.INVOKE) {
-        arguments.put(operation.process(), value);
-      } else if (!f.equals("read") && !f.equals("dequeue")) {
-        value = arguments.get(operation.process());
+        arguments.put(operation.process(), operation.value());
       }
-      boolean known = operation.type() == OperationType.OK || !f.equals("read");
+      String argument = CanonicalText.of(arguments.get(operation.process()));
+      String result =
+          operation.type() == OperationType.OK ? CanonicalText.of(operation.value()) : "nil";
+      String value = f.equals("read") || f.equals("dequeue") ? result : argument;
+      if (model.equals("log")) {
+        value = "[" + argument + " " + result + "]";
+      }
       text.add(
-          "{:index %s, :time %s, :process %s, :type :%s, :f %s, :value %s}"
+          "{:index %s, :time %s, :process %s, :type :%s, :f :%s, :value %s}"
               .formatted(
                   operation.index(),
                   operation.time(),
                   operation.process(),
                   operation.type().name().toLowerCase(Locale.ROOT),
-                  f.matches("[a-z-]+") ? ":" + f : CanonicalText.of(f),
-                  known ? CanonicalText.of(value) : "nil"));
+                  f,
+                  value));
     }
     return text.toString();
   }

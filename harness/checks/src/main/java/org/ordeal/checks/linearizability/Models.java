@@ -42,7 +42,7 @@ public final class Models {
    *     first operation; null for none, or 0
    * @throws IllegalArgumentException if there is no such model, or it has no such initial value
    */
-  static ObjectModel find(String name, @Nullable Object initial) {
+  public static ObjectModel find(String name, @Nullable Object initial) {
     var builtIn = BUILT_IN.get(name);
     if (builtIn != null) {
       return builtIn.apply(name, initial);

@@ -14,6 +14,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
@@ -47,7 +49,7 @@ class KnossosTest {
     return knossos != null
         ? knossos
         : abort(
-            "Knossos is missing: build with -Pknossos -Dclojars.url=URL, or name its class path in"
+            "Knossos is missing: build with -Pknossos, or name its class path in"
                 + " ORDEAL_KNOSSOS_CLASSPATH");
   }
 
@@ -63,7 +65,7 @@ class KnossosTest {
     add(0, OperationType.INVOKE, "read", null);
     add(0, OperationType.OK, "read", null);
 
-    assertThat(Knossos.edn(history))
+    assertThat(Knossos.edn(history, "cas-register"))
         .isEqualTo(
             """
         [{:index 0, :time 0, :process 0, :type :invoke, :f :cas, :value [null "a\\"b"]}
@@ -124,6 +126,31 @@ class KnossosTest {
     add(1, OperationType.INVOKE, "read", null);
     add(1, OperationType.OK, "read", 2L);
     assertThat(verdict("cas-register")).isEqualTo(Verdict.PASS);
+  }
+
+  @Test
+  void shouldLeaveOutTheFinalReadOfARun() throws IOException {
+    add(0, OperationType.INVOKE, "write", 1L);
+    add(0, OperationType.OK, "write", 1L);
+    add(0, OperationType.INVOKE, "drain-end", null);
+    add(0, OperationType.OK, "drain-end", List.of(0L, 0L));
+    assertThat(verdict("register")).isEqualTo(Verdict.PASS);
+    assertThatThrownBy(() -> verdict("log")).hasMessageContaining("has no operation write");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, a, 2, PASS", "2, a, 2, FAIL", "1, b, 2, FAIL", "1, , 2, FAIL", "1, a, 1, FAIL"})
+  void shouldCheckALog(long offset, @Nullable String first, long end, Verdict expected)
+      throws IOException {
+    add(0, OperationType.INVOKE, "send", "a");
+    add(0, OperationType.INFO, "send", null);
+    add(1, OperationType.INVOKE, "send", "b");
+    add(1, OperationType.OK, "send", List.of(offset, "b"));
+    add(1, OperationType.INVOKE, "read", Arrays.asList(0L, null));
+    add(1, OperationType.OK, "read", Arrays.asList(0L, first));
+    add(1, OperationType.INVOKE, "max-offset", null);
+    add(1, OperationType.OK, "max-offset", end);
+    assertThat(verdict("log")).isEqualTo(expected);
   }
 
   @Test

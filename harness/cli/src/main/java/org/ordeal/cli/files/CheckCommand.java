@@ -92,7 +92,8 @@ public final class CheckCommand extends Subcommand {
   @Option(
       names = "--knossos-classpath",
       paramLabel = "PATH",
-      description = "Folders and jars with Knossos and Clojure. Default: fetched on first use.")
+      description =
+          "Folders and jars with Knossos and its libraries. Default: fetched on first use.")
   private @Nullable String knossosClasspath;
 
   @Option(

@@ -17,7 +17,6 @@ import java.util.stream.Stream;
 import org.ordeal.cluster.image.RuntimeLayer.Extent;
 import org.ordeal.cluster.runtime.Machine;
 import org.ordeal.cluster.systems.Digests;
-import org.ordeal.cluster.systems.KnossosJars;
 import org.ordeal.cluster.wire.PublishedPorts;
 import org.ordeal.faults.disk.daemon.DiskMain;
 import org.ordeal.model.failure.EnvironmentException;
@@ -88,7 +87,6 @@ public record Images(Path cache) {
   public ContainerImage harness(String name, List<Path> jars, List<Path> broker) {
     String flags = "-Dordeal.home=/app -Dslf4j.internal.verbosity=ERROR -Duser.home=" + DATA;
     List<String> ordeal = command("-ea:org.ordeal... " + flags, jars, "org.ordeal.cli.Main");
-    String clojars = System.getenv().getOrDefault(KnossosJars.REPOSITORY, "");
     return image(
         name,
         () ->
@@ -97,7 +95,6 @@ public record Images(Path cache) {
                 .addFileEntriesLayer(tools(ordeal).entries())
                 .addEnvironmentVariable("PATH", RuntimeLayer.HOME + "/bin:/usr/bin")
                 .addEnvironmentVariable(PublishedPorts.VARIABLE, "true")
-                .addEnvironmentVariable(KnossosJars.REPOSITORY, clojars)
                 .setEntrypoint(ordeal)
                 .setProgramArguments("--help")
                 .setWorkingDirectory(AbsoluteUnixPath.get(DATA)));

@@ -83,6 +83,7 @@ class KnossosJarsTest {
 
     assertThatThrownBy(() -> KnossosJars.classPath("", line -> {}))
         .isInstanceOf(EnvironmentException.class)
-        .hasMessageContainingAll("ORDEAL_CLOJARS_URL", "--engine native");
+        .hasMessageContainingAll(
+            "from https://repo.clojars.org/", "ORDEAL_CLOJARS_URL", "--engine native");
   }
 }
