@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.history.Doubt;
 import org.ordeal.model.run.Promise;
 import org.ordeal.model.run.RunEvidence;
@@ -34,6 +35,14 @@ class BadInputTest {
   private final StringWriter err = new StringWriter();
 
   @TempDir private Path store;
+
+  @ParameterizedTest
+  @ValueSource(strings = {"kill:master", "partition:slave", "restart,delete-pod:master", "none"})
+  void shouldReadTheFaultsOfPodsAsThoseOfARun(String faults) {
+    assertThat(ordeal("audit", "--kubernetes", "demo", "--faults", faults, "--print"))
+        .isEqualTo(64);
+    assertThat(err.toString()).contains("needs --harness-image");
+  }
 
   @Test
   void shouldRefuseAFaultThatTheTopologyCannotTake() {

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 
 /**
  * A way to take the step {@code restart}. Answers are recorded with {@link #STOP}. The reference
- * broker promises the same answers after each of the others.
+ * broker guarantees the same answers after each of the others.
  */
 enum Restart {
   /** The broker and its NameServer are stopped in an orderly way, and started. */
@@ -26,9 +26,9 @@ enum Restart {
   FAIL_OVER("kill -9 of the leader", 3),
   /** The leader is frozen until the others have elected a leader. */
   PAUSE("a pause of the leader", 3),
-  /** The leader hands over to a member that is frozen, and so has to go on itself. */
-  FAILED_HAND_OVER("a hand-over that fails", 3),
-  /** Syncs fail, and the members are rebooted. One sound disk would hide an ignored error. */
+  /** The leader transfers the leadership to a member that is frozen, and so has to go on itself. */
+  FAILED_HAND_OVER("a leadership transfer that fails", 3),
+  /** Syncs fail, and the members are rebooted. One healthy disk would hide an ignored error. */
   DISK_ERROR("failed syncs", 3),
   /** All disks are full for seconds, and nobody is restarted. */
   FULL_DISKS("full disks", 3),

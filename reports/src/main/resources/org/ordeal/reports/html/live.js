@@ -48,7 +48,7 @@
     const harms = active();
     const outages = state.messages ? state.messages.outages : [];
     const outage = outages.find(o => o.to === null);
-    const under = harms.length === 0 ? "" : " In force: " + harms.map(words).join("; ") + ".";
+    const under = harms.length === 0 ? "" : " Active: " + harms.map(words).join("; ") + ".";
     const who = groups.filter(leading).slice(0, 4).map(group => {
       const leader = leading(group);
       return leader.node + " leads " + group + (leader.term === null ? "" : " in term " + leader.term);
@@ -64,7 +64,7 @@
     }
     return harms.length > 0
       ? ["unsure", "Serving under " + (harms.length === 1 ? "a fault" : harms.length + " faults"), who + "." + under]
-      : ["good", "Serving", who + ". No fault is in force."];
+      : ["good", "Serving", who + ". No fault is active."];
   }
   function tile(name, value, hint, tone) {
     const item = make("li", "tile" + (tone ? " " + tone : ""));

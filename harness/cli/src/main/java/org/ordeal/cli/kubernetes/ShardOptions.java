@@ -173,7 +173,7 @@ public final class ShardOptions extends JobOptions {
     return worst(Stream.concat(failures, Stream.of(results)));
   }
 
-  /** Returns the gravest of some exit codes: a broken promise, else an error, else a doubt. */
+  /** Returns the gravest of some exit codes: a violated guarantee, else an error, else a doubt. */
   public static ExitCode worst(Stream<ExitCode> codes) {
     List<ExitCode> all = codes.sorted().toList();
     return all.contains(ExitCode.BROKEN) ? ExitCode.BROKEN : all.getLast();

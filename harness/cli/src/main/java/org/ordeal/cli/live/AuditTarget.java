@@ -62,7 +62,7 @@ final class AuditTarget {
       paramLabel = "TIME",
       defaultValue = "5m",
       description =
-          "Time limit for the cluster to be whole again after the load. Default: ${DEFAULT-VALUE}.")
+          "Time limit for the cluster to be healthy again after the load. Default: ${DEFAULT-VALUE}.")
   private Duration recovery;
 
   @Mixin private StoreOption store;
@@ -115,7 +115,7 @@ final class AuditTarget {
 
     @Option(
         names = "--require",
-        paramLabel = "PROMISE",
+        paramLabel = "GUARANTEE",
         description =
             "Losses that are failures: documented (by the brokers' configuration), keeps (all) or none."
                 + " Default: ${DEFAULT-VALUE}.")

@@ -92,8 +92,12 @@ public record PodFault(String name, Kind kind, FaultTarget target) {
     return kind.rolls() ? traits.worded("The fault {fault} replaced {nodes} {at}.") : traits;
   }
 
+  FaultRequest request() {
+    return new FaultRequest(name, target);
+  }
+
   @Override
   public String toString() {
-    return new FaultRequest(name, target).toString();
+    return request().toString();
   }
 }

@@ -10,6 +10,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -24,6 +25,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.ordeal.history.FaultTarget;
+import org.ordeal.history.Schedule;
 import org.ordeal.kubernetes.audit.Installation.Role;
 import org.ordeal.kubernetes.audit.Installation.Server;
 import org.ordeal.kubernetes.audit.PodFault.Kind;
@@ -32,6 +34,8 @@ import org.ordeal.kubernetes.job.PodMain;
 import org.ordeal.live.audit.Injector;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.UsageException;
+import org.ordeal.model.run.FaultRequest;
+import org.ordeal.runner.plan.Timetable;
 
 /**
  * Injects faults into pods, from the audit's own pod. None needs this process to end: Kubernetes
@@ -56,8 +60,9 @@ public final class PodInjector implements Injector {
   }
 
   @Override
-  public List<Fault> faults() {
-    return plan.faults().stream().<Fault>map(Planned::new).toList();
+  public Timetable timetable(Duration load) {
+    List<FaultRequest> faults = plan.faults().stream().map(PodFault::request).toList();
+    return Timetable.spread(faults, plan.partition(), load);
   }
 
   @Override
@@ -81,15 +86,9 @@ public final class PodInjector implements Injector {
     }
   }
 
-  private final class Planned implements Fault {
-    private final PodFault fault;
-
-    Planned(PodFault fault) {
-      this.fault = fault;
-    }
-
-    @Override
-    public void check(List<Member> brokers) {
+  @Override
+  public void check(List<Member> brokers) {
+    for (PodFault fault : plan.faults()) {
       for (Member broker : brokers) {
         if (fault.role() == Role.BROKER && !names.containsValue(broker.name())) {
           throw new UsageException(
@@ -105,34 +104,31 @@ public final class PodInjector implements Injector {
         throw new UsageException("%s hits nobody: every broker is a master.".formatted(fault));
       }
     }
+  }
 
-    @Override
-    public void inject(List<Member> brokers, Recorder recorder) throws InterruptedException {
-      PodMain.awaitCommand(); // Whoever has killed the command wants no further fault.
-      Installation now = Installation.find(namespace, plan.selector());
-      List<Server> victims = victims(fault, now, brokers);
-      if (fault.kind().rolls()) {
-        roll(fault, victims, recorder);
-        return;
-      }
-      Hit hit = begin(fault, fault.target(), victims, recorder);
-      switch (fault.kind()) {
-        case KILL -> kill(victims, hit);
-        case PARTITION -> partition(victims.getFirst(), now, brokers, hit);
-        case DISK_LOSS -> loseDisk(victims.getFirst(), hit);
-        case DELETE_POD, ROLLING_RESTART, UPGRADE -> delete(victims, hit);
-      }
-      hit.end();
+  @Override
+  public void inject(Schedule.Entry step, List<Member> brokers, HitLog recorder)
+      throws InterruptedException {
+    PodFault fault = PodFault.of(new FaultRequest(step.fault(), step.target()));
+    PodMain.awaitCommand(); // Whoever has killed the command wants no further fault.
+    Installation now = Installation.find(namespace, plan.selector());
+    List<Server> victims = victims(fault, now, brokers);
+    if (fault.kind().rolls()) {
+      roll(fault, victims, recorder);
+      return;
     }
-
-    @Override
-    public String toString() {
-      return fault.toString();
+    Hit hit = begin(fault, fault.target(), victims, recorder);
+    switch (fault.kind()) {
+      case KILL -> kill(victims, hit);
+      case PARTITION -> partition(victims.getFirst(), now, brokers, hit);
+      case DISK_LOSS -> loseDisk(victims.getFirst(), hit);
+      case DELETE_POD, ROLLING_RESTART, UPGRADE -> delete(victims, hit);
     }
+    hit.end();
   }
 
   private static Hit begin(
-      PodFault fault, FaultTarget target, List<Server> victims, Recorder recorder) {
+      PodFault fault, FaultTarget target, List<Server> victims, HitLog recorder) {
     List<String> nodes = victims.stream().map(Server::name).toList();
     return recorder.begin(fault.name(), fault.traits(), target, nodes);
   }
@@ -370,7 +366,7 @@ public final class PodInjector implements Injector {
   }
 
   /** Replaces pods in turn: at the pace of their StatefulSet where it can, else by deletion. */
-  private void roll(PodFault fault, List<Server> victims, Recorder recorder)
+  private void roll(PodFault fault, List<Server> victims, HitLog recorder)
       throws InterruptedException {
     boolean patches = patches(victims);
     List<Server> rest = new ArrayList<>(victims);
@@ -388,7 +384,7 @@ public final class PodInjector implements Injector {
     }
   }
 
-  private void rollOut(PodFault fault, List<Server> set, Recorder recorder)
+  private void rollOut(PodFault fault, List<Server> set, HitLog recorder)
       throws InterruptedException {
     List<Pod> before = client.pods().list().getItems();
     List<Server> rest = new ArrayList<>(set);

@@ -112,6 +112,14 @@ class SurveyTest {
   }
 
   @Test
+  void shouldSpreadTheFaultsOverTheLoadInTheirOrder() {
+    PodInjector injector = new PodInjector(namespace(), plan("delete-pod", "partition:slave"));
+    assertThat(injector.timetable(Duration.ofMinutes(1)).schedule().faults())
+        .map(step -> step.atMillis() + " " + step.fault() + ":" + step.target())
+        .containsExactly("0 delete-pod:leader", "30000 partition:follower");
+  }
+
+  @Test
   void shouldNotLoseASecondDisk() {
     assertThatThrownBy(() -> plan("disk-loss", "disk-loss:follower")).hasMessageContaining("once");
   }
@@ -200,8 +208,7 @@ class SurveyTest {
 
     assertThat(injector.name("10.0.0.1")).isEqualTo("b-0");
     assertThat(injector.name("b-0.brokers.test.svc")).isEqualTo("b-0");
-    assertThatThrownBy(
-            () -> injector.faults().getFirst().check(List.of(new Member("b-0", "g", "x:1", true))))
+    assertThatThrownBy(() -> injector.check(List.of(new Member("b-0", "g", "x:1", true))))
         .hasMessageContaining("only copy");
   }
 }

@@ -361,7 +361,7 @@ final class ApacheCluster implements LiveCluster {
   /** Answer of an address: a value, or the reason why there is none. */
   private record Reply<T>(@Nullable T value, String silence, boolean denied) {}
 
-  /** Asks all addresses in parallel, since each may take as long as a time-out. */
+  /** Asks all addresses in parallel, since each may take as long as a timeout. */
   private static <T> Map<String, Reply<T>> askAll(List<String> addresses, Question<T> question)
       throws InterruptedException {
     List<Callable<T>> calls =

@@ -56,7 +56,7 @@ record AuditDescription(
             topics.topic());
   }
 
-  /** Returns the settings that decide what is promised; other settings may be confidential. */
+  /** Returns the settings that decide what is guaranteed; other settings may be confidential. */
   private static Map<String, String> settings(Configuration master) {
     Map<String, String> settings = new TreeMap<>(master.properties());
     settings
@@ -79,7 +79,7 @@ record AuditDescription(
         .map(changed -> "During the audit, %s changed to %s.".formatted(group, changed));
   }
 
-  /** Returns the document, with the promise under the faults that are known by now. */
+  /** Returns the document, with the guarantee under the faults that are known by now. */
   RunInfo info(Promise known, List<FaultRecord> faults) {
     Map<String, AuditInfo.Group> groups = new TreeMap<>();
     for (String group : promise.look().groups()) {

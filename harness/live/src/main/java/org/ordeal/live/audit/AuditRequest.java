@@ -85,7 +85,7 @@ public record AuditRequest(
    * @param group consumer group that reads name; null for the audit's own
    * @param time how long messages are sent
    * @param ratePerSecond messages a second
-   * @param recovery how long the cluster may take to be whole again after that time
+   * @param recovery how long the cluster may take to be healthy again after that time
    */
   public record Load(
       @Nullable String topic,

@@ -59,7 +59,7 @@ final class AuditedBrokers implements AuditSubject {
   private static final Duration MAX_READ_TIME = Duration.ofMinutes(2);
 
   private static final String NOTHING =
-      "Nothing happened to this cluster: no broker began anew, lost the leadership of its group, or"
+      "Nothing happened to this cluster: no broker restarted, lost the leadership of its group, or"
           + " was silent for long.";
 
   private final AuditRequest request;
@@ -90,25 +90,26 @@ final class AuditedBrokers implements AuditSubject {
     this.clock = context.clock();
     this.run = RunDirectory.create(request.store(), "audit");
     this.watch = new Disturbances(first, topics::isLackedBy, progress::say);
-    this.injections = new Injections(request.breaker().injector(), clock, progress::say);
+    this.injections =
+        new Injections(request.breaker().injector(), request.load().time(), clock, progress::say);
   }
 
   /**
-   * Waits until the cluster is whole, and creates the topic.
+   * Waits until the cluster is healthy, and creates the topic.
    *
    * @throws UsageException where the cluster cannot be audited in this way
    * @throws EnvironmentException where it does not work to begin with, or refuses the audit
    */
   static AuditedBrokers of(AuditRequest request, AuditContext context) throws InterruptedException {
     String topic = TopicPlan.topic(request.load(), context.clock());
-    ClusterSnapshot first = awaitWhole(context, topic);
-    request.breaker().injector().faults().forEach(fault -> fault.check(Injections.members(first)));
+    ClusterSnapshot first = awaitHealthy(context, topic);
+    request.breaker().injector().check(Injections.members(first));
     LivePromise promise = LivePromise.of(first);
     if (promise.weakest().topology() == Topology.CONTROLLER
         && !promise.weakest().properties().containsKey(Configuration.UNCLEAN_ELECTION)) {
       context
           .progress()
-          .say("no controller told its settings: the promise assumes clean elections");
+          .say("no controller told its settings: the guarantee assumes clean elections");
     }
     if (request.load().time().compareTo(promise.reserved()) >= 0) {
       throw new UsageException(
@@ -120,12 +121,12 @@ final class AuditedBrokers implements AuditSubject {
     return new AuditedBrokers(
         context,
         new AuditDescription(request, context.cluster().name(), topics, promise, startMillis),
-        awaitWhole(context, topic));
+        awaitHealthy(context, topic));
   }
 
-  private static ClusterSnapshot awaitWhole(AuditContext context, String topic)
+  private static ClusterSnapshot awaitHealthy(AuditContext context, String topic)
       throws InterruptedException {
-    ClusterSnapshot look = context.awaitWhole(topic, START_TIMEOUT);
+    ClusterSnapshot look = context.awaitHealthy(topic, START_TIMEOUT);
     if (!look.ready()) {
       throw new EnvironmentException(
           "An audit begins with a cluster that works: %s"
@@ -171,7 +172,7 @@ final class AuditedBrokers implements AuditSubject {
   @Override
   public boolean advanceFaults(Duration elapsed, boolean recovered) {
     if (recovered) {
-      injections.advance(watch.last(), elapsed, request.load().time());
+      injections.advance(watch.last(), elapsed);
     }
     return injections.unfinished();
   }
@@ -219,7 +220,7 @@ final class AuditedBrokers implements AuditSubject {
             notes));
   }
 
-  /** Writes {@code run.json} with the promise under these faults. */
+  /** Writes {@code run.json} with the guarantee under these faults. */
   private void store(List<ObservedFault> faults) throws IOException {
     stored = faults.stream().map(ObservedFault::record).toList();
     Promise documented = description.promise().under(faults);
@@ -230,7 +231,7 @@ final class AuditedBrokers implements AuditSubject {
   public void finalRead() throws IOException, InterruptedException {
     injections.close();
     List<String> groups = topics.layout().groups();
-    ClusterSnapshot look = context.awaitWhole(topics.topic(), END_TIMEOUT);
+    ClusterSnapshot look = context.awaitHealthy(topics.topic(), END_TIMEOUT);
     watch.take(look);
     look.problems(groups).forEach(this::notRead);
     LivePromise now = LivePromise.of(look);
@@ -270,8 +271,7 @@ final class AuditedBrokers implements AuditSubject {
   /** Creates the topic on a master that forgot it: only then can its queues be read and counted. */
   private void createAgain(Broker master, ClusterSnapshot look) throws InterruptedException {
     String forgot =
-        "%s began anew and came back without the topic %s."
-            .formatted(master.name(), topics.topic());
+        "%s restarted and came back without the topic %s.".formatted(master.name(), topics.topic());
     progress.say(forgot + " Creating it again, to read what is left.");
     try {
       topics.create(context, look, List.of(master.group()));
@@ -338,7 +338,7 @@ final class AuditedBrokers implements AuditSubject {
     notes.add(
         new Note(
             Note.Kind.UNSEEN_FAULT,
-            "Nothing was seen of the %s that the log of faults has at %d s: it excuses no loss and counts as no test."
+            "Nothing was seen of the %s that the log of faults has at %d s: it waives no loss and counts as no test."
                 .formatted(line.fault(), line.nanos() / 1_000_000_000)));
   }
 

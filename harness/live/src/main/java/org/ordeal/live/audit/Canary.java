@@ -26,7 +26,7 @@ public final class Canary {
 
   /** The result of a period. */
   public enum Outcome {
-    /** Something happened to the cluster, and no promise was broken. */
+    /** Something happened to the cluster, and no guarantee was violated. */
     PASS,
     /** Nothing happened to the cluster, and every message was read back. */
     QUIET,
@@ -118,7 +118,7 @@ public final class Canary {
             .formatted(failed, unknown, passed, metrics.periods(Outcome.QUIET), metrics.missing()));
   }
 
-  /** Counts the acknowledged messages that consumers do not get, permitted or not. */
+  /** Counts the acknowledged messages that consumers do not get, waived or not. */
   private static long missing(Results results) {
     return results.messages().lost() + results.messages().unreadable() + results.followerOnly();
   }

@@ -169,7 +169,7 @@ record ClusterSnapshot(long nanos, Map<String, String> nameServers, List<Broker>
         && brokers.stream().allMatch(broker -> broker.ends().isPresent());
   }
 
-  /** Returns what is missing for the cluster to be whole, a sentence each; empty for nothing. */
+  /** Returns what is missing for the cluster to be healthy, a sentence each; empty for nothing. */
   List<String> problems() {
     List<String> problems = new ArrayList<>(problems(groups()));
     nameServers.forEach(

@@ -30,9 +30,9 @@ import org.ordeal.runner.nemesis.Roles;
  * Infers from successive looks at a cluster what happened to it: brokers that did not answer,
  * restarted, or lost the leadership of their group.
  *
- * <p>A disturbance of a group begins with the last look at which it was whole, since that is all
- * that is known, and ends with the first at which it is whole again and nothing more has happened.
- * Used by one thread.
+ * <p>A disturbance of a group begins with the last look at which it was healthy, since that is all
+ * that is known, and ends with the first at which it is healthy again and nothing more has
+ * happened. Used by one thread.
  */
 final class Disturbances {
 
@@ -77,7 +77,7 @@ final class Disturbances {
   private final Predicate<Broker> lacksTopic;
   private final Consumer<String> said;
 
-  /** Brokers that began anew in a group with the topic, and have not shown the topic since. */
+  /** Brokers that restarted in a group with the topic, and have not shown the topic since. */
   private final Set<String> reborn = new HashSet<>();
 
   private ClusterSnapshot last;
@@ -85,7 +85,7 @@ final class Disturbances {
   /**
    * Begins to watch.
    *
-   * @param first look at the cluster, which is whole
+   * @param first look at the cluster, which is healthy
    * @param said gets each observation once
    */
   Disturbances(ClusterSnapshot first, Predicate<Broker> lacksTopic, Consumer<String> said) {
@@ -225,7 +225,7 @@ final class Disturbances {
     }
   }
 
-  /** Returns the brokers of a disturbance that began anew. */
+  /** Returns the brokers of a disturbance that restarted. */
   static List<String> restarted(FaultRecord disturbance) {
     return disturbance.evidence().stream()
         .filter(seen -> List.of(REPLACES, NEW_PROCESS).contains(seen.observation()))
@@ -238,12 +238,12 @@ final class Disturbances {
     return last;
   }
 
-  /** Returns whether the cluster is whole. */
+  /** Returns whether the cluster is healthy. */
   boolean quiet() {
     return open.isEmpty();
   }
 
-  /** Returns the masters that began anew and came back without the topic. */
+  /** Returns the masters that restarted and came back without the topic. */
   List<Broker> forgetful() {
     return last.groups().stream()
         .flatMap(group -> last.leader(group).stream())

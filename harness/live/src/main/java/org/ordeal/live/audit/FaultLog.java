@@ -33,7 +33,7 @@ import org.ordeal.live.audit.ClusterSnapshot.Broker;
  * </pre>
  *
  * <p>From outside, a broker whose machine lost power looks like one whose process was killed; only
- * the log can tell, and the promise depends on it. A line only names what was seen: one of which
+ * the log can tell, and the guarantee depends on it. A line only names what was seen: one of which
  * nothing was seen is no fault. Immutable.
  */
 record FaultLog(List<Entry> entries) {
@@ -116,7 +116,7 @@ record FaultLog(List<Entry> entries) {
    * that it names, and of its nodes only those that it names or that are new.
    *
    * @param names all names that the brokers of each group have had
-   * @param unusable gets a sentence for each line that may excuse the wrong disturbance
+   * @param unusable gets a sentence for each line that may waive a loss for the wrong disturbance
    * @param unseen gets each line of which nothing was seen
    * @return the faults in order of their beginning
    */

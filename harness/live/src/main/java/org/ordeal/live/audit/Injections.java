@@ -20,16 +20,19 @@ import org.ordeal.history.FaultRecord.Evidence;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.FaultTraits;
 import org.ordeal.history.FaultTraits.Trait;
+import org.ordeal.history.Schedule;
 import org.ordeal.live.audit.ClusterSnapshot.Broker;
+import org.ordeal.model.run.FaultRequest;
 import org.ordeal.runner.clock.RunClock;
 
 /**
- * The faults that an audit injects itself. They are spread over the time of the load, and each
- * begins only when the cluster is whole. Used by the audit's thread.
+ * The faults that an audit injects itself. None begins before its time in the timetable, or before
+ * the cluster is healthy. Used by the audit's thread.
  */
 final class Injections implements AutoCloseable {
 
-  private final List<Injector.Fault> faults;
+  private final Injector injector;
+  private final List<Schedule.Entry> faults;
   private final RunClock clock;
   private final Consumer<String> say;
   private final List<Injected> hits = new CopyOnWriteArrayList<>();
@@ -40,8 +43,9 @@ final class Injections implements AutoCloseable {
   private volatile @Nullable Thread thread;
   private volatile @Nullable String failure;
 
-  Injections(Injector injector, RunClock clock, Consumer<String> say) {
-    this.faults = injector.faults();
+  Injections(Injector injector, Duration load, RunClock clock, Consumer<String> say) {
+    this.injector = injector;
+    this.faults = injector.timetable(load).schedule().faults();
     this.clock = clock;
     this.say = say;
   }
@@ -52,24 +56,23 @@ final class Injections implements AutoCloseable {
         .toList();
   }
 
-  /** Returns whether a fault is in force. */
+  /** Returns whether a fault is active. */
   boolean injecting() {
     return injecting;
   }
 
-  /** Returns whether a fault is in force or still to come. None follows one that has failed. */
+  /** Returns whether a fault is active or still to come. None follows one that has failed. */
   boolean unfinished() {
     return injecting || (begun < faults.size() && healed.get() == begun);
   }
 
-  /** Begins the next fault if it is due. The cluster must be whole. */
-  void advance(ClusterSnapshot whole, Duration elapsed, Duration total) {
-    if (injecting
-        || !unfinished()
-        || elapsed.compareTo(total.multipliedBy(begun).dividedBy(faults.size())) < 0) {
+  /** Begins the next fault if it is due. The cluster must be healthy. */
+  void advance(ClusterSnapshot healthy, Duration elapsed) {
+    if (injecting || !unfinished() || elapsed.toMillis() < faults.get(begun).atMillis()) {
       return;
     }
-    Injector.Fault fault = faults.get(begun++);
+    Schedule.Entry step = faults.get(begun++);
+    String fault = describe(step);
     say.accept("inject %s (%d of %d)".formatted(fault, begun, faults.size()));
     injecting = true;
     clock.start(
@@ -78,10 +81,11 @@ final class Injections implements AutoCloseable {
           thread = Thread.currentThread();
           try {
             if (!closed) {
-              fault.inject(
-                  members(whole),
+              injector.inject(
+                  step,
+                  members(healthy),
                   (name, traits, target, nodes) -> {
-                    hits.add(new Injected(whole, name, traits, target, nodes));
+                    hits.add(new Injected(healthy, name, traits, target, nodes));
                     return hits.getLast();
                   });
               healed.incrementAndGet();
@@ -95,6 +99,10 @@ final class Injections implements AutoCloseable {
         });
   }
 
+  private static String describe(Schedule.Entry step) {
+    return new FaultRequest(step.fault(), step.target()).toString();
+  }
+
   /** Returns a sentence for each reason why the audit is not the one that was asked for. */
   List<String> shortcomings() {
     List<String> sentences = new ArrayList<>();
@@ -102,8 +110,8 @@ final class Injections implements AutoCloseable {
       sentences.add(failure);
     }
     // A fault that hangs before it hits a node has left no record.
-    List<Injector.Fault> rest =
-        faults.subList(failure == null ? healed.get() : begun, faults.size());
+    int done = failure == null ? healed.get() : begun;
+    List<String> rest = faults.stream().skip(done).map(Injections::describe).toList();
     if (!rest.isEmpty()) {
       sentences.add("The audit ended before %s could be injected and healed.".formatted(rest));
     }
@@ -145,13 +153,13 @@ final class Injections implements AutoCloseable {
   }
 
   /**
-   * Adds the audit's observations to a fault. It lasts until its group is whole or the next begins.
-   * The end of a broker's process counts only if the audit has seen the new process.
+   * Adds the audit's observations to a fault. It lasts until its group is healthy or the next
+   * begins. The end of a broker's process counts only if the audit has seen the new process.
    */
   private static ObservedFault confirmed(ObservedFault fault, List<ObservedFault> seen, long next) {
     FaultRecord told = fault.record();
-    long whole = seen.stream().mapToLong(Injections::end).max().orElse(0);
-    long end = Math.max(end(fault), Math.min(whole, next));
+    long healthy = seen.stream().mapToLong(Injections::end).max().orElse(0);
+    long end = Math.max(end(fault), Math.min(healthy, next));
     List<Evidence> evidence = new ArrayList<>(told.evidence());
     seen.stream()
         .flatMap(one -> one.record().evidence().stream())
@@ -196,7 +204,7 @@ final class Injections implements AutoCloseable {
     return Objects.requireNonNullElse(fault.record().endNanos(), Long.MAX_VALUE);
   }
 
-  /** Stops waiting for the fault that is in force; the platform ends it by itself. */
+  /** Stops waiting for the fault that is active; the platform ends it by itself. */
   @Override
   public void close() {
     closed = true;

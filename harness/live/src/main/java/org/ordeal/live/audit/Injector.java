@@ -1,8 +1,11 @@
 package org.ordeal.live.audit;
 
+import java.time.Duration;
 import java.util.List;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.FaultTraits;
+import org.ordeal.history.Schedule;
+import org.ordeal.runner.plan.Timetable;
 
 /**
  * The platform of an audited cluster, through which the audit injects faults itself. Thread-safe:
@@ -11,10 +14,25 @@ import org.ordeal.history.FaultTraits;
 public interface Injector {
 
   /** The injector of an audit that only watches. */
-  Injector NONE = List::of;
+  Injector NONE =
+      (step, _, _) -> {
+        throw new IllegalArgumentException("No platform can inject " + step.fault());
+      };
 
-  /** Returns the faults, in the order in which they are injected. */
-  List<Fault> faults();
+  /** Returns the faults for a load of this length. Steps are injected one after the other. */
+  default Timetable timetable(Duration load) {
+    return Timetable.spread(List.of(), Duration.ZERO, load);
+  }
+
+  /**
+   * Refuses a cluster that cannot have the faults. Changes nothing.
+   *
+   * @throws org.ordeal.model.failure.UsageException with the reason
+   */
+  default void check(List<Member> brokers) {}
+
+  /** Injects a step of the timetable, and returns when the platform has healed it. */
+  void inject(Schedule.Entry step, List<Member> brokers, HitLog log) throws InterruptedException;
 
   /** Learns the names of brokers that answer at these hosts as processes not seen before. */
   default void lookUp(List<String> hosts) throws InterruptedException {}
@@ -25,29 +43,15 @@ public interface Injector {
   }
 
   /**
-   * A broker of a cluster that is whole.
+   * A broker of a cluster that is healthy.
    *
    * @param name as {@link Injector#name} gave it
    * @param address {@code host:port}
    */
   record Member(String name, String group, String address, boolean leads) {}
 
-  /** A fault that can be injected. Its {@code toString} is its spelling on the command line. */
-  interface Fault {
-
-    /**
-     * Refuses a cluster that cannot have the fault. Changes nothing.
-     *
-     * @throws org.ordeal.model.failure.UsageException with the reason
-     */
-    void check(List<Member> brokers);
-
-    /** Injects the fault, and returns when the platform has healed it. */
-    void inject(List<Member> brokers, Recorder recorder) throws InterruptedException;
-  }
-
   /** Records what a fault does. */
-  interface Recorder {
+  interface HitLog {
 
     /** Records that nodes are about to be hit. */
     Hit begin(String fault, FaultTraits traits, FaultTarget target, List<String> nodes);
@@ -59,7 +63,7 @@ public interface Injector {
     /** Records evidence, as the rest of a sentence that begins with the node. */
     void saw(String node, String observation);
 
-    /** Records that the platform has shown that the fault was in force, and has healed it. */
+    /** Records that the platform has shown that the fault was active, and has healed it. */
     void end();
   }
 }

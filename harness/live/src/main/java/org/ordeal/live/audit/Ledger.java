@@ -35,10 +35,10 @@ import org.ordeal.workloads.recorder.HistoryMerge;
  *
  * @param run the directory
  * @param info its description
- * @param lost values of messages that were gone at the end of the audit, as its cluster's promise
+ * @param lost values of messages that were gone at the end of the audit, as its cluster's guarantee
  *     permits; they are not looked for again
  * @param atRiskBeforeNanos messages that were acknowledged before this time of the audit may have
- *     been lost as permitted, and the audit did not find out which; 0 for none
+ *     been lost under a waiver, and the audit did not find out which; 0 for none
  */
 record Ledger(
     RunDirectory run, RunInfo info, AuditInfo audit, Set<String> lost, long atRiskBeforeNanos) {
@@ -83,7 +83,7 @@ record Ledger(
   }
 
   /**
-   * Returns the permitted losses of an audit that passed. After any other verdict all messages are
+   * Returns the waived losses of an audit that passed. After any other verdict all messages are
    * searched for, since they may have been restored.
    */
   private static Set<String> lost(RunDirectory run) throws IOException {

@@ -23,16 +23,16 @@ import org.ordeal.model.run.Promise;
 import org.ordeal.verdict.promise.Promises;
 
 /**
- * The promise of a live cluster at one look, read from the configuration of its brokers.
+ * The guarantee of a live cluster at one look, read from the configuration of its brokers.
  *
  * @param masters every broker that may acknowledge messages, weakest flush mode first
  */
 record LivePromise(ClusterSnapshot look, List<Master> masters) {
 
-  /** The configuration of a broker, which promises something for the messages of its group. */
+  /** The configuration of a broker, which guarantees something for the messages of its group. */
   record Master(String group, Configuration configuration) {}
 
-  /** Reads the promise; where no master of a group answers, its slaves stand in. */
+  /** Reads the guarantee; where no master of a group answers, its slaves stand in. */
   static LivePromise of(ClusterSnapshot look) {
     List<Master> masters = new ArrayList<>();
     for (String group : look.groups()) {
@@ -97,7 +97,7 @@ record LivePromise(ClusterSnapshot look, List<Master> masters) {
   }
 
   /**
-   * Returns the promise under what happened. A fault may cost messages if the settings that its
+   * Returns the guarantee under what happened. A fault may cost messages if the settings that its
    * group had just before it say so; this look counts only while nothing has happened.
    *
    * @param faults in order of their beginning
@@ -121,7 +121,7 @@ record LivePromise(ClusterSnapshot look, List<Master> masters) {
     return new Promise(losesTo.isEmpty(), false, losesTo, said.sentence());
   }
 
-  /** Returns until when a promise lets faults cost messages, in nanoseconds; 0 for never. */
+  /** Returns until when a guarantee lets faults cost messages, in nanoseconds; 0 for never. */
   static long atRiskBefore(Promise promise, List<FaultRecord> faults) {
     return promise.losesTo().stream()
         .filter(_ -> !promise.keeps())
@@ -132,7 +132,7 @@ record LivePromise(ClusterSnapshot look, List<Master> masters) {
         .orElse(0);
   }
 
-  /** Asks the table of promises, which knows brokers by their places in the group. */
+  /** Asks the table of guarantees, which knows brokers by their places in the group. */
   private static Promise promise(Configuration master, List<ObservedFault> faults) {
     List<String> places = new ArrayList<>();
     List<Schedule.Entry> entries = new ArrayList<>();

@@ -46,8 +46,8 @@ import org.ordeal.workloads.control.Reply;
  * Reads the messages of an audit back, at any later time and from any cluster that ought to have
  * them. For one use, by one thread.
  *
- * <p>Its history has the audit's sends and the new drain, on the audit's time axis. A message is
- * found by its value, in whichever queue it is.
+ * <p>Its history has the audit's sends and the new final read, on the audit's time axis. A message
+ * is found by its value, in whichever queue it is.
  */
 public final class Resume {
 
@@ -60,7 +60,7 @@ public final class Resume {
   /** Process numbers for brokers that are not there; clients use lower ones. */
   private static final int ABSENT = 2_000_000_000;
 
-  private static final Duration WHOLE_BOUND = Duration.ofSeconds(60);
+  private static final Duration HEALTH_TIMEOUT = Duration.ofSeconds(60);
 
   private final AuditRequest request;
   private final Ledger ledger;
@@ -98,7 +98,7 @@ public final class Resume {
    */
   RunOutcome execute() throws InterruptedException {
     String topic = Objects.requireNonNullElse(request.load().topic(), ledger.audit().topic());
-    ClusterSnapshot look = awaitWhole(topic);
+    ClusterSnapshot look = awaitHealthy(topic);
     LivePromise now = LivePromise.of(look);
     RunDirectory run = RunDirectory.create(request.store(), "audit");
     progress.say(
@@ -147,14 +147,16 @@ public final class Resume {
         gone == 0
             ? PROMISE
             : PROMISE
-                + " %d acknowledged messages were not looked for: the audit had lost them already, as its promise permitted."
+                + " %d acknowledged messages were not looked for: the audit had lost them already, and the loss was waived."
                     .formatted(gone));
   }
 
-  /** Waits until the cluster is whole; after a time-out, continues with the brokers that answer. */
-  private ClusterSnapshot awaitWhole(String topic) throws InterruptedException {
-    Duration bound = Collections.min(List.of(request.load().recovery(), WHOLE_BOUND));
-    ClusterSnapshot look = context.awaitWhole(topic, bound);
+  /**
+   * Waits until the cluster is healthy; after a timeout, continues with the brokers that answer.
+   */
+  private ClusterSnapshot awaitHealthy(String topic) throws InterruptedException {
+    Duration bound = Collections.min(List.of(request.load().recovery(), HEALTH_TIMEOUT));
+    ClusterSnapshot look = context.awaitHealthy(topic, bound);
     if (look.brokers().stream().noneMatch(Broker::answers)) {
       throw new EnvironmentException(
           "No broker of the cluster %s answers. %s"
@@ -212,9 +214,9 @@ public final class Resume {
   }
 
   /**
-   * Returns a failed drain for each audited broker that does not answer now, and for each group
-   * that is not whole or lacks the topic: missing messages may be there. A cluster with none of the
-   * audited groups is a different cluster, and only its own groups count.
+   * Returns a failed final read for each audited broker that does not answer now, and for each
+   * group that is not healthy or lacks the topic: missing messages may be there. A cluster with
+   * none of the audited groups is a different cluster, and only its own groups count.
    */
   private List<Operation> absences(ClusterSnapshot look, String topic) throws IOException {
     List<Operation> absences = new ArrayList<>();

@@ -46,7 +46,7 @@ record TopicPlan(Layout layout, String group) {
   /**
    * Creates what is missing.
    *
-   * @param look at the cluster, which is whole
+   * @param look at the cluster, which is healthy
    * @throws UsageException where the topic that the user named cannot be used
    * @throws EnvironmentException where the cluster refuses
    */

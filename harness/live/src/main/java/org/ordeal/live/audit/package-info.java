@@ -4,7 +4,7 @@
  *
  * <p>{@link org.ordeal.live.audit.Audit} has the steps, for brokers and for a gRPC endpoint alike.
  * What happens to the cluster is seen from outside ({@link org.ordeal.live.audit.Disturbances});
- * what it promises is read from the brokers' own configuration ({@link
+ * what it guarantees is read from the brokers' own configuration ({@link
  * org.ordeal.live.audit.LivePromise}). {@link org.ordeal.live.audit.Resume} reads the messages of
  * an audit back at any later time.
  */

@@ -26,7 +26,7 @@ public interface LiveView {
     List<FaultChoice> faults();
 
     /**
-     * Injects a fault, and returns once it is in force.
+     * Injects a fault, and returns once it is active.
      *
      * @param fault as on the command line, such as {@code latency:n0,n1@latency_ms=500}
      */

@@ -25,6 +25,7 @@ import org.ordeal.model.run.FaultRequest;
 import org.ordeal.runner.nemesis.FaultAction;
 import org.ordeal.runner.nemesis.FaultStatus;
 import org.ordeal.runner.plan.FaultCatalogue;
+import org.ordeal.runner.plan.FaultValidator;
 
 /** Faults that users inject into a cluster for manual tests, and heal. Thread-safe. */
 final class ManualFaults {
@@ -48,7 +49,7 @@ final class ManualFaults {
   }
 
   /**
-   * Injects a fault and returns once it is in force.
+   * Injects a fault and returns once it is active.
    *
    * @param text as {@link FaultRequest#parse(String, List)} reads it; without a target or a node,
    *     it hits the fault's first target
@@ -64,7 +65,12 @@ final class ManualFaults {
     List<String> nodes = aimed.nodes();
     Map<String, Object> settings = aimed.request().attributes();
     FaultTarget target = aimed.request().targetAmong(fault.targets());
-    check(fault, nodes.isEmpty() ? target : null, settings);
+    Optional<String> refusal = refusal(fault, settings);
+    if (refusal.isPresent()) {
+      throw new ImpossibleException(refusal.get());
+    }
+    new FaultValidator(catalogue, Selection.members(cluster), cluster.offers())
+        .validate(new FaultRequest(name, nodes.isEmpty() ? target : null, settings));
     int number = next.getAndIncrement();
     long seed = random.nextLong();
     FaultAction action =
@@ -84,7 +90,7 @@ final class ManualFaults {
         }
         return "%s of %s is done.".formatted(name, String.join(", ", injection.nodes()));
       }
-      return "%s of %s is in force%s. 'ordeal cluster heal' ends it."
+      return "%s of %s is active%s. 'ordeal cluster heal' ends it."
           .formatted(
               name,
               String.join(", ", injection.nodes()),
@@ -96,24 +102,6 @@ final class ManualFaults {
       }
       throw new EnvironmentException(
           "%s was not injected: %s".formatted(name, failed.getMessage()), failed);
-    }
-  }
-
-  private void check(Fault fault, @Nullable FaultTarget target, Map<String, Object> settings) {
-    Optional<String> refused =
-        refusal(fault, settings)
-            .or(
-                () ->
-                    target == null
-                        ? Optional.empty()
-                        : fault.refusal(Selection.members(cluster), target));
-    if (refused.isPresent()) {
-      throw new ImpossibleException(refused.get());
-    }
-    try {
-      fault.complete(settings);
-    } catch (IllegalArgumentException e) {
-      throw new UsageException(String.valueOf(e.getMessage()), e);
     }
   }
 
@@ -161,8 +149,6 @@ final class ManualFaults {
     if (!troubles.isEmpty()) {
       throw new EnvironmentException(String.join(" ", troubles));
     }
-    return healed.isEmpty()
-        ? "No fault is in force."
-        : "Healed: " + String.join("; ", healed) + ".";
+    return healed.isEmpty() ? "No fault is active." : "Healed: " + String.join("; ", healed) + ".";
   }
 }

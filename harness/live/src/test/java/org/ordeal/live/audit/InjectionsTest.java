@@ -2,49 +2,83 @@ package org.ordeal.live.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
-import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.FaultTraits;
+import org.ordeal.history.Results;
+import org.ordeal.history.Schedule;
+import org.ordeal.history.Verdict;
 import org.ordeal.live.audit.ClusterSnapshot.Broker;
-import org.ordeal.runner.clock.RunClock;
+import org.ordeal.model.run.FaultRequest;
+import org.ordeal.runner.plan.Timetable;
 
-class InjectionsTest {
+class InjectionsTest extends AuditFixture {
 
   private static final FaultTraits ENDS = FaultTraits.of(FaultTraits.Trait.ENDS_PROCESS);
-  private static final ClusterSnapshot WHOLE =
+  private static final ClusterSnapshot HEALTHY =
       new ClusterSnapshot(
           0,
           Map.of(),
           List.of(
               new Broker("b-0", "g", "x:1", null, ""), new Broker("b-1", "g", "y:1", null, "")));
 
-  private record Kill(boolean works) implements Injector.Fault {
-    @Override
-    public void check(List<Injector.Member> brokers) {}
+  private static final Duration LOAD = Duration.ofSeconds(20);
 
-    @Override
-    public void inject(List<Injector.Member> brokers, Injector.Recorder recorder) {
-      Injector.Hit hit = recorder.begin("kill", ENDS, FaultTarget.ONE, List.of("b-0"));
-      if (!works) {
-        throw new IllegalStateException("refused");
+  /** A platform that carries out each of some kills in the same way. */
+  private static Injector kills(int count, Injector way) {
+    return new Injector() {
+      @Override
+      public Timetable timetable(Duration load) {
+        return Timetable.spread(
+            Collections.nCopies(count, new FaultRequest("kill", FaultTarget.ONE)),
+            Duration.ZERO,
+            load);
       }
-      hit.end();
-    }
+
+      @Override
+      public void inject(Schedule.Entry step, List<Injector.Member> brokers, Injector.HitLog log)
+          throws InterruptedException {
+        way.inject(step, brokers, log);
+      }
+    };
   }
 
-  private static Injections afterTheFirstOf(Injector.Fault... faults) {
-    Injections injections = new Injections(() -> List.of(faults), RunClock.startingNow(), _ -> {});
-    injections.advance(WHOLE, Duration.ZERO, Duration.ofMinutes(1));
-    await().atMost(Duration.ofMinutes(1)).until(() -> !injections.injecting());
+  private static Injector.Hit begin(Injector.HitLog log, String node) {
+    return log.begin("kill", ENDS, FaultTarget.ONE, List.of(node));
+  }
+
+  private Injections afterTheFirstOf(Injector injector) throws InterruptedException {
+    Injections injections = new Injections(injector, LOAD, clock, _ -> {});
+    injections.advance(HEALTHY, Duration.ZERO);
+    clock.sleep(Duration.ofSeconds(1));
     return injections;
+  }
+
+  @Test
+  void shouldInjectEachFaultOfAnAuditAtItsTime() throws Exception {
+    Injector restarts =
+        kills(
+            2,
+            (_, _, log) -> {
+              Injector.Hit hit = begin(log, "b" + cluster.victim);
+              cluster.events.add(FakeLiveCluster.Event.RESTART);
+              cluster.restarts++;
+              clock.sleep(Duration.ofSeconds(2));
+              hit.end();
+            });
+
+    Results results = judge(audit(() -> {}, request(LOAD, null).with(restarts)));
+
+    assertThat(results.verdict()).as(results.reason()).isEqualTo(Verdict.PASS);
+    assertThat(results.faults()).extracting(FaultRecord::fault).containsExactly("kill", "kill");
+    assertThat(results.faults().getLast().startNanos()).isGreaterThan(LOAD.toNanos() / 2);
   }
 
   private static List<FaultRecord> withRestartsOf(Injections injections, String... nodes) {
@@ -55,14 +89,14 @@ class InjectionsTest {
     FaultRecord restart =
         new FaultRecord(
             "restart", ENDS, FaultTarget.OBSERVED, List.of(nodes), Map.of(), 0, null, true, seen);
-    return injections.with(List.of(new ObservedFault("g", WHOLE, restart))).stream()
+    return injections.with(List.of(new ObservedFault("g", HEALTHY, restart))).stream()
         .map(ObservedFault::record)
         .toList();
   }
 
   @Test
-  void shouldCountAKillOnlyIfItsBrokerWasSeenToBeginAnew() {
-    Injections injections = afterTheFirstOf(new Kill(true));
+  void shouldCountAKillOnlyIfItsBrokerWasSeenToBeginAnew() throws InterruptedException {
+    Injections injections = afterTheFirstOf(kills(1, (_, _, log) -> begin(log, "b-0").end()));
 
     assertThat(withRestartsOf(injections, "b-0"))
         .extracting(FaultRecord::fault, FaultRecord::took)
@@ -74,28 +108,23 @@ class InjectionsTest {
   }
 
   @Test
-  void shouldDoubtAnAuditWhoseLastFaultHangsBeforeItHits() {
-    Injector.Fault hangs =
-        new Injector.Fault() {
-          @Override
-          public void check(List<Injector.Member> brokers) {}
-
-          @Override
-          public void inject(List<Injector.Member> brokers, Injector.Recorder recorder)
-              throws InterruptedException {
-            new CountDownLatch(1).await();
-          }
-        };
-    Injections injections = new Injections(() -> List.of(hangs), RunClock.startingNow(), _ -> {});
-    injections.advance(WHOLE, Duration.ZERO, Duration.ofMinutes(1));
+  void shouldDoubtAnAuditWhoseLastFaultHangsBeforeItHits() throws InterruptedException {
+    Injections injections = afterTheFirstOf(kills(1, (_, _, _) -> clock.sleep(LOAD)));
     injections.close();
 
     assertThat(injections.shortcomings()).singleElement().asString().contains("ended before");
   }
 
   @Test
-  void shouldInjectNothingAfterAFaultThatFailed() {
-    Injections injections = afterTheFirstOf(new Kill(false), new Kill(true));
+  void shouldInjectNothingAfterAFaultThatFailed() throws InterruptedException {
+    Injections injections =
+        afterTheFirstOf(
+            kills(
+                2,
+                (_, _, log) -> {
+                  begin(log, "b-0");
+                  throw new IllegalStateException("refused");
+                }));
 
     assertThat(injections.unfinished()).isFalse();
     assertThat(injections.shortcomings()).hasSize(2);

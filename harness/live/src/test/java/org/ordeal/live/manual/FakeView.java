@@ -57,7 +57,7 @@ final class FakeView implements LiveView, LiveView.Control {
     if (fault.equals("broken")) {
       throw new EnvironmentException("It was not injected.");
     }
-    return fault + " is in force.";
+    return fault + " is active.";
   }
 
   @Override

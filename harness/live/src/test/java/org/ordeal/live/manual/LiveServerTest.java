@@ -97,7 +97,7 @@ class LiveServerTest {
   void shouldCarryOutCommands() throws Exception {
     Answer killed = post("inject", "{\"fault\":\"kill:leader@a=1\"}", JSON);
     assertThat(killed.json().path("exitCode").asInt()).isZero();
-    assertThat(killed.json().path("sentence").asText()).isEqualTo("kill:leader@a=1 is in force.");
+    assertThat(killed.json().path("sentence").asText()).isEqualTo("kill:leader@a=1 is active.");
     post("heal", "{}", JSON);
     post("heal", "{\"number\":3}", JSON);
     post("send", "{\"count\":10}", JSON + "; charset=utf-8");

@@ -226,7 +226,7 @@ class ManualFaultsTest {
         .extracting(FaultStatus::stage)
         .containsExactly(ClusterEvent.Stage.HEALED, ClusterEvent.Stage.IN_FORCE);
     assertThat(faults.heal(null)).isEqualTo("Healed: slow of n1.");
-    assertThat(faults.heal(null)).isEqualTo("No fault is in force.");
+    assertThat(faults.heal(null)).isEqualTo("No fault is active.");
   }
 
   @Test

@@ -112,13 +112,7 @@ public record FaultValidator(
     }
     List<FaultTarget> targets = fault.targets();
     if (request.target() != null) {
-      if (!targets.contains(request.target())) {
-        throw UsageException.unknownName(
-            "target of " + fault.name(),
-            request.target().toString(),
-            targets.stream().map(FaultTarget::toString).toList());
-      }
-      Optional<String> refusal = fault.refusal(members, request.target());
+      Optional<String> refusal = fault.refusal(members, request.targetAmong(targets));
       if (fault.needs(attributes).contains(FaultRequirement.DISK)
           && request.target().kind() != NodeKind.BROKER) {
         refusal = Optional.of("Only brokers have fault disks.");
