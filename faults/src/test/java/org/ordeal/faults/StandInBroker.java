@@ -38,7 +38,7 @@ public abstract class StandInBroker implements TargetNode {
   }
 
   @Override
-  public final OptionalInt exitCode() {
+  public OptionalInt exitCode() {
     return OptionalInt.empty();
   }
 
@@ -63,7 +63,7 @@ public abstract class StandInBroker implements TargetNode {
   }
 
   @Override
-  public final void stop(Duration grace) {
+  public void stop(Duration grace) {
     throw unexpected();
   }
 

@@ -2,6 +2,7 @@ package org.ordeal.cli.live;
 
 import java.io.PrintWriter;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
@@ -15,6 +16,7 @@ import org.ordeal.history.NodeKind;
 import org.ordeal.live.manual.ClusterFile;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.ExitCode;
+import org.ordeal.model.run.FaultRequest;
 import org.ordeal.workloads.control.HostPort;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -62,6 +64,8 @@ public final class ClusterCommand extends Subcommand {
           String fault,
       @Mixin ClusterDirectory place)
       throws InterruptedException {
+    // Only the cluster can check what follows the colon: it knows the names of its nodes.
+    FaultRequest.parse(List.of(fault.replaceFirst("^([^:@]*):[^@]*", "$1")));
     return place.call(spec, "inject", Map.of("fault", fault));
   }
 
