@@ -22,6 +22,7 @@ import org.ordeal.history.Doubt;
 import org.ordeal.history.FaultProof;
 import org.ordeal.history.MessageCounts;
 import org.ordeal.history.Obligations;
+import org.ordeal.history.Operation;
 import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.typed.History;
@@ -227,8 +228,8 @@ public record Rounds(
         .forEach(proof -> proven.add(proof.with(proven.size(), proof.verdict(), proof.sentence())));
     whole.proven().stream().skip(proven.size()).forEach(proven::add);
     Results worst = whole;
-    Map<String, Results.Failure> failures = new LinkedHashMap<>();
-    whole.failures().forEach(one -> failures.merge(one.sentence(), one, Rounds::either));
+    Map<List<?>, Results.Failure> failures = new LinkedHashMap<>();
+    whole.failures().forEach(one -> failures.merge(identity(one, whole), one, Rounds::either));
     Set<Doubt> doubts = new LinkedHashSet<>(whole.doubts());
     for (int i = 0; i < rounds.size(); i++) {
       Results round = rounds.get(i);
@@ -239,7 +240,7 @@ public record Rounds(
               && evidence.rounds().get(i).of(whole.proven()).stream()
                   .anyMatch(proof -> proof.verdict() == Verdict.FAIL);
       if (!told) {
-        round.failures().forEach(one -> failures.merge(one.sentence(), one, Rounds::either));
+        round.failures().forEach(one -> failures.merge(identity(one, round), one, Rounds::either));
       }
       round.doubts().stream()
           .filter(doubt -> !doubt.sentence().equals(whole.reason()))
@@ -264,6 +265,24 @@ public record Rounds(
         List.copyOf(failures.values()),
         Stream.concat(doubts.stream(), worst.doubts().stream()).distinct().toList(),
         whole.notes());
+  }
+
+  /** Returns the facts in which two accounts of one failure agree: what, how often, and when. */
+  private static List<?> identity(Results.Failure failure, Results of) {
+    var worst = failure.anomalies().entrySet().stream().min(Map.Entry.comparingByKey());
+    Object when =
+        failure.acknowledged() != null
+            ? failure.acknowledged()
+            : of.checks().values().stream()
+                .flatMap(check -> check.anomalies().stream())
+                .filter(example -> failure.anomalies().containsKey(example.kind()))
+                .flatMap(example -> example.operations().stream())
+                .mapToLong(Operation::time)
+                .min();
+    // A failure of a check that names no anomaly has no facts, and is never a known defect.
+    return worst.isEmpty() && failure.unrecovered().isEmpty()
+        ? List.of(failure)
+        : List.of(worst, failure.unrecovered(), when);
   }
 
   /** Joins two accounts of one failure, whose messages must not be counted twice. */
