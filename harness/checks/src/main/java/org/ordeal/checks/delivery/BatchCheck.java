@@ -15,6 +15,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.DescribedCheck;
+import org.ordeal.checks.explanation.AnomalyCollector;
 import org.ordeal.checks.explanation.Disappearance;
 import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.history.AnomalyKind;
@@ -57,8 +58,7 @@ public final class BatchCheck extends DescribedCheck {
 
   @Override
   protected CheckResult judge(History history, CheckBudget budget) {
-    long start = System.nanoTime();
-    DeliveryAnomalies anomalies = new DeliveryAnomalies();
+    AnomalyCollector anomalies = new AnomalyCollector(history);
     FaultTimeline faults = FaultTimeline.of(history);
     Map<String, SendOp> acknowledged = new HashMap<>();
     history
@@ -115,9 +115,7 @@ public final class BatchCheck extends DescribedCheck {
         truncation(history).orElse(untested),
         "%d acknowledged batches are stored in one piece.".formatted(count),
         count,
-        start,
-        Map.of("acknowledged-batches", count, "partly-stored", (long) partly.size()),
-        faults);
+        Map.of("acknowledged-batches", count, "partly-stored", (long) partly.size()));
   }
 
   /** The place of a message in its batch, as {@link #value} has written it. */

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.JudgedCheck;
+import org.ordeal.checks.explanation.AnomalyCollector;
 import org.ordeal.checks.explanation.AnomalyJudge;
 import org.ordeal.checks.explanation.Disruption;
 import org.ordeal.checks.explanation.FaultTimeline;
@@ -79,7 +80,7 @@ public final class DelayCheck extends JudgedCheck {
   }
 
   private static final class Pass {
-    private final DeliveryAnomalies anomalies = new DeliveryAnomalies();
+    private final AnomalyCollector anomalies;
     private final History delayed;
     private final Map<String, Long> features = new HashMap<>();
     private long onTime;
@@ -100,6 +101,7 @@ public final class DelayCheck extends JudgedCheck {
 
     Pass(History delayed, AnomalyJudge judge) {
       this.delayed = delayed;
+      anomalies = new AnomalyCollector(delayed);
       FaultTimeline faults = FaultTimeline.of(delayed);
       this.clockSkew = faults.during(Disruption.CLOCK_SKEW);
       this.disruptions = faults.during(Disruption.FAULT, Disruption.NEMESIS_EVENT);

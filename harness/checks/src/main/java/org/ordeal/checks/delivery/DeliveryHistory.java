@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.DescribedCheck;
+import org.ordeal.checks.explanation.AnomalyCollector;
 import org.ordeal.checks.explanation.AnomalyJudge;
 import org.ordeal.checks.explanation.Disappearance;
 import org.ordeal.checks.log.ReplicaDrains;
@@ -51,7 +52,7 @@ final class DeliveryHistory {
   private final CheckBudget budget;
   private final long startNanos = System.nanoTime();
   private final ReplicaDrains replicas;
-  private final DeliveryAnomalies anomalies;
+  private final AnomalyCollector anomalies;
 
   /** By {@link #identity}: the last receipt of a message that the final read did not return. */
   private final Map<String, Sighting> received = new LinkedHashMap<>();
@@ -77,7 +78,7 @@ final class DeliveryHistory {
    * @param check takes the position of every event, in order
    */
   DeliveryHistory(
-      History history, CheckBudget budget, DeliveryAnomalies anomalies, IntConsumer check) {
+      History history, CheckBudget budget, AnomalyCollector anomalies, IntConsumer check) {
     this.history = history;
     this.budget = budget;
     this.anomalies = anomalies;
@@ -365,10 +366,10 @@ final class DeliveryHistory {
     addRefused();
     addConflicts();
     String undecided = cut != null ? cut : doubt;
-    if (!replicas.compare(budget.deadline(startNanos)) && undecided == null) {
+    if (!replicas.compare(budget.deadline(startNanos), anomalies) && undecided == null) {
       undecided = budget.timeIsUp();
     }
-    anomalies.addAll(replicas.differences(), replicas.anomalies());
+
     Map<String, Long> counts = new HashMap<>(extra);
     counts.putAll(whereabouts);
     history.messages().stream()
@@ -378,8 +379,7 @@ final class DeliveryHistory {
     Long twice = counts.get(MessageCounts.SECOND_COPIES);
     String repeats =
         twice == null ? "" : " Messages that are stored more than once: " + twice + ".";
-    return anomalies.result(
-        check, undecided, passed + repeats, operations, startNanos, counts, replicas.faults());
+    return anomalies.result(check, undecided, passed + repeats, operations, counts);
   }
 
   /** Returns why not every replica was read to its end, as a sentence. */

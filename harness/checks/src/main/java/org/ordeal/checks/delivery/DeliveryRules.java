@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.delivery.GroupModel.Delivery;
 import org.ordeal.checks.delivery.GroupModel.Group;
 import org.ordeal.checks.delivery.GroupModel.Step;
+import org.ordeal.checks.explanation.AnomalyCollector;
 import org.ordeal.checks.explanation.AnomalyJudge;
 import org.ordeal.checks.explanation.Disruption;
 import org.ordeal.checks.explanation.Risk;
@@ -82,7 +83,7 @@ final class DeliveryRules {
   private final Group group;
   private final Subscription subscription;
   private final String name;
-  private final DeliveryAnomalies anomalies;
+  private final AnomalyCollector anomalies;
   private final AnomalyJudge judge;
 
   /** By queue: the times at which the group got its messages. */
@@ -99,7 +100,7 @@ final class DeliveryRules {
 
   private long undecided;
 
-  DeliveryRules(GroupModel model, Group group, DeliveryAnomalies anomalies) {
+  DeliveryRules(GroupModel model, Group group, AnomalyCollector anomalies) {
     this.model = model;
     this.group = group;
     this.subscription = group.subscription;

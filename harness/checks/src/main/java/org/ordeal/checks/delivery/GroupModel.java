@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.checks.explanation.AnomalyCollector;
 import org.ordeal.checks.explanation.AnomalyJudge;
 import org.ordeal.checks.explanation.Disappearance;
 import org.ordeal.checks.explanation.FaultTimeline;
@@ -178,7 +179,7 @@ final class GroupModel {
   /** A group that consumed and never joined, so that nobody knows what is owed to it. */
   @Nullable String stranger;
 
-  private final DeliveryAnomalies anomalies;
+  private final AnomalyCollector anomalies;
   private final Predicate<Kind> judged;
   private final Map<String, Kind> kinds = new HashMap<>();
   private final History history;
@@ -188,7 +189,7 @@ final class GroupModel {
 
   /** Makes a model of the groups of some kinds. */
   GroupModel(
-      History history, DeliveryAnomalies anomalies, Predicate<Kind> judged, AnomalyJudge judge) {
+      History history, AnomalyCollector anomalies, Predicate<Kind> judged, AnomalyJudge judge) {
     this.faults = FaultTimeline.of(history);
     this.judge = judge;
     this.history = history;

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.JudgedCheck;
+import org.ordeal.checks.explanation.AnomalyCollector;
 import org.ordeal.checks.explanation.AnomalyJudge;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.messaging.Feature;
@@ -72,7 +73,7 @@ public class GroupsCheck extends JudgedCheck {
 
   /** Returns how much the groups of a history have yet to show; at 0 they have settled. */
   public static long awaited(History history, AnomalyJudge judge) {
-    DeliveryAnomalies ignored = new DeliveryAnomalies();
+    AnomalyCollector ignored = new AnomalyCollector(history);
     GroupModel model = new GroupModel(history, ignored, kind -> true, judge);
     history.positions().forEach(model::take);
     return model.settled
@@ -84,7 +85,7 @@ public class GroupsCheck extends JudgedCheck {
 
   @Override
   public final CheckResult check(History source, CheckBudget budget, AnomalyJudge judge) {
-    DeliveryAnomalies anomalies = new DeliveryAnomalies();
+    AnomalyCollector anomalies = new AnomalyCollector(source);
     GroupModel model = new GroupModel(source, anomalies, kinds::contains, judge);
     DeliveryHistory history = new DeliveryHistory(source, budget, anomalies, model::take);
     model.close();

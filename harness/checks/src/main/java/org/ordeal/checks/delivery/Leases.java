@@ -3,6 +3,7 @@ package org.ordeal.checks.delivery;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import org.ordeal.checks.explanation.AnomalyCollector;
 import org.ordeal.checks.explanation.AnomalyJudge;
 import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.checks.explanation.Risk;
@@ -26,7 +27,7 @@ final class Leases {
 
   private record Lock(String queue, String group) {}
 
-  private final DeliveryAnomalies anomalies;
+  private final AnomalyCollector anomalies;
   private final Map<Lock, LockOp> leases = new HashMap<>();
 
   private final FaultTimeline faults;
@@ -35,7 +36,7 @@ final class Leases {
   private boolean asked;
   private boolean contested;
 
-  Leases(DeliveryAnomalies anomalies, FaultTimeline faults, AnomalyJudge judge) {
+  Leases(AnomalyCollector anomalies, FaultTimeline faults, AnomalyJudge judge) {
     this.faults = faults;
     this.judge = judge;
     this.anomalies = anomalies;

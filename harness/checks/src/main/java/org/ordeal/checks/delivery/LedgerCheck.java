@@ -7,6 +7,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.DescribedCheck;
+import org.ordeal.checks.explanation.AnomalyCollector;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.ClusterEvent.MessagesAtRisk;
@@ -49,14 +50,13 @@ public final class LedgerCheck extends DescribedCheck {
 
   @Override
   protected CheckResult judge(History history, CheckBudget budget) {
-    long start = System.nanoTime();
     Map<IndexedMessage, SendOp> missing = new LinkedHashMap<>();
     Map<String, Long> firstReturned = new HashMap<>();
     Map<String, Long> firstMoved = new HashMap<>();
     long acknowledged = 0;
     Map<String, Long> expiredBefore = new HashMap<>();
     Map<String, Long> atRiskBefore = new HashMap<>();
-    DeliveryAnomalies anomalies = new DeliveryAnomalies();
+    AnomalyCollector anomalies = new AnomalyCollector(history);
     for (NemesisOp op : history.events()) {
       if (op.event() instanceof MessagesExpired old) {
         expiredBefore.merge(old.queues(), old.beforeNanos(), Math::max);
@@ -128,7 +128,6 @@ public final class LedgerCheck extends DescribedCheck {
         "All %d acknowledged messages were read back; %d older ones have expired."
             .formatted(acknowledged - expired, expired),
         acknowledged,
-        start,
         Map.of(
             "acknowledged",
             acknowledged - expired,
@@ -162,7 +161,7 @@ public final class LedgerCheck extends DescribedCheck {
 
   /** Reports a missing message as lost unless it was at risk; returns whether it did. */
   private static boolean addLost(
-      DeliveryAnomalies anomalies, SendOp send, Map<String, Long> atRiskBefore) {
+      AnomalyCollector anomalies, SendOp send, Map<String, Long> atRiskBefore) {
 
     if (send.endNanos() < timeFor(send, atRiskBefore)) {
       return false;

@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.JudgedCheck;
+import org.ordeal.checks.explanation.AnomalyCollector;
 import org.ordeal.checks.explanation.AnomalyJudge;
 import org.ordeal.checks.explanation.Risk;
 import org.ordeal.checks.explanation.RiskInterval;
@@ -51,10 +52,9 @@ public final class ReadAvailabilityCheck extends JudgedCheck {
 
   @Override
   public CheckResult check(History history, CheckBudget budget, AnomalyJudge judge) {
-    long start = System.nanoTime();
-    Pass pass = new Pass(judge);
+    Pass pass = new Pass(new AnomalyCollector(history), judge);
     history.all(Op.class).forEach(pass::take);
-    return pass.result(name(), truncation(history).orElse(null), start);
+    return pass.result(name(), truncation(history).orElse(null));
   }
 
   /** The brokers of one group and the reads of its queues. */
@@ -94,7 +94,7 @@ public final class ReadAvailabilityCheck extends JudgedCheck {
   }
 
   private static final class Pass {
-    private final DeliveryAnomalies anomalies = new DeliveryAnomalies();
+    private final AnomalyCollector anomalies;
     private final Map<String, Group> groups = new TreeMap<>();
     private final AnomalyJudge judge;
     private long lastNanos;
@@ -102,7 +102,8 @@ public final class ReadAvailabilityCheck extends JudgedCheck {
     private long readsWithoutMaster;
     private long nanosWithoutMaster;
 
-    Pass(AnomalyJudge judge) {
+    Pass(AnomalyCollector anomalies, AnomalyJudge judge) {
+      this.anomalies = anomalies;
       this.judge = judge;
     }
 
@@ -193,7 +194,7 @@ public final class ReadAvailabilityCheck extends JudgedCheck {
       }
     }
 
-    CheckResult result(String check, @Nullable String cut, long start) {
+    CheckResult result(String check, @Nullable String cut) {
       for (Group group : groups.values()) {
         if (group.masterlessNanos >= 0) {
           gaps(group, lastNanos);
@@ -216,7 +217,6 @@ public final class ReadAvailabilityCheck extends JudgedCheck {
           "In %.1f s without a master, %d reads were served by other replicas."
               .formatted(nanosWithoutMaster / 1e9, readsWithoutMaster),
           reads,
-          start,
           Map.of("reads-without-master", readsWithoutMaster));
     }
   }

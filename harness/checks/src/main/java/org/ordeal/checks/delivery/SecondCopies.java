@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.ordeal.checks.explanation.AnomalyCollector;
 import org.ordeal.checks.explanation.AnomalyJudge;
 import org.ordeal.checks.explanation.Disruption;
 import org.ordeal.checks.explanation.FaultTimeline;
@@ -35,7 +36,7 @@ final class SecondCopies {
   private SecondCopies() {}
 
   /** Reports each message of which the final read returned a second copy. */
-  static void report(History history, DeliveryAnomalies anomalies, AnomalyJudge judge) {
+  static void report(History history, AnomalyCollector anomalies, AnomalyJudge judge) {
     TimeSpans faults = FaultTimeline.of(history).during(Disruption.FAULT);
     Map<IndexedMessage, Copy> previous = new HashMap<>();
     Set<IndexedMessage> reported = new HashSet<>();

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Set;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.DescribedCheck;
+import org.ordeal.checks.explanation.AnomalyCollector;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.LogOperations;
@@ -28,8 +29,7 @@ public final class TagCheck extends DescribedCheck {
 
   @Override
   protected CheckResult judge(History history, CheckBudget budget) {
-    long start = System.nanoTime();
-    DeliveryAnomalies anomalies = new DeliveryAnomalies();
+    AnomalyCollector anomalies = new AnomalyCollector(history);
     Set<IndexedMessage> skipped = new HashSet<>();
     for (Sighting seen : history.ok(ScanOp.class).flatMap(ScanOp::skippedByTag).toList()) {
       IndexedMessage message = seen.message();
@@ -47,6 +47,6 @@ public final class TagCheck extends DescribedCheck {
       }
     }
     return anomalies.result(
-        name(), null, "No acknowledged message was skipped.", skipped.size(), start, Map.of());
+        name(), null, "No acknowledged message was skipped.", skipped.size(), Map.of());
   }
 }

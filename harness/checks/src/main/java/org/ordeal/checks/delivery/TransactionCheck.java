@@ -9,6 +9,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.JudgedCheck;
+import org.ordeal.checks.explanation.AnomalyCollector;
 import org.ordeal.checks.explanation.AnomalyJudge;
 import org.ordeal.checks.explanation.Risk;
 import org.ordeal.history.AnomalyKind;
@@ -65,7 +66,7 @@ public final class TransactionCheck extends JudgedCheck {
   @Override
   public CheckResult check(History all, CheckBudget budget, AnomalyJudge judge) {
     History history = all.topics(MessageType.TRANSACTION);
-    DeliveryAnomalies anomalies = new DeliveryAnomalies();
+    AnomalyCollector anomalies = new AnomalyCollector(history);
     DeliveryHistory queues = new DeliveryHistory(history, budget, anomalies, position -> {});
     queues.addMisdelivered(
         (topic, queue) -> (queue + "-").startsWith(topic + "-") || !QUEUE.matcher(queue).matches());
@@ -107,7 +108,7 @@ public final class TransactionCheck extends JudgedCheck {
         .orElse(null);
   }
 
-  private static void seen(History history, Sighting seen, DeliveryAnomalies anomalies) {
+  private static void seen(History history, Sighting seen, AnomalyCollector anomalies) {
     IndexedMessage message = seen.message();
     Operation rollback = told(message, ROLLBACK, seen.completedAt());
     if (rollback == null

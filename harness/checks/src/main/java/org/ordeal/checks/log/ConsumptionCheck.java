@@ -4,11 +4,11 @@ import java.util.Map;
 import java.util.Optional;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.JudgedCheck;
+import org.ordeal.checks.explanation.AnomalyCollector;
 import org.ordeal.checks.explanation.AnomalyJudge;
 import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
-import org.ordeal.history.Verdict;
 import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.history.typed.History;
 import org.ordeal.history.typed.Op;
@@ -48,7 +48,7 @@ public final class ConsumptionCheck extends JudgedCheck {
   @Override
   public CheckResult check(History history, CheckBudget budget, AnomalyJudge judge) {
     long start = System.nanoTime();
-    LogAnomalies findings = new LogAnomalies(history);
+    AnomalyCollector findings = new AnomalyCollector(history);
     GroupOffsets offsets = new GroupOffsets(findings, FaultTimeline.of(history), judge);
     Optional<String> undecided =
         budget
@@ -62,38 +62,21 @@ public final class ConsumptionCheck extends JudgedCheck {
     history.ok(PollOp.class).forEach(poll -> polled(findings, poll));
     long polls = history.ok(PollOp.class).count();
     long answers = history.ok(CommittedOp.class).count();
-    boolean amiss = !findings.counts().isEmpty();
-    boolean decided =
-        undecided.isEmpty()
-            && history.ok(PollOp.class).anyMatch(poll -> !poll.sightings().isEmpty());
-    Verdict verdict = amiss ? Verdict.FAIL : decided ? Verdict.PASS : Verdict.UNKNOWN;
-    String reason =
-        switch (verdict) {
-          case FAIL ->
-              "Among %d polls and %d committed offsets: %s."
-                  .formatted(polls, answers, findings.counts());
-          case UNKNOWN ->
-              undecided.orElse(
-                  "Nothing was consumed, so nothing was tested: %d polls returned no message."
-                      .formatted(polls));
-          case PASS ->
-              "%d polls returned every offset in order; %d committed offsets were ones that the group committed."
-                  .formatted(polls, answers);
-        };
-    return new CheckResult(
+    if (findings.none() && history.ok(PollOp.class).allMatch(poll -> poll.sightings().isEmpty())) {
+      undecided =
+          undecided.or(
+              () ->
+                  Optional.of(
+                      "Nothing was consumed, so nothing was tested: %d polls returned no message."
+                          .formatted(polls)));
+    }
+    return findings.result(
         name(),
-        verdict,
-        reason,
-        polls + answers,
-        (System.nanoTime() - start) / 1e9,
-        findings.counts(),
-        findings.anomalies(),
-        Map.of(),
-        findings.explanations(FaultTimeline.of(history)),
-        findings.occurrences(),
         undecided.orElse(null),
-        Map.of(),
-        findings.endings);
+        "%d polls returned every offset in order; %d committed offsets were ones that the group committed."
+            .formatted(polls, answers),
+        polls + answers,
+        Map.of());
   }
 
   private static void take(History history, int position, GroupOffsets offsets) {
@@ -109,7 +92,7 @@ public final class ConsumptionCheck extends JudgedCheck {
     }
   }
 
-  private static void polled(LogAnomalies findings, PollOp poll) {
+  private static void polled(AnomalyCollector findings, PollOp poll) {
     String key = LogPass.keyOf(poll);
     long expected = poll.from();
     for (Sighting seen : poll.sightings()) {

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.ordeal.checks.explanation.AnomalyCollector;
 import org.ordeal.checks.explanation.Disappearance;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.OperationType;
@@ -20,7 +21,7 @@ final class CopiesVerdict {
 
   private final LogPass pass;
   private final ValueRecords values;
-  private final LogAnomalies findings;
+  private final AnomalyCollector findings;
 
   CopiesVerdict(LogPass pass) {
     this.pass = pass;
@@ -119,7 +120,7 @@ final class CopiesVerdict {
         send.invokedAt(),
         send.completedAt());
     int toldAt = queue.told.position(pass.after(send));
-    findings.explain(
+    findings.explainAt(
         AnomalyKind.NONMONOTONIC_OFFSET,
         pass.faults.explain(
             AnomalyKind.NONMONOTONIC_OFFSET,
@@ -147,7 +148,7 @@ final class CopiesVerdict {
         other.completedAt());
     SendOp first = one.completedAt() < other.completedAt() ? one : other;
     SendOp second = one.completedAt() < other.completedAt() ? other : one;
-    findings.explain(
+    findings.explainAt(
         AnomalyKind.INCONSISTENT_OFFSET,
         pass.faults.explain(
             AnomalyKind.INCONSISTENT_OFFSET,

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.ordeal.checks.explanation.AnomalyCollector;
 import org.ordeal.checks.explanation.AnomalyJudge;
 import org.ordeal.checks.explanation.Disappearance;
 import org.ordeal.checks.explanation.Disruption;
@@ -68,7 +69,7 @@ final class GroupOffsets {
     }
   }
 
-  private final LogAnomalies findings;
+  private final AnomalyCollector findings;
   private final Map<String, Committed> queues = new HashMap<>();
   private final FaultTimeline faults;
   private final AnomalyJudge judge;
@@ -77,7 +78,7 @@ final class GroupOffsets {
   /** Queues whose offset a fault took when it may have been in a broker's memory only. */
   private final Set<String> goneEarly = new HashSet<>();
 
-  GroupOffsets(LogAnomalies findings, FaultTimeline faults, AnomalyJudge judge) {
+  GroupOffsets(AnomalyCollector findings, FaultTimeline faults, AnomalyJudge judge) {
     this.faults = faults;
     this.judge = judge;
     this.findings = findings;
@@ -201,11 +202,11 @@ final class GroupOffsets {
         told.invokedAt(),
         position);
     undone.forEach(commit -> end(commit, Ending.broken(kind)));
-    findings.explain(
+    findings.explainAt(
         kind, explaining, undone.stream().mapToLong(c -> c.completion().index()).toArray());
   }
 
   private void end(CommitOp commit, Ending ending) {
-    findings.endings.end(commit.completion().index(), ending);
+    findings.endings().end(commit.completion().index(), ending);
   }
 }

@@ -8,6 +8,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.DescribedCheck;
+import org.ordeal.checks.explanation.AnomalyCollector;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.MessageCounts;
 import org.ordeal.history.Verdict;
@@ -19,7 +20,7 @@ record LogAnalysis(String check, boolean drainRequired) {
   CheckResult run(History history, CheckBudget budget) {
     long start = System.nanoTime();
     LogPass pass = new LogPass(history);
-    LogAnomalies findings = pass.findings;
+    AnomalyCollector findings = pass.findings;
     String spent = budget.replay(history, start, pass::bytes, pass::take).orElse(null);
     Optional<String> truncated = DescribedCheck.truncation(history);
     if (spent != null) {
@@ -38,20 +39,9 @@ record LogAnalysis(String check, boolean drainRequired) {
     }
     String reason =
         reason(pass, verdict, coverage, undrained) + truncated.map(text -> " " + text).orElse("");
-    return new CheckResult(
-        check,
-        verdict,
-        reason,
-        pass.judged(),
-        seconds(start),
-        findings.counts(),
-        findings.anomalies(),
-        details(pass, judge),
-        findings.explanations(pass.faults),
-        findings.occurrences(),
-        verdict == Verdict.FAIL ? doubt(pass, undrained, coverage, whole, budget) : null,
-        Map.of(),
-        findings.endings);
+    return findings
+        .resultWith(check, verdict, reason, pass.judged(), details(pass, judge))
+        .inDoubt(verdict == Verdict.FAIL ? doubt(pass, undrained, coverage, whole, budget) : null);
   }
 
   /** Returns why there may be more anomalies than were found; null where everything was judged. */
@@ -89,7 +79,7 @@ record LogAnalysis(String check, boolean drainRequired) {
   }
 
   private static Verdict verdict(LogPass pass, List<QueueLog> undrained) {
-    if (!pass.findings.failures().isEmpty()) {
+    if (!pass.findings.none()) {
       return Verdict.FAIL;
     }
     boolean tested = pass.findings.count("acknowledged") > 0;
@@ -108,7 +98,7 @@ record LogAnalysis(String check, boolean drainRequired) {
 
   private static String reason(
       LogPass pass, Verdict verdict, DrainCoverage coverage, List<QueueLog> undrained) {
-    LogAnomalies findings = pass.findings;
+    AnomalyCollector findings = pass.findings;
     long expired = findings.count(MessageClass.EXPIRED.count());
     return switch (verdict) {
       case FAIL ->
@@ -162,8 +152,8 @@ record LogAnalysis(String check, boolean drainRequired) {
     if (!judge.undecided().isEmpty()) {
       details.put("undecided", judge.undecided());
     }
-    if (!pass.findings.consequences().isEmpty()) {
-      details.put("consequences", pass.findings.consequences());
+    if (!pass.consequences.counts.isEmpty()) {
+      details.put("consequences", pass.consequences.counts);
     }
     return details;
   }

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.checks.explanation.AnomalyCollector;
 import org.ordeal.checks.explanation.Disappearance;
 import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.checks.explanation.Suspects;
@@ -38,7 +39,7 @@ final class LogPass {
 
   final History history;
   final ValueRecords values;
-  final LogAnomalies findings;
+  final AnomalyCollector findings;
   final FaultTimeline faults;
   final Expiry expiry = new Expiry();
 
@@ -62,7 +63,7 @@ final class LogPass {
   LogPass(History history) {
     this.history = history;
     this.faults = FaultTimeline.of(history);
-    this.findings = new LogAnomalies(history);
+    this.findings = new AnomalyCollector(history);
     this.values = new ValueRecords(List.copyOf(history.messages()));
     this.places = new OffsetAssignments(values, findings, consequences, faults, queueList);
     this.drains = new DrainReader(values, places);

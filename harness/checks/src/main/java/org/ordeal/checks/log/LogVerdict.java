@@ -2,6 +2,7 @@ package org.ordeal.checks.log;
 
 import java.util.List;
 import java.util.Map;
+import org.ordeal.checks.explanation.AnomalyCollector;
 import org.ordeal.checks.explanation.Disappearance;
 import org.ordeal.checks.explanation.Suspects;
 import org.ordeal.history.AnomalyKind;
@@ -14,7 +15,7 @@ final class LogVerdict {
 
   private final LogPass pass;
   private final ValueRecords values;
-  private final LogAnomalies findings;
+  private final AnomalyCollector findings;
   private final DrainCoverage coverage;
   private final MessageAccounts accounts;
   private final ReplicaComparison replicas;

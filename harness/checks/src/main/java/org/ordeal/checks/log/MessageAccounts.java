@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.checks.explanation.AnomalyCollector;
 import org.ordeal.checks.explanation.Disappearance;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Endings.Ending;
@@ -27,7 +28,7 @@ final class MessageAccounts {
 
   private final LogPass pass;
   private final ValueRecords values;
-  private final LogAnomalies findings;
+  private final AnomalyCollector findings;
   private final DrainCoverage coverage;
   private final Map<MessageClass, Long> sizes = new EnumMap<>(MessageClass.class);
   private final @Nullable MessageClass[] classes;
@@ -111,19 +112,21 @@ final class MessageAccounts {
   }
 
   private void account(MessageClass found, QueueLog queue, int acknowledgedAt) {
-    findings.endings.end(
-        pass.index(acknowledgedAt),
-        switch (found) {
-          case SERVED -> Ending.MET;
-          case PARTLY_SERVED ->
-              coverage.decided(queue)
-                  ? Ending.broken(AnomalyKind.DIVERGENCE, found.count())
-                  : Ending.untested(found.count());
-          case EXPIRED -> Ending.of(State.EXPIRED, "older than the retention time");
-          case UNREADABLE -> Ending.broken(AnomalyKind.UNREADABLE);
-          case LOST -> Ending.broken(AnomalyKind.LOST);
-          case UNDECIDED -> Ending.untested(coverage.reason(queue));
-        });
+    findings
+        .endings()
+        .end(
+            pass.index(acknowledgedAt),
+            switch (found) {
+              case SERVED -> Ending.MET;
+              case PARTLY_SERVED ->
+                  coverage.decided(queue)
+                      ? Ending.broken(AnomalyKind.DIVERGENCE, found.count())
+                      : Ending.untested(found.count());
+              case EXPIRED -> Ending.of(State.EXPIRED, "older than the retention time");
+              case UNREADABLE -> Ending.broken(AnomalyKind.UNREADABLE);
+              case LOST -> Ending.broken(AnomalyKind.LOST);
+              case UNDECIDED -> Ending.untested(coverage.reason(queue));
+            });
     acknowledged++;
     sizes.merge(found, 1L, Long::sum);
     if (found == MessageClass.UNDECIDED) {
@@ -200,7 +203,7 @@ final class MessageAccounts {
       }
       if (found == MessageClass.LOST && values.seen(value)) {
         if (counts) {
-          findings.consequence(AnomalyKind.CONSUMED_THEN_LOST);
+          pass.consequences.count(AnomalyKind.CONSUMED_THEN_LOST);
         } else {
           consumedThenLost(value);
         }
@@ -235,7 +238,7 @@ final class MessageAccounts {
         values.endedAt[value],
         values.seenAt[value]);
     if (found == MessageClass.LOST) {
-      findings.explain(
+      findings.explainAt(
           AnomalyKind.LOST,
           pass.explainGone(AnomalyKind.LOST, value),
           pass.index(values.endedAt[value]));
@@ -252,7 +255,7 @@ final class MessageAccounts {
                 .formatted(values.value(value), values.seenOffset[value]),
         values.sentAt[value],
         values.seenAt[value]);
-    findings.explain(
+    findings.explainAt(
         AnomalyKind.CONSUMED_THEN_LOST, pass.explainGone(AnomalyKind.CONSUMED_THEN_LOST, value));
   }
 
@@ -295,7 +298,7 @@ final class MessageAccounts {
                 .formatted(values.value(value), send.offset()),
         send.invokedAt(),
         send.completedAt());
-    findings.explain(
+    findings.explainAt(
         kind,
         pass.faults.explain(
             kind,

@@ -2,6 +2,7 @@ package org.ordeal.checks.log;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.checks.explanation.AnomalyCollector;
 import org.ordeal.checks.explanation.Disappearance;
 import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.checks.explanation.Suspects;
@@ -18,7 +19,7 @@ import org.ordeal.history.anomaly.AnomalyDetails;
  */
 record OffsetAssignments(
     ValueRecords values,
-    LogAnomalies findings,
+    AnomalyCollector findings,
     PossibleConsequences consequences,
     FaultTimeline faults,
     List<QueueLog> queues) {

@@ -2,6 +2,8 @@ package org.ordeal.checks.log;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import org.ordeal.checks.explanation.Suspects;
@@ -45,6 +47,13 @@ final class PossibleConsequences {
 
   private final List<Candidate> candidates = new ArrayList<>();
 
+  /** Numbers of the anomalies that are only consequences of reported losses, by name. */
+  final Map<String, Long> counts = new TreeMap<>();
+
+  void count(AnomalyKind kind) {
+    counts.merge(kind.id(), 1L, Long::sum);
+  }
+
   void add(Candidate candidate) {
     candidates.add(candidate);
   }
@@ -77,7 +86,7 @@ final class PossibleConsequences {
     for (Candidate candidate : candidates) {
       int gone = gone(candidate, values);
       if (gone != OffsetTable.NOTHING && excusedWith(candidate, gone, pass)) {
-        pass.findings.consequence(candidate.kind);
+        count(candidate.kind);
       } else {
         pass.findings.add(
             candidate.kind,
@@ -86,7 +95,7 @@ final class PossibleConsequences {
             candidate.summary,
             candidate.witnesses.stream().mapToInt(Integer::intValue).toArray());
         if (candidate.message == OffsetTable.NOTHING || !served.test(candidate.message)) {
-          pass.findings.explain(candidate.kind, candidate.faults);
+          pass.findings.explainAt(candidate.kind, candidate.faults);
         }
       }
     }

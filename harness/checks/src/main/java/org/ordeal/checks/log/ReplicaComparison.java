@@ -1,6 +1,7 @@
 package org.ordeal.checks.log;
 
 import java.util.List;
+import org.ordeal.checks.explanation.AnomalyCollector;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.history.anomaly.AnomalyDetails.ObservedState;
@@ -17,7 +18,7 @@ final class ReplicaComparison {
 
   private final ValueRecords values;
   private final Expiry expiry;
-  private final LogAnomalies findings;
+  private final AnomalyCollector findings;
   private final long deadlineNanos;
   private boolean outOfTime;
 
@@ -28,7 +29,7 @@ final class ReplicaComparison {
    * @param deadlineNanos by {@link System#nanoTime}: a hostile history can have a message at an
    *     offset that no walk reaches
    */
-  ReplicaComparison(LogPass pass, LogAnomalies findings, long deadlineNanos) {
+  ReplicaComparison(LogPass pass, AnomalyCollector findings, long deadlineNanos) {
     this.values = pass.values;
     this.expiry = pass.expiry;
     this.findings = findings;

@@ -1,12 +1,11 @@
 package org.ordeal.checks.log;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
+import org.ordeal.checks.explanation.AnomalyCollector;
 import org.ordeal.checks.explanation.FaultTimeline;
-import org.ordeal.history.Anomaly;
 import org.ordeal.history.typed.History;
 import org.ordeal.history.typed.IndexedMessage;
 
@@ -20,13 +19,10 @@ public final class ReplicaDrains {
 
   private final LogPass pass;
 
-  /** Apart from those of the pass: a message that is delivered twice is no difference. */
-  private final LogAnomalies differences;
-
   /** Reads the final read of a history. */
   public ReplicaDrains(History history) {
     pass = new LogPass(history);
-    differences = new LogAnomalies(history);
+
     history
         .positions()
         .forEach(
@@ -98,19 +94,9 @@ public final class ReplicaDrains {
    *
    * @return whether the time sufficed
    */
-  public boolean compare(long deadlineNanos) {
+  public boolean compare(long deadlineNanos, AnomalyCollector differences) {
     ReplicaComparison comparison = new ReplicaComparison(pass, differences, deadlineNanos);
     pass.queueList.forEach(comparison::compare);
     return !comparison.outOfTime();
-  }
-
-  /** Returns how often each difference was found, by name of the anomaly. */
-  public Map<String, Long> differences() {
-    return differences.failures();
-  }
-
-  /** Returns the differences with their witnesses. */
-  public List<Anomaly> anomalies() {
-    return differences.anomalies();
   }
 }

@@ -84,6 +84,6 @@ final class Truncations {
                 .formatted(run.from, run.to, run.length, where),
         queue.told.position(run.from),
         queue.told.position(run.to));
-    pass.findings.explain(AnomalyKind.TRUNCATED, run.explaining);
+    pass.findings.explainAt(AnomalyKind.TRUNCATED, run.explaining);
   }
 }

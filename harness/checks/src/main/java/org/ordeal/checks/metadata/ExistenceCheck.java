@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.DescribedCheck;
-import org.ordeal.checks.delivery.DeliveryAnomalies;
+import org.ordeal.checks.explanation.AnomalyCollector;
 import org.ordeal.checks.explanation.Disappearance;
 import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.history.AnomalyKind;
@@ -48,8 +48,7 @@ public final class ExistenceCheck extends DescribedCheck {
 
   @Override
   protected CheckResult judge(History history, CheckBudget budget) {
-    long start = System.nanoTime();
-    DeliveryAnomalies anomalies = new DeliveryAnomalies();
+    AnomalyCollector anomalies = new AnomalyCollector(history);
     FaultTimeline faults = FaultTimeline.of(history);
     Map<String, Integer> deletedAt = new HashMap<>();
     history
@@ -107,9 +106,7 @@ public final class ExistenceCheck extends DescribedCheck {
         "%d topics and groups were created; %d listings named those that existed."
             .formatted(created, listings),
         created + listings,
-        start,
-        Map.of("created", created, "listings", listings),
-        faults);
+        Map.of("created", created, "listings", listings));
   }
 
   /** Describes how the names of a later listing contradict a change; null if they do not. */
@@ -128,7 +125,7 @@ public final class ExistenceCheck extends DescribedCheck {
 
   /** Reports a change that still showed in the listing invoked at {@code listedAt}, if any. */
   private static void report(
-      DeliveryAnomalies anomalies,
+      AnomalyCollector anomalies,
       FaultTimeline faults,
       NameChangeOp change,
       ListNamesOp listing,

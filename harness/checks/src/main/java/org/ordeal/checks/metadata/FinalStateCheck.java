@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-import org.ordeal.checks.delivery.DeliveryAnomalies;
+import org.ordeal.checks.explanation.AnomalyCollector;
 import org.ordeal.checks.explanation.AnomalyJudge;
 import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.checks.explanation.Risk;
@@ -51,10 +51,9 @@ public final class FinalStateCheck {
 
   private record QueueReplica(String node, String queue) {}
 
-  private final long startNanos = System.nanoTime();
   private final History history;
   private final AnomalyJudge judge;
-  private final DeliveryAnomalies anomalies = new DeliveryAnomalies();
+  private final AnomalyCollector anomalies;
   private final Map<String, Long> counts = new TreeMap<>();
   private final Map<String, String> unrouted = new TreeMap<>();
 
@@ -81,6 +80,7 @@ public final class FinalStateCheck {
   /** Checks a history. */
   public FinalStateCheck(History history, AnomalyJudge judge) {
     this.history = history;
+    this.anomalies = new AnomalyCollector(history);
     this.judge = judge;
     testsIdleState = !judge.wouldWaive(Risk.IDLE_STATE.during(0, Long.MAX_VALUE));
     for (NemesisOp op : history.events()) {
@@ -293,7 +293,7 @@ public final class FinalStateCheck {
                 count(LogOperations.LOOKUP),
                 count("read-again"),
                 idleSentence());
-    return Optional.of(anomalies.result("inspection", open, passed, operations, startNanos, counts))
+    return Optional.of(anomalies.result("inspection", open, passed, operations, counts))
         .filter(any -> operations > 0 || open != null || !anomalies.none());
   }
 

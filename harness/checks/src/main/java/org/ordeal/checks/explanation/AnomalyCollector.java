@@ -1,0 +1,231 @@
+package org.ordeal.checks.explanation;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.history.Anomaly;
+import org.ordeal.history.AnomalyKind;
+import org.ordeal.history.CheckResult;
+import org.ordeal.history.Endings;
+import org.ordeal.history.Endings.Ending;
+import org.ordeal.history.Operation;
+import org.ordeal.history.Verdict;
+import org.ordeal.history.anomaly.AnomalyDetails;
+import org.ordeal.history.typed.History;
+import org.ordeal.history.typed.Op;
+import org.ordeal.history.typed.Sighting;
+
+/**
+ * Collects the anomalies of one check: counts all of them, and keeps the first of each kind with
+ * their witnesses. Not thread-safe.
+ */
+public final class AnomalyCollector {
+
+  /** Number of anomalies of one kind that are kept with witnesses. */
+  public static final int KEPT = 10;
+
+  private final Map<String, Long> counts = new TreeMap<>();
+  private final Map<AnomalyKind, List<Anomaly>> kept = new LinkedHashMap<>();
+  private final Explanations explanations = new Explanations();
+  private final OccurrenceTimes times = new OccurrenceTimes();
+  private final Endings endings = new Endings();
+  private final long startNanos = System.nanoTime();
+  private final History history;
+
+  /** Creates it when the check of a history begins; the result has the time since then. */
+  public AnomalyCollector(History history) {
+    this.history = history;
+  }
+
+  /** Returns the obligations that the check has ended, to which the caller may add. */
+  public Endings endings() {
+    return endings;
+  }
+
+  /** Ends the obligation of an acknowledgement; nothing happens for null. */
+  public void end(@Nullable Operation acknowledgement, Ending ending) {
+    if (acknowledgement != null) {
+      endings.end(acknowledgement.index(), ending);
+    }
+  }
+
+  /** Returns why the obligations that were ended prove nothing. */
+  public Optional<String> untested() {
+    return endings.doubt();
+  }
+
+  /**
+   * Notes an anomaly.
+   *
+   * @param witnesses the operations that show it; null ones are left out
+   */
+  public void add(
+      AnomalyKind kind,
+      @Nullable String key,
+      String summary,
+      AnomalyDetails details,
+      @Nullable Operation... witnesses) {
+    List<Operation> given = Arrays.stream(witnesses).filter(Objects::nonNull).toList();
+    given.stream()
+        .max(Comparator.comparingLong(Operation::time))
+        .ifPresent(shown -> times.add(kind, shown));
+    if (countAndKeep(kind)) {
+      keep(
+          new Anomaly(
+              kind,
+              key,
+              summary,
+              given.stream().sorted(Comparator.comparingLong(Operation::index)).toList(),
+              details));
+    }
+  }
+
+  /**
+   * Notes an anomaly of which there may be millions.
+   *
+   * @param summary called only for anomalies that are kept
+   * @param positions of its witnesses in the history; negative ones are left out
+   */
+  public void add(
+      AnomalyKind kind,
+      String key,
+      AnomalyDetails details,
+      Supplier<String> summary,
+      int... positions) {
+    int[] shown = Arrays.stream(positions).filter(at -> at >= 0).sorted().distinct().toArray();
+    if (shown.length > 0) {
+      times.add(kind, history.line(shown[shown.length - 1]));
+    }
+    if (countAndKeep(kind)) {
+      var witnesses = Arrays.stream(shown).mapToObj(at -> witness(at, details.offset())).toList();
+      keep(new Anomaly(kind, key, summary.get(), witnesses, details));
+    }
+  }
+
+  private boolean countAndKeep(AnomalyKind kind) {
+    counts.merge(kind.id(), 1L, Long::sum);
+    return kept.getOrDefault(kind, List.of()).size() < KEPT;
+  }
+
+  private void keep(Anomaly anomaly) {
+    kept.computeIfAbsent(anomaly.kind(), kind -> new ArrayList<>()).add(anomaly);
+  }
+
+  /** Cuts a read of hundreds of messages down to the one at an offset. */
+  private Operation witness(int position, @Nullable Long offset) {
+    Op op = history.op(position);
+    return position != op.completedAt() || op.sightings().size() <= 2 || offset == null
+        ? history.line(position)
+        : op.completion()
+            .withValue(
+                op.sightings().stream()
+                    .filter(seen -> seen.offset() == offset)
+                    .map(Sighting::pair)
+                    .toList());
+  }
+
+  /**
+   * Notes the faults that explain the anomaly just added.
+   *
+   * @param faults of {@link FaultTimeline#explain}; an empty set explains nothing
+   * @param broken the acknowledgement whose obligation it breaks, if any
+   */
+  public void explain(AnomalyKind kind, Suspects faults, @Nullable Operation... broken) {
+    Arrays.stream(broken).forEach(acknowledgement -> end(acknowledgement, Ending.broken(kind)));
+    explanations.add(
+        kind,
+        faults,
+        Arrays.stream(broken).filter(Objects::nonNull).mapToLong(Operation::index).toArray());
+  }
+
+  /**
+   * As {@link #explain}, for acknowledgements given by index, whose obligations the caller ends.
+   */
+  public void explainAt(AnomalyKind kind, Suspects faults, long... acknowledgements) {
+    explanations.add(kind, faults, acknowledgements);
+  }
+
+  /** Returns whether nothing was found that fails the check. */
+  public boolean none() {
+    return failures().isEmpty();
+  }
+
+  /** Returns the counts of anomalies by name, without those that clients caused. */
+  public Map<String, Long> failures() {
+    Map<String, Long> failures = new TreeMap<>();
+    kept.keySet().forEach(kind -> failures.put(kind.id(), count(kind.id())));
+    failures.remove(AnomalyKind.DUPLICATE_BY_CLIENT.id());
+    return failures;
+  }
+
+  /** Counts something that is no anomaly. */
+  public void count(String name, long times) {
+    if (times > 0) {
+      counts.merge(name, times, Long::sum);
+    }
+  }
+
+  public long count(String name) {
+    return counts.getOrDefault(name, 0L);
+  }
+
+  /** Counts by name. */
+  public Map<String, Long> counts() {
+    return Map.copyOf(counts);
+  }
+
+  /**
+   * The result: a failure where anything was met, unknown where there is a doubt, else a pass.
+   *
+   * @param doubt why the history proves nothing, or null
+   * @param passed the reason of a pass
+   * @param extra further counts, of things that are no anomalies
+   */
+  public CheckResult result(
+      String check,
+      @Nullable String doubt,
+      String passed,
+      long operations,
+      Map<String, Long> extra) {
+    extra.forEach(counts::putIfAbsent);
+    Verdict verdict = !none() ? Verdict.FAIL : doubt != null ? Verdict.UNKNOWN : Verdict.PASS;
+    String reason =
+        switch (verdict) {
+          case FAIL -> examples().get(0).summary() + " In all: " + failures() + ".";
+          case UNKNOWN -> String.valueOf(doubt);
+          case PASS -> passed;
+        };
+    return resultWith(check, verdict, reason, operations, Map.of()).inDoubt(doubt);
+  }
+
+  /** Returns the result of a check that decides its verdict itself; see {@link CheckResult}. */
+  public CheckResult resultWith(
+      String check, Verdict verdict, String reason, long operations, Map<String, Object> details) {
+    return new CheckResult(
+        check,
+        verdict,
+        reason,
+        operations,
+        (System.nanoTime() - startNanos) / 1e9,
+        counts,
+        examples(),
+        details,
+        explanations.list(FaultTimeline.of(history), endings),
+        times.list(),
+        null,
+        Map.of(),
+        endings);
+  }
+
+  private List<Anomaly> examples() {
+    return kept.values().stream().flatMap(List::stream).toList();
+  }
+}
