@@ -23,7 +23,7 @@ public final class BrokerMain {
       usage: mqbroker [-c FILE] [-n HOST:PORT;HOST:PORT] [-p]
         -c, --configFile FILE    RocketMQ's property file of this broker
         -n, --namesrvAddr ADDRS  NameServers, in place of the file's namesrvAddr
-        -p, --printConfigItem    print the settings in force and stop
+        -p, --printConfigItem    print the effective settings and stop
         -h, --help               print this and stop
       Example: mqbroker -c conf/broker-n0.conf\
       """;

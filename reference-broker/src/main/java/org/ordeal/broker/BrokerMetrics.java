@@ -60,7 +60,7 @@ final class BrokerMetrics {
     page.gauge("ordeal_disk_used_ratio", "Of the commit log's disk.", status.diskUsedRatio());
     page.gauge(
         "ordeal_live_followers",
-        "Members that have answered the leader within an election time-out.",
+        "Members that have answered the leader within an election timeout.",
         status.liveFollowers().size());
     page.remoting(broker.remoting());
   }

@@ -21,7 +21,7 @@
  * <table>
  * <caption>Answers to 10, 310, 320, 36 and 37, and to changes of topics, groups and offsets</caption>
  * <tr><th>code</th><th>remark begins</th><th>meaning</th></tr>
- * <tr><td>0 SUCCESS</td><td></td><td>stored as the flush mode promises</td></tr>
+ * <tr><td>0 SUCCESS</td><td></td><td>stored as the flush mode guarantees</td></tr>
  * <tr><td>1 SYSTEM_ERROR</td><td>{@code [OUTCOME_UNKNOWN]}</td><td>may be stored, now or later, or
  * never: leadership was lost, or the node failed, with the entry in flight</td></tr>
  * <tr><td>2 SYSTEM_BUSY</td><td>{@code [NOT_STORED]}</td><td>certainly not stored: too much is in

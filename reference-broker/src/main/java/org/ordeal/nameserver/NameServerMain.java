@@ -19,7 +19,7 @@ public final class NameServerMain {
       """
       usage: mqnamesrv [-c FILE] [-p]
         -c, --configFile FILE    RocketMQ's property file of this NameServer
-        -p, --printConfigItem    print the settings in force and stop
+        -p, --printConfigItem    print the effective settings and stop
         -h, --help               print this and stop
       Example: mqnamesrv -c conf/namesrv-n0.conf\
       """;

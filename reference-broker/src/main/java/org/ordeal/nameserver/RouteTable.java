@@ -175,7 +175,7 @@ final class RouteTable {
   }
 
   /**
-   * Notes that a broker lives; its registration now belongs to the connection on which it was
+   * Notes that a broker is alive; its registration now belongs to the connection on which it was
    * heard.
    *
    * @return the version of its topics known here, null when it has to register first
@@ -199,7 +199,7 @@ final class RouteTable {
   /**
    * Ends a registration at its broker's wish.
    *
-   * @return false when the registration in force came later over another connection: nothing is
+   * @return false when the effective registration came later over another connection: nothing is
    *     done then
    */
   synchronized boolean unregister(

@@ -29,8 +29,4 @@ final class FrameBudget {
   void giveBack(int bytes) {
     taken.addAndGet(-bytes);
   }
-
-  long taken() {
-    return taken.get();
-  }
 }

@@ -127,7 +127,7 @@ final class FrameDecoder extends ByteToMessageDecoder {
                   () -> {
                     ctx.fireExceptionCaught(
                         new CorruptFrameException(
-                            "A frame was not whole after " + limits.frameTime() + "."));
+                            "A frame was incomplete after " + limits.frameTime() + "."));
                   },
                   limits.frameTime().toMillis(),
                   TimeUnit.MILLISECONDS);

@@ -10,7 +10,7 @@ import java.time.Duration;
  * @param maxConnections connections that a server holds; one more is closed at once
  * @param partialFrameBytes sum over all connections of the lengths of large frames that are being
  *     received; a connection that would exceed it is not read until others have finished
- * @param frameTime a frame that began to arrive must be whole after this
+ * @param frameTime a frame that began to arrive must be complete after this
  * @param idleTime a connection without a byte in either direction is closed after this
  * @param stallTime a peer that does not read what waits for it is closed after this
  * @param maxWaitingBytes bytes waiting for one peer, above which its requests are no longer read

@@ -34,11 +34,11 @@ import org.slf4j.LoggerFactory;
  * </pre>
  *
  * <p>To found, all others must have answered: so the first start of a group, and only that, needs
- * every member at the same time. That a founder of an earlier life cannot be taken for a new one:
- * it took part only after all others had written down its incarnation, so while one of them has its
- * store, that one answers with the old incarnation. A majority that has lost its disks gets no
- * leader and waits; what it had acknowledged may be on the others, and only an operator may decide
- * to give that up.
+ * every member at the same time. That a founder of an earlier incarnation cannot be taken for a new
+ * one: it took part only after all others had written down its incarnation, so while one of them
+ * has its store, that one answers with the old incarnation. A majority that has lost its disks gets
+ * no leader and waits; what it had acknowledged may be on the others, and only an operator may
+ * decide to give that up.
  *
  * <p>The idea that a vote belongs to a store and not to a name is that of Kafka's KIP-853
  * (directory ids); etcd refuses in the same way ("has already been bootstrapped"), though only

@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
  * The election that a new group begins with. One founder, always the same, stands for it soon:
  * there is no leader whose silence would have to be waited for, only the others' start. It asks for
  * pre-votes more often, no more, so that founders who elected another one are not disturbed (Raft
- * leaves the time-out to each server: Ongaro and Ousterhout 2014, section 5.2).
+ * leaves the timeout to each server: Ongaro and Ousterhout 2014, section 5.2).
  */
 final class FirstElection {
   private static final int TIMEOUT_MILLIS = 60;

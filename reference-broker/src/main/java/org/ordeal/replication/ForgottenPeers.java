@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
  * Has a leader replicate again to peers that JRaft has given up.
  *
  * <p>A leader that cannot reach a peer when it is elected notes it and tries again every half
- * election time-out ({@code ReplicatorGroupImpl.failureReplicators}). When it begins to hand
+ * election timeout ({@code ReplicatorGroupImpl.failureReplicators}). When it begins to hand
  * leadership over it drops these notes ({@code NodeImpl.onLeaderStop}), and where the successor
  * does not take over in time it goes on leading without them: from then on nobody sends anything to
  * such a peer, which knows no leader and lags behind until another leader is elected (JRaft 1.4.1).
@@ -54,7 +54,7 @@ final class ForgottenPeers {
         if (!peer.equals(node.getNodeId().getPeerId()) && !replicators.contains(peer)) {
           var reached = replicators.addReplicator(peer, ReplicatorType.Follower, false);
           LOG.info(
-              "Replicates to {} again after a hand-over that failed{}.",
+              "Replicates to {} again after a failed leadership transfer{}.",
               peer,
               reached ? "" : ", as soon as it can be reached");
         }

@@ -14,7 +14,7 @@ import org.ordeal.store.Disk;
  * This member's persistent incarnation id, and the first id seen of each peer; forced to the disk
  * before anybody is told.
  *
- * <p>A store that is empty cannot tell a first start from a lost disk. So each store draws an
+ * <p>A store that is empty cannot tell a first start from a lost disk. So each store generates an
  * incarnation when it is made, and each member remembers the first incarnation that it met of every
  * other. Whoever comes later under the same id with another incarnation has lost its store, and its
  * vote with it: see {@link Admission}.
@@ -59,7 +59,7 @@ final class Identity {
   }
 
   /**
-   * Reads the identity, or draws one. Call before anything else of the store is opened.
+   * Reads the identity, or generates one. Call before anything else of the store is opened.
    *
    * @throws IOException with a sentence, where the file is damaged or half of the store is missing
    */
@@ -213,9 +213,9 @@ final class Identity {
   }
 
   /**
-   * Draws another incarnation for a store that is about to be emptied, durably. What was met stays:
-   * if all members did this at once, none could take the others for founders, and their old logs
-   * would not be passed over in silence.
+   * Generates another incarnation for a store that is about to be emptied, durably. What was met
+   * stays: if all members did this at once, none could take the others for founders, and their old
+   * logs would not be passed over in silence.
    */
   synchronized void renew() throws IOException {
     incarnation = draw();

@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * batch is forced before the return, on either. A batch is whatever queued up while the last one
  * was forced: group commit.
  *
- * <p>A full disk is no failure: nothing was promised yet, so the append waits here for room,
+ * <p>A full disk is no failure: nothing was guaranteed yet, so the append waits here for room,
  * appends by clients are refused meanwhile ({@link #waitsForSpace}), and reads go on. Any other
  * error ends the node's part in the group: JRaft steps down and stays in its error state.
  */

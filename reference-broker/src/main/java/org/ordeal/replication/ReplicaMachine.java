@@ -40,7 +40,7 @@ final class ReplicaMachine extends StateMachineAdapter {
    * Creates a machine without entries.
    *
    * @param leadershipResumed called by the applying thread when this member goes on leading after a
-   *     hand-over that failed; must not wait
+   *     failed leadership transfer; must not wait
    */
   ReplicaMachine(
       ReplicaStore store, RoleBoard roles, Executor housekeeper, Runnable leadershipResumed) {

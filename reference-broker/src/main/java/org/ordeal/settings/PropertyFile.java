@@ -223,7 +223,7 @@ public final class PropertyFile {
     return unserved;
   }
 
-  /** Each key that was asked for, with the value in force. */
+  /** Each key that was asked for, with the effective value. */
   public Map<String, String> effective() {
     return Map.copyOf(effective);
   }

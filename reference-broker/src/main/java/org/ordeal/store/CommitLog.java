@@ -269,7 +269,7 @@ public final class CommitLog implements Closeable {
       if (!NoSpaceException.isNoSpace(e)) {
         throw fail(e);
       }
-      // A write that was refused for want of room has promised nothing: cut what it left, and let
+      // A write that was refused for want of room has guaranteed nothing: cut what it left, and let
       // it be tried again.
       cutFile(segment, segment.end());
       throw new NoSpaceException("The disk under " + directory + " is full.", e);
@@ -494,7 +494,7 @@ public final class CommitLog implements Closeable {
     while (segments.all().size() > 1
         && segments.second().base <= position
         && segments.second().firstIndex <= firstIndex) {
-      oldestIndexFile.delete(); // Else a crash would leave it as proof against a sound log.
+      oldestIndexFile.delete(); // Else a crash would leave it as proof against an intact log.
       segments.deleteOldest();
       deleted++;
     }

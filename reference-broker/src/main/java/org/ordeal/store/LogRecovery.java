@@ -110,7 +110,7 @@ final class LogRecovery {
     var scanner = new RecordScanner(segment, segment.end(), limit);
     for (var header = scanner.next(); header != null; header = scanner.next()) {
       if (header.index() != segment.lastIndex() + 1 || header.term() < segment.lastTerm()) {
-        break; // Intact, but of an earlier life of these blocks.
+        break; // Intact, but of an earlier use of these blocks.
       }
       segment.added(header, options.landmark().test(header.type()));
     }

@@ -29,8 +29,8 @@ final class RecordScanner {
   }
 
   /**
-   * The next record if it is whole, matches its checksum and says that it lies where it lies; else
-   * null.
+   * The next record if it is complete, matches its checksum and says that it lies where it lies;
+   * else null.
    */
   LogRecord.@Nullable Header next() throws IOException {
     var header = intactAt(position);

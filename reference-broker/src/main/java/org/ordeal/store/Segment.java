@@ -246,7 +246,7 @@ final class Segment {
   }
 
   /**
-   * Takes over a saved index where it is whole and the file is long enough for it.
+   * Takes over a saved index where it is complete and the file is long enough for it.
    *
    * @return the position up to which the index proves that the file was forced; {@link #base} where
    *     there is none

@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 /**
  * Time for all timers of a broker or NameServer. Tests use a clock that they advance.
  *
- * <p>Time-outs of Raft, of connections and of the disk stay on the system's clock: they wait for
+ * <p>Timeouts of Raft, of connections and of the disk stay on the system's clock: they wait for
  * real work. Thread-safe.
  */
 public interface ServerClock {

@@ -23,7 +23,7 @@ record AnomalyMoment(long nanos, String event) {
   private static final Set<AnomalyKind> LOSSES =
       Set.of(AnomalyKind.LOST, AnomalyKind.UNREADABLE, AnomalyKind.CONSUMED_THEN_LOST);
 
-  /** Returns the earliest moment; anomalies that broke a promise go before permitted ones. */
+  /** Returns the earliest moment; anomalies that violated a guarantee go before waived ones. */
   static Optional<AnomalyMoment> first(Results results) {
     List<Anomaly> all =
         results.checks().values().stream().flatMap(check -> check.anomalies().stream()).toList();

@@ -1,5 +1,6 @@
 package org.ordeal.reports;
 
+import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -46,7 +47,8 @@ public record ConformanceReport(
     /** It differs by choice, and exactly as recorded. */
     CHOSEN,
     /** It has differed, but in fewer tries than not. */
-    UNSTEADY,
+    @JsonAlias("UNSTEADY") // in stored results
+    FLAKY,
     /** It differs. */
     DIFFERENT,
     /** No answers of Apache RocketMQ are recorded for it. */
@@ -97,7 +99,7 @@ public record ConformanceReport(
 
     /**
      * Returns whether an earlier result of this case has every difference of this one, with the
-     * same values. An unsteady result does not cover a steady difference.
+     * same values. A flaky result does not cover a consistent difference.
      */
     public boolean differsAs(Case before) {
       Comparison old = before.comparison;
@@ -131,7 +133,7 @@ public record ConformanceReport(
     public boolean passed() {
       return switch (comparison.outcome()) {
         case SAME, CHOSEN -> true;
-        case UNSTEADY, DIFFERENT, UNRECORDED -> false;
+        case FLAKY, DIFFERENT, UNRECORDED -> false;
       };
     }
   }
@@ -209,9 +211,7 @@ public record ConformanceReport(
         .collect(Collectors.joining(" "));
   }
 
-  /**
-   * Returns a pass where no case has ever differed; unknown where one is unsteady or unrecorded.
-   */
+  /** Returns a pass where no case has ever differed; unknown where one is flaky or unrecorded. */
   @JsonProperty(access = JsonProperty.Access.READ_ONLY)
   public Verdict verdict() {
     if (!with(Outcome.DIFFERENT).isEmpty()) {
@@ -226,13 +226,13 @@ public record ConformanceReport(
   public String headline() {
     long same = with(Outcome.SAME).size();
     long chosen = with(Outcome.CHOSEN).size();
-    long unsteady = with(Outcome.UNSTEADY).size();
+    long flaky = with(Outcome.FLAKY).size();
     return "%s answers like Apache RocketMQ in %d of %d cases%s%s."
         .formatted(
             system,
             same,
             cases.size(),
             chosen == 0 ? "" : ", and differs by choice in %d".formatted(chosen),
-            unsteady == 0 ? "" : ", and is unsteady in %d".formatted(unsteady));
+            flaky == 0 ? "" : ", and is flaky in %d".formatted(flaky));
   }
 }

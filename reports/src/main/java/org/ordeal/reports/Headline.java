@@ -99,7 +99,7 @@ public record Headline(String what, String who) {
     return all;
   }
 
-  /** A permitted loss is the news of a run that passed. */
+  /** A waived loss is the news of a run that passed. */
   private static Headline ofPass(Results results) {
     MessageCounts messages = results.messages();
     long all = messages.acknowledged();
@@ -125,7 +125,7 @@ public record Headline(String what, String who) {
             new Headline(
                 all > 0 && messages.served() == all
                     ? "None of %s acknowledged messages was lost".formatted(Figures.count(all))
-                    : "No promise was broken",
+                    : "No guarantee was violated",
                 ""));
   }
 

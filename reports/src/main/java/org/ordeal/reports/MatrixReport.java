@@ -50,7 +50,7 @@ public record MatrixReport(
   }
 
   /**
-   * Fails where a promise was broken; is unknown where a cell is inconclusive or not shown, or
+   * Fails where a guarantee was violated; is unknown where a cell is inconclusive or not shown, or
    * nothing ran at all.
    */
   public Verdict verdict() {
@@ -80,14 +80,14 @@ public record MatrixReport(
     }
   }
 
-  /** Promise of a cell. */
+  /** Guarantee of a cell. */
   public enum Promise {
     /** An acknowledged message is never lost. */
     KEEPS("keeps every acknowledged message"),
     /** Acknowledged messages may be lost: the matrix must be able to show it. */
     MAY_LOSE("may lose messages"),
-    /** Nothing is promised, or the fault does not apply. */
-    NONE("no promise");
+    /** Nothing is guaranteed, or the fault does not apply. */
+    NONE("no guarantee");
 
     private final String words;
 
@@ -95,7 +95,7 @@ public record MatrixReport(
       this.words = words;
     }
 
-    /** Returns the promise in words. */
+    /** Returns the guarantee in words. */
     public String words() {
       return words;
     }
@@ -103,13 +103,13 @@ public record MatrixReport(
 
   /** Outcome of a cell. */
   public enum Outcome {
-    /** The promise held in every run. */
+    /** The guarantee held in every run. */
     HELD("nothing lost"),
-    /** A promise was broken. */
-    BROKEN("promise broken"),
-    /** A loss that is permitted was seen: the harness can see losses here. */
+    /** A guarantee was violated. */
+    BROKEN("guarantee violated"),
+    /** A loss that is waived was seen: the harness can see losses here. */
     LOSS_SHOWN("messages lost, as documented"),
-    /** A loss is permitted, but none was ever seen: the harness was too weak here. */
+    /** A loss is waived, but none was ever seen: the harness was too weak here. */
     NOT_SHOWN("no loss seen, none ruled out"),
     /** Runs were inconclusive, or planned and not carried out. */
     INCONCLUSIVE("inconclusive"),
@@ -141,7 +141,7 @@ public record MatrixReport(
   /**
    * One cell.
    *
-   * @param promise what is promised
+   * @param promise what is guaranteed
    * @param outcome what it came to
    * @param runs runs that were conclusive
    * @param inconclusive runs that proved nothing
@@ -177,7 +177,7 @@ public record MatrixReport(
 
     /**
      * Returns its colour. A cell in which messages were lost is never green: whoever chooses a
-     * configuration must see that they are gone, also where that is permitted.
+     * configuration must see that they are gone, also where that is waived.
      */
     public String tone() {
       return switch (outcome) {

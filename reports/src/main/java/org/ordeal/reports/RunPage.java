@@ -22,7 +22,7 @@ import org.ordeal.history.Verdict;
 import org.ordeal.reports.html.Figures;
 import org.ordeal.reports.timeline.HistorySummary;
 
-/** What the template of a run's report needs beside the run's documents. */
+/** The data that the template of a run's report needs beside the run's documents. */
 record RunPage(RunFiles run, HistorySummary history) {
 
   private static final int MOST_REASON = 360;
@@ -65,7 +65,7 @@ record RunPage(RunFiles run, HistorySummary history) {
     return FILES.stream().filter(name -> Files.exists(run.directory().resolve(name))).toList();
   }
 
-  /** Returns the colour of the header; a permitted loss is not green. */
+  /** Returns the colour of the header; a waived loss is not green. */
   public String tone() {
     Verdict verdict = run.results().verdict();
     return verdict == Verdict.PASS && !headlines().getFirst().who().isEmpty()
@@ -117,7 +117,9 @@ record RunPage(RunFiles run, HistorySummary history) {
     }
   }
 
-  /** Returns the examples of anomalies: first those that broke a promise, and the worst first. */
+  /**
+   * Returns the examples of anomalies: first those that violated a guarantee, and the worst first.
+   */
   public List<AnomalyStory> stories() {
     Set<String> broken = run.results().broken();
     List<AnomalyStory> stories = new ArrayList<>();
@@ -136,7 +138,7 @@ record RunPage(RunFiles run, HistorySummary history) {
     return stories;
   }
 
-  /** Returns whether the timeline marks an anomaly: it has a headline, or is a permitted loss. */
+  /** Returns whether the timeline marks an anomaly: it has a headline, or is a waived loss. */
   public boolean marks(AnomalyKind kind) {
     return kind == AnomalyKind.LOST || Headline.causes(run.results()).containsKey(kind);
   }

@@ -3,7 +3,7 @@
 <testsuite name="ordeal.conformance.{{ report.system.replace(".", "_") }}" tests="{{ (report.cases | length) + (report.untested | length) }}"
     skipped="{{ report.untested | length }}"
     failures="{{ report.cases | where("outcome=DIFFERENT") | length }}"
-    errors="{{ (report.cases | where("outcome=UNRECORDED") | length) + (report.cases | where("outcome=UNSTEADY") | length) }}"
+    errors="{{ (report.cases | where("outcome=UNRECORDED") | length) + (report.cases | where("outcome=FLAKY") | length) }}"
     time="{{ report.seconds | fixed }}">
 {% for case in report.cases %}
   <testcase classname="ordeal.conformance.{{ case.area }}" name="{{ case.name }}" time="{{ case.seconds | fixed }}">

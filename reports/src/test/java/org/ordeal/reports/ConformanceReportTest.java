@@ -47,26 +47,26 @@ class ConformanceReportTest {
   }
 
   @Test
-  void shouldNotPassWithAnUnsteadyCase() {
-    ConformanceReport report = report(Outcome.UNSTEADY);
+  void shouldNotPassWithAFlakyCase() {
+    ConformanceReport report = report(Outcome.FLAKY);
 
     assertThat(report.verdict()).isEqualTo(Verdict.UNKNOWN);
     assertThat(report.versions()).isEqualTo("Like 5.1.0 in 1.");
     assertThat(report.headline())
-        .isEqualTo("broker answers like Apache RocketMQ in 1 of 2 cases, and is unsteady in 1.");
+        .isEqualTo("broker answers like Apache RocketMQ in 1 of 2 cases, and is flaky in 1.");
   }
 
   @Test
-  void shouldTellTheDifferenceOfAnUnsteadyCaseOnThePage() throws Exception {
-    Path page = report(Outcome.UNSTEADY).write(directory);
+  void shouldTellTheDifferenceOfAFlakyCaseOnThePage() throws Exception {
+    Path page = report(Outcome.FLAKY).write(directory);
 
-    assertThat(page).content().contains("<h2>Unsteady</h2>", "timers/second", TRIES);
+    assertThat(page).content().contains("<h2>Flaky</h2>", "timers/second", TRIES);
   }
 
   @Test
-  void shouldTellTheDifferenceOfAnUnsteadyCaseInXmlAsAnError() throws Exception {
+  void shouldTellTheDifferenceOfAFlakyCaseInXmlAsAnError() throws Exception {
     String xml =
-        Files.readString(report(Outcome.UNSTEADY).write(directory).resolveSibling("junit.xml"));
+        Files.readString(report(Outcome.FLAKY).write(directory).resolveSibling("junit.xml"));
 
     assertThat(xml)
         .contains(

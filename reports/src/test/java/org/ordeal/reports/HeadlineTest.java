@@ -72,7 +72,8 @@ final class HeadlineTest {
   @Test
   void shouldSayThatNothingWasLostOnlyIfEveryMessageWasSeen() {
     assertThat(pass(Map.of(), Obligations.NONE)).startsWith("None of 3,307");
-    assertThat(pass(Map.of("undecided", 1L), Obligations.NONE)).isEqualTo("No promise was broken");
+    assertThat(pass(Map.of("undecided", 1L), Obligations.NONE))
+        .isEqualTo("No guarantee was violated");
   }
 
   private static String pass(Map<String, Long> counts, Obligations obligations) {

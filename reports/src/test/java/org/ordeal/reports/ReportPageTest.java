@@ -157,7 +157,7 @@ final class ReportPageTest {
     String page = page(SampleRun.of(Verdict.UNKNOWN).write(scratch.resolve("run")));
     assertThat(page)
         .contains("no evidence")
-        .contains("Nothing was observed that shows this fault in force.")
+        .contains("There is no evidence that this fault was active.")
         .contains("span fault unproven");
   }
 
@@ -263,7 +263,7 @@ final class ReportPageTest {
   void shouldDrawAMatrix() throws Exception {
     String page = Files.readString(SampleMatrix.matrix().write(scratch, Map.of()));
     assertThat(page)
-        .contains("cases broke a promise", "7 of 10 runs lost", "1 never came back")
+        .contains("cases violated a guarantee", "7 of 10 runs lost", "1 never came back")
         .contains("messages lost, as documented", "may lose", "inconclusive", "power-loss:all");
     // Nothing that was lost is green.
     assertThat(page)

@@ -151,8 +151,8 @@ public final class ApplicationWorkload extends DescribedWorkload {
   }
 
   /**
-   * Only calm groups show late messages and needless repeats; a long poll lasts 15 s. Offsets count
-   * as written 10 s after their commit.
+   * Only groups without faults show late messages and needless repeats; a long poll lasts 15 s.
+   * Offsets count as written 10 s after their commit.
    */
   @Override
   public Duration beforeFaults() {

@@ -15,7 +15,7 @@ import org.ordeal.workloads.recorder.RecordedProcess;
  * Each queue as a log: send, read at an offset, ask for the end, all of the leader. The history of
  * each queue must be linearizable.
  *
- * <p>After a change of leaders some reads go on to the one of before, as those of a client do that
+ * <p>After a change of leaders some reads go on to the former leader, as those of a client do that
  * has not looked at its route since: nobody else would notice a deposed leader that answers.
  */
 public final class LogWorkload extends DescribedWorkload {
@@ -24,8 +24,8 @@ public final class LogWorkload extends DescribedWorkload {
   private static final double READS = 0.35;
 
   /**
-   * Share of reads and of questions for the end that go to the master of before, as long as there
-   * is one.
+   * Share of reads and of questions for the end that go to the former master, as long as there is
+   * one.
    */
   private static final double OLD_ROUTES = 0.1;
 

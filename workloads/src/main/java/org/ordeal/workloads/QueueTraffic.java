@@ -12,15 +12,15 @@ import org.ordeal.workloads.control.Request;
 
 /**
  * Traffic whose lanes are the queues of a layout: the common part of workloads on queues, and the
- * easiest begin of a new one. A subclass draws steps with {@link #random} alone, so that the same
- * seed gives the same steps.
+ * easiest start for a new one. A subclass generates steps with {@link #random} alone, so that the
+ * same seed gives the same steps.
  */
 public abstract class QueueTraffic implements ClientProgram.Traffic {
 
-  /** Option: length of every message's body in bytes; without it, lengths are drawn. */
+  /** Option: length of every message's body in bytes; without it, lengths are generated. */
   static final String BODY_BYTES = "bodyBytes";
 
-  /** Option: the longest body that is drawn, in bytes. */
+  /** Option: the longest body that is generated, in bytes. */
   static final String MOST_BODY_BYTES = "mostBodyBytes";
 
   /** Option: which of the client nodes this is, from 0; background readers are shared out by it. */

@@ -17,7 +17,7 @@ import org.ordeal.workloads.recorder.RecordedProcess;
 
 /**
  * The committed offset of a consumer group as a register: written and read at the leader, now and
- * then at the one of before. Must be linearizable, where a system promises that much.
+ * then at the former leader. Must be linearizable, where a system guarantees that much.
  *
  * <p>Some writes repeat a value that was written before: a broker that takes a write of what it
  * holds already for done, without asking whether it still leads, shows itself by these only.
@@ -27,7 +27,7 @@ public final class RegisterWorkload extends DescribedWorkload {
   /** Share of operations that read. */
   private static final double READS = 0.6;
 
-  /** Share of operations that go to the master of before, as long as there is one. */
+  /** Share of operations that go to the former master, as long as there is one. */
   private static final double OLD_ROUTES = 0.1;
 
   /** Share of writes that write once more what this client node wrote last. */
@@ -50,7 +50,7 @@ public final class RegisterWorkload extends DescribedWorkload {
     super(
         "register",
         "Writes and reads the committed offset of a consumer group at the leader: it is a"
-            + " linearizable register, if the system promises that.",
+            + " linearizable register, if the system guarantees that.",
         new LoadDefaults(200, 2, 1, 4, 4),
         List.of("linearizable-register", "availability"));
   }

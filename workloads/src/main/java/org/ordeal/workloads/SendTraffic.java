@@ -10,7 +10,7 @@ import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Request;
 
 /**
- * Unique messages to queues drawn at random, and one reader that follows each queue. A subclass
+ * Unique messages to queues chosen at random, and one reader that follows each queue. A subclass
  * replaces the sends ({@link #next}), the readers ({@link #background}) or both.
  */
 class SendTraffic extends QueueTraffic {
@@ -30,7 +30,7 @@ class SendTraffic extends QueueTraffic {
     return new ClientProgram.Draw(lane, step(queues.get(lane)));
   }
 
-  /** Draws what is sent to a queue. */
+  /** Generates what is sent to a queue. */
   ClientProgram.Step step(Layout.Queue queue) {
     return process -> operations.send(process, queue);
   }

@@ -1,7 +1,7 @@
 /**
  * Workloads: traffic of clients, and the checks that must hold afterwards.
  *
- * <p>A <em>workload</em> is a kind of traffic with a promise attached: {@code durability} sends
+ * <p>A <em>workload</em> is a kind of traffic with a guarantee attached: {@code durability} sends
  * unique messages and reads every queue to its end, {@code log} treats each queue as a log that
  * ought to be linearizable. {@link org.ordeal.workloads.Workload} describes one; implementations
  * are found by {@link java.util.ServiceLoader}, so that one can be added from another jar.
@@ -13,7 +13,7 @@
  *
  * <ul>
  *   <li>{@code org.ordeal.workloads.control}: the requests that the harness sends to a client node
- *       (set up, load, stop, drain) and the answers, as JSON lines over one connection;
+ *       (set up, load, stop, final read) and the answers, as JSON lines over one connection;
  *   <li>{@code org.ordeal.workloads.client}: the client node: it carries out those requests with
  *       the Apache client;
  *   <li>{@code org.ordeal.workloads.recorder}: the binary log that each client node appends its

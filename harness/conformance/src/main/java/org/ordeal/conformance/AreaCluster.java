@@ -383,7 +383,7 @@ final class AreaCluster implements Brokers {
           // Transfers that fail one after another would keep a new member from being taken in.
           require(
               cluster.roles().stream().map(RoleReport::term).distinct().count() == 1,
-              "The members do not come to one term.");
+              "The members do not agree on a term.");
           inject(new TransferFault(), List.of(next)).heal();
           require(leader().equals(next), next.name() + " does not take the lead.");
         });

@@ -14,8 +14,8 @@ import org.ordeal.reports.ConformanceReport.Outcome;
  * Runs cases until each has a result. A case that differs is run again, since a broker may have
  * been too slow for it once. It is run until {@value #ENOUGH} tries differ or {@value #ENOUGH} do
  * not: a broker that is always wrong still fails, and one that is wrong now and then is {@link
- * Outcome#UNSTEADY}, not the same. A drawn sequence has one try: its model allows for slowness. Not
- * thread-safe.
+ * Outcome#FLAKY}, not the same. A generated sequence has one try: its model allows for slowness.
+ * Not thread-safe.
  */
 final class CaseRetries {
 
@@ -145,7 +145,7 @@ final class CaseRetries {
     Case result = deciding.result();
     Comparison comparison = result.comparison();
     boolean racy = differing.stream().allMatch(Try::differsOnlyByRace);
-    Outcome outcome = result.passed() && !racy ? Outcome.UNSTEADY : comparison.outcome();
+    Outcome outcome = result.passed() && !racy ? Outcome.FLAKY : comparison.outcome();
     String note = different.result().comparison().note();
     return new Try(
         deciding.transcript(),

@@ -43,7 +43,7 @@ import org.ordeal.faults.FaultException;
  *   <li>{@code restart}, {@code expire}: a {@link Brokers.Event}, which closes all connections
  *   <li>{@code race}: repeats the steps after it {@code for} some milliseconds, or until their
  *       answers change. They count {@code $round}; the first and the last round are compared
- *   <li>{@code sequence}: requests that are drawn from a {@code seed}, see {@link SequenceRun}
+ *   <li>{@code sequence}: requests that are generated from a {@code seed}, see {@link SequenceRun}
  * </ul>
  *
  * <p>The client {@code follower} asks a follower, if there is one.
@@ -132,7 +132,7 @@ final class CaseRun implements AutoCloseable {
   /**
    * A run of a case.
    *
-   * @param patience bound of every wait
+   * @param patience timeout of every wait
    */
   CaseRun(
       ConformanceCase conformanceCase,

@@ -25,7 +25,7 @@ public record ConformanceCase(
     return area + "/" + name;
   }
 
-  /** Returns whether its requests are drawn, so that another try would not repeat them. */
+  /** Returns whether its requests are generated, so that another try would not repeat them. */
   boolean drawn() {
     return steps.stream().anyMatch(step -> step.call().equals("sequence"));
   }

@@ -42,10 +42,10 @@ public final class ConformanceSuite {
 
   private static final int PASS_LETTERS = 6;
 
-  /** Time-out of every wait: only a broken system reaches it. */
+  /** Timeout of every wait: only a broken system reaches it. */
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-  /** Time-out for cases that are run again, so that a silent case costs less than 3 minutes. */
+  /** Timeout for cases that are run again, so that a silent case costs less than 3 minutes. */
   private static final Duration RETRY_TIMEOUT = Duration.ofSeconds(30);
 
   private final RequestTemplates templates = new RequestTemplates();
@@ -58,7 +58,7 @@ public final class ConformanceSuite {
     this.seed = seed;
   }
 
-  /** Returns the suite with other drawn sequences; the default seed is 0. */
+  /** Returns the suite with other generated sequences; the default seed is 0. */
   public ConformanceSuite withSeed(int other) {
     return new ConformanceSuite(areas, other);
   }
@@ -194,7 +194,7 @@ public final class ConformanceSuite {
   /**
    * Runs some cases once.
    *
-   * @param patience bound of every wait
+   * @param patience timeout of every wait
    * @param progress takes what came back, in order of the cases
    */
   private void transcripts(

@@ -73,7 +73,7 @@ differences:
   "pulling/commits-lower": A pull never moves the offset back.
   "pop/retries-of-former-tag": A message that the group has popped comes again under any tag.
 # Cases in which the reference broker answers only like older releases. In any other, that might bring
-# back a bug that Apache RocketMQ has mended since.
+# back a bug that Apache RocketMQ has fixed since.
 older:
 - message/batch
 - message/transaction

@@ -107,14 +107,14 @@ class CaseRetriesTest {
   }
 
   @Test
-  void shouldReportACaseAsUnsteadyWhereMostTriesAreTheSame() throws Exception {
+  void shouldReportACaseAsFlakyWhereMostTriesAreTheSame() throws Exception {
     Case result = result(1, 2, 0, 0, 0);
 
     assertThat(verdict(result)).isEqualTo(Verdict.UNKNOWN);
     assertThat(result.text())
         .isEqualTo(
             """
-            unsteady   area/case (like 5.1.0)
+            flaky      area/case (like 5.1.0)
                 A case. Differed in 2 of 5 tries.
                 answer 1, code: 2, not 0\
             """);
@@ -148,7 +148,7 @@ class CaseRetriesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"111, DIFFERENT", "10000, UNSTEADY UNRECORDED", "00, SAME UNRECORDED"})
+  @CsvSource({"111, DIFFERENT", "10000, FLAKY UNRECORDED", "00, SAME UNRECORDED"})
   void shouldFailFastOnlyAtACaseThatIsDifferent(String codes, String outcomes) throws Exception {
     var answers = codes.chars().map(Character::getNumericValue).iterator();
     List<String> results = new ArrayList<>();

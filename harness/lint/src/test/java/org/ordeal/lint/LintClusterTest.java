@@ -242,7 +242,7 @@ class LintClusterTest {
     Path async = write("b.conf", "brokerName=b\nbrokerRole=ASYNC_MASTER\n");
     for (List<Path> files : List.of(List.of(sync, async), List.of(async, sync))) {
       assertThat(new Lint("").check(files).getFirst().cluster().orElseThrow())
-          .contains("ASYNC_FLUSH in the group that promises least, b.")
+          .contains("ASYNC_FLUSH in the group with the weakest guarantee, b.")
           .contains("may lose the last seconds when one machine loses power");
     }
     Path slave = write("a-s.conf", "brokerName=a\nbrokerRole=SLAVE\nbrokerId=1\n");

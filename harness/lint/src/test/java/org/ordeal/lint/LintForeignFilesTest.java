@@ -224,7 +224,7 @@ class LintForeignFilesTest {
     write("b.conf", "brokerName=b\nenableDLegerCommitLog=true\ndLegerPeers=a-a:1;b-b:1;c-c:1\n");
 
     assertThat(sentence(""))
-        .contains("4 brokers, ASYNC_FLUSH in the group that promises least, a.");
+        .contains("4 brokers, ASYNC_FLUSH in the group with the weakest guarantee, a.");
   }
 
   @ParameterizedTest

@@ -157,7 +157,7 @@ final class BrokerInfoHandler {
     return earliest == Long.MAX_VALUE ? -1 : earliest;
   }
 
-  /** The settings in force, as a property file. */
+  /** The effective settings, as a property file. */
   void configuration(Exchange exchange) {
     var text = new StringBuilder();
     var effective = new TreeMap<>(node.settings().effective());

@@ -42,7 +42,7 @@ import org.slf4j.LoggerFactory;
  * topic (commit only) and a mark with the half message's offset to {@code
  * RMQ_SYS_TRANS_OP_HALF_TOPIC}: so a half message is never both done and not done, which Apache's
  * two separate writes allow. The leader walks the half topic from a replicated position; it asks a
- * producer of the group after each half message that is unmarked and older than the time-out, and
+ * producer of the group after each half message that is unmarked and older than the timeout, and
  * gives up after transactionCheckMax questions: the message goes to {@code
  * TRANS_CHECK_MAX_TIME_TOPIC}.
  */

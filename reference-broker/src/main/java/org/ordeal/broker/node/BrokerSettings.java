@@ -31,7 +31,7 @@ import org.ordeal.timing.ServerClock;
  * @param permission brokerPermission, RocketMQ's bits
  * @param registerInterval at least so often does the broker register
  * @param unserved one sentence for each key that has no effect
- * @param effective the values in force, by key
+ * @param effective the effective values, by key
  */
 public record BrokerSettings(
     String cluster,

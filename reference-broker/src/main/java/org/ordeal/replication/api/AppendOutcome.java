@@ -6,7 +6,7 @@ import java.util.List;
 public sealed interface AppendOutcome {
 
   /**
-   * Durable as the flush mode promises, and readable on this member.
+   * Durable as the flush mode guarantees, and readable on this member.
    *
    * @param messages one for each message of the append, in its order
    * @param storeTimestampMillis milliseconds since 1970 by the leader's clock, the same for all of

@@ -41,7 +41,7 @@ public final class Consumers implements AutoCloseable {
   private static final long PAUSE_MILLIS = 250;
   private static final long STAY_MILLIS = 4_000;
 
-  /** How far a reset goes back. */
+  /** Distance by which a reset goes back. */
   private static final long REWIND_MILLIS = 4_000;
 
   private final ClientEnvironment environment;

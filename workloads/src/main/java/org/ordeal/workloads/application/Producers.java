@@ -91,7 +91,7 @@ public final class Producers {
 
   /**
    * Sends a half message and ends its transaction. The decision stands in its value, so that every
-   * producer gives the same answer, whether or not the sender still lives.
+   * producer gives the same answer, whether or not the sender is still running.
    *
    * @param later whether nothing is decided until the broker asks
    */

@@ -37,7 +37,7 @@ public record ClientConfig(
     nameServers = List.copyOf(nameServers);
     if (firstProcess < 0 || endProcess <= firstProcess) {
       throw new IllegalArgumentException(
-          "Client node %s was given the process numbers from %d to %d, which is no range."
+          "Client node %s was given the process numbers from %d to %d, which is not a range."
               .formatted(name, firstProcess, endProcess));
     }
   }

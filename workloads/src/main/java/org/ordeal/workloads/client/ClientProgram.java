@@ -9,10 +9,10 @@ import org.ordeal.workloads.recorder.RecordedProcess;
 /**
  * Part of a workload that runs in a client node.
  *
- * <p>A program draws <em>steps</em>; the client node decides when each begins (an open model: at a
- * time fixed beforehand, whatever became of the ones before) and on which process. A process is
- * Jepsen's: it does one thing at a time, and gives way to a fresh one after an outcome that nobody
- * knows.
+ * <p>A program generates <em>steps</em>; the client node decides when each begins (an open model:
+ * at a time fixed beforehand, whatever became of the ones before) and on which process. A process
+ * is Jepsen's: it does one thing at a time, and gives way to a fresh one after an outcome that
+ * nobody knows.
  */
 public interface ClientProgram {
 
@@ -40,8 +40,7 @@ public interface ClientProgram {
 
   /**
    * Waits, bounded, until the system has nothing left to do; called after the load and the recovery
-   * and before queues are drained, on one client node. What {@link #traffic} began goes on
-   * meanwhile.
+   * and before the final read, on one client node. What {@link #traffic} began goes on meanwhile.
    */
   default void settle(Request.Drain drain) throws Exception {}
 
@@ -59,10 +58,10 @@ public interface ClientProgram {
      */
     List<Integer> lanes();
 
-    /** Draws the next step. */
+    /** Generates the next step. */
     Draw next();
 
-    /** Background readers that run beside the drawn steps, by name; each has its own thread. */
+    /** Background readers that run beside the generated steps, by name; each has its own thread. */
     default Map<String, Background> background() {
       return Map.of();
     }

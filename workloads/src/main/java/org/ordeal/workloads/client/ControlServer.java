@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The client node's end of the control connection: reads requests, answers each on a thread of its
- * own, so that a drain does not hold up a question about progress.
+ * own, so that a final read does not hold up a question about progress.
  */
 final class ControlServer implements AutoCloseable {
 

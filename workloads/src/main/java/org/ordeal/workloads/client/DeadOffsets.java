@@ -8,7 +8,7 @@ import org.apache.rocketmq.remoting.exception.RemotingException;
 
 /**
  * Pulls from one queue of one node, and takes an offset that never answers for one without a
- * message. The drain then steps over it, and the checks report the gap with queue and offset.
+ * message. The final read then steps over it, and the checks report the gap with queue and offset.
  *
  * <p>An offset is dead if two pulls of it alone fail, and after each the node answers a pull beyond
  * the end of the same queue. A queue with more than a few is not readable. Thread-safe.

@@ -58,7 +58,7 @@ final class Drainer {
     this(wire, recorder, topics, null);
   }
 
-  /** With marks it makes a review: a drain of what is new, under other names of operations. */
+  /** With marks it makes a per-round read of what is new, under other names of operations. */
   Drainer(BrokerWire wire, Recorder recorder, TopicSetup topics, @Nullable ReviewMarks marks) {
     this.marks = marks;
     this.readName = marks == null ? LogOperations.DRAIN : LogOperations.REVIEW;
@@ -73,7 +73,7 @@ final class Drainer {
     EndWatch.@Nullable Doubt of(String node, String queue);
   }
 
-  /** Drains all groups at once. */
+  /** Reads all groups to their ends, in parallel. */
   Reply.Drained drain(Request.Drain request) throws InterruptedException {
     Map<String, List<ServingNode>> groups =
         request.nodes().stream()
@@ -96,7 +96,10 @@ final class Drainer {
                     drained.getOrDefault(
                         node.node(),
                         new Reply.NodeDrain(
-                            node.node(), Reply.Outcome.ABORTED, 0, "The drain was interrupted.")))
+                            node.node(),
+                            Reply.Outcome.ABORTED,
+                            0,
+                            "The final read was interrupted.")))
             .toList());
   }
 
@@ -124,8 +127,8 @@ final class Drainer {
         thread.join();
       }
     } catch (InterruptedException | RuntimeException | Error e) {
-      log.error("The drain of group {} went wrong", group, e);
-      String reason = "The drain of group %s went wrong: %s".formatted(group, Outcomes.text(e));
+      log.error("The final read of group {} failed", group, e);
+      String reason = "The final read of group %s failed: %s".formatted(group, Outcomes.text(e));
       for (ServingNode node : nodes) {
         drained.putIfAbsent(
             node.node(), new Reply.NodeDrain(node.node(), Reply.Outcome.ABORTED, 0, reason));
@@ -136,7 +139,7 @@ final class Drainer {
   /**
    * Waits until all nodes agree on all ends and the ends hold still.
    *
-   * @return what was still in doubt at the deadline
+   * @return what was still undecided at the deadline
    */
   private Doubts awaitStableEnds(
       String group, List<Layout.Queue> queues, List<ServingNode> nodes, long deadline)
@@ -157,7 +160,7 @@ final class Drainer {
         } catch (RemotingException | MQBrokerException e) {
           silent.put(
               node.node(),
-              "%s at %s did not tell the ends of its queues: %s"
+              "%s at %s did not report the ends of its queues: %s"
                   .formatted(node.node(), node.address(), Outcomes.text(e)));
         }
       }
@@ -187,7 +190,7 @@ final class Drainer {
     try {
       return new EndWatch.Ends(min, max, new QueueReader(source(node, queue)).servedEnd(min, max));
     } catch (RemotingException | MQBrokerException ofThisQueue) {
-      return new EndWatch.Ends(min, max, max); // its own drain will fail, and no other
+      return new EndWatch.Ends(min, max, max); // its own final read will fail, and no other
     }
   }
 
@@ -211,7 +214,7 @@ final class Drainer {
         try {
           messages += drainQueue(process, node, queue, doubt, deadline);
         } catch (RemotingException | MQBrokerException e) {
-          log.warn("The drain of {} from {} ended early", queue, node, e);
+          log.warn("The final read of {} from {} ended early", queue, node, e);
           reason = "%s could not be read: %s".formatted(node.node(), Outcomes.text(e));
           // The check must know that this node was asked, and that its word is missing.
           process.invoke(endName, queue.key(), node.node(), null);
@@ -219,7 +222,7 @@ final class Drainer {
         }
       }
     } catch (InterruptedException | RuntimeException | Error e) {
-      log.error("The drain of {} went wrong", node, e);
+      log.error("The final read of {} failed", node, e);
       if (process.isOpen()) {
         process.fail(node.node(), null, Outcomes.text(e));
       }
@@ -227,7 +230,7 @@ final class Drainer {
           node.node(),
           Reply.Outcome.ABORTED,
           messages,
-          "The drain of %s went wrong: %s".formatted(node.node(), Outcomes.text(e)));
+          "The final read of %s failed: %s".formatted(node.node(), Outcomes.text(e)));
     }
     return new Reply.NodeDrain(
         node.node(),

@@ -6,8 +6,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Watches what the nodes of a group tell of the ends of their queues, until every end is an end:
- * the same on all nodes, and for {@value #STABLE_MILLIS} ms. What stays in doubt is told for each
- * queue of each node, since a node that lags in one queue still has the last word on the others.
+ * the same on all nodes, and for {@value #STABLE_MILLIS} ms. What stays undecided is reported for
+ * each queue of each node, since a node that lags in one queue still has the last word on the
+ * others.
  *
  * <p>Not thread-safe while it looks.
  */
@@ -82,7 +83,7 @@ final class EndWatch {
     Held own = held.getOrDefault(node, Map.of()).get(queue);
     if (own == null) {
       return new Doubt(
-          silent.getOrDefault(node, "%s did not tell the end of %s.".formatted(node, queue)),
+          silent.getOrDefault(node, "%s did not report the end of %s.".formatted(node, queue)),
           false);
     }
     long furthest =
@@ -101,6 +102,6 @@ final class EndWatch {
     int stable = own.ends.served == own.ends.named ? STABLE_MILLIS : UNSERVED_STABLE_MILLIS;
     return stillNanos >= stable * 1_000_000L
         ? null
-        : new Doubt("The end of queue %s on %s did not hold still.".formatted(queue, node), false);
+        : new Doubt("The end of queue %s on %s kept changing.".formatted(queue, node), false);
   }
 }

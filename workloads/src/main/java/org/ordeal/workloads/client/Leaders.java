@@ -88,7 +88,7 @@ final class Leaders implements ClientEnvironment.Masters, AutoCloseable {
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
       } catch (RemotingException | MQBrokerException | RuntimeException e) {
-        log.debug("NameServer {} did not tell the masters", at % nameServers.size(), e);
+        log.debug("NameServer {} did not report the masters", at % nameServers.size(), e);
         at++;
         if (at % nameServers.size() == 0) {
           pause();

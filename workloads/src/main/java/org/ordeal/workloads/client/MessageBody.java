@@ -14,7 +14,7 @@ import java.util.zip.CRC32C;
  *   body = head padding
  * </pre>
  *
- * <p>Both numbers have 8 hexadecimal digits. The padding is drawn from the head, so that blocks
+ * <p>Both numbers have 8 hexadecimal digits. The padding is generated from the head, so that blocks
  * that were swapped or belong to another message differ. Half of the bodies can be compressed.
  */
 public final class MessageBody {
@@ -37,7 +37,7 @@ public final class MessageBody {
     int length = Math.max(bytes, utf8(head(value, 0)).length);
     byte[] head = utf8(head(value, length));
     byte[] body = Arrays.copyOf(head, length);
-    // The algorithm of Random is part of its specification: any JVM draws the same bytes.
+    // The algorithm of Random is part of its specification: any JVM generates the same bytes.
     Random random = new Random(crc(head));
     boolean compressible = random.nextBoolean();
     byte[] drawn = new byte[length - head.length];

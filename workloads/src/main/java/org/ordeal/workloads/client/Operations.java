@@ -20,7 +20,7 @@ import org.ordeal.workloads.recorder.RecordedProcess;
  *
  * <p>A read that does not come back has had no effect, so a read never ends with {@code info}: it
  * is {@code ok} or {@code fail}. Reads go to the group's master, as the NameServers name it. Waits
- * are bounded by the time-out, in milliseconds.
+ * are bounded by the timeout, in milliseconds.
  */
 public final class Operations {
 
@@ -85,7 +85,7 @@ public final class Operations {
   }
 
   /**
-   * {@code read} of one offset at the master of before, as a client with an old route does: a node
+   * {@code read} of one offset at the former master, as a client with an old route does: a node
    * that was deposed must refuse, or answer as the leader would. At the present master where there
    * is no other.
    */
@@ -149,7 +149,7 @@ public final class Operations {
 
   /**
    * Returns whether what a node did not find is not there: it says so with its answer, or leads. An
-   * answer that calls itself unreliable is no excuse for a node that leads.
+   * answer that calls itself unreliable does not exempt a node that leads.
    *
    * @param told what the answer says of itself
    */
@@ -163,7 +163,7 @@ public final class Operations {
     maxOffset(process, queue, environment.leaders().of(queue.group()), timeoutMillis);
   }
 
-  /** {@code max-offset} at the master of before, as {@link #readWithOldRoute} reads. */
+  /** {@code max-offset} at the former master, as {@link #readWithOldRoute} reads. */
   public void maxOffsetWithOldRoute(RecordedProcess process, Layout.Queue queue)
       throws InterruptedException {
     String former = environment.leaders().former(queue.group());

@@ -10,7 +10,7 @@ public record Outcome(Kind kind, String reason) {
 
   /** Degree of certainty. */
   public enum Kind {
-    /** {@code SEND_OK}: the promise of the topology and flush mode is given. */
+    /** {@code SEND_OK}: the guarantee of the topology and flush mode is given. */
     ACKNOWLEDGED,
     /** Stored, but the durability that was asked for is not confirmed. */
     WEAKER,

@@ -70,7 +70,7 @@ import org.ordeal.workloads.recorder.RecordedProcess;
  *     queue; 42900 is SYSTEM_BUSY, or the proxy's full queue</td></tr>
  * <tr><td>50002, 50401, 50402</td><td>weaker: the three statuses above</td></tr>
  * <tr><td>any other</td><td>indeterminate: 50001 stands for most codes of a broker, 50400 for a
- *     time-out behind the proxy</td></tr>
+ *     timeout behind the proxy</td></tr>
  * </table>
  *
  * <p>Without a code, only a refused connection is certain: the call never had a stream.

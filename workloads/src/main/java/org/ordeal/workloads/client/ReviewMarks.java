@@ -10,9 +10,9 @@ import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.ServingNode;
 
 /**
- * The last message of each queue that a review has read. A log loses its end first: while every
- * replica still has that message, the next review goes on behind it, and otherwise it reads the
- * whole queue again. Thread-safe.
+ * The last message of each queue that a per-round read has seen. A log loses its end first: while
+ * every replica still has that message, the next per-round read goes on behind it, and otherwise it
+ * reads the whole queue again. Thread-safe.
  */
 final class ReviewMarks {
 
@@ -25,7 +25,9 @@ final class ReviewMarks {
 
   private volatile boolean old;
 
-  /** Begins a review, which may have to read the old messages too, and returns the marks. */
+  /**
+   * Begins a per-round read, which may have to read the old messages too, and returns the marks.
+   */
   ReviewMarks next(boolean withOld) {
     old = withOld;
     return this;
@@ -56,7 +58,7 @@ final class ReviewMarks {
     }
   }
 
-  /** Returns the first offset that this review reads of a queue. */
+  /** Returns the first offset that this round reads from a queue. */
   long start(Layout.Queue queue) {
     return starts.getOrDefault(queue.key(), 0L);
   }

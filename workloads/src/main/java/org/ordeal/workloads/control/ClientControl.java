@@ -88,7 +88,7 @@ public final class ClientControl implements AutoCloseable {
    *
    * @param request what is asked
    * @param type the answer that is expected
-   * @param timeout how long to wait; give more than the request's own time-out
+   * @param timeout how long to wait; give more than the request's own timeout
    * @throws IOException if the client node is gone, did not answer in time, or answered that it
    *     failed; the message says which
    */

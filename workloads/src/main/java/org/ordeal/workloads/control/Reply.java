@@ -75,7 +75,7 @@ public sealed interface Reply {
       implements Reply {}
 
   /**
-   * Result of the drain.
+   * Result of the final read.
    *
    * @param nodes one entry for each node that was asked for
    */
@@ -91,18 +91,18 @@ public sealed interface Reply {
     }
   }
 
-  /** End of the drain of one node. */
+  /** End of the final read of one node. */
   enum Outcome {
     /** Every queue was read to an end that all nodes of the group agreed on and that held still. */
     COMPLETE,
     /** The node did not answer, or never came to a stable end: the system's failure. */
     UNRECOVERED,
-    /** The drain itself went wrong: the run can prove nothing. */
+    /** The final read itself went wrong: the run can prove nothing. */
     ABORTED
   }
 
   /**
-   * The drain of one node.
+   * The final read of one node.
    *
    * @param node name of the node
    * @param outcome how it ended

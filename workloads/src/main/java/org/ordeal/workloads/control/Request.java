@@ -119,7 +119,7 @@ public sealed interface Request {
   record Hold(boolean held) implements Request {}
 
   /**
-   * Drain what is new since the last review, while the load is held. Answered by {@link
+   * Read what is new since the last per-round read, while the load is held. Answered by {@link
    * Reply.Drained}.
    *
    * @param old whether to read the older messages again, too

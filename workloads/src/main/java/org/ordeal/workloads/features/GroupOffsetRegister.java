@@ -13,7 +13,7 @@ import org.ordeal.workloads.recorder.RecordedProcess;
  * {@code read} asks; both go to a master. The value before the first write is null.
  *
  * <p>A write that got no answer is {@code info}; a read that got none had no effect and is {@code
- * fail}. Waits are bounded by the time-out, in milliseconds. Thread-safe.
+ * fail}. Waits are bounded by the timeout, in milliseconds. Thread-safe.
  *
  * @param timeoutMillis how long to wait for one answer
  */
@@ -28,7 +28,7 @@ public record GroupOffsetRegister(ClientEnvironment environment, long timeoutMil
   /** Location of a register and the route by which it is addressed. */
   private record Target(@Nullable String address, long timeoutMillis) {}
 
-  /** The master of before while there is one and it is asked for; the present one otherwise. */
+  /** The former master while there is one and it is asked for; the present one otherwise. */
   private Target target(Layout.Queue queue, boolean oldRoute) {
     String former = oldRoute ? environment.leaders().former(queue.group()) : null;
     return former == null
@@ -41,7 +41,7 @@ public record GroupOffsetRegister(ClientEnvironment environment, long timeoutMil
    *
    * @param register name of the register: the consumer group
    * @param value above 0
-   * @param oldRoute whether to address the master of before, as a client with an old route does
+   * @param oldRoute whether to address the former master, as a client with an old route does
    */
   public void write(
       RecordedProcess process, Layout.Queue queue, String register, long value, boolean oldRoute)
@@ -68,7 +68,7 @@ public record GroupOffsetRegister(ClientEnvironment environment, long timeoutMil
    * {@code read}; ok with the offset, null where none was ever written.
    *
    * @param register name of the register: the consumer group
-   * @param oldRoute whether to address the master of before, as a client with an old route does
+   * @param oldRoute whether to address the former master, as a client with an old route does
    */
   public void read(RecordedProcess process, Layout.Queue queue, String register, boolean oldRoute)
       throws InterruptedException {

@@ -18,7 +18,7 @@ import org.ordeal.workloads.recorder.RecordedProcess;
 /**
  * Creates, deletes and lists topics and consumer groups at the leader of a broker group, and
  * records it in the words of {@link MetadataOperations}. Thread-safe; waits are bounded by the
- * time-out, in milliseconds.
+ * timeout, in milliseconds.
  *
  * <p>Each name is created with the defaults and then changed to settings that follow from the name,
  * so that a listing shows a change that was lost.

@@ -16,8 +16,8 @@ import org.ordeal.history.format.HistoryReader;
 import org.ordeal.history.format.HistoryWriter;
 
 /**
- * The operation log of one life of a client node: a history in JSON lines, in which each value is
- * the pair of when the operation was due and its own value. Closes its file at the end.
+ * The operation log of one incarnation of a client node: a history in JSON lines, in which each
+ * value is the pair of when the operation was due and its own value. Closes its file at the end.
  */
 final class ClientLog implements Iterator<ClientLog.Event> {
 
@@ -30,12 +30,12 @@ final class ClientLog implements Iterator<ClientLog.Event> {
     this.reader = reader;
   }
 
-  /** Returns the log of a life, counted from 0. */
+  /** Returns the log of an incarnation, counted from 0. */
   static Path file(Path directory, int life) {
     return directory.resolve("operations.%03d.jsonl".formatted(life));
   }
 
-  /** Returns the logs of all lives of a client node, the oldest first. */
+  /** Returns the logs of all incarnations of a client node, the oldest first. */
   static List<Path> files(Path directory) {
     return IntStream.iterate(0, life -> life + 1)
         .mapToObj(life -> file(directory, life))

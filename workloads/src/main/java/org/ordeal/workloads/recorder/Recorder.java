@@ -45,8 +45,8 @@ public final class Recorder implements AutoCloseable {
   }
 
   /**
-   * Opens the log of a new life of a client node. Logs of former lives stay, and process numbers go
-   * on behind the highest that they used.
+   * Opens the log of a new incarnation of a client node. Logs of former incarnations stay, and
+   * process numbers go on behind the highest that they used.
    *
    * @param directory the client node's directory; made if need be
    * @param firstProcess first process number of this node
@@ -125,14 +125,14 @@ public final class Recorder implements AutoCloseable {
     }
   }
 
-  /** Ends this life of the log; later invocations are refused, and completions dropped. */
+  /** Ends this incarnation of the log; later invocations are refused, and completions dropped. */
   @Override
   public synchronized void close() throws IOException {
     closed = true;
     file.close();
   }
 
-  /** Ends the log and removes it, former lives included. */
+  /** Ends the log and removes it, former incarnations included. */
   public void discard() throws IOException {
     close();
     for (Path log : ClientLog.files(directory)) {

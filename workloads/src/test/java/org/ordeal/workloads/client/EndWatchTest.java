@@ -53,7 +53,7 @@ class EndWatchTest {
     assertThat(watch.settled()).isFalse();
     look(8.5, ends(5, 10), ends(5, 10));
     assertThat(doubt("n0", "q0")).isNull();
-    assertThat(doubt("n0", "q1")).contains("did not hold still");
+    assertThat(doubt("n0", "q1")).contains("kept changing");
     look(9.5, ends(5, 10), ends(5, 10));
     assertThat(watch.settled()).isTrue();
   }
@@ -66,7 +66,7 @@ class EndWatchTest {
     assertThat(doubt("n1", "q0")).isEqualTo("n1 is silent.");
     assertThat(doubt("n0", "q0")).isNull();
     look(9, ends(5, 9), ends(5, 9));
-    assertThat(doubt("n1", "q0")).contains("did not hold still");
+    assertThat(doubt("n1", "q0")).contains("kept changing");
   }
 
   @Test
@@ -76,7 +76,7 @@ class EndWatchTest {
     look(7, truncated, sound);
     look(8, truncated, sound);
     assertThat(doubt("n1", "q0")).isNull();
-    assertThat(doubt("n0", "q0")).contains("did not hold still");
+    assertThat(doubt("n0", "q0")).contains("kept changing");
     look(12, truncated, sound);
     assertThat(watch.settled()).isTrue();
   }

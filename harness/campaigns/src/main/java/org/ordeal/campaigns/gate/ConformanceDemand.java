@@ -117,7 +117,7 @@ record ConformanceDemand(Scope scope, List<String> areas) implements Demand {
     return work;
   }
 
-  /** Returns whether the only result of a case is unsteady, as it may be on a busy machine. */
+  /** Returns whether the only result of a case is flaky, as it may be on a busy machine. */
   private static boolean retries(Tested release, Tested baseline, ConformanceCase of) {
     return results(release, of).size() == 1
         && refused(release, baseline, of).stream().anyMatch(ConformanceDemand::mayBeSlowness);
@@ -126,7 +126,7 @@ record ConformanceDemand(Scope scope, List<String> areas) implements Demand {
   /** A race or a restart goes wrong only now and then: there, one wrong value in time is enough. */
   private static boolean mayBeSlowness(Case result) {
     List<ConformanceReport.Difference> differences = result.comparison().differences();
-    return result.outcome() == ConformanceReport.Outcome.UNSTEADY
+    return result.outcome() == ConformanceReport.Outcome.FLAKY
         && (CaseFiles.area(result.area()).restarts().isEmpty()
             || differences.isEmpty()
             || differences.stream()

@@ -136,7 +136,7 @@ public record KnownBugRuns(
 
   /** Returns whether the answers are wrong; those of a case that could not be run prove nothing. */
   static Result result(Case answered) {
-    if (answered.comparison().outcome() == Outcome.UNSTEADY) {
+    if (answered.comparison().outcome() == Outcome.FLAKY) {
       return Result.INCONCLUSIVE;
     }
     if (answered.comparison().like().contains(RIGHT)) {

@@ -245,8 +245,7 @@ class LackingWorkTest {
   void shouldNotForgiveALostRaceBecauseTheNextTryPassed(String area, String value, boolean open)
       throws IOException {
     new FakeRun().writeTo(store);
-    for (var outcome :
-        List.of(ConformanceReport.Outcome.UNSTEADY, ConformanceReport.Outcome.SAME)) {
+    for (var outcome : List.of(ConformanceReport.Outcome.FLAKY, ConformanceReport.Outcome.SAME)) {
       var comparison =
           new ConformanceReport.Comparison(
               outcome,

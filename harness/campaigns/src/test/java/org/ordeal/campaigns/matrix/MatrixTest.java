@@ -265,7 +265,7 @@ class MatrixTest {
     assertThat(ExitCode.of(report.verdict())).isEqualTo(ExitCode.PASS);
     MatrixSummary.write(report, directory);
     assertThat(directory.resolve("matrix.json")).exists();
-    assertThat(directory.resolve("matrix.html")).content().contains("Every promise held");
+    assertThat(directory.resolve("matrix.html")).content().contains("Every guarantee held");
     assertThat(Files.readString(directory.resolve("junit.xml")))
         .contains("power-loss:all")
         .doesNotContain("<failure");
@@ -280,7 +280,7 @@ class MatrixTest {
     assertThat(directory.resolve("matrix.html"))
         .content()
         .contains("Nothing was run")
-        .doesNotContain("Every promise held");
+        .doesNotContain("Every guarantee held");
   }
 
   @Test

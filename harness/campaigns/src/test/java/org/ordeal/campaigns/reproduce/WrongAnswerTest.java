@@ -33,7 +33,7 @@ class WrongAnswerTest {
 
   @Test
   void shouldProveNothingWhereTheAnswersAreRightOnlyAtTimes() {
-    assertThat(result(Outcome.UNSTEADY, List.of("5.5.0"), List.of(DIFFERENCE)))
+    assertThat(result(Outcome.FLAKY, List.of("5.5.0"), List.of(DIFFERENCE)))
         .isEqualTo(Result.INCONCLUSIVE);
   }
 

@@ -74,7 +74,7 @@ record CompiledHistory(
     private final int call;
     private int ret = Partition.NEVER;
 
-    /** Whether it failed and says nothing. */
+    /** True if it failed and says nothing. */
     private boolean dropped;
 
     Row(Builder object, Cells cells, int call) {

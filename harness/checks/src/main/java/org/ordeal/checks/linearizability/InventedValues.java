@@ -15,7 +15,7 @@ import org.ordeal.history.format.HistorySource;
 
 /**
  * Values that a register returned and that nobody wrote. They are reported beside the failed
- * linearization, since a system that promises no linearizable registers has no excuse for them.
+ * linearization, since a system that guarantees no linearizable registers has no waiver for them.
  */
 final class InventedValues {
 

@@ -42,7 +42,7 @@ public class LinearizabilityCheck implements HistoryCheck {
   private static final int ROWS_WORTH_A_THREAD = 4000;
   private static final int MOST_ANOMALIES = 10;
 
-  /** Failures beyond these have no time, so that nothing excuses them. */
+  /** Failures beyond these have no time, so that nothing waives them. */
   private static final int MOST_TIMED = 100;
 
   private final ObjectModel model;
@@ -111,7 +111,7 @@ public class LinearizabilityCheck implements HistoryCheck {
     }
     return Decision.unknown(
         decision.algorithm(),
-        "all is well but for reads that returned nil, which nobody wrote and which the register did"
+        "the history is linearizable except for reads that returned nil, which nobody wrote and which the register did"
             + " not hold at first. Knossos' histories write nil where the result of a read was not"
             + " recorded: if that is so here, say --unrecorded-reads. If it is not, the register has"
             + " lost its value");

@@ -43,7 +43,7 @@ final class RegisterModel extends ObjectModel {
     this.initial = initial;
   }
 
-  /** A run's register may live on a queue, which the harness drains. */
+  /** A run's register may live on a queue, which the final read covers. */
   @Override
   public boolean ignores(String f) {
     return switch (f) {

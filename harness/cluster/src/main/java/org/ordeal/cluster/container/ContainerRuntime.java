@@ -126,7 +126,7 @@ public final class ContainerRuntime implements ClusterRuntime {
     NodeProgram program = launch.program(member, networks.addresses());
     if (program.isForeign()) {
       throw new UsageException(
-          "A program that is none of Java runs as a process only: drop --runtime container.");
+          "Only Java programs can run in containers: drop --runtime container.");
     }
     Path directory = launch.directory(member);
     Files.createDirectories(directory.resolve("store"));

@@ -91,7 +91,7 @@ public final class ImageProvider implements SystemProvider {
       return DistributionProvider.release(scheme() + ":" + reference, release);
     } catch (DockerException refused) {
       throw new EnvironmentException(
-          "The container engine did not give out the image %s: %s."
+          "The container engine did not export the image %s: %s."
               .formatted(reference, refused.getMessage()),
           refused);
     }

@@ -54,7 +54,7 @@ final class Capacity {
 
     if (available.isPresent() && available.get() < needed) {
       throw new EnvironmentException(
-          "A cluster of %d brokers, %d NameServers and %d client nodes needs about %,d MiB of memory, and this machine has %,d MiB available: end something, or take fewer nodes."
+          "A cluster of %d brokers, %d NameServers and %d client nodes needs about %,d MiB of memory, and this machine has %,d MiB available: stop other programs, or use fewer nodes."
               .formatted(
                   spec.groups() * spec.nodes(),
                   spec.nameServers(),
@@ -92,7 +92,7 @@ final class Capacity {
               : wanted);
     } catch (IOException e) {
       throw new EnvironmentException(
-          "The %s %s needs the port %d (%s) at %s, and it cannot be had: %s. Another program may hold it; 'ss -ltnp' shows which."
+          "The %s %s needs the port %d (%s) at %s, which is not available: %s. Another program may hold it; 'ss -ltnp' shows which."
               .formatted(
                   member.kind().words(),
                   member.name(),

@@ -86,7 +86,7 @@ public final class Disks {
           deleted.add(copies);
         } catch (IOException e) {
           return Optional.of(
-              "What a killed daemon of fault disks kept in %s could not be deleted: %s."
+              "The files that a killed disk daemon left in %s could not be deleted: %s."
                   .formatted(copies, e));
         }
       }
@@ -94,7 +94,7 @@ public final class Disks {
     return deleted.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            "Deleted what that daemon needed for itself: %s."
+            "Deleted the working files of that daemon: %s."
                 .formatted(String.join(", ", deleted.stream().map(Path::toString).toList())));
   }
 

@@ -17,7 +17,7 @@ import org.ordeal.history.NodeKind;
 /** Starts the nodes of a cluster and waits until it serves; reports why if it does not. */
 record Readiness(Launch launch, ServingCluster cluster) {
 
-  /** Time-out from launch until every node serves and every group has a registered leader. */
+  /** Timeout from launch until every node serves and every group has a registered leader. */
   private static final Duration READY_BOUND = Duration.ofMinutes(2);
 
   /** Time in which a broker that serves has usually registered. */

@@ -124,7 +124,7 @@ public record AotCache(Path directory) {
     List<Path> classPath = classPath(training.classPath());
     writeJar(classPath.getLast(), training.mainClass());
     training.writeFiles(work);
-    // Clusters leave 127.0.0.0/16 alone, and two trainings hardly draw the same address.
+    // Clusters leave 127.0.0.0/16 alone, and two trainings hardly pick the same address.
     ThreadLocalRandom random = ThreadLocalRandom.current();
     String address = "127.0.%d.%d".formatted(random.nextInt(2, 255), random.nextInt(1, 255));
     List<String> command = new ArrayList<>();

@@ -112,7 +112,7 @@ record ApacheSystem(
         && version4()
         && !"2".equals(spec.brokerProperties().get("inSyncReplicas"))) {
       return Optional.of(
-          "A SYNC_MASTER of %s always waits for one slave, as 5.x does with inSyncReplicas=2: add --hardened, so that it is held to that promise."
+          "A SYNC_MASTER of %s always waits for one slave, as 5.x does with inSyncReplicas=2: add --hardened, so that it is held to that guarantee."
               .formatted(name));
     }
     return Optional.empty();

@@ -26,7 +26,7 @@ record ReferenceCommands(Function<PlannedNode, InetSocketAddress> addresses)
   private static final int REMOVE_MEMBER = 9_003;
   private static final int SHOW_GROUP = 9_004;
 
-  /** Time-out of a command: a member that is added must catch up first. */
+  /** Timeout of a command: a member that is added must catch up first. */
   private static final Duration BOUND = Duration.ofSeconds(70);
 
   @Override

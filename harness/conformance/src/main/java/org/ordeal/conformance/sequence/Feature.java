@@ -4,7 +4,7 @@ import java.util.List;
 
 /** A part of the model. */
 interface Feature {
-  /** Returns the operations to draw from. */
+  /** Returns the operations to choose from. */
   List<Operation> operations();
 
   /** Ends what is open, and compares all its state with the broker's. */

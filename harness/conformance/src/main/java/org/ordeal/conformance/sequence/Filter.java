@@ -19,7 +19,7 @@ record Filter(String type, String expression, Predicate<Message> selects) {
             each -> tags.contains(each.property("TAGS")));
   }
 
-  /** Draws a selector with up to so many levels of AND and OR. */
+  /** Generates a selector with up to so many levels of AND and OR. */
   static Filter drawSelector(Dice dice, int depth) {
     if (depth > 0 && dice.oneIn(2)) {
       Filter left = drawSelector(dice, depth - 1);

@@ -24,7 +24,7 @@ record Message(Map<String, String> values) {
   private static final String PROPERTY = "properties.";
   private static final long DAY_MILLIS = 86_400_000;
 
-  /** Draws a message whose body has up to about 2^bits bytes. */
+  /** Generates a message whose body has up to about 2^bits bytes. */
   static Message draw(Dice dice, int bits) {
     Map<String, String> values = new TreeMap<>();
     String id = dice.hex(32).toUpperCase(Locale.ROOT);
@@ -50,7 +50,7 @@ record Message(Map<String, String> values) {
     return new Message(values);
   }
 
-  /** Draws the time of a producer's clock, which may be wrong. */
+  /** Generates the time of a producer's clock, which may be wrong. */
   static long drawBorn(Dice dice) {
     return Session.now() + dice.of(0L, 0L, -DAY_MILLIS, DAY_MILLIS);
   }

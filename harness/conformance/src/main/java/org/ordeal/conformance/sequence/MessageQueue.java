@@ -41,10 +41,10 @@ final class MessageQueue {
     long dueMillis;
     boolean required = true;
 
-    /** Whether a restart just after its delivery may repeat the delivery. */
+    /** True if a restart just after its delivery may repeat the delivery. */
     boolean heldBack;
 
-    /** Whether its request was repeated. */
+    /** True if its request was repeated. */
     boolean repeated;
 
     private @Nullable Message last;
@@ -130,7 +130,7 @@ final class MessageQueue {
         read.storeMillis() >= arrival.dueMillis,
         subject,
         "came %d ms early".formatted(arrival.dueMillis - read.storeMillis()));
-    require(arrival.last == null || mayComeAgain(arrival), subject, "is a second copy");
+    require(arrival.last == null || mayComeAgain(arrival), subject, "is a duplicate");
     arrival.last = read;
     log.add(read);
   }

@@ -42,10 +42,10 @@ final class PopGroup implements Feature {
     boolean acknowledged;
     long visibleMillis;
 
-    /** When it was last stored in the retry topic. */
+    /** Time at which it was last stored in the retry topic. */
     long revivedMillis;
 
-    /** Whether it may come at any time, since an answer was lost or late. */
+    /** True if it may come at any time, since an answer was lost or late. */
     boolean uncertain;
 
     @Nullable Receipt receipt;

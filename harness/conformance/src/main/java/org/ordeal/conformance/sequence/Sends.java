@@ -130,7 +130,7 @@ final class Sends implements Feature {
     send(queue, Map.of("DELAY", level), Session.now() + levelMillis(level));
   }
 
-  /** Returns the least delay of a level that is drawn here. */
+  /** Returns the least delay of a level that is generated here. */
   private static long levelMillis(int level) {
     return level >= LAST_LEVEL ? HOUR_MILLIS : level == 1 ? 1_000 : 5_000;
   }

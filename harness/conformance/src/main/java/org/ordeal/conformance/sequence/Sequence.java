@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 
-/** Draws operations before, during and after restarts, and then compares all state. */
+/** Generates operations before, during and after restarts, and then compares all state. */
 public final class Sequence {
 
   /** Operations outside restarts. */
@@ -22,7 +22,7 @@ public final class Sequence {
    * Runs one sequence. The seed chooses its topics, filters and mix of operations; which operation
    * meets a restart also depends on timing.
    *
-   * @param patience bound of every wait outside restarts
+   * @param patience timeout of every wait outside restarts
    * @param trace takes a line for each request and answer
    * @throws Contradiction at the first answer that the model does not allow
    */

@@ -79,7 +79,7 @@ final class Topics implements Feature {
     return dice.among(draw().writable());
   }
 
-  /** Draws any queue, now and then one of a topic that the broker has created. */
+  /** Picks any queue, now and then one of a topic that the broker has created. */
   MessageQueue drawQueue() {
     return dice.among(dice.oneIn(3) ? queues : draw().queues);
   }

@@ -37,7 +37,7 @@ public interface Transport {
   /** Returns a value of the case, such as {@code $topic}. */
   String resolve(String variable);
 
-  /** Returns whether the broker promises that no restart repeats a commit or a timer. */
+  /** Returns whether the broker guarantees that no restart repeats a commit or a timer. */
   boolean deliversOnce();
 
   /** Returns how many restarts each sequence must ask for. */

@@ -1,5 +1,6 @@
 /**
- * Model-based testing: requests are drawn from a seed, and a model says which answers are possible.
+ * Model-based testing: requests are generated from a seed, and a model says which answers are
+ * possible.
  *
  * <p>A {@link org.ordeal.conformance.sequence.Sequence} has topics and groups of its own. Each part
  * of the model offers operations, and says what must be true at the end. All parts read messages

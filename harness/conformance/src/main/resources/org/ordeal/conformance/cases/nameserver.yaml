@@ -190,7 +190,7 @@ cases:
       client: restarted
     - route
   renewed:
-    shows: A broker outlives its time-out while it sends @value.
+    shows: A broker outlives its timeout while it sends @value.
     each: [brokerHeartbeat, dataVersion]
     given: [{registerTopics: {heartbeatTimeoutMillis: 5000}}]
     steps:
@@ -199,7 +199,7 @@ cases:
       repeatFor: 10500
     - route
   former-master-silent:
-    shows: The time-out of a former master leaves its successor in the route.
+    shows: The timeout of a former master leaves its successor in the route.
     steps:
     - registerTopics: {heartbeatTimeoutMillis: 2000}
       client: former

@@ -1,6 +1,6 @@
-title: Drawn sequences
+title: Generated sequences
 demands: |
-  Features work in any combination. Sends, delays, transactions, retries, pulls, pops, resets, locks and changes of topics are drawn at random, and a model says which answers are possible. The broker is restarted once. The reference broker is instead killed, paused and replaced, and its disks fail, fill and lose power, while the requests go on. A sequence that fails names a file with its requests.
+  Features work in any combination. Sends, delays, transactions, retries, pulls, pops, resets, locks and changes of topics are generated at random, and a model says which answers are possible. The broker is restarted once. The reference broker is instead killed, paused and replaced, and its disks fail, fill and lose power, while the requests go on. A sequence that fails names a file with its requests.
 restarts: [all]
 properties:
   transactionCheckMax: 1000

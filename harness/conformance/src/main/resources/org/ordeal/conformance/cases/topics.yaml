@@ -1,4 +1,4 @@
-title: The life of topics and groups
+title: The life cycle of topics and groups
 demands: |
   A topic has read queues, write queues, a permission (4 to read, 2 to write, 1 as a pattern for new topics) and attributes. A group has settings, such as the number of attempts.
 

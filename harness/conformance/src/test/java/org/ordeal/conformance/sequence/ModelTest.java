@@ -100,13 +100,13 @@ class ModelTest {
     arrival.heldBack = true;
     queue.accept(stored(sent));
     session.beginRestart();
-    assertThatThrownBy(() -> queue.accept(stored(sent))).hasMessageContaining("second copy");
+    assertThatThrownBy(() -> queue.accept(stored(sent))).hasMessageContaining("is a duplicate");
 
     arrival.repeated = true;
     queue.accept(stored(sent).with("storeTimestamp", Session.now()));
     arrival.repeated = false;
     arrival.heldBack = false;
-    assertThatThrownBy(() -> queue.accept(stored(sent))).hasMessageContaining("second copy");
+    assertThatThrownBy(() -> queue.accept(stored(sent))).hasMessageContaining("is a duplicate");
 
     arrival.heldBack = true;
     queue.accept(stored(sent));

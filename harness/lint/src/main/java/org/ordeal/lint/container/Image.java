@@ -46,7 +46,9 @@ public record Image(String name) {
     return !isApaches() || path.matches("/home/rocketmq/rocketmq-" + release + "/conf/.*");
   }
 
-  /** Returns whether a path is that of the image's sample, which promises what the defaults do. */
+  /**
+   * Returns whether a path is that of the image's sample, which guarantees what the defaults do.
+   */
   public boolean hasSampleAt(String path) {
     return isApaches() && mayHave(path) && path.endsWith("/conf/broker.conf");
   }

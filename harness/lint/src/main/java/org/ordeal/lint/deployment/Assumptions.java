@@ -18,7 +18,7 @@ public final class Assumptions {
 
   private Assumptions() {}
 
-  /** Returns a sentence for each key of a promise that is a placeholder in some file. */
+  /** Returns a sentence for each key of a guarantee that is a placeholder in some file. */
   static List<String> ofPlaceholders(List<PropertyLines> files) {
     return Configuration.PROMISING.stream()
         .filter(key -> files.stream().anyMatch(f -> PropertyValues.isPlaceholder(f.value(key, ""))))

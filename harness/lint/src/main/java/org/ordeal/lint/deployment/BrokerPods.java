@@ -109,7 +109,7 @@ public record BrokerPods(
     return settings;
   }
 
-  /** Returns the variables that say something else about the promise than a file does. */
+  /** Returns the variables that say something else about the guarantee than a file does. */
   public Map<String, String> changes(PropertyLines file) {
     Map<String, String> changes = new TreeMap<>();
     variables.forEach(

@@ -45,7 +45,7 @@ public final class ClusterSummary {
             },
             brokers == 1 ? "1 broker" : brokers + " brokers",
             cluster.flush().property(),
-            weakest.isEmpty() ? "" : " in the group that promises least, " + weakest);
+            weakest.isEmpty() ? "" : " in the group with the weakest guarantee, " + weakest);
   }
 
   private static String promise(Deployment cluster) {

@@ -27,11 +27,11 @@ import org.ordeal.model.failure.UsageException;
 
 /**
  * The cluster that a set of files describes. Where its groups differ, topology, flush mode and
- * properties are those of the group that promises least: a cluster keeps what each of them keeps.
+ * properties are those of the group that guarantees least: a cluster keeps what each of them keeps.
  * Immutable.
  *
- * @param master the master that promises least
- * @param alike whether all groups have the same topology and promise
+ * @param master the master that guarantees least
+ * @param alike whether all groups have the same topology and guarantee
  * @param sizes brokers of each replication group
  * @param nameServers number of name servers; 0 where no file tells it
  * @param differing the keys in which the file of some other broker differs from the master's
@@ -172,7 +172,7 @@ public record Deployment(
     if (groups.isEmpty()) {
       return Optional.empty();
     }
-    // The file of a slave does not tell what its master promises.
+    // The file of a slave does not tell what its master guarantees.
     if (groups.values().stream().flatMap(List::stream).anyMatch(PropertyLines::mayLead)) {
       groups.values().removeIf(group -> group.stream().noneMatch(PropertyLines::mayLead));
     }
@@ -252,7 +252,7 @@ public record Deployment(
     };
   }
 
-  /** Returns the member of a group that may lead it and promises least. */
+  /** Returns the member of a group that may lead it and guarantees least. */
   private static Master weakestOf(
       List<PropertyLines> group, Release release, Map<String, String> controllers) {
     Topology topology = PropertyLines.topology(group);

@@ -14,7 +14,7 @@ import org.ordeal.verdict.promise.Promises;
 
 /**
  * A broker that may acknowledge messages, and what it keeps of them. A run holds it to its whole
- * promise; {@link #keeps} leaves out what the release is known to break.
+ * guarantee; {@link #keeps} leaves out what the release is known to break.
  *
  * @param configuration as the release reads the file
  * @param controllers the properties of the first NameServer and the first controller
@@ -34,7 +34,7 @@ public record Master(
                   FaultImpact.POWER_ONE, "one machine loses power",
                   FaultImpact.POWER_MANY, "all machines lose power at once")));
 
-  /** Puts the master that promises least first. */
+  /** Puts the master that guarantees least first. */
   static final Comparator<Master> BY_PROMISE =
       Comparator.<Master>comparingLong(
               master -> CIRCUMSTANCES.keySet().stream().filter(master::keeps).count())
@@ -62,7 +62,7 @@ public record Master(
   private boolean promises(FaultImpact impact) {
     Flush flush = has("dledger-unsynced") ? Flush.ASYNC : configuration.flush();
     Map<String, String> settings = new TreeMap<>(configuration.properties());
-    // Only controllers read this key, and they read none of the others that a promise depends on.
+    // Only controllers read this key, and they read none of the others that a guarantee depends on.
     settings.compute(Configuration.UNCLEAN_ELECTION, (key, _) -> controllers.get(key));
     return Promises.of(new Configuration(configuration.topology(), flush, settings), impact)
         .keeps();

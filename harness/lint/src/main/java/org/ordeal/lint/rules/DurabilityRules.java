@@ -14,8 +14,8 @@ import org.ordeal.model.configuration.Topology;
 import org.ordeal.verdict.findings.KnownFindings;
 
 /**
- * Settings that promise more than they keep: flush modes that have no effect, synchronous
- * replication that does not wait. The rules ask the predicates that the promise rests on.
+ * Settings that guarantee more than they keep: flush modes that have no effect, synchronous
+ * replication that does not wait. The rules ask the predicates that the guarantee rests on.
  */
 record DurabilityRules(Release release) implements Rule {
 

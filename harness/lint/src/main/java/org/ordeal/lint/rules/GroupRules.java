@@ -207,7 +207,7 @@ final class GroupRules implements Rule {
               if (!here.equalsIgnoreCase(there)) {
                 report.warning(
                     file.at(key),
-                    "is '%s' here and '%s' in %s: a fail-over changes what the group promises."
+                    "is '%s' here and '%s' in %s: a fail-over changes what the group guarantees."
                         .formatted(here, there, first.name()),
                     "Use one value, since a controller may elect any of them.");
               }

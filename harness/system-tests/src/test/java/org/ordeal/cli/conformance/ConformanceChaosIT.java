@@ -63,11 +63,10 @@ public class ConformanceChaosIT {
               system,
               run.output()
                   .lines()
-                  .filter(line -> line.startsWith("unsteady "))
+                  .filter(line -> line.startsWith("flaky "))
                   .map(
                       line ->
-                          line.replaceFirst("unsteady +", "--case=")
-                              .replaceFirst(" \\(like .*", ""))
+                          line.replaceFirst("flaky +", "--case=").replaceFirst(" \\(like .*", ""))
                   .toArray(String[]::new));
     }
     assertThat(run.code()).as(failures(run.output())).isZero();
