@@ -145,7 +145,11 @@ final class OpDecoder {
     if (asked.value == null) {
       return new GenericOp(span, LogOperations.READ);
     }
-    long offset = asked.value instanceof Long alone ? alone : asked.part(0, 2).number();
+    long offset =
+        (asked.value instanceof List<?> list && !list.isEmpty()
+                ? asked.part(0, list.size())
+                : asked)
+            .number();
     boolean found = ok && result.part(1, 2).value != null;
     List<Sighting> seen = found ? List.of(result.sighting(span, ReadPath.READ)) : List.of();
     return new ReadOp(span, offset, result.offset(0, 2), seen);
