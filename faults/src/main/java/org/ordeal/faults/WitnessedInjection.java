@@ -6,7 +6,7 @@ import org.ordeal.history.FaultRecord.Evidence;
 
 /**
  * An injection that writes down what it sees. A subclass injects, says {@link #took(boolean)}, and
- * ends its fault in {@link #fix}.
+ * ends its fault in {@link #mend}.
  */
 public abstract class WitnessedInjection implements Injection {
 

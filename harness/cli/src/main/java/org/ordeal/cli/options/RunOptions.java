@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.Note;
-import org.ordeal.history.Schedule;
 import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.FaultRequest;
@@ -192,8 +191,8 @@ public final class RunOptions {
         run = run.withFaults(ScheduleFile.faults(schedule, trial.recovery, RunSpec.Pace.EAGER));
       }
       return run.withSeed(
-          run.faults().schedule() instanceof Schedule timed
-              ? timed.seed()
+          run.faults().schedule() != null
+              ? run.faults().schedule().seed()
               : new SecureRandom().nextLong(1L << 48));
     }
     if (schedule != null || !like.files.isEmpty()) {

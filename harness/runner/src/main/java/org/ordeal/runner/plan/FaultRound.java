@@ -47,13 +47,13 @@ public record FaultRound(List<Entry> steps) {
   FaultRound renumbered(int offset) {
     return map(
         step ->
-            step.when() instanceof Trigger when && when.event().ofEntry()
-                ? step.when(when.ofEntry(when.number() + offset))
+            step.when() != null && step.when().event().ofEntry()
+                ? step.when(step.when().ofEntry(step.when().number() + offset))
                 : step);
   }
 
   /** Lets the clock start the steps with some triggers. */
   FaultRound without(Predicate<Trigger> dropped) {
-    return map(s -> s.when() instanceof Trigger when && dropped.test(when) ? s.when(null) : s);
+    return map(s -> s.when() != null && dropped.test(s.when()) ? s.when(null) : s);
   }
 }

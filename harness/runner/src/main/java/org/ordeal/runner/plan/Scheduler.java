@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.Systems;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.FaultTraits.Trait;
-import org.ordeal.history.Schedule;
 import org.ordeal.history.Schedule.Entry;
 import org.ordeal.history.Schedule.Event;
 import org.ordeal.history.Schedule.Trigger;
@@ -86,17 +85,17 @@ final class Scheduler {
    */
   Timetable plan() {
     RunSpec.Faults faults = run.faults();
-    if (faults.schedule() instanceof Schedule given) {
+    if (faults.schedule() != null) {
 
-      return Timetable.of(validator.declare(given), faults.rounds());
+      return Timetable.of(validator.declare(faults.schedule()), faults.rounds());
     }
     long loadMillis = run.load().time().toMillis();
-    if (faults.script() instanceof FaultScript script) {
+    if (faults.script() != null) {
       nextMillis = leadMillis(loadMillis);
-      resolve(script, random).forEach(this::append);
+      resolve(faults.script(), random).forEach(this::append);
       return new Timetable(run.seed(), nextMillis + leadMillis(loadMillis), rounds);
     }
-    return faults.count() instanceof Integer count ? counted(count) : filling(loadMillis);
+    return faults.count() != null ? counted(faults.count()) : filling(loadMillis);
   }
 
   /** Returns as many rounds of the requested faults as a load has room for. */

@@ -67,7 +67,7 @@ public record Timetable(long seed, long durationMillis, List<FaultRound> rounds)
   private static boolean startsRound(List<Entry> faults, int start) {
     long free = new FaultRound(faults.subList(0, start)).endMillis() + MIN_GAP_MILLIS;
     Predicate<Entry> joinsEarlier =
-        fault -> fault.when() instanceof Trigger when && joins(when) && when.number() < start;
+        fault -> fault.when() != null && joins(fault.when()) && fault.when().number() < start;
     return !faults.get(start).target().isRelative()
         && faults.stream().skip(start).noneMatch(joinsEarlier.or(f -> f.atMillis() < free));
   }
