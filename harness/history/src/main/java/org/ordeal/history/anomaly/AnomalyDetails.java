@@ -77,7 +77,7 @@ public record AnomalyDetails(@JsonValue Map<String, Object> data) {
 
     /** Returns the key of an item in an {@code idle-state}. It is part of the history's format. */
     public String key(String name) {
-      return prefixes.getLast() + name;
+      return prefixes.get(prefixes.size() - 1) + name;
     }
 
     /** Decodes a key of an {@code idle-state}, or a name of a {@code create}; null if neither. */
