@@ -54,7 +54,7 @@ final class BarPicture {
       }
       if (completion != null && !java.util.Objects.equals(completion.value(), argument)) {
         text.append(" -> ").append(Values.show(completion.value()));
-      } else if (completion != null && argument == null && observes()) {
+      } else if (completion != null && argument == null) {
         text.append(" -> null");
       }
       return text.toString();
@@ -63,13 +63,6 @@ final class BarPicture {
     /** A read of a log is invoked with its offset and an empty place for what it finds. */
     private boolean readsAnOffset(List<?> pair) {
       return invocation.f().equals("read") && pair.size() == 2 && pair.get(1) == null;
-    }
-
-    private boolean observes() {
-      return switch (invocation.f()) {
-        case "acquire", "release" -> false;
-        default -> true;
-      };
     }
 
     private Map<String, Object> data() {

@@ -21,6 +21,7 @@ import org.ordeal.checks.linearizability.search.FrontierEngine;
 import org.ordeal.checks.linearizability.search.ObjectModel;
 import org.ordeal.checks.linearizability.search.Partition;
 import org.ordeal.checks.linearizability.search.RemainingBudget;
+import org.ordeal.checks.linearizability.search.Values;
 import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
@@ -144,7 +145,7 @@ public class LinearizabilityCheck implements HistoryCheck {
     // What proves nothing is no pass.
     Verdict verdict = compiled.saysSomething() ? Verdict.PASS : Verdict.UNKNOWN;
     Map<String, Integer> algorithms = new TreeMap<>();
-    List<Failure> failures = new ArrayList<>();
+    Map<Partition, Decision> failures = new LinkedHashMap<>();
     String unknown =
         compiled.operations() == 0
             ? "the history holds no operation of a client, so nothing was tested"
@@ -156,7 +157,7 @@ public class LinearizabilityCheck implements HistoryCheck {
       verdict = verdict.and(decision.verdict());
       algorithms.merge(decision.algorithm(), 1, Integer::sum);
       if (decision.failed()) {
-        failures.add(new Failure(compiled.partitions().get(i), decision));
+        failures.put(compiled.partitions().get(i), decision);
       } else if (decision.verdict() == Verdict.UNKNOWN && unknown.isEmpty()) {
         unknown = forKey(compiled.partitions().get(i)) + decision.reason();
       }
@@ -165,7 +166,28 @@ public class LinearizabilityCheck implements HistoryCheck {
       verdict = Verdict.UNKNOWN;
       unknown = "nothing is wrong as far as the history goes, but it was cut short";
     }
-    List<Anomaly> timed = anomalies(history, compiled, failures, limits);
+    Witnesses witnesses = new Witnesses(compiled);
+    Map<Partition, Counterexample> examples = new LinkedHashMap<>();
+    Map<Partition, Integer> invented = new LinkedHashMap<>();
+    failures.forEach(
+        (partition, decision) -> {
+          if (examples.size() < MOST_TIMED) {
+            Counterexample example = Counterexample.find(partition, decision, limits);
+            examples.put(partition, example);
+            example.rows().stream().forEach(row -> witnesses.want(partition, row));
+          }
+          int row = model instanceof RegisterModel register ? register.invented(partition) : -1;
+          if (row >= 0) {
+            invented.put(partition, row);
+            witnesses.want(partition, row);
+          }
+        });
+    if (!failures.isEmpty()) {
+      witnesses.read(history);
+    }
+    List<Anomaly> timed = new ArrayList<>();
+    examples.forEach((partition, example) -> timed.add(anomaly(partition, example, witnesses)));
+    timed.sort(Comparator.comparingLong(LinearizabilityCheck::failingIndex));
     OccurrenceTimes times = new OccurrenceTimes();
     for (Anomaly anomaly : timed) {
       List<Operation> operations = anomaly.operations();
@@ -174,13 +196,14 @@ public class LinearizabilityCheck implements HistoryCheck {
     List<Anomaly> anomalies =
         new ArrayList<>(timed.subList(0, Math.min(timed.size(), MOST_ANOMALIES)));
     Map<String, Long> counts = new TreeMap<>();
-    List<Partition> failed = failures.stream().map(Failure::partition).toList();
-    if (!failed.isEmpty()) {
-      List<Anomaly> invented = InventedValues.find(history, compiled, failed);
-      counts.put(AnomalyKind.NOT_LINEARIZABLE.id(), (long) failures.size());
-      invented.forEach(anomaly -> counts.merge(anomaly.kind().id(), 1L, Long::sum));
-      anomalies.addAll(invented.subList(0, Math.min(invented.size(), MOST_ANOMALIES)));
-    }
+    List<Partition> failed = List.copyOf(failures.keySet());
+    failed.forEach(any -> counts.merge(AnomalyKind.NOT_LINEARIZABLE.id(), 1L, Long::sum));
+    invented.forEach(
+        (partition, row) -> {
+          if (counts.merge(AnomalyKind.UNEXPECTED.id(), 1L, Long::sum) <= MOST_ANOMALIES) {
+            anomalies.add(invented(partition, row, witnesses));
+          }
+        });
     Map<String, Object> details = new LinkedHashMap<>();
     details.put("model", model.name());
     details.put("objects", compiled.partitions().size());
@@ -234,32 +257,20 @@ public class LinearizabilityCheck implements HistoryCheck {
     return partition.key == null ? "" : partition.key + ": ";
   }
 
-  private record Failure(Partition partition, Decision decision) {}
-
-  private List<Anomaly> anomalies(
-      HistorySource history,
-      CompiledHistory compiled,
-      List<Failure> failures,
-      RemainingBudget limits)
-      throws IOException {
-    if (failures.isEmpty()) {
-      return List.of();
-    }
-    Witnesses witnesses = new Witnesses(compiled);
-    List<Counterexample> counterexamples = new ArrayList<>();
-    for (Failure failure : failures.subList(0, Math.min(failures.size(), MOST_TIMED))) {
-      Counterexample counterexample =
-          Counterexample.find(failure.partition, failure.decision, limits);
-      counterexamples.add(counterexample);
-      counterexample.rows().stream().forEach(row -> witnesses.want(failure.partition, row));
-    }
-    witnesses.read(history);
-    List<Anomaly> anomalies = new ArrayList<>();
-    for (int i = 0; i < counterexamples.size(); i++) {
-      anomalies.add(anomaly(failures.get(i).partition, counterexamples.get(i), witnesses));
-    }
-    anomalies.sort(Comparator.comparingLong(LinearizabilityCheck::failingIndex));
-    return anomalies;
+  /**
+   * Reports a value that a register returned and nobody wrote. It stands beside the failed
+   * linearization, since a system that guarantees no linearizable registers has no waiver for it.
+   */
+  private static Anomaly invented(Partition partition, int row, Witnesses witnesses) {
+    String value = Values.show(partition.values.value(partition.a[row]));
+    return new Anomaly(
+        AnomalyKind.UNEXPECTED,
+        partition.key,
+        "The register held %s, which nobody had written.".formatted(value),
+        List.of(
+            witnesses.at(partition, partition.call[row]),
+            witnesses.at(partition, partition.ret[row])),
+        AnomalyDetails.NONE);
   }
 
   private static long failingIndex(Anomaly anomaly) {
@@ -325,14 +336,9 @@ public class LinearizabilityCheck implements HistoryCheck {
                 failing.index(),
                 failing.process());
     int kept = counterexample.kept().cardinality();
-    return "not a linearizable "
-        + model.name()
-        + where
-        + ": "
-        + counterexample.reason()
-        + "; "
-        + (kept == 1 ? "1 operation shows" : kept + " operations show")
-        + " it";
+    String shown = kept == 1 ? "1 operation shows" : kept + " operations show";
+    return "not a linearizable %s%s: %s; %s it"
+        .formatted(model.name(), where, counterexample.reason(), shown);
   }
 
   private static List<Map<String, Object>> configurations(

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.List;
 import org.ordeal.checks.explanation.Explanations;
 import org.ordeal.checks.explanation.FaultTimeline;
@@ -150,25 +151,25 @@ final class LossesOfObjects {
 
     Partition relaxed() {
       List<Row> rows = new ArrayList<>();
-      int[][] restored = new int[windows.size()][];
+
       for (int i = 0; i < windows.size(); i++) {
         Window window = windows.get(i);
-        restored[i] = restored(window);
+
         rows.add(
             new Row(
-                new Cells(RollbackModel.LOSS, i, 0),
+                new Cells(RegisterModel.LOSS, i, 0),
                 SPACE * window.began,
                 SPACE * window.settled + 1));
       }
       for (int row = 0; row < partition.size; row++) {
         add(rows, row);
       }
-      rows.sort(java.util.Comparator.comparingInt(Row::call));
+      rows.sort(Comparator.comparingInt(Row::call));
       Partition.Rows sorted = new Partition.Rows(rows.size());
       rows.forEach(row -> sorted.add(row.cells, row.call, row.ret));
       return sorted.partition(
           partition.key,
-          new RollbackModel(register, restored),
+          new RegisterModel(register, windows.stream().map(this::restored).toList()),
           partition.values,
           SPACE * partition.length + SPACE);
     }

@@ -46,8 +46,7 @@ final class QueueSweep {
   private final int[] dequeue;
   private final int[] crashed;
   private final int[] empties;
-  private int crashedCount;
-  private int emptyCount;
+
   private boolean unique = true;
 
   /** By value: position from which it may be gone; {@link Partition#NEVER} if it stays. */
@@ -61,16 +60,14 @@ final class QueueSweep {
     this.goneFrom = new int[values];
     Arrays.fill(enqueue, NONE);
     Arrays.fill(dequeue, NONE);
-    int unknown = 0;
-    int empty = 0;
-    for (int row = 0; row < partition.size; row++) {
-      if (partition.f[row] == QueueModel.DEQUEUE) {
-        unknown += partition.a[row] == Partition.UNKNOWN ? 1 : 0;
-        empty += partition.a[row] == ValueTable.NULL ? 1 : 0;
-      }
-    }
-    this.crashed = new int[unknown];
-    this.empties = new int[empty];
+    this.crashed = dequeuesOf(Partition.UNKNOWN);
+    this.empties = dequeuesOf(ValueTable.NULL);
+  }
+
+  private int[] dequeuesOf(int value) {
+    return IntStream.range(0, partition.size)
+        .filter(row -> partition.f[row] == QueueModel.DEQUEUE && partition.a[row] == value)
+        .toArray();
   }
 
   /** Decides, or returns null where the patterns do not suffice. */
@@ -78,7 +75,7 @@ final class QueueSweep {
     QueueSweep sweep = new QueueSweep(partition);
     sweep.gather();
     if (!sweep.unique) {
-      return fifo || sweep.emptyCount > 0 ? null : sweep.decideByCount();
+      return fifo || sweep.empties.length > 0 ? null : sweep.decideByCount();
     }
     Decision wrong = sweep.matchValues();
     if (wrong == null && fifo) {
@@ -87,7 +84,7 @@ final class QueueSweep {
     if (wrong != null) {
       return wrong;
     }
-    return sweep.emptyCount == 0 ? Decision.pass(NAME) : sweep.emptiness();
+    return sweep.empties.length == 0 ? Decision.pass(NAME) : sweep.emptiness();
   }
 
   private void gather() {
@@ -96,10 +93,8 @@ final class QueueSweep {
       if (partition.f[row] == QueueModel.ENQUEUE) {
         unique &= enqueue[value] == NONE;
         enqueue[value] = row;
-      } else if (value == Partition.UNKNOWN) {
-        crashed[crashedCount++] = row;
-      } else if (value == ValueTable.NULL) {
-        empties[emptyCount++] = row;
+      } else if (value == Partition.UNKNOWN || value == ValueTable.NULL) {
+        continue;
       } else if (dequeue[value] == NONE) {
         dequeue[value] = row;
       } else if (!partition.completed(row) || !partition.completed(dequeue[value])) {
@@ -181,7 +176,7 @@ final class QueueSweep {
   /** The third pattern. */
   private @Nullable Decision order() {
     int[] events = partition.events();
-    if (crashedCount > 0) {
+    if (crashed.length > 0) {
       Decision tooFew = assignCrashed(events);
       if (tooFew != null) {
         return tooFew;
@@ -259,7 +254,7 @@ final class QueueSweep {
     for (int i = 0; i < count; i++) {
       int value = (int) urgent[i];
       int before = (int) (urgent[i] >>> 32);
-      if (i >= crashedCount || partition.call[crashed[i]] >= before) {
+      if (i >= crashed.length || partition.call[crashed[i]] >= before) {
         return tooFewCrashed(urgent, i, events);
       }
       goneFrom[value] = Math.max(partition.call[crashed[i]], partition.call[enqueue[value]]);
@@ -289,7 +284,7 @@ final class QueueSweep {
     if (occupied == NONE) {
       return Decision.pass(NAME);
     }
-    if (crashedCount > 0) {
+    if (crashed.length > 0) {
       int[] exact = goneFrom.clone();
       int earliest = partition.call[crashed[0]];
       for (int value = 1; value < goneFrom.length; value++) {
@@ -331,8 +326,7 @@ final class QueueSweep {
       lastFree[gap] = free;
     }
     int found = NONE;
-    for (int i = 0; i < emptyCount; i++) {
-      int row = empties[i];
+    for (int row : empties) {
       if (partition.completed(row)
           && lastFree[partition.ret[row] - 1] < partition.call[row]
           && (found == NONE || partition.ret[row] < partition.ret[found])) {

@@ -34,6 +34,12 @@ final class RegisterModel extends ObjectModel {
   /** A cas that failed since the cell did not hold {@code a}. */
   static final byte CAS_FAILED = 3;
 
+  /** A fault that can have set the register back; the first cell is the number of its window. */
+  static final byte LOSS = 4;
+
+  /** By window of a fault: the values that the register can be set back to. */
+  private final List<int[]> restored;
+
   private final boolean strict;
   private final @Nullable Object initial;
 
@@ -41,6 +47,15 @@ final class RegisterModel extends ObjectModel {
     super(name, withCas ? List.of("read", "write", "cas") : List.of("read", "write"));
     this.strict = strict;
     this.initial = initial;
+    this.restored = List.of();
+  }
+
+  /** Makes the model of a register that faults can have set back to values which it once held. */
+  RegisterModel(RegisterModel intact, List<int[]> restored) {
+    super(intact.name(), intact.operations());
+    this.strict = intact.strict;
+    this.initial = intact.initial;
+    this.restored = restored;
   }
 
   /** A run's register may live on a queue, which the final read covers. */
@@ -149,6 +164,7 @@ final class RegisterModel extends ObjectModel {
   @Override
   public Automaton automaton(Partition partition, RemainingBudget limits) {
     int initialId = initialId(partition);
+    int unread = partition.values.size();
     return new Automaton() {
       @Override
       public int initial() {
@@ -157,12 +173,19 @@ final class RegisterModel extends ObjectModel {
 
       @Override
       public int next(int state, Kind kind, int n) {
+        if (kind.f() == LOSS && n > 0) {
+          int[] values = restored.get(kind.a());
+          // A value that nobody reads afterwards stands for all others like it.
+          return n <= values.length ? values[n - 1] : n == values.length + 1 ? unread : NONE;
+        }
         if (n > 0) {
           return NONE;
         }
         return switch (kind.f()) {
           case READ -> state == kind.a() ? state : NONE;
           case WRITE -> kind.a();
+          case LOSS -> state; // The fault took nothing.
+
           case CAS -> state == kind.a() ? kind.b() : NONE;
           default -> state != kind.a() ? state : NONE;
         };
@@ -170,7 +193,8 @@ final class RegisterModel extends ObjectModel {
 
       @Override
       public String show(int state) {
-        return "the register holds " + Values.show(partition.values.value(state));
+        return "the register holds "
+            + (state == unread ? "an old value" : Values.show(partition.values.value(state)));
       }
     };
   }

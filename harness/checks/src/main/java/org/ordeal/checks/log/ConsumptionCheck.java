@@ -98,22 +98,12 @@ public final class ConsumptionCheck extends JudgedCheck {
     for (Sighting seen : poll.sightings()) {
       long offset = seen.offset();
       long wanted = expected;
-      if (offset < wanted) {
+      if (offset != wanted) {
         findings.add(
-            AnomalyKind.NONMONOTONIC_POLL,
+            offset < wanted ? AnomalyKind.NONMONOTONIC_POLL : AnomalyKind.POLL_SKIP,
             key,
             AnomalyDetails.NONE.offset(offset).with("expected", wanted),
             () -> "A poll returned offset %d where %d was to come next.".formatted(offset, wanted),
-            poll.invokedAt(),
-            poll.completedAt());
-      } else if (offset > wanted) {
-        findings.add(
-            AnomalyKind.POLL_SKIP,
-            key,
-            AnomalyDetails.NONE.offset(offset).with("expected", wanted),
-            () ->
-                "A poll returned offset %d where %d was to come next: %d were left out."
-                    .formatted(offset, wanted, offset - wanted),
             poll.invokedAt(),
             poll.completedAt());
       }

@@ -51,13 +51,14 @@ final class DrainCoverage {
   /** Returns why a queue is not covered: queue, node and reason. */
   String reason(QueueLog queue) {
     if (queue.drains.isEmpty()) {
-      return queue.key + ": no drain";
+      return queue.key + ": no final read";
     }
     return queue.drains.values().stream()
         .filter(drain -> !drain.complete)
         .min(Comparator.comparing(drain -> drain.endsShort))
         .map(drain -> "%s on %s: %s".formatted(queue.key, drain.node, drain.failure))
         .orElseGet(
-            () -> "%s on %s: no drain".formatted(queue.key, String.join(", ", leftOut(queue))));
+            () ->
+                "%s on %s: no final read".formatted(queue.key, String.join(", ", leftOut(queue))));
   }
 }

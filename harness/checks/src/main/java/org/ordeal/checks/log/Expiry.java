@@ -1,10 +1,9 @@
 package org.ordeal.checks.log;
 
-import java.util.Map;
-import java.util.TreeMap;
-import org.ordeal.history.ClusterEvent;
+import java.util.stream.IntStream;
 import org.ordeal.history.ClusterEvent.MessagesExpired;
-import org.ordeal.history.Operation;
+import org.ordeal.history.typed.History;
+import org.ordeal.history.typed.Op.NemesisOp;
 
 /**
  * Tells messages that a node may have deleted by its own rule: they were sent before the time of a
@@ -15,21 +14,20 @@ final class Expiry {
 
   private static final long SECOND = 1_000_000_000;
 
-  /** By second of the run: the position of its first event. */
-  private final TreeMap<Long, Integer> seconds = new TreeMap<>();
-
-  private long second = Long.MIN_VALUE;
+  /** Position of the first event that is too young to expire. */
   private int horizon = ValueRecords.NONE;
 
-  /** Takes the next event. */
-  void take(Operation event, int position) {
-    if (event.time() / SECOND > second) {
-      second = event.time() / SECOND;
-      seconds.put(second, position);
-    }
-    if (event.byNemesis() && ClusterEvent.of(event) instanceof MessagesExpired old) {
-      Map.Entry<Long, Integer> next = seconds.higherEntry(old.beforeNanos() / SECOND);
-      horizon = Math.max(horizon, next == null ? position : next.getValue());
+  /** Reads the expiries of a history. */
+  Expiry(History history) {
+    for (NemesisOp op : history.events()) {
+      if (op.event() instanceof MessagesExpired old) {
+        long second = old.beforeNanos() / SECOND;
+        IntStream young =
+            history
+                .positions()
+                .filter(at -> at == op.invokedAt() || history.line(at).time() / SECOND > second);
+        horizon = Math.max(horizon, young.findFirst().orElseThrow());
+      }
     }
   }
 

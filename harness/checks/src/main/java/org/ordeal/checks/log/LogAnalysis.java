@@ -24,7 +24,7 @@ record LogAnalysis(String check, boolean drainRequired) {
     String spent = budget.replay(history, start, pass::bytes, pass::take).orElse(null);
     Optional<String> truncated = DescribedCheck.truncation(history);
     if (spent != null) {
-      return undecided(pass, start, spent);
+      return undecided(pass, spent);
     }
     DrainCoverage coverage = new DrainCoverage(pass.queueList);
     LogVerdict judge = new LogVerdict(pass, coverage, budget.deadline(start));
@@ -32,10 +32,10 @@ record LogAnalysis(String check, boolean drainRequired) {
     List<QueueLog> undrained = undrained(pass, coverage);
     Verdict verdict = verdict(pass, undrained);
     if (!whole && verdict == Verdict.PASS) {
-      return undecided(pass, start, budget.timeIsUp());
+      return undecided(pass, budget.timeIsUp());
     }
     if (verdict == Verdict.PASS && truncated.isPresent()) {
-      return undecided(pass, start, truncated.get());
+      return undecided(pass, truncated.get());
     }
     String reason =
         reason(pass, verdict, coverage, undrained) + truncated.map(text -> " " + text).orElse("");
@@ -56,26 +56,14 @@ record LogAnalysis(String check, boolean drainRequired) {
     }
     long undecided = pass.findings.count(MessageCounts.UNDECIDED);
     if (undecided > 0 && undrained.isEmpty()) {
-      return "The history has no drain, so %d acknowledged messages are undecided."
+      return "The history has no final read, so %d acknowledged messages are undecided."
           .formatted(undecided);
     }
     return undecided > 0 ? reason(pass, Verdict.UNKNOWN, coverage, undrained) : null;
   }
 
-  private CheckResult undecided(LogPass pass, long start, String reason) {
-    return new CheckResult(
-        check,
-        Verdict.UNKNOWN,
-        reason,
-        pass.judged(),
-        seconds(start),
-        pass.findings.counts(),
-        List.of(),
-        Map.of());
-  }
-
-  private static double seconds(long start) {
-    return (System.nanoTime() - start) / 1e9;
+  private CheckResult undecided(LogPass pass, String reason) {
+    return pass.findings.resultWith(check, Verdict.UNKNOWN, reason, pass.judged(), Map.of());
   }
 
   private static Verdict verdict(LogPass pass, List<QueueLog> undrained) {
@@ -128,7 +116,7 @@ record LogAnalysis(String check, boolean drainRequired) {
                   expired == 0 ? "" : " or have expired (%d)".formatted(expired),
                   pass.queueList.stream().allMatch(QueueLog::drained)
                       ? ", on every node that was read"
-                      : ", as far as reads went; the history has no drain, so losses were not"
+                      : ", as far as reads went; the history has no final read, so losses were not"
                           + " looked for");
     };
   }

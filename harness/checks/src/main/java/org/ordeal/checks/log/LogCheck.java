@@ -7,7 +7,7 @@ import org.ordeal.history.typed.History;
 
 /**
  * {@code log}: every anomaly of queues seen as logs. Losses are looked for where the history has a
- * drain; one without a drain is judged by its sends and reads.
+ * final read; one without it is judged by its sends and reads.
  */
 public final class LogCheck extends DescribedCheck {
 

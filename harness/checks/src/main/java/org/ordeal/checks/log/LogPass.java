@@ -41,7 +41,7 @@ final class LogPass {
   final ValueRecords values;
   final AnomalyCollector findings;
   final FaultTimeline faults;
-  final Expiry expiry = new Expiry();
+  final Expiry expiry;
 
   final PossibleConsequences consequences = new PossibleConsequences();
   final Map<String, QueueLog> queues = new LinkedHashMap<>();
@@ -62,6 +62,7 @@ final class LogPass {
 
   LogPass(History history) {
     this.history = history;
+    this.expiry = history.shared(Expiry.class, Expiry::new);
     this.faults = FaultTimeline.of(history);
     this.findings = new AnomalyCollector(history);
     this.values = new ValueRecords(List.copyOf(history.messages()));
@@ -93,7 +94,7 @@ final class LogPass {
 
   /** Takes the event at the next position. */
   void take(int position) {
-    skip(position);
+
     Op op = history.op(position);
     if (op instanceof GenericOp other && other.name().equals(LogOperations.READ)) {
       throw unfit(op, "asks for no offset");
@@ -111,12 +112,6 @@ final class LogPass {
     } else {
       complete(op, queue(op));
     }
-  }
-
-  /** Passes over the event at the next position, unless it is the nemesis's. */
-  void skip(int position) {
-
-    expiry.take(history.line(position), position);
   }
 
   /** Rejects an operation that names no queue: it would otherwise be ignored silently. */

@@ -63,7 +63,7 @@ final class MessageAccounts {
           && values.seenQueue[value] == queue.number
           && !hasExpired(queue, value, values.seenOffset[value])) {
         MessageClass found = classOf(queue, value, serving(queue, value, values.seenOffset[value]));
-        // That bytes of it are somewhere is no comfort: nobody was promised that it is kept.
+        // That bytes of it are somewhere is no comfort: nothing guarantees that it is kept.
         classes[value] = found == MessageClass.UNREADABLE ? MessageClass.LOST : found;
       }
       boolean served = values.has(value, ValueRecords.DRAINED);
@@ -73,7 +73,7 @@ final class MessageAccounts {
     }
   }
 
-  /** Returns whether the leader was read to its end, and returned a message in no drain. */
+  /** Returns whether the leader was read to its end, and returned a message in no final read. */
   private boolean leaderLacks(QueueLog queue, int value) {
     long offset = values.ackOffset[value];
     return queue.drains.values().stream()
@@ -149,7 +149,8 @@ final class MessageAccounts {
   }
 
   /**
-   * Returns how many replicas served a message in their last drain, or, if one did, let it expire.
+   * Returns how many replicas served a message in their last final read, or, if one did, let it
+   * expire.
    */
   private int serving(QueueLog queue, int value, long offset) {
     int serving = 0;
@@ -177,7 +178,7 @@ final class MessageAccounts {
     return values.has(value, ValueRecords.IN_FILES) ? MessageClass.UNREADABLE : MessageClass.LOST;
   }
 
-  /** Returns whether a node served the message in its last drain, at whatever offset. */
+  /** Returns whether a node served the message in its last final read, at whatever offset. */
   private boolean serves(QueueLog queue, QueueLog.NodeDrain drain, int value, long offset) {
     if (drain.values.value(offset) == value) {
       return true;
@@ -224,7 +225,7 @@ final class MessageAccounts {
         found == MessageClass.LOST
             ? "no replica returned it at the end"
             : values.has(value, ValueRecords.DRAINED)
-                ? "no replica returned it in the first drain, only in a later one"
+                ? "no replica returned it in the first final read, only in a later one"
                 : "it is in the log of a replica, but none returns it";
     findings.add(
         found == MessageClass.LOST ? AnomalyKind.LOST : AnomalyKind.UNREADABLE,

@@ -63,7 +63,7 @@ record OffsetAssignments(
     }
   }
 
-  /** Two drains of one place differ, though nothing lay between that could have changed it. */
+  /** Two final reads of one place differ, though nothing lay between that could have changed it. */
   void inconsistent(QueueLog queue, long offset, int first, int second, int firstAt, int position) {
     if (queue.inconsistent.add(offset)) {
       twoValues(queue, offset, first, second, firstAt, position, Suspects.none());

@@ -19,7 +19,7 @@ import org.ordeal.history.anomaly.AnomalyDetails;
  * the later of two, but only where another node stored it: a node that gives out an offset which it
  * still holds has a defect of its own.
  *
- * <p>An anomaly stays on its own where a fault excuses the loss and not the anomaly: a stale read
+ * <p>An anomaly stays on its own where a fault waives the loss and not the anomaly: a stale read
  * before the only fault is no consequence of what the fault took. Not thread-safe.
  */
 final class PossibleConsequences {
@@ -122,7 +122,7 @@ final class PossibleConsequences {
   /** Returns whether each fault that explains the loss explains the anomaly too. */
   private static boolean excusedWith(Candidate candidate, int gone, LogPass pass) {
     if (pass.values.has(gone, ValueRecords.IN_FILES)) {
-      return true; // Nothing excuses a message that is stored and not served.
+      return true; // Nothing waives a message that is stored and not served.
     }
     return candidate.faults.include(pass.explainGone(AnomalyKind.LOST, gone));
   }

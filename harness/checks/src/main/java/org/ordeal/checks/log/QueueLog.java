@@ -18,7 +18,7 @@ final class QueueLog {
   /** Values that differ, after a fault, from those returned earlier for the same offsets. */
   final OffsetTable retold = new OffsetTable();
 
-  /** Values returned by the drain of each node. */
+  /** Values returned by the final read of each node. */
   final Map<String, NodeDrain> drains = new LinkedHashMap<>();
 
   /** Offsets at which two values were already found. */
@@ -63,7 +63,7 @@ final class QueueLog {
     return again == OffsetTable.NOTHING ? told.value(offset) : again;
   }
 
-  /** Returns whether each node of the drain was read to its end. */
+  /** Returns whether each node of the final read was read to its end. */
   boolean drained() {
     return !drains.isEmpty() && drains.values().stream().allMatch(drain -> drain.complete);
   }
@@ -74,13 +74,13 @@ final class QueueLog {
         && drains.values().stream().anyMatch(drain -> drain.complete);
   }
 
-  /** Returns whether any node served a message at this offset in its last drain. */
+  /** Returns whether any node served a message at this offset in its last final read. */
   boolean served(long offset) {
     return drains.values().stream()
         .anyMatch(drain -> drain.values.value(offset) != OffsetTable.NOTHING);
   }
 
-  /** Drains of one node for the queue. */
+  /** Final reads of one node for the queue. */
   static final class NodeDrain {
     final String node;
 
@@ -108,7 +108,7 @@ final class QueueLog {
     long named;
 
     int endedAt = ValueRecords.NONE;
-    @Nullable String failure = "the drain was not finished";
+    @Nullable String failure = "the final read was not finished";
 
     NodeDrain(String node) {
       this.node = node;
@@ -122,7 +122,7 @@ final class QueueLog {
       ended = false;
       complete = false;
       endsShort = false;
-      failure = "the drain was not finished";
+      failure = "the final read was not finished";
       values.forEach(
           (offset, value, position) -> {
             if (earlier.value(offset) == OffsetTable.NOTHING) {

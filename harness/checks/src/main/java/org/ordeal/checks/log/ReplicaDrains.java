@@ -8,10 +8,11 @@ import org.ordeal.checks.explanation.AnomalyCollector;
 import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.history.typed.History;
 import org.ordeal.history.typed.IndexedMessage;
+import org.ordeal.history.typed.Op;
 
 /**
- * Drains of a history, for checks whose messages are no plain log: tells whether every replica was
- * read to its end, and how they differ.
+ * Final reads of a history, for checks whose messages are no plain log: tells whether every replica
+ * was read to its end, and how they differ.
  *
  * <p>Not thread-safe.
  */
@@ -23,16 +24,7 @@ public final class ReplicaDrains {
   public ReplicaDrains(History history) {
     pass = new LogPass(history);
 
-    history
-        .positions()
-        .forEach(
-            at -> {
-              if (history.op(at).isFinalRead()) {
-                pass.take(at);
-              } else {
-                pass.skip(at);
-              }
-            });
+    history.only(Op::isFinalRead).positions().forEach(pass::take);
   }
 
   /** Returns the faults so far. */
@@ -58,14 +50,16 @@ public final class ReplicaDrains {
     DrainCoverage coverage = new DrainCoverage(pass.queueList);
     List<QueueLog> queues = pass.queueList.stream().filter(queue -> keys.test(queue.key)).toList();
     return queues.isEmpty()
-        ? Optional.of("no drain")
+        ? Optional.of("no final read")
         : queues.stream()
             .filter(queue -> !enough.test(coverage, queue))
             .findFirst()
             .map(coverage::reason);
   }
 
-  /** Returns whether each replica of a queue returned a value at an offset in its last drain. */
+  /**
+   * Returns whether each replica of a queue returned a value at an offset in its last final read.
+   */
   public boolean onEveryReplica(String queue, long offset, IndexedMessage message) {
     QueueLog log = pass.queues.get(queue);
     int number = message.number();

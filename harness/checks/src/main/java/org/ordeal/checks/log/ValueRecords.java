@@ -64,7 +64,7 @@ final class ValueRecords {
   /** Position of the last read that returned it. */
   final int[] lastSeenAt;
 
-  /** First round of drains that returned it. */
+  /** First round of final reads that returned it. */
   final int[] round;
 
   /** Position of the first event that shows it gone since it was last read. */
@@ -133,7 +133,7 @@ final class ValueRecords {
     return (flags[number] & flag) != 0;
   }
 
-  /** Returns whether a read or a drain returned it. */
+  /** Returns whether any read returned it. */
   boolean seen(int number) {
     return (flags[number] & (CONSUMED | DRAINED)) != 0;
   }

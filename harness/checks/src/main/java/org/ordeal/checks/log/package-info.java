@@ -1,5 +1,5 @@
 /**
- * Queues seen as logs: every anomaly that a history of sends, reads and drains can show.
+ * Queues seen as logs: every anomaly that a history of sends, reads and final reads can show.
  *
  * <p><b>The model.</b> A queue is a log: a sequence of messages with offsets 0, 1, 2 and so on. A
  * send appends one message, some time between its invocation and its completion, and is told the
@@ -33,10 +33,10 @@
  *
  * <p><b>What proves what.</b> Order is the order of events in the history. Only {@code read} and
  * {@code max-offset} claim to be the leader's word and can be stale; a {@code poll} or a {@code
- * drain} that sees nothing claims nothing, but what it does see must be right. Reads of drains are
- * compared with each other and with everything before. What is <em>missing</em> is judged only
- * where the history says that each node of the drain was read to its end; a node that could not be
- * read leaves it open, and the verdict at {@code unknown}.
+ * drain} that sees nothing claims nothing, but what it does see must be right. Reads of final reads
+ * are compared with each other and with everything before. What is <em>missing</em> is judged only
+ * where the history says that each node of the final read was read to its end; a node that could
+ * not be read leaves it open, and the verdict at {@code unknown}.
  *
  * <p><b>Method.</b> One pass over the history with a table of values and, per queue, tables by
  * offset; then one pass over these tables: O(n) time but for hash tables, some tens of bytes for

@@ -153,7 +153,7 @@ class LogChecksTest {
             .durability();
 
     assertThat(result.verdict()).isEqualTo(Verdict.UNKNOWN);
-    assertThat(result.reason()).contains("t0-b-1 on n1: no drain");
+    assertThat(result.reason()).contains("t0-b-1 on n1: no final read");
 
     assertPasses(
         new LogHistory()

@@ -119,7 +119,7 @@ class MessageAccountsTest {
     CheckResult result = sent(9).drain("n0", values(5)).on("q2").sent("2.0", 0).durability();
 
     assertThat(result.verdict()).isEqualTo(Verdict.FAIL);
-    assertThat(result.doubt()).contains("q2: no drain");
+    assertThat(result.doubt()).contains("q2: no final read");
   }
 
   @Test

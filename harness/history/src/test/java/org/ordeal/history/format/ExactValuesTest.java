@@ -270,7 +270,7 @@ class ExactValuesTest {
         """;
     Path file = Files.writeString(directory.resolve("tuples.edn"), text);
     List<@Nullable String> keys = new ArrayList<>();
-    try (OperationStream stream = new IndependentHistory(HistorySource.of(file)).open()) {
+    try (OperationStream stream = IndependentHistory.of(HistorySource.of(file)).open()) {
       stream.forEachRemaining(operation -> keys.add(operation.key()));
     }
     assertThat(keys)

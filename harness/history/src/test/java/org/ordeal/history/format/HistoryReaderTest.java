@@ -309,14 +309,14 @@ class HistoryReaderTest {
         """;
     Path file = Files.writeString(directory.resolve("tuples.edn"), text);
     List<Operation> operations = new ArrayList<>();
-    try (OperationStream stream = new IndependentHistory(HistorySource.of(file)).open()) {
+    try (OperationStream stream = IndependentHistory.of(HistorySource.of(file)).open()) {
       stream.forEachRemaining(operations::add);
     }
     assertThat(operations).extracting(Operation::key).containsExactly("7", null, "x", "x", "7");
     assertThat(operations).extracting(Operation::value).containsExactly(1L, null, null, 5L, null);
 
     Files.writeString(file, "{:process 0 :type :invoke :f :write :value 1}");
-    try (OperationStream stream = new IndependentHistory(HistorySource.of(file)).open()) {
+    try (OperationStream stream = IndependentHistory.of(HistorySource.of(file)).open()) {
       assertThatThrownBy(stream::next)
           .isInstanceOf(IllegalArgumentException.class)
           .hasMessageContaining("no tuple");

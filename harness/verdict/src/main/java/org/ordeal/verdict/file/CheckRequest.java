@@ -127,7 +127,7 @@ public record CheckRequest(
       history = conventions.contains(convention) ? convention.resolve(history) : history;
     }
     if (QueueDrains.MODELS.contains(model)) {
-      history = new QueueDrains(history);
+      history = QueueDrains.expand(history);
     }
     List<CheckResult> results = new ArrayList<>();
     try {

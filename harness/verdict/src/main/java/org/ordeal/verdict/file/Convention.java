@@ -2,7 +2,7 @@ package org.ordeal.verdict.file;
 
 import org.ordeal.history.format.HistorySource;
 import org.ordeal.history.format.IndependentHistory;
-import org.ordeal.history.format.UnrecordedReads;
+import org.ordeal.history.format.MappedHistory;
 
 /**
  * Convention of Jepsen's tests that a history file follows without telling so. Where both hold, the
@@ -17,8 +17,8 @@ public enum Convention {
   /** Returns a history of this convention as one without it. */
   HistorySource resolve(HistorySource history) {
     return switch (this) {
-      case INDEPENDENT -> new IndependentHistory(history);
-      case UNRECORDED_READS -> new UnrecordedReads(history);
+      case INDEPENDENT -> IndependentHistory.of(history);
+      case UNRECORDED_READS -> MappedHistory.withUnrecordedReads(history);
     };
   }
 }

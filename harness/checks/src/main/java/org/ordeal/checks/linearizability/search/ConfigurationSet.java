@@ -110,13 +110,7 @@ final class ConfigurationSet {
   }
 
   private boolean sameBits(int index, long[] set) {
-    int at = index * words;
-    for (int i = 0; i < words; i++) {
-      if (bits[at + i] != set[i]) {
-        return false;
-      }
-    }
-    return true;
+    return Arrays.equals(bits, index * words, (index + 1) * words, set, 0, words);
   }
 
   private void grow() {

@@ -127,7 +127,7 @@ public record Counterexample(
         Partition prefix, int failing, BitSet dropped, Decision decision, Decision whole) {
       Decision found = whole;
       BitSet suspects = rowsOf(prefix, decision.rows());
-      suspects.or(rowsIn(whole));
+      whole.rows().forEach(suspects::set);
       suspects.set(failing);
       BitSet others = new BitSet(prefix.size);
       others.set(0, prefix.size);
@@ -168,12 +168,6 @@ public record Counterexample(
       return found;
     }
 
-    private static BitSet rowsIn(Decision decision) {
-      BitSet rows = new BitSet();
-      decision.rows().forEach(rows::set);
-      return rows;
-    }
-
     /** The rows of the prefix that are the given rows of the whole partition. */
     private static BitSet rowsOf(Partition prefix, List<Integer> origins) {
       BitSet wanted = new BitSet();
@@ -190,25 +184,12 @@ public record Counterexample(
     private static BitSet explaining(Partition prefix, BitSet kept, BitSet dropped) {
       BitSet shown = new BitSet(prefix.size);
 
-      int count = 0;
-      for (int row = dropped.nextSetBit(0);
-          row >= 0 && count < MOST_LOOSENED_SHOWN;
-          row = dropped.nextSetBit(row + 1)) {
-        if (!prefix.model.observer(prefix.cells(row)) && related(prefix, row, kept)) {
-          shown.set(row);
-          count++;
-        }
-      }
+      dropped.stream()
+          .filter(row -> !prefix.model.observer(prefix.cells(row)))
+          .filter(row -> kept.stream().anyMatch(other -> prefix.model.related(prefix, row, other)))
+          .limit(MOST_LOOSENED_SHOWN)
+          .forEach(shown::set);
       return shown;
-    }
-
-    private static boolean related(Partition prefix, int row, BitSet kept) {
-      for (int other = kept.nextSetBit(0); other >= 0; other = kept.nextSetBit(other + 1)) {
-        if (prefix.model.related(prefix, row, other)) {
-          return true;
-        }
-      }
-      return false;
     }
 
     private List<Configuration> configurations(
@@ -217,8 +198,8 @@ public record Counterexample(
       if (few.size > MOST_ROWS_FOR_CONFIGURATIONS) {
         BitSet rows = (BitSet) kept.clone();
         rows.or(shown);
-        BitSet loose = (BitSet) shown.clone();
-        few = loosenedOnly(prefix, rows, loose);
+
+        few = loosenedOnly(prefix, rows, shown);
       }
       Decision decision = FrontierEngine.decide(few, limits.part(500_000_000L));
       return decision.failed() ? decision.configurations() : List.of();

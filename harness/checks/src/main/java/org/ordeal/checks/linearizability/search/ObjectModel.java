@@ -83,9 +83,7 @@ public abstract class ObjectModel {
    *
    * @return its decision, or null where it does not apply to this partition
    */
-  public @Nullable Decision decide(Partition partition, RemainingBudget limits) {
-    return null;
-  }
+  public abstract @Nullable Decision decide(Partition partition, RemainingBudget limits);
 
   /** Returns whether two operations have to do with each other, so that one explains the other. */
   public boolean related(Partition partition, int row, int other) {
@@ -100,14 +98,8 @@ public abstract class ObjectModel {
   public final void takesNoTuple(String f, @Nullable Object value) {
     if (value instanceof List<?> tuple && tuple.size() == 2 && tuple.get(1) == null) {
       throw new ModelMismatchException(
-          "model "
-              + name
-              + ": "
-              + f
-              + " takes no argument, but has "
-              + value
-              + "; if these are the tuples [key value] of Jepsen's independent, give"
-              + " --independent");
+          "model %s: %s takes no argument, but has %s; if these are the tuples [key value] of Jepsen's independent, give --independent"
+              .formatted(name, f, value));
     }
   }
 

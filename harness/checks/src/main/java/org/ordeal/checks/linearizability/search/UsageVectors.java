@@ -57,12 +57,8 @@ final class UsageVectors {
     }
     int[] old = vectors.get(vector);
     int[] sum = Arrays.copyOf(old, old.length + 1);
-    int at = old.length;
-    while (at > 0 && sum[at - 1] > kind) {
-      sum[at] = sum[at - 1];
-      at--;
-    }
-    sum[at] = kind;
+    sum[old.length] = kind;
+    Arrays.sort(sum);
     List<Integer> members = Arrays.stream(sum).boxed().toList();
     Integer number = numbers.get(members);
     if (number == null) {

@@ -1,0 +1,72 @@
+package org.ordeal.history.format;
+
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.ordeal.history.Operation;
+import org.ordeal.history.OperationStream;
+import org.ordeal.history.OperationType;
+
+/**
+ * A history in which each line of another is replaced by any number of lines, while it is read.
+ * Thread-safe as far as its origin is.
+ *
+ * @param mappings gives a mapping for each reading, which gets every line once and in order
+ */
+public record MappedHistory(
+    HistorySource origin, Supplier<Function<Operation, List<Operation>>> mappings)
+    implements HistorySource {
+  @Override
+  public String name() {
+    return origin.name();
+  }
+
+  @Override
+  public OperationStream open() throws IOException {
+    Function<Operation, List<Operation>> mapping = mappings.get();
+    OperationStream lines = origin.open();
+    Deque<Operation> ready = new ArrayDeque<>();
+    return new OperationStream() {
+      @Override
+      public boolean hasNext() {
+        while (ready.isEmpty() && lines.hasNext()) {
+          ready.addAll(mapping.apply(lines.next()));
+        }
+        return !ready.isEmpty();
+      }
+
+      @Override
+      public Operation next() {
+        return hasNext() ? ready.remove() : lines.next();
+      }
+
+      @Override
+      public Optional<String> truncated() {
+        return lines.truncated();
+      }
+
+      @Override
+      public void close() throws IOException {
+        lines.close();
+      }
+    };
+  }
+
+  /**
+   * Returns a history in which a {@code read} that returned nil says nothing, as in Knossos'
+   * models: the test that wrote it did not record the results of all reads. A file does not say
+   * whether that is so or the register was empty, so somebody has to. Such a read fails, which says
+   * nothing either, and leaves its process free to go on.
+   */
+  public static HistorySource withUnrecordedReads(HistorySource history) {
+    Predicate<Operation> nil =
+        line -> line.type() == OperationType.OK && line.value() == null && line.f().equals("read");
+    return new MappedHistory(
+        history, () -> line -> List.of(nil.test(line) ? line.withType(OperationType.FAIL) : line));
+  }
+}
