@@ -99,11 +99,14 @@ public final class ConsumptionCheck extends JudgedCheck {
       long offset = seen.offset();
       long wanted = expected;
       if (offset != wanted) {
+        String gap = offset < wanted ? "" : ": %d were left out".formatted(offset - wanted);
         findings.add(
             offset < wanted ? AnomalyKind.NONMONOTONIC_POLL : AnomalyKind.POLL_SKIP,
             key,
             AnomalyDetails.NONE.offset(offset).with("expected", wanted),
-            () -> "A poll returned offset %d where %d was to come next.".formatted(offset, wanted),
+            () ->
+                "A poll returned offset %d where %d was to come next%s."
+                    .formatted(offset, wanted, gap),
             poll.invokedAt(),
             poll.completedAt());
       }
