@@ -26,18 +26,4 @@ public record LoadOptions(Map<String, Object> options) {
     throw new IllegalArgumentException(
         "The option %s must be a whole number, not %s.".formatted(name, value));
   }
-
-  /**
-   * A share, from 0 to 1.
-   *
-   * @throws IllegalArgumentException if the option is something else
-   */
-  public double share(String name, double otherwise) {
-    Object value = options.getOrDefault(name, otherwise);
-    if (value instanceof Number number && number.doubleValue() >= 0 && number.doubleValue() <= 1) {
-      return number.doubleValue();
-    }
-    throw new IllegalArgumentException(
-        "The option %s must be a share from 0 to 1, not %s.".formatted(name, value));
-  }
 }

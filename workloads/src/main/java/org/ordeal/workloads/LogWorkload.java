@@ -64,15 +64,14 @@ public final class LogWorkload extends DescribedWorkload {
       Layout.Queue queue = queues.get(lane);
       double kind = random.nextDouble();
       if (kind < ENDS) {
-        boolean oldRoute = random.nextDouble() < OLD_ROUTES;
-        return new ClientProgram.Draw(lane, process -> end(process, lane, oldRoute));
+        return routed(lane, (process, old) -> operations.maxOffset(process, queue, old));
       }
       if (kind < ENDS + READS) {
         double where = random.nextDouble();
         boolean atTheEnd = random.nextBoolean();
-        boolean oldRoute = random.nextDouble() < OLD_ROUTES;
-        return new ClientProgram.Draw(
-            lane, process -> read(process, lane, offset(lane, atTheEnd, where), oldRoute));
+        return routed(
+            lane,
+            (process, old) -> operations.read(process, queue, offset(lane, atTheEnd, where), old));
       }
       return new ClientProgram.Draw(
           lane,
@@ -84,35 +83,25 @@ public final class LogWorkload extends DescribedWorkload {
           });
     }
 
-    private void read(RecordedProcess process, int lane, long offset, boolean oldRoute)
-        throws InterruptedException {
-      if (!oldRoute || !takeOldRoute(lane)) {
-        operations.read(process, queues.get(lane), offset);
-        return;
-      }
-      try {
-        operations.readWithOldRoute(process, queues.get(lane), offset);
-      } finally {
-        oldRouteInUse.get(lane).set(false);
-      }
-    }
-
-    private void end(RecordedProcess process, int lane, boolean oldRoute)
-        throws InterruptedException {
-      if (!oldRoute || !takeOldRoute(lane)) {
-        operations.maxOffset(process, queues.get(lane));
-        return;
-      }
-      try {
-        operations.maxOffsetWithOldRoute(process, queues.get(lane));
-      } finally {
-        oldRouteInUse.get(lane).set(false);
-      }
+    private interface RoutedStep {
+      void run(RecordedProcess process, boolean oldRoute) throws InterruptedException;
     }
 
     /** One request for a queue at a time goes the old way: one in vain holds up no others. */
-    private boolean takeOldRoute(int lane) {
-      return oldRouteInUse.get(lane).compareAndSet(false, true);
+    private ClientProgram.Draw routed(int lane, RoutedStep step) {
+      boolean wanted = random.nextDouble() < OLD_ROUTES;
+      return new ClientProgram.Draw(
+          lane,
+          process -> {
+            boolean oldRoute = wanted && oldRouteInUse.get(lane).compareAndSet(false, true);
+            try {
+              step.run(process, oldRoute);
+            } finally {
+              if (oldRoute) {
+                oldRouteInUse.get(lane).set(false);
+              }
+            }
+          });
     }
 
     /** Half of the reads are within two of the end, where a stale answer would show. */

@@ -8,11 +8,14 @@ import java.util.random.RandomGenerator;
 import java.util.stream.LongStream;
 import org.apache.rocketmq.client.exception.MQBrokerException;
 import org.apache.rocketmq.remoting.exception.RemotingException;
+import org.ordeal.workloads.client.BrokerWire;
 import org.ordeal.workloads.client.ClientEnvironment;
 import org.ordeal.workloads.client.ClientProgram;
+import org.ordeal.workloads.client.MasterRoute;
+import org.ordeal.workloads.client.MasterRoute.Exchange;
+import org.ordeal.workloads.client.MasterRoute.OnFailure;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Request;
-import org.ordeal.workloads.features.GroupOffsetRegister;
 import org.ordeal.workloads.recorder.RecordedProcess;
 
 /**
@@ -76,13 +79,15 @@ public final class RegisterWorkload extends DescribedWorkload {
 
   private static final class Mixed extends QueueTraffic {
     private final ClientEnvironment environment;
-    private final GroupOffsetRegister register;
+
+    private final BrokerWire wire;
     private final AtomicLongArray last;
 
     Mixed(ClientEnvironment environment, Request.Load load, RandomGenerator random) {
       super(load, random);
       this.environment = environment;
-      this.register = new GroupOffsetRegister(environment, load.sendTimeoutMillis());
+
+      this.wire = environment.wire();
       this.last = new AtomicLongArray(queues.size());
     }
 
@@ -92,8 +97,7 @@ public final class RegisterWorkload extends DescribedWorkload {
       Layout.Queue queue = queues.get(lane);
       boolean oldRoute = random.nextDouble() < OLD_ROUTES;
       if (random.nextDouble() < READS) {
-        return new ClientProgram.Draw(
-            lane, process -> register.read(process, queue, register(number()), oldRoute));
+        return new ClientProgram.Draw(lane, process -> read(process, queue, oldRoute));
       }
       boolean repeat = random.nextDouble() < REPEATS;
       return new ClientProgram.Draw(
@@ -102,8 +106,35 @@ public final class RegisterWorkload extends DescribedWorkload {
             long before = last.get(lane);
             long value = repeat && before > 0 ? before : fresh(process);
             last.set(lane, value);
-            register.write(process, queue, register(number()), value, oldRoute);
+            write(process, queue, value, oldRoute);
           });
+    }
+
+    /** Commits an offset, which must be above 0. A write that got no answer is {@code info}. */
+    private void write(RecordedProcess process, Layout.Queue queue, long value, boolean old)
+        throws InterruptedException {
+      MasterRoute route = MasterRoute.of(environment, queue.group(), old, load.sendTimeoutMillis());
+      String name = register(number());
+      Exchange commit =
+          master -> {
+            wire.updateConsumerOffset(master, name, queue, value, route.timeoutMillis());
+            return value;
+          };
+      route.record(process, "write", queue.key() + "/" + name, value, OnFailure.BY_OUTCOME, commit);
+    }
+
+    /** Asks for the committed offset; ok with null if none was ever written. */
+    private void read(RecordedProcess process, Layout.Queue queue, boolean old)
+        throws InterruptedException {
+      MasterRoute route = MasterRoute.of(environment, queue.group(), old, load.sendTimeoutMillis());
+      String name = register(number());
+      Exchange ask =
+          master -> {
+            long offset = wire.consumerOffset(master, name, queue, route.timeoutMillis());
+            // Brokers before 5.0 answer 0 where they know no offset.
+            return offset <= 0 ? null : offset;
+          };
+      route.record(process, "read", queue.key() + "/" + name, null, OnFailure.NO_EFFECT, ask);
     }
 
     @Override
@@ -133,7 +164,7 @@ public final class RegisterWorkload extends DescribedWorkload {
           if (master == null) {
             return false;
           }
-          environment.wire().createGroup(master, register, CREATE_MILLIS);
+          wire.createGroup(master, register, CREATE_MILLIS);
         }
         return true;
       } catch (RemotingException | MQBrokerException e) {

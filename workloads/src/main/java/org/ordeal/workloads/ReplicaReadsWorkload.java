@@ -2,11 +2,9 @@ package org.ordeal.workloads;
 
 import java.util.List;
 import java.util.Map;
-import java.util.random.RandomGenerator;
 import org.ordeal.workloads.client.ClientEnvironment;
 import org.ordeal.workloads.client.ClientProgram;
 import org.ordeal.workloads.client.QueueFollower;
-import org.ordeal.workloads.control.Request;
 
 /** Consumers that turn to the other replicas of a group while its master is down. */
 public final class ReplicaReadsWorkload extends DescribedWorkload {
@@ -22,18 +20,14 @@ public final class ReplicaReadsWorkload extends DescribedWorkload {
 
   @Override
   public ClientProgram program(ClientEnvironment environment) {
-    return (load, random) -> new SendsAndReads(environment, load, random);
-  }
+    return (load, random) ->
+        new SendTraffic(environment, load, random) {
 
-  private static final class SendsAndReads extends SendTraffic {
-
-    SendsAndReads(ClientEnvironment environment, Request.Load load, RandomGenerator random) {
-      super(environment, load, random);
-    }
-
-    @Override
-    public Map<String, ClientProgram.Background> background() {
-      return oneReaderPerQueue("follow", queue -> QueueFollower.ofAnyReplica(operations, queue));
-    }
+          @Override
+          public Map<String, ClientProgram.Background> background() {
+            return oneReaderPerQueue(
+                "follow", queue -> QueueFollower.ofAnyReplica(operations, queue));
+          }
+        };
   }
 }

@@ -12,6 +12,9 @@ import org.apache.rocketmq.remoting.exception.RemotingException;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.LogOperations;
+import org.ordeal.workloads.client.MasterRoute.Exchange;
+import org.ordeal.workloads.client.MasterRoute.OnFailure;
+import org.ordeal.workloads.client.MasterRoute.UnusableAnswer;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.recorder.RecordedProcess;
 
@@ -24,7 +27,6 @@ import org.ordeal.workloads.recorder.RecordedProcess;
  */
 public final class Operations {
 
-  private static final long OLD_ROUTE_MILLIS = 500;
   private static final long OTHER_REPLICA_MILLIS = 1_000;
 
   private final ClientEnvironment environment;
@@ -81,63 +83,33 @@ public final class Operations {
   /** {@code read} of one offset; ok with {@code [offset, value]}, value null beyond the end. */
   public void read(RecordedProcess process, Layout.Queue queue, long offset)
       throws InterruptedException {
-    read(process, queue, offset, environment.leaders().of(queue.group()), timeoutMillis);
+    read(process, queue, offset, false);
   }
 
-  /**
-   * {@code read} of one offset at the former master, as a client with an old route does: a node
-   * that was deposed must refuse, or answer as the leader would. At the present master where there
-   * is no other.
-   */
-  public void readWithOldRoute(RecordedProcess process, Layout.Queue queue, long offset)
+  /** Does the same, on request at the former master while there is one. */
+  public void read(RecordedProcess process, Layout.Queue queue, long offset, boolean oldRoute)
       throws InterruptedException {
-    String former = environment.leaders().former(queue.group());
-    if (former == null) {
-      read(process, queue, offset);
-    } else {
-      // A node that is cut off must not hold up the load for as long as it does not answer.
-      read(process, queue, offset, former, Math.min(timeoutMillis, OLD_ROUTE_MILLIS));
-    }
-  }
-
-  private void read(
-      RecordedProcess process,
-      Layout.Queue queue,
-      long offset,
-      @Nullable String master,
-      long timeoutMillis)
-      throws InterruptedException {
-    String node = master == null ? null : ClientEnvironment.nodeAt(master);
+    MasterRoute route = MasterRoute.of(environment, queue.group(), oldRoute, timeoutMillis);
     List<@Nullable Object> asked = Arrays.asList(offset, null);
-    process.invoke(LogOperations.READ, queue.key(), node, asked);
-    if (master == null) {
-      process.fail(null, asked, "no NameServer knows a master");
-      return;
-    }
-    try {
-      BrokerWire.Pulled pulled = environment.wire().pull(master, queue, offset, 1, timeoutMillis);
-      if (pulled.found() && !pulled.messages().isEmpty()) {
-        MessageExt message = pulled.messages().getFirst();
-        if (message.getQueueOffset() == offset) {
-          process.ok(node, List.of(offset, WholeMessage.read(message, queue)));
-        } else {
-          process.fail(
-              node, asked, "answered with the message at offset " + message.getQueueOffset());
-        }
-      } else if (beyondTheEnd(pulled, offset)
-          && !vouches(master, pulled.linearizable(), OLD_ROUTE_MILLIS)) {
-        process.fail(node, asked, "nothing there, says a node that no longer claims to lead");
-      } else if (beyondTheEnd(pulled, offset)) {
-        process.ok(node, asked);
-      } else {
-        process.fail(
-            node,
-            asked,
-            "code %d, offsets %d to %d".formatted(pulled.code(), pulled.min(), pulled.max()));
-      }
-    } catch (RemotingException | MQBrokerException e) {
-      process.fail(node, asked, Outcomes.text(e));
-    }
+    Exchange pull =
+        master -> {
+          var pulled = environment.wire().pull(master, queue, offset, 1, route.timeoutMillis());
+          if (pulled.found() && !pulled.messages().isEmpty()) {
+            MessageExt message = pulled.messages().getFirst();
+            if (message.getQueueOffset() == offset) {
+              return List.of(offset, WholeMessage.read(message, queue));
+            }
+            throw new UnusableAnswer(
+                "answered with the message at offset " + message.getQueueOffset());
+          } else if (!beyondTheEnd(pulled, offset)) {
+            throw new UnusableAnswer(
+                "code %d, offsets %d to %d".formatted(pulled.code(), pulled.min(), pulled.max()));
+          } else if (!vouches(master, pulled.linearizable(), MasterRoute.OLD_ROUTE_MILLIS)) {
+            throw new UnusableAnswer("nothing there, says a node that no longer claims to lead");
+          }
+          return asked;
+        };
+    route.record(process, LogOperations.READ, queue.key(), asked, OnFailure.NO_EFFECT, pull);
   }
 
   /** A slave answers PULL_RETRY_IMMEDIATELY instead: not the word of a leader. */
@@ -158,44 +130,24 @@ public final class Operations {
     return Boolean.TRUE.equals(told) || environment.leads(address, timeoutMillis);
   }
 
-  /** {@code max-offset}; ok with one past the last offset. */
-  public void maxOffset(RecordedProcess process, Layout.Queue queue) throws InterruptedException {
-    maxOffset(process, queue, environment.leaders().of(queue.group()), timeoutMillis);
-  }
-
-  /** {@code max-offset} at the former master, as {@link #readWithOldRoute} reads. */
-  public void maxOffsetWithOldRoute(RecordedProcess process, Layout.Queue queue)
+  /**
+   * {@code max-offset}; ok with one past the last offset.
+   *
+   * @param oldRoute whether to ask the former master while there is one
+   */
+  public void maxOffset(RecordedProcess process, Layout.Queue queue, boolean oldRoute)
       throws InterruptedException {
-    String former = environment.leaders().former(queue.group());
-    if (former == null) {
-      maxOffset(process, queue);
-    } else {
-      maxOffset(process, queue, former, Math.min(timeoutMillis, OLD_ROUTE_MILLIS));
-    }
-  }
-
-  private void maxOffset(
-      RecordedProcess process, Layout.Queue queue, @Nullable String master, long timeoutMillis)
-      throws InterruptedException {
-    String node = master == null ? null : ClientEnvironment.nodeAt(master);
-    process.invoke(LogOperations.MAX_OFFSET, queue.key(), node, null);
-    if (master == null) {
-      process.fail(null, null, "no NameServer knows a master");
-      return;
-    }
-    try {
-      BrokerWire.End end = environment.wire().end(master, queue, timeoutMillis);
-      if (vouches(master, end.linearizable(), timeoutMillis)) {
-        process.ok(node, end.offset());
-      } else {
-        process.fail(
-            node,
-            null,
-            "end %d, says a node that no longer claims to lead".formatted(end.offset()));
-      }
-    } catch (RemotingException | MQBrokerException e) {
-      process.fail(node, null, Outcomes.text(e));
-    }
+    MasterRoute route = MasterRoute.of(environment, queue.group(), oldRoute, timeoutMillis);
+    Exchange ask =
+        master -> {
+          BrokerWire.End end = environment.wire().end(master, queue, route.timeoutMillis());
+          if (vouches(master, end.linearizable(), route.timeoutMillis())) {
+            return end.offset();
+          }
+          throw new UnusableAnswer(
+              "end %d, says a node that no longer claims to lead".formatted(end.offset()));
+        };
+    route.record(process, LogOperations.MAX_OFFSET, queue.key(), null, OnFailure.NO_EFFECT, ask);
   }
 
   /**

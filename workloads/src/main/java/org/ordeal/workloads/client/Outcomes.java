@@ -149,7 +149,7 @@ public final class Outcomes {
 
   /** Ends an operation that threw: with {@code fail} if it had no effect, else {@code info}. */
   public static void complete(
-      RecordedProcess process, @Nullable String node, Object value, Exception failure) {
+      RecordedProcess process, @Nullable String node, @Nullable Object value, Exception failure) {
     Outcome outcome = of(failure);
     if (outcome.kind() == Kind.FAILED) {
       process.fail(node, value, outcome.reason());

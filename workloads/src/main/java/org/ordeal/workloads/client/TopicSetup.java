@@ -1,5 +1,6 @@
 package org.ordeal.workloads.client;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -12,7 +13,6 @@ import org.apache.rocketmq.common.message.Message;
 import org.apache.rocketmq.remoting.exception.RemotingException;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
 import org.apache.rocketmq.remoting.protocol.route.QueueData;
-import org.jspecify.annotations.Nullable;
 import org.ordeal.history.messaging.MessageType;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Reply;
@@ -41,10 +41,10 @@ record TopicSetup(
    * Creates the topics of a layout, the probe topic and consumer groups.
    *
    * @param consumers names of the consumer groups
-   * @throws SetupException if they do not exist in time; the message says which step failed last
+   * @throws IOException if they do not exist in time; the message says which step failed last
    */
   Reply.SetUp create(Layout layout, List<String> consumers, long timeoutMillis)
-      throws SetupException, InterruptedException {
+      throws IOException, InterruptedException {
     long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
     Map<String, Integer> topics = new LinkedHashMap<>();
     layout.topics().forEach(topic -> topics.put(topic, layout.queuesPerGroup()));
@@ -53,7 +53,7 @@ record TopicSetup(
       // Before the topics: a replica that has copied these has copied the groups too.
       retry(deadline, () -> createReaders(group));
       for (String consumer : consumers) {
-        retry(deadline, () -> createConsumers(group, consumer));
+        retry(deadline, () -> wire.createGroup(master(group), consumer, REQUEST_MILLIS));
       }
       for (Map.Entry<String, Integer> topic : topics.entrySet()) {
         retry(deadline, () -> create(group, topic.getKey(), topic.getValue()));
@@ -70,67 +70,56 @@ record TopicSetup(
     }
     Reply.Probed probed = probe(layout.groups(), Duration.ofNanos(deadline - System.nanoTime()));
     if (!probed.refused().isEmpty()) {
-      throw new SetupException(
+      throw new IOException(
           "The topics exist, but no message was acknowledged: " + probed.refused());
     }
     return new Reply.SetUp(layout.queues().stream().map(Layout.Queue::key).toList());
   }
 
-  private @Nullable String create(String group, String topic, int queues)
+  private void create(String group, String topic, int queues)
       throws RemotingException, MQBrokerException, InterruptedException {
-    String master = masters.of(group);
-    if (master == null) {
-      return noMaster(group);
-    }
+    String master = master(group);
     MessageType type = MessageType.of(topic);
     String attributes = type == MessageType.NORMAL ? null : "+message.type=" + type;
     wire.createTopic(master, topic, queues, attributes, REQUEST_MILLIS);
-    return null;
   }
 
   /** Creates the group that every read names: not every broker creates groups by itself. */
-  private @Nullable String createReaders(String group)
+  private void createReaders(String group)
       throws RemotingException, MQBrokerException, InterruptedException {
     try {
-      return createConsumers(group, access.readerGroup());
+      wire.createGroup(master(group), access.readerGroup(), REQUEST_MILLIS);
     } catch (MQBrokerException refused) {
       if (refused.getResponseCode() != ResponseCode.REQUEST_CODE_NOT_SUPPORTED) {
         throw refused;
       }
-      return null; // A broker without groups needs none.
+      // A broker without groups needs none.
     }
-  }
-
-  private @Nullable String createConsumers(String group, String consumer)
-      throws RemotingException, MQBrokerException, InterruptedException {
-    String master = masters.of(group);
-    if (master == null) {
-      return noMaster(group);
-    }
-    wire.createGroup(master, consumer, REQUEST_MILLIS);
-    return null;
   }
 
   /** Commits an offset of the probe topic and reads it back: the group can be used. */
-  private @Nullable String commits(String group, String consumer)
+  private void commits(String group, String consumer)
       throws RemotingException, MQBrokerException, InterruptedException {
-    String master = masters.of(group);
-    if (master == null) {
-      return noMaster(group);
-    }
+    String master = master(group);
     Layout.Queue queue = new Layout.Queue(PROBE_TOPIC, group, 0);
     wire.updateConsumerOffset(master, consumer, queue, 0, REQUEST_MILLIS);
     long read = wire.consumerOffset(master, consumer, queue, REQUEST_MILLIS);
-    return read == 0
-        ? null
-        : "%s committed offset 0 of %s and read back %d".formatted(consumer, queue.key(), read);
+    if (read != 0) {
+      throw new RemotingException(
+          "%s committed offset 0 of %s and read back %d".formatted(consumer, queue.key(), read));
+    }
   }
 
-  private String noMaster(String group) {
-    return "no NameServer of %s knows a master of group %s".formatted(nameServers, group);
+  private String master(String group) throws RemotingException {
+    String master = masters.of(group);
+    if (master == null) {
+      throw new RemotingException(
+          "no NameServer of %s knows a master of group %s".formatted(nameServers, group));
+    }
+    return master;
   }
 
-  private @Nullable String routed(String nameServer, String topic, int queues, List<String> groups)
+  private void routed(String nameServer, String topic, int queues, List<String> groups)
       throws RemotingException, MQBrokerException, InterruptedException {
     Map<String, Integer> found = new HashMap<>();
     for (QueueData data : wire.route(nameServer, topic, REQUEST_MILLIS).getQueueDatas()) {
@@ -138,32 +127,28 @@ record TopicSetup(
     }
     for (String group : groups) {
       if (found.getOrDefault(group, 0) != queues) {
-        return "NameServer %s routes topic %s to %s, not to %d queues of group %s"
-            .formatted(nameServer, topic, found, queues, group);
+        throw new RemotingException(
+            "NameServer %s routes topic %s to %s, not to %d queues of group %s"
+                .formatted(nameServer, topic, found, queues, group));
       }
     }
-    return null;
   }
 
   private interface Attempt {
-    /** Returns null when done, else what is amiss. */
-    @Nullable String run() throws RemotingException, MQBrokerException, InterruptedException;
+    void run() throws RemotingException, MQBrokerException, InterruptedException;
   }
 
   private static void retry(long deadline, Attempt attempt)
-      throws SetupException, InterruptedException {
+      throws IOException, InterruptedException {
     while (true) {
-      String amiss;
       try {
-        amiss = attempt.run();
-      } catch (RemotingException | MQBrokerException e) {
-        amiss = Outcomes.text(e);
-      }
-      if (amiss == null) {
+        attempt.run();
         return;
-      }
-      if (System.nanoTime() > deadline) {
-        throw new SetupException("The topics could not be created in time: " + amiss + ".");
+      } catch (RemotingException | MQBrokerException e) {
+        if (System.nanoTime() > deadline) {
+          throw new IOException(
+              "The topics could not be created in time: " + Outcomes.text(e) + ".", e);
+        }
       }
       Thread.sleep(PAUSE_MILLIS);
     }
@@ -211,14 +196,6 @@ record TopicSetup(
         refused.put(group, "The probe of group " + group + " was interrupted.");
         return;
       }
-    }
-  }
-
-  /** Topics could not be created; the message says why. */
-  static final class SetupException extends Exception {
-
-    SetupException(String message) {
-      super(message);
     }
   }
 }

@@ -47,6 +47,7 @@ public record WholeMessage(String value, int bytes) {
   /** Prefix of the names of our properties. Brokers and clients add others. */
   private static final String PROPERTY = "ordeal_";
 
+  private static final byte[] PROBE_BODY = MessageBody.of(Request.Probe.VALUE, 0);
   private static final String LETTERS = "abcXYZ019 =:;,\"\\{}é单";
   private static final Pattern HEAD =
       Pattern.compile(MessageBody.MAGIC + "([^:\\s]+):[0-9a-f]{8}:(0[0-9a-f]{7}):");
@@ -123,12 +124,15 @@ public record WholeMessage(String value, int bytes) {
    */
   public static String read(Message message) {
     byte[] body = Objects.requireNonNullElse(message.getBody(), new byte[0]);
+    if (Arrays.equals(body, PROBE_BODY)) {
+      return Request.Probe.VALUE;
+    }
     Map<String, String> found = Objects.requireNonNullElse(message.getProperties(), Map.of());
     String start = new String(body, 0, Math.min(body.length, 256), StandardCharsets.UTF_8);
     Optional<WholeMessage> named =
         named(found.getOrDefault(MessageConst.PROPERTY_KEYS, "")).or(() -> named(start));
     if (named.isEmpty()) {
-      return bare(start, body).orElseGet(() -> CORRUPT + digest(body));
+      return CORRUPT + digest(body);
     }
     WholeMessage sent = named.get();
     Set<String> wrong = new TreeSet<>();
@@ -153,9 +157,7 @@ public record WholeMessage(String value, int bytes) {
     }
     return wrong.isEmpty()
         ? sent.value
-        : bare(start, body)
-            .orElseGet(
-                () -> CORRUPT + sent.value + LogOperations.DIFFERS_IN + String.join(", ", wrong));
+        : CORRUPT + sent.value + LogOperations.DIFFERS_IN + String.join(", ", wrong);
   }
 
   /** Returns the message whose head is in a text. */
@@ -168,23 +170,6 @@ public record WholeMessage(String value, int bytes) {
     int bytes = HexFormat.fromHexDigits(head.group(2));
     return bytes > 0 && head.group().equals(MessageBody.head(value, bytes))
         ? Optional.of(new WholeMessage(value, bytes))
-        : Optional.empty();
-  }
-
-  /**
-   * Returns the value of a message that is nothing but a body: a probe, or a message of Ordeal 1.0,
-   * which {@code audit resume} may still have to read.
-   */
-  private static Optional<String> bare(String start, byte[] body) {
-    if (Arrays.equals(body, MessageBody.of(Request.Probe.VALUE, 0))) {
-      return Optional.of(Request.Probe.VALUE);
-    }
-    String[] parts = start.split(":", -1);
-    return parts.length == 4
-            && start.startsWith(MessageBody.prefix(parts[1]))
-            && parts[3].matches("=+")
-            && start.length() == body.length
-        ? Optional.of(parts[1])
         : Optional.empty();
   }
 

@@ -122,27 +122,20 @@ public final class ClientControl implements AutoCloseable {
     CompletableFuture<Reply> answer = new CompletableFuture<>();
     open.put(id, answer);
     IOException gone = closed;
-    if (gone != null) {
-      fail(id, gone);
-      return answer;
-    }
     try {
+      if (gone != null) {
+        throw gone;
+      }
       String line = wire.write(new ControlCodec.NumberedRequest(id, request)) + "\n";
       synchronized (out) {
         out.write(line);
         out.flush();
       }
     } catch (IOException e) {
-      fail(id, e);
-    }
-    return answer;
-  }
-
-  private void fail(long id, IOException e) {
-    CompletableFuture<Reply> answer = open.remove(id);
-    if (answer != null) {
+      open.remove(id);
       answer.completeExceptionally(e);
     }
+    return answer;
   }
 
   private void receive() {
@@ -165,8 +158,8 @@ public final class ClientControl implements AutoCloseable {
       end = new IOException(e.getMessage(), e);
     }
     closed = end;
-    for (Long id : open.keySet()) {
-      fail(id, end);
+    for (CompletableFuture<Reply> answer : open.values()) {
+      answer.completeExceptionally(end);
     }
   }
 

@@ -3,16 +3,17 @@ package org.ordeal.workloads.features;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.apache.rocketmq.client.exception.MQBrokerException;
 import org.apache.rocketmq.common.TopicConfig;
 import org.apache.rocketmq.common.constant.PermName;
-import org.apache.rocketmq.remoting.exception.RemotingException;
 import org.apache.rocketmq.remoting.protocol.subscription.SubscriptionGroupConfig;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.messaging.MetadataOperations;
 import org.ordeal.workloads.client.BrokerWire;
 import org.ordeal.workloads.client.ClientEnvironment;
-import org.ordeal.workloads.client.Outcomes;
+import org.ordeal.workloads.client.MasterRoute;
+import org.ordeal.workloads.client.MasterRoute.Exchange;
+import org.ordeal.workloads.client.MasterRoute.OnFailure;
+import org.ordeal.workloads.client.MasterRoute.UnusableAnswer;
 import org.ordeal.workloads.recorder.RecordedProcess;
 
 /**
@@ -42,8 +43,6 @@ public record Names(ClientEnvironment environment, String prefix, long timeoutMi
   /** Brokers copy topics with attributes in another way than those without. */
   private static final String TOPIC_ATTRIBUTES = "+message.type=NORMAL";
 
-  private static final String NO_LEADER = "no NameServer knows a master";
-
   /**
    * {@code create} of a fresh name.
    *
@@ -64,40 +63,32 @@ public record Names(ClientEnvironment environment, String prefix, long timeoutMi
 
   private boolean change(RecordedProcess process, String f, String brokers, String name)
       throws InterruptedException {
-    String leader = environment.leaders().of(brokers);
-    String node = leader == null ? null : ClientEnvironment.nodeAt(leader);
-    process.invoke(f, brokers, node, name);
-    if (leader == null) {
-      process.fail(null, name, NO_LEADER);
-      return false;
-    }
     boolean topic = name.startsWith(Kind.TOPIC.prefix);
     String bare = name.substring(topic ? Kind.TOPIC.prefix.length() : Kind.GROUP.prefix.length());
     BrokerWire wire = environment.wire();
-    try {
-      if (f.equals(MetadataOperations.DELETE)) {
-        if (topic) {
-          wire.deleteTopic(leader, bare, timeoutMillis);
-        } else {
-          wire.deleteGroup(leader, bare, timeoutMillis);
-        }
-      } else if (topic) {
-        wire.createTopic(leader, bare, 1, TOPIC_ATTRIBUTES, timeoutMillis);
-        wire.createTopic(leader, bare, number(bare), TOPIC_ATTRIBUTES, timeoutMillis);
-      } else {
-        wire.createGroup(leader, bare, timeoutMillis);
-        SubscriptionGroupConfig changed = new SubscriptionGroupConfig();
-        changed.setGroupName(bare);
-        changed.setRetryMaxTimes(number(bare));
-        changed.setConsumeBroadcastEnable(false);
-        wire.createGroup(leader, changed, timeoutMillis);
-      }
-      process.ok(node, name);
-      return true;
-    } catch (MQBrokerException | RemotingException e) {
-      process.info(node, name, Outcomes.text(e));
-      return false;
-    }
+    Exchange change =
+        leader -> {
+          if (f.equals(MetadataOperations.DELETE)) {
+            if (topic) {
+              wire.deleteTopic(leader, bare, timeoutMillis);
+            } else {
+              wire.deleteGroup(leader, bare, timeoutMillis);
+            }
+          } else if (topic) {
+            wire.createTopic(leader, bare, 1, TOPIC_ATTRIBUTES, timeoutMillis);
+            wire.createTopic(leader, bare, number(bare), TOPIC_ATTRIBUTES, timeoutMillis);
+          } else {
+            wire.createGroup(leader, bare, timeoutMillis);
+            SubscriptionGroupConfig changed = new SubscriptionGroupConfig();
+            changed.setGroupName(bare);
+            changed.setRetryMaxTimes(number(bare));
+            changed.setConsumeBroadcastEnable(false);
+            wire.createGroup(leader, changed, timeoutMillis);
+          }
+          return name;
+        };
+    return MasterRoute.of(environment, brokers, false, timeoutMillis)
+        .record(process, f, brokers, name, OnFailure.UNKNOWN_EFFECT, change);
   }
 
   /**
@@ -106,32 +97,22 @@ public record Names(ClientEnvironment environment, String prefix, long timeoutMi
    * @return whether a leader answered
    */
   public boolean list(RecordedProcess process, String brokers) throws InterruptedException {
-    String leader = environment.leaders().of(brokers);
-    String node = leader == null ? null : ClientEnvironment.nodeAt(leader);
-    process.invoke(MetadataOperations.LIST, brokers, node, null);
-    if (leader == null) {
-      process.fail(null, null, NO_LEADER);
-      return false;
-    }
-    try {
-      var topics = environment.wire().topicSettings(leader, timeoutMillis);
-      var groups = environment.wire().groupSettings(leader, timeoutMillis);
-      // Asked last: who was deposed before it answered does not know what the new leader created.
-      if (!environment.leads(leader, timeoutMillis)) {
-        process.fail(node, null, "a node that no longer claims to lead");
-        return false;
-      }
-      process.ok(
-          node,
-          Stream.concat(
+    Exchange list =
+        leader -> {
+          var topics = environment.wire().topicSettings(leader, timeoutMillis);
+          var groups = environment.wire().groupSettings(leader, timeoutMillis);
+          // Asked last: who was deposed before it answered does not know what the new leader
+          // created.
+          if (!environment.leads(leader, timeoutMillis)) {
+            throw new UnusableAnswer("a node that no longer claims to lead");
+          }
+          return Stream.concat(
                   named(Kind.TOPIC, topics, Names::topicIsIntact),
                   named(Kind.GROUP, groups, Names::groupIsIntact))
-              .toList());
-      return true;
-    } catch (MQBrokerException | RemotingException e) {
-      process.fail(node, null, Outcomes.text(e));
-      return false;
-    }
+              .toList();
+        };
+    return MasterRoute.of(environment, brokers, false, timeoutMillis)
+        .record(process, MetadataOperations.LIST, brokers, null, OnFailure.NO_EFFECT, list);
   }
 
   private <T> Stream<String> named(Kind kind, Map<String, T> all, Predicate<T> intact) {

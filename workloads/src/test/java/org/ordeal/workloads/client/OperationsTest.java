@@ -7,11 +7,13 @@ import io.netty.channel.ChannelHandlerContext;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import org.apache.rocketmq.client.exception.MQBrokerException;
 import org.apache.rocketmq.remoting.common.TlsMode;
 import org.apache.rocketmq.remoting.netty.NettyRemotingServer;
 import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
@@ -27,11 +29,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.features.Names;
 import org.ordeal.workloads.recorder.HistoryMerge;
+import org.ordeal.workloads.recorder.RecordedProcess;
 import org.ordeal.workloads.recorder.Recorder;
 
 /** Against a node of RocketMQ's own remoting that says what the test wants of its role. */
@@ -85,6 +90,52 @@ class OperationsTest {
       assertThat(operations.poll(recorder.newProcess(), QUEUE, 0)).isEqualTo(100);
       assertThat(operations.poll(recorder.newProcess(), QUEUE, 50)).isEqualTo(50);
     }
+  }
+
+  @Test
+  void shouldTakeAnEmptyReadOnlyFromALeaderAndBeyondTheEnd() throws Exception {
+    node.otherwise = ResponseCode.PULL_OFFSET_MOVED;
+    try (Recorder recorder = Recorder.open(directory, 0, 10, System.nanoTime())) {
+      var operations = new Operations(environment(recorder), MessageSizes.exactly(100), 10_000);
+      node.configuration = "brokerRole=SLAVE";
+      operations.read(recorder.newProcess(), QUEUE, 200);
+      node.linearizable = "true";
+      operations.read(recorder.newProcess(), QUEUE, 200);
+      operations.read(recorder.newProcess(), QUEUE, 50);
+    }
+    assertThat(ends()).containsExactly(OperationType.FAIL, OperationType.OK, OperationType.FAIL);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"NO_EFFECT, FAIL, FAIL", "BY_OUTCOME, FAIL, INFO", "UNKNOWN_EFFECT, INFO, INFO"})
+  void shouldFailOnlyWhatCertainlyHadNoEffect(
+      MasterRoute.OnFailure onFailure, OperationType refused, OperationType unclear)
+      throws Exception {
+    try (Recorder recorder = Recorder.open(directory, 0, 10, System.nanoTime())) {
+      RecordedProcess process = recorder.newProcess();
+      for (int code : List.of(ResponseCode.NO_PERMISSION, ResponseCode.SYSTEM_ERROR)) {
+        new MasterRoute("n0:1", 1)
+            .record(
+                process,
+                "write",
+                "k",
+                1L,
+                onFailure,
+                _ -> {
+                  throw new MQBrokerException(code, "no");
+                });
+      }
+      new MasterRoute(null, 1).record(process, "write", "k", 1L, onFailure, _ -> 1L);
+    }
+    assertThat(ends()).containsExactly(refused, unclear, OperationType.FAIL);
+  }
+
+  private List<OperationType> ends() throws IOException {
+    List<OperationType> types = new ArrayList<>();
+    HistoryMerge.open(List.of(directory), Collections.emptyIterator())
+        .forEachRemaining(operation -> types.add(operation.type()));
+    types.removeIf(OperationType.INVOKE::equals);
+    return types;
   }
 
   @Test
@@ -157,7 +208,8 @@ class OperationsTest {
     Layout layout = new Layout(List.of("t0"), List.of("g0"), 1);
     var setup = new TopicSetup(wire, List.of(address), _ -> address, null, ClusterAccess.OWN);
     assertThatThrownBy(() -> setup.create(layout, List.of(), 2_000))
-        .isInstanceOf(TopicSetup.SetupException.class);
+        .isInstanceOf(IOException.class)
+        .hasMessageContaining("could not be created in time");
   }
 
   /** Brokers copy topics that have attributes in another way than those that have none. */
@@ -188,7 +240,7 @@ class OperationsTest {
   private Operation maxOffset() throws IOException, InterruptedException {
     try (Recorder recorder = Recorder.open(directory, 0, 10, System.nanoTime())) {
       new Operations(environment(recorder), MessageSizes.exactly(100), 10_000)
-          .maxOffset(recorder.newProcess(), QUEUE);
+          .maxOffset(recorder.newProcess(), QUEUE, false);
     }
     var operations = HistoryMerge.open(List.of(directory), Collections.emptyIterator());
     operations.next();
@@ -230,6 +282,9 @@ class OperationsTest {
                       "maxOffset",
                       "152")
                   .forEach(moved::addExtField);
+              if (linearizable != null) {
+                moved.addExtField("linearizable", linearizable);
+              }
               yield moved;
             }
             case RequestCode.GET_BROKER_CONFIG -> {

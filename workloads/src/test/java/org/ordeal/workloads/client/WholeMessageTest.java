@@ -1,6 +1,5 @@
 package org.ordeal.workloads.client;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -89,10 +88,7 @@ class WholeMessageTest {
   }
 
   @Test
-  void shouldReadProbesAndMessagesOfVersionOne() {
-    byte[] older = (MessageBody.prefix("17.42") + "=====").getBytes(UTF_8);
-
-    assertThat(WholeMessage.read(new Message("t", older))).isEqualTo("17.42");
+  void shouldReadNoBareBodyButAProbe() {
     assertThat(WholeMessage.read(new Message("t", MessageBody.of(Request.Probe.VALUE, 0))))
         .isEqualTo(Request.Probe.VALUE);
     assertThat(WholeMessage.read(new Message("t", MessageBody.of("17.42", 0))))
