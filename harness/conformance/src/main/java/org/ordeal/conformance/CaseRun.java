@@ -50,19 +50,6 @@ import org.ordeal.faults.FaultException;
  */
 final class CaseRun implements AutoCloseable {
 
-  /** Steps that do not use a request template. */
-  static final Set<String> CALLS =
-      Set.of(
-          "answer",
-          "request",
-          "disconnect",
-          "frame",
-          "mqadmin",
-          "restart",
-          "expire",
-          "race",
-          "sequence");
-
   private static final Seen DONE =
       new Seen(
           new Observation(Observation.Outcome.ANSWERED, WireAnswer.success(new byte[0])),
@@ -424,11 +411,7 @@ final class CaseRun implements AutoCloseable {
   /** Sends a second request as a fence: its answer shows that the first request gets no answer. */
   private Observation fenced(WireConnection connection, int number) throws InterruptedException {
     int fence = opaque.incrementAndGet();
-    connection.send(
-        WireFormat.frame(
-            Map.of("code", UNSERVED, "language", "JAVA", "opaque", fence, "flag", 0),
-            new byte[0],
-            false));
+    connection.send(plainFrame(UNSERVED, fence, 0, new byte[0]));
     WireConnection.Arrival behind = connection.answer(fence, patience);
     // A server may refuse the fence at once, and answer the other request from a worker thread.
     WireConnection.Arrival answer = connection.answer(number, Duration.ofMillis(HOLD_MILLIS));
@@ -445,22 +428,16 @@ final class CaseRun implements AutoCloseable {
     WireAnswer request = observation.answer();
     if (request != null && step.arguments().containsKey("reply")) {
       Map<String, Object> reply = CaseFiles.map(step.arguments().get("reply"));
-      connection.send(
-          WireFormat.frame(
-              Map.of(
-                  "code",
-                  reply.getOrDefault("code", 0),
-                  "language",
-                  "JAVA",
-                  "opaque",
-                  request.opaque(),
-                  "flag",
-                  1),
-              writer.bytes(reply.getOrDefault("body", "")),
-              false));
+      byte[] body = writer.bytes(reply.getOrDefault("body", ""));
+      connection.send(plainFrame(reply.getOrDefault("code", 0), request.opaque(), 1, body));
     }
     return new Seen(
         observation, BodyKind.named(step.arguments().getOrDefault("body", BodyKind.JSON)));
+  }
+
+  private static byte[] plainFrame(Object code, int opaque, int flag, byte[] body) {
+    return WireFormat.frame(
+        Map.of("code", code, "language", "JAVA", "opaque", opaque, "flag", flag), body, false);
   }
 
   private Seen frame(Step step) throws IOException, InterruptedException {

@@ -78,11 +78,7 @@ public final class ConformanceSuite {
    */
   public static ConformanceSuite of(List<String> names) {
     List<String> known = areaNames();
-    for (String name : names) {
-      if (!known.contains(name)) {
-        throw UsageException.unknownName("area", name, known);
-      }
-    }
+    names.forEach(name -> UsageException.named("area", name, known, String::valueOf));
     return new ConformanceSuite(
         (names.isEmpty() ? known : names).stream().map(CaseFiles::area).toList(), 0);
   }
@@ -96,12 +92,7 @@ public final class ConformanceSuite {
   public static ConformanceSuite ofCases(List<String> ids) {
     ConformanceSuite suite =
         of(ids.stream().map(id -> id.replaceFirst("/.*", "")).distinct().toList());
-    List<String> known = suite.cases().stream().map(ConformanceCase::id).toList();
-    for (String id : ids) {
-      if (!known.contains(id)) {
-        throw UsageException.unknownName("case", id, known);
-      }
-    }
+    ids.forEach(id -> UsageException.named("case", id, suite.cases(), ConformanceCase::id));
     return new ConformanceSuite(suite.areas.stream().map(area -> area.only(ids)).toList(), 0);
   }
 

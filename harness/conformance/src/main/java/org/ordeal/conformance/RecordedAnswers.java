@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 
 /**
@@ -65,49 +66,28 @@ public record RecordedAnswers(Map<String, Map<String, Answers>> cases) {
 
   /** Writes one answer per line, so that changes are easy to see in a diff. */
   void write(Path directory, String area) throws IOException {
-    StringBuilder text = new StringBuilder("{");
-    String between = "\n";
+    StringJoiner text = new StringJoiner(",", "{", "\n}\n");
     for (Map.Entry<String, Map<String, Answers>> each : cases.entrySet()) {
-      text.append(between).append(JSON.writeValueAsString(each.getKey())).append(": {");
-      between = ",\n";
-      String comma = "\n";
-      for (Map.Entry<String, Answers> version : joined(each.getValue()).entrySet()) {
-        text.append(comma)
-            .append("  ")
-            .append(JSON.writeValueAsString(version.getKey()))
-            .append(": [");
-        comma = ",\n";
-        String next = "\n    ";
-        for (Map<String, String> answer : version.getValue().steps()) {
-          text.append(next).append(JSON.writeValueAsString(new TreeMap<>(answer)));
-          next = ",\n    ";
+      StringJoiner versions = new StringJoiner(",", "{", "}");
+      for (Map.Entry<Answers, String> alike : joined(each.getValue()).entrySet()) {
+        StringJoiner steps = new StringJoiner(",", "[", "]");
+        for (Map<String, String> answer : alike.getKey().steps()) {
+          steps.add("\n    " + JSON.writeValueAsString(new TreeMap<>(answer)));
         }
-        text.append(']');
+        versions.add("\n  " + JSON.writeValueAsString(alike.getValue()) + ": " + steps);
       }
-      text.append('}');
+      text.add("\n" + JSON.writeValueAsString(each.getKey()) + ": " + versions);
     }
-    Files.createDirectories(directory);
-    Files.writeString(directory.resolve(area + ".json"), text.append("\n}\n").toString());
+    Files.writeString(Files.createDirectories(directory).resolve(area + ".json"), text.toString());
   }
 
-  private static Map<String, Answers> joined(Map<String, Answers> versions) {
-    Map<String, Answers> joined = new LinkedHashMap<>();
-    new TreeMap<>(versions)
-        .forEach(
-            (version, answers) -> {
-              String same =
-                  joined.entrySet().stream()
-                      .filter(entry -> entry.getValue().equals(answers))
-                      .map(Map.Entry::getKey)
-                      .findFirst()
-                      .orElse("");
-              if (same.isEmpty()) {
-                joined.put(version, answers);
-              } else {
-                joined.remove(same);
-                joined.put(same + BOTH + version, answers);
-              }
-            });
+  /** Returns the versions that give each answer, in the order of their newest. */
+  private static Map<Answers, String> joined(Map<String, Answers> versions) {
+    Map<Answers, String> joined = new LinkedHashMap<>();
+    for (Map.Entry<String, Answers> version : new TreeMap<>(versions).entrySet()) {
+      String older = joined.remove(version.getValue());
+      joined.put(version.getValue(), (older == null ? "" : older + BOTH) + version.getKey());
+    }
     return joined;
   }
 }

@@ -36,20 +36,15 @@ final class Recording {
   /** Adds one pass of a case. */
   void add(Transcript transcript) {
     String id = transcript.conformanceCase().id();
+    List<Transcript.Entry> entries = transcript.entries();
+    var mistimed = entries.stream().filter(Transcript.Entry::mistimed).findFirst().orElse(null);
     if (!transcript.problem().isEmpty()) {
       problems.add(id + ": " + transcript.problem());
-    } else if (transcript.entries().stream().anyMatch(Transcript.Entry::mistimed)) {
-      Transcript.Entry entry =
-          transcript.entries().stream()
-              .filter(Transcript.Entry::mistimed)
-              .findFirst()
-              .orElseThrow();
+    } else if (mistimed != null) {
       problems.add(
           "%s: answer %d came at the wrong time or not at all: %s"
               .formatted(
-                  id,
-                  transcript.entries().indexOf(entry) + 1,
-                  entry.values(transcript.names()::hide)));
+                  id, entries.indexOf(mistimed) + 1, mistimed.values(transcript.names()::hide)));
     } else if (version.equals(AnswerComparison.REFERENCE)
         && apache.judge(transcript).comparison().outcome() == Outcome.UNRECORDED) {
       problems.add(id + ": record the answers of Apache RocketMQ into this directory first.");

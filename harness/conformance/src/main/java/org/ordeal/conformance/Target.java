@@ -3,6 +3,7 @@ package org.ordeal.conformance;
 import java.net.InetSocketAddress;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.RunningCluster;
+import org.ordeal.workloads.control.HostPort;
 
 /**
  * A broker and its NameServer.
@@ -33,10 +34,8 @@ public record Target(
    * Returns the address at which the broker is dialled, which may differ from the announced one.
    */
   String brokerText() {
-    return (broker.getAddress() == null
-            ? broker.getHostString()
-            : broker.getAddress().getHostAddress())
-        + ":"
-        + broker.getPort();
+    return broker.isUnresolved()
+        ? broker.getHostString() + ":" + broker.getPort()
+        : HostPort.text(broker);
   }
 }

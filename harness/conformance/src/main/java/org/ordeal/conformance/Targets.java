@@ -29,6 +29,7 @@ import org.ordeal.faults.disk.FuseSupport;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.EnvironmentException;
+import org.ordeal.workloads.control.HostPort;
 
 /** Finds or starts the broker that is tested. */
 public final class Targets {
@@ -167,11 +168,8 @@ public final class Targets {
           WireConnection.call(nameServer, WireConnection.GET_BROKER_CLUSTER_INFO, BOUND);
       for (JsonNode found : answer.json().path("brokerAddrTable")) {
         String announced = found.path("brokerAddrs").path(MASTER).asText();
-        int colon = announced.lastIndexOf(':');
-        if (colon > 0) {
-          InetSocketAddress told =
-              new InetSocketAddress(
-                  announced.substring(0, colon), Integer.parseInt(announced.substring(colon + 1)));
+        if (announced.lastIndexOf(':') > 0) {
+          InetSocketAddress told = HostPort.parse(announced);
           if (broker == null && told.isUnresolved()) {
             throw new EnvironmentException(
                 "The broker announces the address %s, which this machine cannot resolve; name one with --broker."

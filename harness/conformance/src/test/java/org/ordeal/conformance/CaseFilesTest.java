@@ -12,6 +12,18 @@ import org.junit.jupiter.api.Test;
 
 /** The files of cases, without a broker: whatever they name is there. */
 class CaseFilesTest {
+  /** Steps that do not use a request template. */
+  private static final Set<String> CALLS =
+      Set.of(
+          "answer",
+          "request",
+          "disconnect",
+          "frame",
+          "mqadmin",
+          "restart",
+          "expire",
+          "race",
+          "sequence");
 
   private static final InetSocketAddress NOWHERE = InetSocketAddress.createUnresolved("none", 1);
 
@@ -33,7 +45,7 @@ class CaseFilesTest {
       for (Step step : Stream.concat(each.given().stream(), each.steps().stream()).toList()) {
         names.begin(0);
         names.set("round", "0");
-        if (!CaseRun.CALLS.contains(step.call())) {
+        if (!CALLS.contains(step.call())) {
           assertThat(templates.find(step.call()))
               .as("request %s of %s", step.call(), each.id())
               .hasValueSatisfying(

@@ -2,6 +2,7 @@ package org.ordeal.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -9,6 +10,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class RecordingTest {
+
+  @Test
+  void shouldWriteRecordedAnswersAsTheyWereRead(@TempDir Path copy) throws IOException {
+    RecordedAnswers.of("sending").write(copy, "sending");
+    assertThat(copy.resolve("sending.json")).hasContent(CaseFiles.resource("answers/sending.json"));
+  }
 
   @Test
   void shouldKeepTheAnswersOfCasesThatWereNotRun(@TempDir Path directory) throws Exception {

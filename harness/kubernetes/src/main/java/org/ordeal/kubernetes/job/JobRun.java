@@ -159,11 +159,15 @@ public final class JobRun {
       client
           .resource(job)
           .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\": {\"suspend\": false}}");
-      terminal.progress().accept("  Job %s has begun".formatted(name));
+      log("  Job %s has begun".formatted(name));
       return followAll(job);
     } finally {
       remove(job);
     }
+  }
+
+  private void log(String line) {
+    terminal.progress().accept(line);
   }
 
   private static String machine() {
@@ -181,9 +185,7 @@ public final class JobRun {
     for (Job job : client.batch().v1().jobs().withLabels(Namespace.LABELS).list().getItems()) {
       String command = job.getMetadata().getAnnotations().get(COMMAND);
       if (command != null && (ended(job) || abandoned(job, command))) {
-        terminal
-            .progress()
-            .accept("  removing %s of an earlier command".formatted(job.getMetadata().getName()));
+        log("  removing %s of an earlier command".formatted(job.getMetadata().getName()));
         remove(job);
       } else if (plan.injects()
           && !ended(job)
@@ -223,9 +225,7 @@ public final class JobRun {
           .withTimeout(30, TimeUnit.SECONDS)
           .delete();
     } catch (KubernetesClientException failed) {
-      terminal
-          .progress()
-          .accept("  %s is not gone yet; it ends by itself".formatted(job.getMetadata().getName()));
+      log("  %s is not gone yet; it ends by itself".formatted(job.getMetadata().getName()));
     }
   }
 
@@ -252,7 +252,7 @@ public final class JobRun {
   private String explain(Pod pod, String said) {
     String why = Namespace.obstacle(pod).orElse(said);
     if (!why.equals(said)) {
-      terminal.progress().accept("  %s waits: %s".formatted(pod.getMetadata().getName(), why));
+      log("  %s waits: %s".formatted(pod.getMetadata().getName(), why));
     }
     return why;
   }
@@ -305,14 +305,14 @@ public final class JobRun {
           if (code.isPresent()) {
             return code.get();
           }
-          terminal.progress().accept("%s  the pod %s was lost".formatted(prefix, pod.get()));
+          log("%s  the pod %s was lost".formatted(prefix, pod.get()));
         } catch (IOException | KubernetesClientException failed) {
-          terminal.progress().accept(prefix + "  " + failed.getMessage());
+          log(prefix + "  " + failed.getMessage());
         }
       }
       Thread.sleep(POLL.dividedBy(4));
     }
-    terminal.progress().accept(prefix + "  the command did not reach its end");
+    log(prefix + "  the command did not reach its end");
     return terminal.interrupted().getAsBoolean() ? ExitCode.INCONCLUSIVE : ExitCode.ENVIRONMENT;
   }
 
@@ -349,9 +349,7 @@ public final class JobRun {
           return Optional.of(ExitCode.INCONCLUSIVE);
         } else if (uploads.tryAcquire()) {
           try {
-            terminal
-                .progress()
-                .accept("%s  sending the command and its files to %s".formatted(prefix, pod));
+            log("%s  sending the command and its files to %s".formatted(prefix, pod));
             link.start(new PodMain.Order(plan.arguments(), cargo.environment()), input(folder));
           } finally {
             uploads.release();
@@ -371,9 +369,7 @@ public final class JobRun {
       } catch (IOException unanswered) {
         // The first requests come before the pod listens.
         if (++failures % 20 == 0) {
-          terminal
-              .progress()
-              .accept("%s  no exchange with %s: %s".formatted(prefix, pod, unanswered));
+          log("%s  no exchange with %s: %s".formatted(prefix, pod, unanswered));
         }
       }
       Thread.sleep(POLL);
@@ -396,9 +392,7 @@ public final class JobRun {
         return code;
       }
     }
-    terminal
-        .progress()
-        .accept("%s  the command was killed (exit code %d)".formatted(prefix, number));
+    log("%s  the command was killed (exit code %d)".formatted(prefix, number));
     return ExitCode.ENVIRONMENT;
   }
 }
