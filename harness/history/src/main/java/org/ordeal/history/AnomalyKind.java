@@ -9,7 +9,7 @@ import java.util.Set;
 
 /**
  * Every anomaly that a check can report: its name in documents, its meaning, and the causes that
- * may excuse single occurrences of it where a configuration does not promise to survive them.
+ * may waive single occurrences of it where a configuration does not promise to survive them.
  *
  * <p>An anomaly without a cause is a failure in every configuration.
  */
@@ -113,7 +113,7 @@ public enum AnomalyKind {
       "A setting, an offset or the end of a queue that nobody changed is gone from a replica."),
   /** Found by the verdict itself, in every workload. */
   NOT_SERVING(
-      "not-serving", "With no fault in force, sends were refused for long, or a server ended."),
+      "not-serving", "With no fault active, sends were refused for long, or a server ended."),
   /** Found in crash images only, as are the next two. */
   DOES_NOT_START("does-not-start", "A broker ends when it is started on a crash image."),
   HANGS("hangs", "A broker that was started on a crash image does not answer."),
@@ -147,7 +147,7 @@ public enum AnomalyKind {
     return meaning;
   }
 
-  /** Returns the causes that may excuse an occurrence; empty where nothing does. */
+  /** Returns the causes that may waive an occurrence; empty where nothing does. */
   public Set<LossCause> causes() {
     return causes;
   }

@@ -21,9 +21,9 @@ import org.jspecify.annotations.Nullable;
  * @param anomalies the anomalies with their witnesses; at most a bounded number of each name
  * @param details further data of the check (a linearization, a table per queue); plain data
  * @param explanations faults that explain occurrences of anomalies
- * @param occurrences when anomalies showed, where an excuse may depend on it
+ * @param occurrences when anomalies showed, where a waiver may depend on it
  * @param doubt why there may be more anomalies than it found, as a sentence; null where it judged
- *     everything. A failure that is excused is in doubt then, and no pass
+ *     everything. A failure that is waived is in doubt then, and no pass
  * @param waived numbers of the anomalies that the judge has waived, by row of its table
  * @param endings the obligations that it has ended; null for none. Not stored
  */
@@ -52,7 +52,7 @@ public record CheckResult(
     assert explainsNoMore(counts, explanations) : check + ": " + counts + ", " + explanations;
   }
 
-  /** An occurrence that was explained twice would excuse another one that has no explanation. */
+  /** An occurrence that was explained twice would waive another one that has no explanation. */
   private static boolean explainsNoMore(Map<String, Long> counts, List<Explanation> explanations) {
     Map<String, Long> explained = new HashMap<>();
     explanations.forEach(

@@ -20,7 +20,7 @@ public record Doubt(Kind kind, String sentence) {
     NOTHING_AT_STAKE,
     /** The system was saturated by the load before its first fault. */
     SATURATED,
-    /** Most sends failed, or work of one kind stood still, with no fault in force. */
+    /** Most sends failed, or work of one kind stood still, with no fault active. */
     NOT_SERVING,
     /** A fault could not be lifted. */
     NOT_HEALED,

@@ -188,7 +188,7 @@ public final class Judge {
                 result, lag -> checks.judgeOrDoubt(name, EarlierReads.of(history, lag), budget)));
     List<String> unrecovered = new ArrayList<>(evidence.nodes().unrecovered());
     List<Doubt> doubts = new ArrayList<>(evidence.doubts());
-    // A stall is the cluster's doing: unlike the other doubts, it must excuse no failure.
+    // A stall is the cluster's doing: unlike the other doubts, it must waive no failure.
     List<Doubt> stalls = doubts.stream().filter(d -> d.kind() == Doubt.Kind.NOT_SERVING).toList();
     doubts.removeAll(stalls);
     Map<String, String> unrouted = doubts.isEmpty() ? finalState.unrouted() : Map.of();
@@ -207,7 +207,7 @@ public final class Judge {
         .or(() -> Optional.of(liveness.passed()).filter(_ -> !ofLiveness.counts().isEmpty()))
         .ifPresent(one -> found.put(one.check(), one.withWaived(ofLiveness.counts())));
     // Each reason for doubt would cause the later ones too.
-    // Behind an endpoint, nobody knows when no fault was in force; that audit has its own floor.
+    // Behind an endpoint, nobody knows when no fault was active; that audit has its own floor.
     boolean unseen = info.audit() != null && info.audit().throughEndpoint();
     if (doubts.isEmpty() && !unseen) {
       doubts.addAll(liveness.doubts(floor, checks.names().contains(CONSUMPTION)));

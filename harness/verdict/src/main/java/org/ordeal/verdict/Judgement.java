@@ -25,13 +25,13 @@ import org.ordeal.verdict.promise.Waivers;
  * The verdict of a run, with its reasons.
  *
  * <p>A failure outweighs a doubt, which outweighs a pass, unless a fault disk did what no local
- * disk does: then there is no verdict. Two things soften that. A check whose findings all have an
- * excuse passes, and says so. Where the drain did not reach the end for a reason of the harness,
+ * disk does: then there is no verdict. Two things soften that. A check whose findings all have a
+ * waiver passes, and says so. Where the drain did not reach the end for a reason of the harness,
  * what was not read is not lost: a check that found nothing but missing messages is in doubt.
  *
  * @param reason why, in a sentence or a few
  * @param checks the checks, with the verdicts that they have in the light of the promise
- * @param failures the broken promises, one for each cause
+ * @param failures the violated guarantees, one for each cause
  * @param doubts every reason why the run proves nothing, also where a failure outweighs them
  */
 public record Judgement(
@@ -68,14 +68,14 @@ public record Judgement(
   /**
    * The evidence for a judgement.
    *
-   * @param excuses findings that break no promise
+   * @param waivers findings that violate no guarantee
    * @param checks results of the checks that must hold, by name
    * @param unrecovered nodes and groups that never came back
    * @param lapses obligations that did not hold
    * @param doubts reasons why the run proves nothing, beside those of the checks and faults
    */
   public record Evidence(
-      Waivers excuses,
+      Waivers waivers,
       Map<String, CheckResult> checks,
       List<String> unrecovered,
       List<Accounts.Lapse> lapses,
@@ -84,8 +84,8 @@ public record Judgement(
   public static Judgement of(Evidence evidence) {
     Map<String, CheckResult> checks = new TreeMap<>();
     List<CheckResult> failed = new ArrayList<>();
-    List<CheckResult> excused = new ArrayList<>();
-    Set<String> excuses = new LinkedHashSet<>();
+    List<CheckResult> waived = new ArrayList<>();
+    Set<String> waivers = new LinkedHashSet<>();
     Set<String> facts = new LinkedHashSet<>();
     // The harness's own doubts come first: the doubts of checks are often their consequence.
     List<Doubt> doubts = new ArrayList<>(evidence.doubts());
@@ -96,10 +96,10 @@ public record Judgement(
               CheckResult judged = result;
               Set<AnomalyKind> found = result.violations();
               if (result.verdict() == Verdict.FAIL && !found.isEmpty()) {
-                Ruling ruling = evidence.excuses().rule(result, found);
+                Ruling ruling = evidence.waivers().rule(result, found);
                 if (!read
                     && CAUSED_BY_INCOMPLETE_DRAIN.containsAll(
-                        unexcused(result, evidence).violations())) {
+                        unwaived(result, evidence).violations())) {
                   judged = unread(result);
                 } else if (ruling.state() == Ruling.State.UNDECIDED) {
                   judged =
@@ -107,15 +107,15 @@ public record Judgement(
                           Verdict.UNKNOWN, "%s (%s)".formatted(ruling.fact(), result.reason()));
                 } else if (ruling.state() == Ruling.State.WAIVED) {
                   judged = permitted(result, ruling.fact());
-                  excused.add(result);
-                  excuses.add(ruling.fact());
+                  waived.add(result);
+                  waivers.add(ruling.fact());
                 } else {
                   facts.add(ruling.fact());
                 }
                 judged = judged.withWaived(ruling.waived());
               }
               if (judged.verdict() == Verdict.FAIL) {
-                failed.add(unexcused(judged, evidence));
+                failed.add(unwaived(judged, evidence));
               } else if (judged.verdict() == Verdict.UNKNOWN) {
                 doubts.add(
                     new Doubt(
@@ -124,7 +124,7 @@ public record Judgement(
               }
               checks.put(name, judged.ending(null));
             });
-    List<FaultRecord> faults = evidence.excuses().faults();
+    List<FaultRecord> faults = evidence.waivers().faults();
     faults.stream()
         .filter(fault -> !fault.took())
         .forEach(fault -> doubts.add(withoutEvidence(fault)));
@@ -160,10 +160,10 @@ public record Judgement(
           doubts);
     }
     String reason =
-        excused.isEmpty()
-            ? evidence.excuses().promise().sentence()
-            : "%s This is permitted: %s"
-                .formatted(sentences(causes.of(excused)), String.join(" ", excuses));
+        waived.isEmpty()
+            ? evidence.waivers().promise().sentence()
+            : "%s This is waived: %s"
+                .formatted(sentences(causes.of(waived)), String.join(" ", waivers));
     return new Judgement(Verdict.PASS, reason, checks, failures, doubts);
   }
 
@@ -195,10 +195,10 @@ public record Judgement(
   }
 
   /** Leaves out what is permitted beside a failure. Missing messages are reported together. */
-  private static CheckResult unexcused(CheckResult result, Evidence evidence) {
+  private static CheckResult unwaived(CheckResult result, Evidence evidence) {
     Set<AnomalyKind> wrong = result.violations();
     wrong.removeIf(
-        kind -> evidence.excuses().rule(result, Set.of(kind)).state() == Ruling.State.WAIVED);
+        kind -> evidence.waivers().rule(result, Set.of(kind)).state() == Ruling.State.WAIVED);
     boolean ofOneLoss =
         result.count(AnomalyKind.LOST) + result.count(AnomalyKind.UNREADABLE) > 0
             && wrong.stream().anyMatch(CAUSED_BY_INCOMPLETE_DRAIN::contains);
@@ -217,8 +217,8 @@ public record Judgement(
   }
 
   /** Marks the findings as permitted; an incomplete check may have missed further findings. */
-  private static CheckResult permitted(CheckResult result, String excuse) {
-    String found = "%s This is permitted: %s".formatted(Causes.sentence(result.reason()), excuse);
+  private static CheckResult permitted(CheckResult result, String waiver) {
+    String found = "%s This is waived: %s".formatted(Causes.sentence(result.reason()), waiver);
     String doubt = result.doubt();
     return doubt == null
         ? result.with(Verdict.PASS, found)
@@ -232,7 +232,7 @@ public record Judgement(
             : " (" + fault.evidence().getLast().observation().replaceAll("\\.$", "") + ")";
     return new Doubt(
         Doubt.Kind.FAULT_WITHOUT_EVIDENCE,
-        "There is no evidence that the planned fault %s:%s took%s."
+        "There is no evidence that the planned fault %s:%s took effect%s."
             .formatted(fault.fault(), fault.target(), seen));
   }
 }

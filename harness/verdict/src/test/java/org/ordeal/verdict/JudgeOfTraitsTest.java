@@ -28,9 +28,9 @@ class JudgeOfTraitsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "deposes-leader, PASS, This is permitted",
-    "silences, PASS, This is permitted",
-    "slows-network, PASS, This is permitted",
+    "deposes-leader, PASS, This is waived",
+    "silences, PASS, This is waived",
+    "slows-network, PASS, This is waived",
     "unknown, UNKNOWN, does not say what the fault gc-pause can do",
     "of-a-later-version, UNKNOWN, does not say what the fault gc-pause can do"
   })
@@ -95,7 +95,7 @@ class JudgeOfTraitsTest {
         judge("latency", text -> text.replace("latency", fault).replace("slows-network", traits));
 
     assertThat(results.verdict()).as(results.reason()).isEqualTo(Verdict.PASS);
-    assertThat(results.reason()).contains("This is permitted");
+    assertThat(results.reason()).contains("This is waived");
   }
 
   @Test

@@ -161,7 +161,7 @@ class JudgeTest {
 
     Results judgement = judge(run, CheckBudget.standard());
     assertThat(judgement.verdict()).isEqualTo(Verdict.UNKNOWN);
-    assertThat(judgement.reason()).contains("no drain of n1");
+    assertThat(judgement.reason()).contains("no final read of n1");
 
     new RunDirectory(run).write(evidence(5, List.of("n1")));
     assertThat(judge(run, CheckBudget.standard()).verdict()).isEqualTo(Verdict.PASS);

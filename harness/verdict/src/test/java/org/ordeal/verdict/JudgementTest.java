@@ -121,7 +121,7 @@ class JudgementTest {
     Map<String, Long> lost = Map.of("lost", 3L);
     assertThat(judgement(MAY, lost, lost).reason())
         .isEqualTo(
-            "3 acknowledged messages are lost. This is permitted: It may lose. After power-loss, the log of n0 lacked what is missing, as read in the files.");
+            "3 acknowledged messages are lost. This is waived: It may lose. After power-loss, the log of n0 lacked what is missing, as read in the files.");
   }
 
   @Test

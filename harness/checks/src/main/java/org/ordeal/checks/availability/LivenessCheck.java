@@ -66,7 +66,7 @@ public final class LivenessCheck {
           DeliveryOperations.ACKNOWLEDGE,
           MetadataOperations.CREATE);
 
-  /** Requests of one kind to one queue since its last success, with no fault in force. */
+  /** Requests of one kind to one queue since its last success, with no fault active. */
   private record Unserved(Operation first, Operation last, long count) {
 
     Unserved and(Unserved later) {
@@ -84,7 +84,7 @@ public final class LivenessCheck {
     }
 
     String sentence() {
-      return "With no fault in force, %s served none of its last %d operations '%s' (%s)."
+      return "With no fault active, %s served none of its last %d operations '%s' (%s)."
           .formatted(first.key(), count, first.f(), first.error());
     }
   }
@@ -100,7 +100,7 @@ public final class LivenessCheck {
     }
   }
 
-  /** An interval of the run with no fault in force: after the cold start, or after a recovery. */
+  /** An interval of the run with no fault active: after the cold start, or after a recovery. */
   private static final class FaultFreeInterval {
     Attempts sends = new Attempts();
 
@@ -119,7 +119,7 @@ public final class LivenessCheck {
   /** Sends, and writes of registers. */
   private final Attempts writes = new Attempts();
 
-  /** Those with no fault in force. */
+  /** Those with no fault active. */
   private final Attempts commits = new Attempts();
 
   private final List<FaultRecord> faults;
@@ -228,7 +228,7 @@ public final class LivenessCheck {
       if (now.reported) {
         anomalies.add(
             notServing(
-                "The cluster began to refuse every send for 10 s or more, with no fault in force (%s)."
+                "The cluster began to refuse every send for 10 s or more, with no fault active (%s)."
                     .formatted(first.error()),
                 first));
       }
@@ -357,7 +357,7 @@ public final class LivenessCheck {
     Set<String> unread = new TreeSet<>(groups.keySet());
     unread.removeIf(node -> finalReads.containsKey(node) || excepted.contains(node));
     if (!unread.isEmpty()) {
-      String why = "The history has no drain of %s.".formatted(String.join(", ", unread));
+      String why = "The history has no final read of %s.".formatted(String.join(", ", unread));
       doubts.add(new Doubt(Doubt.Kind.NOT_DRAINED, why));
     }
     if (!faults.isEmpty() && (firstFaultNanos == Long.MAX_VALUE || groups.isEmpty())) {
@@ -377,7 +377,7 @@ public final class LivenessCheck {
   public Optional<Doubt> unread(List<String> created, int brokers, Collection<String> excepted) {
     if (!created.isEmpty() && finalReads.size() + excepted.size() < brokers) {
       String why =
-          "The history has drains of %d of %d brokers.".formatted(finalReads.size(), brokers);
+          "The history has final reads of %d of %d brokers.".formatted(finalReads.size(), brokers);
       return Optional.of(new Doubt(Doubt.Kind.NOT_DRAINED, why));
     }
     Set<String> keys = new TreeSet<>(created);
@@ -390,7 +390,7 @@ public final class LivenessCheck {
         if ((group == null ? created.contains(key) : group.equals(groups.get(node)))
             && !excepted.contains(node)
             && (end == null || end.outcome() == OperationType.INVOKE)) {
-          String why = "The history has no drain of %s on %s.".formatted(key, node);
+          String why = "The history has no final read of %s on %s.".formatted(key, node);
           return Optional.of(new Doubt(Doubt.Kind.NOT_DRAINED, why));
         }
       }
@@ -414,7 +414,7 @@ public final class LivenessCheck {
       Attempts sends = interval.sends;
       if (sends.begun >= ATTEMPTS && sends.succeeded * 2 < sends.begun) {
         reasons.add(
-            "With no fault in force, only %d of %d sends were acknowledged."
+            "With no fault active, only %d of %d sends were acknowledged."
                 .formatted(sends.succeeded, sends.begun));
       }
     }
@@ -430,7 +430,7 @@ public final class LivenessCheck {
     }
     if (!faults.isEmpty() && writesAfter < floor) {
       reasons.add(
-          "Only %d sends were acknowledged after the faults, fewer than the floor of %d."
+          "Only %d sends were acknowledged after the faults, fewer than the minimum of %d."
               .formatted(writesAfter, floor));
     }
     queues.entrySet().stream()
@@ -443,7 +443,7 @@ public final class LivenessCheck {
         .ifPresent(reasons::add);
     if (consumes && (commits.succeeded == 0 || commits.succeeded * 2 < commits.begun)) {
       reasons.add(
-          "Only %d of %d commits of a group's offset succeeded with no fault in force."
+          "Only %d of %d commits of a group's offset succeeded with no fault active."
               .formatted(commits.succeeded, commits.begun));
     }
     operations.forEach(

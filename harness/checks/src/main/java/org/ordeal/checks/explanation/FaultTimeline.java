@@ -275,7 +275,7 @@ public final class FaultTimeline {
   /**
    * Returns the faults that came at the right time to explain an occurrence of an anomaly.
    *
-   * @param anomaly the anomaly; only the causes that may excuse it count
+   * @param anomaly the anomaly; only the causes that may waive it count
    * @param key its queue or its group; faults that hit only other groups explain nothing
    */
   public Suspects explain(AnomalyKind anomaly, @Nullable String key, Disappearance gone) {

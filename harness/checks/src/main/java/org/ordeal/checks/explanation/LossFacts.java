@@ -17,7 +17,7 @@ import org.ordeal.history.messages.MessageSet;
  *
  * <p>A group serves what its leader has. So a fault costs a message only when a node leads without
  * it: one that took over, or one that the fault hit. Readings of the logs tell who had the message
- * then. They never forget what a running broker has thrown away, so no broker excuses itself.
+ * then. They never forget what a running broker has thrown away, so no broker waives itself.
  *
  * @param unreadable whether nobody can read the logs, as in an audit
  */

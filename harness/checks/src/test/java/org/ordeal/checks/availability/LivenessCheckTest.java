@@ -151,7 +151,7 @@ class LivenessCheckTest {
       refused.add(41 + i, "send", "y" + i, OperationType.FAIL, "y" + i);
     }
     assertThat(doubts(refused, false))
-        .contains("With no fault in force, only 11 of 34 sends were acknowledged.");
+        .contains("With no fault active, only 11 of 34 sends were acknowledged.");
   }
 
   @ParameterizedTest

@@ -30,7 +30,7 @@ class ResumeTest extends AuditFixture {
     Results results = judge(outcome);
     assertThat(results.messages().lost()).isPositive();
     assertThat(results.verdict()).as(results.reason()).isEqualTo(Verdict.PASS);
-    assertThat(results.reason()).contains("This is permitted");
+    assertThat(results.reason()).contains("This is waived");
     assertThat(resume(outcome.directory()).reason())
         .contains("2 acknowledged messages were not looked for");
   }

@@ -201,7 +201,7 @@ class RoundLoopTest {
     Results results = run("kill", "kill").results();
 
     assertThat(results.verdict()).isEqualTo(UNKNOWN);
-    assertThat(results.reason()).contains("With no fault in force, only");
+    assertThat(results.reason()).contains("With no fault active, only");
   }
 
   @Test

@@ -153,7 +153,7 @@ public final class Accounts {
               }
               return switch (ruling.state()) {
                 case WAIVED -> new Ending(State.WAIVED, ending.reason(), anomaly, why);
-                case UNDECIDED -> Ending.of(State.UNTESTED, "missing, and perhaps as permitted");
+                case UNDECIDED -> Ending.of(State.UNTESTED, "missing, and perhaps waived");
                 case BROKEN -> ending;
               };
             });
@@ -256,7 +256,7 @@ public final class Accounts {
         .or(
             () ->
                 Optional.of(
-                        "Only %d acknowledgements were seen to hold, fewer than the floor of %d."
+                        "Only %d acknowledgements were seen to hold, fewer than the minimum of %d."
                             .formatted(met, floor))
                     .filter(_ -> met < floor))
         .map(why -> new Doubt(Doubt.Kind.NOTHING_AT_STAKE, why));

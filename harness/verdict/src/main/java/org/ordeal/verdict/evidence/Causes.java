@@ -219,7 +219,7 @@ public final class Causes {
             count > 1 ? " (%s: %d times.)".formatted(example.kind().id(), count) : "");
   }
 
-  /** Returns when an anomaly showed, and the fault that was in force or had been the last. */
+  /** Returns when an anomaly showed, and the fault that was active or had been the last. */
   private String circumstances(Anomaly example) {
     Optional<Operation> shown =
         example.operations().stream().max(Comparator.comparingLong(Operation::time));

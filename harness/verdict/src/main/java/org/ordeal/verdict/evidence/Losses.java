@@ -60,7 +60,7 @@ record Losses(List<FaultRecord> faults, List<Lapse> lapses) {
     return gone.stream().filter(lapse -> lapse.count().state() == State.WAIVED).count();
   }
 
-  /** Returns the fault to name. Nothing excuses an unreadable message, so no check explains it. */
+  /** Returns the fault to name. Nothing waives an unreadable message, so no check explains it. */
   static Optional<FaultRecord> cause(Lapse lapse) {
     return Optional.ofNullable(lapse.fault())
         .filter(
@@ -166,6 +166,6 @@ record Losses(List<FaultRecord> faults, List<Lapse> lapses) {
                     : "; consumers had read %d of them".formatted(consumed),
             waived == 0 || waived == count
                 ? ""
-                : " The fault excuses only %d of them.".formatted(waived));
+                : " The waiver covers only %d of them.".formatted(waived));
   }
 }

@@ -86,7 +86,7 @@ public final class Proofs {
     final List<Integer> sizes;
 
     /** The end of the earlier faults, and the obligations that were met since. */
-    final long calmSince;
+    final long faultFreeSince;
 
     long metSince;
 
@@ -99,7 +99,7 @@ public final class Proofs {
     Exposure(FaultRecord fault) {
       this.fault = fault;
       start = fault.startNanos();
-      // Some faults are in force only once another node leads.
+      // Some faults are active only once another node leads.
       long ordered = timeline.injectedNanos(fault);
       hits = fault.nodes().stream().map(node -> roles.hit(node, ordered)).toList();
       hits.stream().map(Hit::group).filter(group -> !group.isEmpty()).forEach(groups::add);
@@ -114,9 +114,9 @@ public final class Proofs {
               .mapToLong(FaultRecord::startNanos)
               .filter(next -> next > end || (next == end && next > start && !hitLeader()))
               .reduce(Math.max(end, end + ELECTION_NANOS), Math::min);
-      takeOver = handOver(ordered, end).or(() -> election(ordered, until));
+      takeOver = leadershipTransfer(ordered, end).or(() -> election(ordered, until));
       takeOver.ifPresent(attributed::add);
-      calmSince =
+      faultFreeSince =
           acted.stream()
               .filter(other -> other.startNanos() < start)
               .mapToLong(FaultRecord::lastNanos)
@@ -142,7 +142,7 @@ public final class Proofs {
     /**
      * RoleTimeline are polled, so a named successor may be seen only after the next fault began.
      */
-    private Optional<RoleTimeline.TakeOver> handOver(long from, long end) {
+    private Optional<RoleTimeline.TakeOver> leadershipTransfer(long from, long end) {
       if (hitLeader() || !fault.traits().effects().equals(Set.of(Trait.DEPOSES_LEADER))) {
         return Optional.empty();
       }
@@ -174,7 +174,8 @@ public final class Proofs {
     void take(long nanos, @Nullable String group, Count one, @Nullable FaultRecord blamed) {
       boolean own = (group == null || groups.contains(group)) && nanos <= fault.lastNanos();
       atStake |= own && dangerFrom <= nanos && nanos <= dangerTo;
-      metSince += own && one.state() == State.MET && calmSince < nanos && nanos < start ? 1 : 0;
+      metSince +=
+          own && one.state() == State.MET && faultFreeSince < nanos && nanos < start ? 1 : 0;
       for (int reach : REACHES) {
         if (blamed == null
             ? own && nanos >= start - reach * SECOND
@@ -214,7 +215,7 @@ public final class Proofs {
       }
       if (met < floor) {
         return Optional.of(
-            "Only %d acknowledgements of that time were seen to hold, fewer than the floor of %d."
+            "Only %d acknowledgements of that time were seen to hold, fewer than the minimum of %d."
                 .formatted(met, floor));
       }
       return Optional.of("It can do nothing but replace a leader, so it proves nothing.")
@@ -247,7 +248,7 @@ public final class Proofs {
               .formatted(reach(), outcome(exposed, sizes));
       String sentence =
           !fault.took()
-              ? "There is no evidence that the fault %s took.".formatted(fault.fault())
+              ? "There is no evidence that the fault %s took effect.".formatted(fault.fault())
               : happened() + " " + lack().filter(_ -> verdict != Verdict.FAIL).orElse(outcome);
       return new FaultProof(
           fault.fault(),
@@ -258,7 +259,7 @@ public final class Proofs {
           takeOver.isPresent(),
           exposed,
           verdict,
-          verdict == Verdict.FAIL ? sentence + " A promise was broken." : sentence);
+          verdict == Verdict.FAIL ? sentence + " A guarantee was violated." : sentence);
     }
   }
 
@@ -314,7 +315,7 @@ public final class Proofs {
     return all.stream()
         .filter(
             one ->
-                one.calmSince < 0
+                one.faultFreeSince < 0
                     || one.metSince >= floor
                     || (one.fault.traits().dropsUnsynced() && !dropped))
         .flatMap(one -> one.lack().map(why -> one.happened() + " " + why).stream())
@@ -377,9 +378,9 @@ public final class Proofs {
   private static String undone(Count count) {
     String reason = count.reason();
     if (count.state() == State.WAIVED && AnomalyKind.named(reason).isEmpty()) {
-      return "excused (%s)".formatted(reason);
+      return "waived (%s)".formatted(reason);
     }
-    return (reason.equals(AnomalyKind.LOST.id()) ? "lost" : "hit by " + reason)
-        + (count.state() == State.WAIVED ? " (as permitted)" : "");
+    return (reason.equals(AnomalyKind.LOST.id()) ? "lost" : "reported as " + reason)
+        + (count.state() == State.WAIVED ? " (waived)" : "");
   }
 }

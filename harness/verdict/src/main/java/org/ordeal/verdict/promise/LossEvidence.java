@@ -47,7 +47,7 @@ record LossEvidence(
     if (known.filter(fault -> fault.traits().has(Trait.UNKNOWN)).isPresent()) {
       return new Ruling(
           Ruling.State.UNDECIDED,
-          "The run does not say what the fault %s can do to data, so it is not known whether this is permitted. Declare the fault's traits and run again."
+          "The run does not say what the fault %s can do to data, so it is not known whether this is waived. Declare the fault's traits and run again."
               .formatted(candidate.fault()));
     }
     if (known.filter(fault -> costly.test(faults.indexOf(fault), candidate.cause())).isEmpty()) {
@@ -65,7 +65,7 @@ record LossEvidence(
     if (!copies.leaderLacks() || copies.lacking().size() < reliedOn) {
       return new Ruling(
           Ruling.State.UNDECIDED,
-          "The history does not tell %s after %s, so it is not known whether this is permitted."
+          "The history does not tell %s after %s, so it is not known whether this is waived."
               .formatted(
                   copies.leader() == null ? "which broker led" : "what the brokers' logs held",
                   candidate.fault()));
@@ -99,7 +99,7 @@ record LossEvidence(
         ? new Ruling(Ruling.State.BROKEN, disk + "had dropped nothing.")
         : new Ruling(
             Ruling.State.UNDECIDED,
-            disk + "was not seen to drop anything, so it is not known whether this is permitted.");
+            disk + "was not seen to drop anything, so it is not known whether this is waived.");
   }
 
   private static String names(List<String> nodes) {

@@ -181,7 +181,7 @@ public record Waivers(
             ? new Ruling(State.WAIVED, row.reason(), Map.of(row.id(), result.count(anomaly)))
             : new Ruling(
                 State.UNDECIDED,
-                "No master was hit or replaced, so it is not known whether this is permitted.");
+                "No master was hit or replaced, so it is not known whether this is waived.");
       }
     }
     return new Ruling(State.BROKEN, "");
@@ -242,7 +242,7 @@ public record Waivers(
     }
     Waivers apache = as(SystemTraits.apache("Apache RocketMQ", ""), required);
     String why =
-        " Apache RocketMQ may do the same, and this system does not declare what it promises; --require keeps makes it a failure.";
+        " Apache RocketMQ may do the same, and this system does not declare what it guarantees; --require keeps makes it a failure.";
     return apache.fails(apache.withLateReads(own, recheck))
         ? own
         : own.with(Verdict.UNKNOWN, own.reason() + why);
@@ -258,7 +258,7 @@ public record Waivers(
     CheckResult again = recheck.apply(Duration.ofSeconds(lag.seconds()));
     long gone = lag.anomalies().stream().mapToLong(k -> result.count(k) - again.count(k)).sum();
     Map<String, Long> waived = Map.of(row.id(), gone);
-    String reason = "%s This is permitted: %s".formatted(result.reason(), row.reason());
+    String reason = "%s This is waived: %s".formatted(result.reason(), row.reason());
     return switch (again.verdict()) {
       case PASS -> result.with(Verdict.PASS, reason).inDoubt(null).withWaived(waived);
       case FAIL -> again.withWaived(waived);

@@ -1,7 +1,8 @@
 /**
- * Promises of acknowledgements, and the findings that break no promise.
+ * Guarantees of acknowledgements, and the findings that violate no guarantee.
  *
- * <p>{@link org.ordeal.verdict.promise.Guarantee} is the table. "Keeps" is a promise: one lost
+ * <p>{@link org.ordeal.verdict.promise.Guarantee} is the table of guarantees, and {@link
+ * org.ordeal.verdict.promise.Waiver} the table of waivers. "Keeps" is a guarantee: one lost
  * acknowledged message is a failure. "May lose" waives what a fault was measured to take, and no
  * more. Such a cell serves as a positive control: a harness that never sees a loss there proves
  * nothing elsewhere.
