@@ -226,7 +226,7 @@ class RunTest {
             Flush.ASYNC);
     assertThat(permitted.results().verdict()).isEqualTo(Verdict.PASS);
     assertThat(permitted.results().messages().lost()).isEqualTo(1);
-    assertThat(permitted.results().reason()).contains("permitted");
+    assertThat(permitted.results().reason()).contains("waived");
 
     RunOutcome required =
         run(new FakeWorld(Flaw.LOSES_MESSAGES), Conduct.TAKES, CUT, Requirement.KEEPS, Flush.ASYNC);
