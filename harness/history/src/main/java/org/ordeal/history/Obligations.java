@@ -89,6 +89,11 @@ public record Obligations(@JsonValue List<Count> counts) {
    */
   public record Count(Kind kind, State state, String reason, long count) {
 
+    /** Returns another number of obligations that ended like these. */
+    public Count times(long number) {
+      return new Count(kind, state, reason, number);
+    }
+
     private String words() {
       return count + " " + state.label() + (reason.isEmpty() ? "" : " (" + reason + ")");
     }
@@ -98,16 +103,11 @@ public record Obligations(@JsonValue List<Count> counts) {
   public Obligations {
     counts =
         counts.stream()
-            .collect(
-                Collectors.toMap(
-                    one -> new Count(one.kind, one.state, one.reason, 0), Count::count, Long::sum))
+            .collect(Collectors.toMap(one -> one.times(0), Count::count, Long::sum))
             .entrySet()
             .stream()
             .filter(sum -> sum.getValue() > 0)
-            .map(
-                sum ->
-                    new Count(
-                        sum.getKey().kind, sum.getKey().state, sum.getKey().reason, sum.getValue()))
+            .map(sum -> sum.getKey().times(sum.getValue()))
             .sorted(
                 Comparator.comparing(Count::kind)
                     .thenComparing(Count::state)

@@ -100,7 +100,7 @@ public final class Judge {
       String why = "The history cannot be read: %s".formatted(unreadable.getMessage());
       doubts.add(new Doubt(Doubt.Kind.HARNESS, why));
       Judgement judgement =
-          weigh(
+          Judgement.of(
               Waivers.of(info, evidence.faults()),
               Map.of(),
               evidence.nodes().unrecovered(),
@@ -143,12 +143,11 @@ public final class Judge {
    */
   public static boolean passesAsDocumented(RunInfo info, Results results) {
     return Judgement.of(
-                new Judgement.Evidence(
-                    Waivers.of(info, results.faults()).as(info.traits(), Requirement.DOCUMENTED),
-                    results.checks(),
-                    results.unrecovered(),
-                    List.of(),
-                    results.doubts()))
+                Waivers.of(info, results.faults()).as(info.traits(), Requirement.DOCUMENTED),
+                results.checks(),
+                results.unrecovered(),
+                List.of(),
+                results.doubts())
             .verdict()
         == Verdict.PASS;
   }
@@ -232,7 +231,7 @@ public final class Judge {
       // Only beside other checks: a correct disk proves nothing about the system that runs on it.
       evidence.proofs().forEach(proof -> found.put(proof.check(), proof));
     }
-    Judgement judgement = weigh(waivers, found, unrecovered, accounts.lapses(), doubts);
+    Judgement judgement = Judgement.of(waivers, found, unrecovered, accounts.lapses(), doubts);
     List<Long> failedAt = judgement.failedBeside(accounts.lapses());
     List<Doubt> ofRun = new ArrayList<>(judgement.doubts());
     ofRun.removeAll(ofFaults);
@@ -324,14 +323,5 @@ public final class Judge {
   private int brokers() {
     return info.spec().cluster().groups()
         * Objects.requireNonNullElse(info.spec().cluster().nodes(), 1);
-  }
-
-  private Judgement weigh(
-      Waivers waivers,
-      Map<String, CheckResult> found,
-      List<String> unrecovered,
-      List<Accounts.Lapse> lapses,
-      List<Doubt> doubts) {
-    return Judgement.of(new Judgement.Evidence(waivers, found, unrecovered, lapses, doubts));
   }
 }

@@ -66,75 +66,69 @@ public record Judgement(
   }
 
   /**
-   * The evidence for a judgement.
+   * Weighs what a run has shown.
    *
    * @param waivers findings that violate no guarantee
-   * @param checks results of the checks that must hold, by name
+   * @param results of the checks that must hold, by name
    * @param unrecovered nodes and groups that never came back
    * @param lapses obligations that did not hold
-   * @param doubts reasons why the run proves nothing, beside those of the checks and faults
+   * @param ofHarness reasons why the run proves nothing, beside those of the checks and faults
    */
-  public record Evidence(
+  public static Judgement of(
       Waivers waivers,
-      Map<String, CheckResult> checks,
+      Map<String, CheckResult> results,
       List<String> unrecovered,
       List<Accounts.Lapse> lapses,
-      List<Doubt> doubts) {}
-
-  public static Judgement of(Evidence evidence) {
+      List<Doubt> ofHarness) {
     Map<String, CheckResult> checks = new TreeMap<>();
     List<CheckResult> failed = new ArrayList<>();
     List<CheckResult> waived = new ArrayList<>();
-    Set<String> waivers = new LinkedHashSet<>();
+    Set<String> reasons = new LinkedHashSet<>();
     Set<String> facts = new LinkedHashSet<>();
     // The harness's own doubts come first: the doubts of checks are often their consequence.
-    List<Doubt> doubts = new ArrayList<>(evidence.doubts());
+    List<Doubt> doubts = new ArrayList<>(ofHarness);
     boolean read = doubts.stream().map(Doubt::kind).noneMatch(NOT_READ::contains);
-    new TreeMap<>(evidence.checks())
-        .forEach(
-            (name, result) -> {
-              CheckResult judged = result;
-              Set<AnomalyKind> found = result.violations();
-              if (result.verdict() == Verdict.FAIL && !found.isEmpty()) {
-                Ruling ruling = evidence.waivers().rule(result, found);
-                if (!read
-                    && CAUSED_BY_INCOMPLETE_DRAIN.containsAll(
-                        unwaived(result, evidence).violations())) {
-                  judged = unread(result);
-                } else if (ruling.state() == Ruling.State.UNDECIDED) {
-                  judged =
-                      result.with(
-                          Verdict.UNKNOWN, "%s (%s)".formatted(ruling.fact(), result.reason()));
-                } else if (ruling.state() == Ruling.State.WAIVED) {
-                  judged = permitted(result, ruling.fact());
-                  waived.add(result);
-                  waivers.add(ruling.fact());
-                } else {
-                  facts.add(ruling.fact());
-                }
-                judged = judged.withWaived(ruling.waived());
-              }
-              if (judged.verdict() == Verdict.FAIL) {
-                failed.add(unwaived(judged, evidence));
-              } else if (judged.verdict() == Verdict.UNKNOWN) {
-                doubts.add(
-                    new Doubt(
-                        Doubt.Kind.UNDECIDED_CHECK,
-                        name + ": " + Causes.sentence(judged.reason())));
-              }
-              checks.put(name, judged.ending(null));
-            });
-    List<FaultRecord> faults = evidence.waivers().faults();
+    for (var entry : new TreeMap<>(results).entrySet()) {
+      String name = entry.getKey();
+      CheckResult result = entry.getValue();
+      CheckResult judged = result;
+      Set<AnomalyKind> found = result.violations();
+      if (result.verdict() == Verdict.FAIL && !found.isEmpty()) {
+        Ruling ruling = waivers.rule(result, found);
+        if (!read
+            && CAUSED_BY_INCOMPLETE_DRAIN.containsAll(unwaived(result, waivers).violations())) {
+          judged = unread(result);
+        } else if (ruling.state() == Ruling.State.UNDECIDED) {
+          judged =
+              result.with(Verdict.UNKNOWN, "%s (%s)".formatted(ruling.fact(), result.reason()));
+        } else if (ruling.state() == Ruling.State.WAIVED) {
+          judged = permitted(result, ruling.fact());
+          waived.add(result);
+          reasons.add(ruling.fact());
+        } else {
+          facts.add(ruling.fact());
+        }
+        judged = judged.withWaived(ruling.waived());
+      }
+      if (judged.verdict() == Verdict.FAIL) {
+        failed.add(unwaived(judged, waivers));
+      } else if (judged.verdict() == Verdict.UNKNOWN) {
+        doubts.add(
+            new Doubt(Doubt.Kind.UNDECIDED_CHECK, name + ": " + Causes.sentence(judged.reason())));
+      }
+      checks.put(name, judged.ending(null));
+    }
+    List<FaultRecord> faults = waivers.faults();
     faults.stream()
         .filter(fault -> !fault.took())
         .forEach(fault -> doubts.add(withoutEvidence(fault)));
     if (checks.isEmpty() && doubts.isEmpty()) {
       doubts.add(new Doubt(Doubt.Kind.UNDECIDED_CHECK, "No check was run."));
     }
-    Causes causes = new Causes(faults, evidence.lapses());
+    Causes causes = new Causes(faults, lapses);
     // Findings about messages come first: an unrecovered node may be their consequence.
     List<Failure> failures = new ArrayList<>(causes.of(failed));
-    failures.addAll(causes.ofUnrecovered(evidence.unrecovered()));
+    failures.addAll(causes.ofUnrecovered(unrecovered));
     if (failures.isEmpty()) {
       // No cause was described, but it is still a failure.
       failed.forEach(check -> failures.add(new Failure(Causes.sentence(check.reason()), Map.of())));
@@ -146,7 +140,7 @@ public record Judgement(
       return new Judgement(Verdict.FAIL, reason, checks, failures, doubts);
     }
     if (doubts.isEmpty()
-        && evidence.lapses().stream().anyMatch(lapse -> lapse.count().state() == State.BROKEN)) {
+        && lapses.stream().anyMatch(lapse -> lapse.count().state() == State.BROKEN)) {
       doubts.add(
           new Doubt(Doubt.Kind.UNDECIDED_CHECK, "An obligation is broken, and no check failed."));
     }
@@ -161,9 +155,9 @@ public record Judgement(
     }
     String reason =
         waived.isEmpty()
-            ? evidence.waivers().promise().sentence()
+            ? waivers.promise().sentence()
             : "%s This is waived: %s"
-                .formatted(sentences(causes.of(waived)), String.join(" ", waivers));
+                .formatted(sentences(causes.of(waived)), String.join(" ", reasons));
     return new Judgement(Verdict.PASS, reason, checks, failures, doubts);
   }
 
@@ -195,10 +189,9 @@ public record Judgement(
   }
 
   /** Leaves out what is permitted beside a failure. Missing messages are reported together. */
-  private static CheckResult unwaived(CheckResult result, Evidence evidence) {
+  private static CheckResult unwaived(CheckResult result, Waivers waivers) {
     Set<AnomalyKind> wrong = result.violations();
-    wrong.removeIf(
-        kind -> evidence.waivers().rule(result, Set.of(kind)).state() == Ruling.State.WAIVED);
+    wrong.removeIf(kind -> waivers.rule(result, Set.of(kind)).state() == Ruling.State.WAIVED);
     boolean ofOneLoss =
         result.count(AnomalyKind.LOST) + result.count(AnomalyKind.UNREADABLE) > 0
             && wrong.stream().anyMatch(CAUSED_BY_INCOMPLETE_DRAIN::contains);

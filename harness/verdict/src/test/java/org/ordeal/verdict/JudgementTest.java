@@ -234,11 +234,10 @@ class JudgementTest {
   private static Judgement judgement(
       Promise promise, CheckResult check, List<Doubt> doubts, List<FaultRecord> faults) {
     return Judgement.of(
-        new Judgement.Evidence(
-            Waivers.of(SampleRuns.audit(promise), faults),
-            Map.of("durability", check),
-            List.of(),
-            List.of(),
-            doubts));
+        Waivers.of(SampleRuns.audit(promise), faults),
+        Map.of("durability", check),
+        List.of(),
+        List.of(),
+        doubts);
   }
 }

@@ -97,6 +97,10 @@ public final class ReadAvailabilityCheck extends JudgedCheck {
     private final AnomalyCollector anomalies;
     private final Map<String, Group> groups = new TreeMap<>();
     private final AnomalyJudge judge;
+
+    /** Queues and starts of the gaps that were reported: each is looked at again at every event. */
+    private final Set<String> reported = new HashSet<>();
+
     private long lastNanos;
     private long reads;
     private long readsWithoutMaster;
@@ -153,19 +157,16 @@ public final class ReadAvailabilityCheck extends JudgedCheck {
     private void read(PollOp poll) {
       String queue = poll.key();
       reads++;
-      String own = LogOperations.groupOf(queue, groups.keySet()).orElse(null);
-      for (Group group : groups.values()) {
-        if (group.name.equals(own)) {
-          if (group.masterlessNanos >= 0) {
-            if (group.survivors.contains(poll.node())) {
-              readsWithoutMaster++;
-              group.firstReadNanos.putIfAbsent(queue, poll.endNanos());
-            }
-            gap(group, queue, poll.endNanos());
-          }
-          group.served.put(queue, poll.endNanos());
-        }
+      Group group = LogOperations.groupOf(queue, groups.keySet()).map(groups::get).orElse(null);
+      if (group == null) {
+        return;
       }
+      if (group.survivors.contains(poll.node())) {
+        readsWithoutMaster++;
+        group.firstReadNanos.putIfAbsent(queue, poll.endNanos());
+      }
+      gap(group, queue, poll.endNanos());
+      group.served.put(queue, poll.endNanos());
     }
 
     private void gaps(Group group, long nanos) {
@@ -182,7 +183,9 @@ public final class ReadAvailabilityCheck extends JudgedCheck {
               .reduce(RiskInterval::and);
       if (from < nanos - BOUND.toNanos()
           && everyReplica.isPresent()
-          && !judge.waives(everyReplica.get())) {
+          && everyReplica
+              .filter(reported.add(queue + " " + from) ? judge::waives : judge::wouldWaive)
+              .isEmpty()) {
         group.served.put(queue, nanos); // So that no time is reported twice.
         anomalies.add(
             AnomalyKind.UNSERVED_READS,

@@ -161,12 +161,11 @@ class PlantedAnomaliesTest {
             true,
             List.of());
     return Judgement.of(
-        new Judgement.Evidence(
-            Waivers.of(MAY_LOSE, List.of(powerLoss)),
-            Map.of(result.check(), result),
-            List.of(),
-            List.of(),
-            List.of()));
+        Waivers.of(MAY_LOSE, List.of(powerLoss)),
+        Map.of(result.check(), result),
+        List.of(),
+        List.of(),
+        List.of());
   }
 
   @Test

@@ -15,7 +15,6 @@ import org.ordeal.history.Doubt;
 import org.ordeal.history.Endings.Ending;
 import org.ordeal.history.Explanation;
 import org.ordeal.history.FaultRecord;
-import org.ordeal.history.LogOperations;
 import org.ordeal.history.LossCause;
 import org.ordeal.history.MessageCounts;
 import org.ordeal.history.Obligations;
@@ -190,15 +189,7 @@ public final class Accounts {
 
   static Obligations sum(Map<Count, Long> ones) {
     return new Obligations(
-        ones.entrySet().stream()
-            .map(
-                one ->
-                    new Count(
-                        one.getKey().kind(),
-                        one.getKey().state(),
-                        one.getKey().reason(),
-                        one.getValue()))
-            .toList());
+        ones.entrySet().stream().map(one -> one.getKey().times(one.getValue())).toList());
   }
 
   /** Returns the obligations that an anomaly broke, waived or not, in order of time. */
@@ -222,8 +213,7 @@ public final class Accounts {
         counts.merge(MessageCounts.UNDECIDED, count.count(), Long::sum);
       }
     }
-    List<Op> sends =
-        history.all(Op.class).filter(op -> LogOperations.writes(op.invocation().f())).toList();
+    List<Op> sends = history.all(Op.class).filter(Op::isWrite).toList();
     long ok = sends.stream().filter(Op::ok).count();
     long weaker = history.all(SendOp.class).filter(SendOp::weaklyAcknowledged).count();
     long failed = sends.stream().filter(op -> op.outcome() == OperationType.FAIL).count();

@@ -41,14 +41,13 @@ class DiskFactsTest {
             ? List.of()
             : List.of(new Anomaly(AnomalyKind.LOST, "q", "Gone.", List.of(), AnomalyDetails.NONE));
     return Judgement.of(
-        new Judgement.Evidence(
-            Waivers.of(SampleRuns.audit(new Promise(true, "It keeps.")), List.of(fault)),
-            Map.of(
-                "durability",
-                new CheckResult("durability", check, "Judged.", 1, 0, Map.of(), lost, Map.of())),
-            List.of(),
-            List.of(),
-            List.of()));
+        Waivers.of(SampleRuns.audit(new Promise(true, "It keeps.")), List.of(fault)),
+        Map.of(
+            "durability",
+            new CheckResult("durability", check, "Judged.", 1, 0, Map.of(), lost, Map.of())),
+        List.of(),
+        List.of(),
+        List.of());
   }
 
   @Test
