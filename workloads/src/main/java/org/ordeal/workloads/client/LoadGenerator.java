@@ -12,6 +12,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.workloads.control.Reply;
 import org.ordeal.workloads.control.Request;
+import org.ordeal.workloads.control.RunningLoad;
 import org.ordeal.workloads.recorder.RecordedProcess;
 import org.ordeal.workloads.recorder.Recorder;
 import org.ordeal.workloads.recorder.Tally;

@@ -14,8 +14,8 @@ import org.ordeal.runner.run.RunOutcome;
 import org.ordeal.runner.run.RunResults;
 import org.ordeal.workloads.MarkedSends;
 import org.ordeal.workloads.ProcessLog;
-import org.ordeal.workloads.client.RunningLoad;
 import org.ordeal.workloads.control.Reply;
+import org.ordeal.workloads.control.RunningLoad;
 
 /**
  * One audit, from its first message to the report.

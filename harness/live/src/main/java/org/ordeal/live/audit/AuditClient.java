@@ -9,10 +9,10 @@ import java.util.function.Function;
 import org.ordeal.workloads.MarkedSends;
 import org.ordeal.workloads.client.ClientNode;
 import org.ordeal.workloads.client.ClusterAccess;
-import org.ordeal.workloads.client.RunningLoad;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Reply;
 import org.ordeal.workloads.control.Request;
+import org.ordeal.workloads.control.RunningLoad;
 import org.ordeal.workloads.control.ServingNode;
 
 /**

@@ -6,8 +6,8 @@ import java.time.Duration;
 import org.ordeal.model.run.RunEvidence;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.runner.run.HistoryFile;
-import org.ordeal.workloads.client.RunningLoad;
 import org.ordeal.workloads.control.Reply;
+import org.ordeal.workloads.control.RunningLoad;
 
 /**
  * A cluster as an {@link Audit} reaches it: through its brokers, or through an endpoint alone. The

@@ -41,8 +41,8 @@ import org.ordeal.verdict.evidence.Phases;
 import org.ordeal.verdict.promise.Promises;
 import org.ordeal.workloads.MarkedSends;
 import org.ordeal.workloads.client.ClusterAccess;
-import org.ordeal.workloads.client.RunningLoad;
 import org.ordeal.workloads.control.Reply;
+import org.ordeal.workloads.control.RunningLoad;
 import org.ordeal.workloads.control.ServingNode;
 import org.ordeal.workloads.recorder.HistoryMerge;
 

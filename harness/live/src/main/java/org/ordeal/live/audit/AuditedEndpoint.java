@@ -31,12 +31,12 @@ import org.ordeal.workloads.MarkedSends;
 import org.ordeal.workloads.application.ClientLibrary;
 import org.ordeal.workloads.client.LoadGenerator;
 import org.ordeal.workloads.client.Outcome;
-import org.ordeal.workloads.client.RunningLoad;
 import org.ordeal.workloads.client.Sender;
 import org.ordeal.workloads.client.WholeMessage;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Reply;
 import org.ordeal.workloads.control.Request;
+import org.ordeal.workloads.control.RunningLoad;
 import org.ordeal.workloads.recorder.Recorder;
 
 /**

@@ -1,7 +1,6 @@
-package org.ordeal.workloads.client;
+package org.ordeal.workloads.control;
 
 import java.io.IOException;
-import org.ordeal.workloads.control.Reply;
 
 /** A load that has started, in this process or in a client node. Used by one thread. */
 public interface RunningLoad {
