@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
@@ -61,7 +62,7 @@ final class RoundRange {
       History whole,
       long afterNanos,
       RunEvidence.Round round,
-      Map<String, TreeMap<Long, IndexedMessage>> served) {
+      Map<String, NavigableMap<Long, IndexedMessage>> served) {
     this.whole = whole;
     this.afterNanos = afterNanos;
     this.round = round;
@@ -84,7 +85,7 @@ final class RoundRange {
                 });
     for (ScanEndOp end : own.all(ScanEndOp.class).filter(this::isLastRead).toList()) {
       OffsetRange read = end.served() == null ? end.named() : end.served();
-      TreeMap<Long, IndexedMessage> queue = served.get(end.key());
+      NavigableMap<Long, IndexedMessage> queue = served.get(end.key());
       if (read != null && queue != null && read.first() != queue.lastKey() + 1) {
         messages.addAll(queue.values());
         served.remove(end.key());
@@ -125,7 +126,7 @@ final class RoundRange {
 
   /** Returns the round as a run of its own: its read is final, and its faults count from 0. */
   History asRun() {
-    TreeMap<Integer, Operation> lines = new TreeMap<>();
+    NavigableMap<Integer, Operation> lines = new TreeMap<>();
     Map<String, Op> roles = new HashMap<>();
     List<Op> inherited = new ArrayList<>();
     for (NemesisOp op : whole.range(Long.MIN_VALUE, afterNanos).events()) {
@@ -166,7 +167,7 @@ final class RoundRange {
   /**
    * Reports the missing messages that turned up at the end of the run: unreadable, but not lost.
    */
-  private Stream<Operation> foundLater(TreeMap<Integer, Operation> lines) {
+  private Stream<Operation> foundLater(NavigableMap<Integer, Operation> lines) {
     List<Object> found =
         messages.stream()
             .filter(one -> own.sightings(one).allMatch(seen -> seen.path() == ReadPath.POLL))
@@ -182,7 +183,7 @@ final class RoundRange {
         .map(
             type ->
                 new Operation(
-                    last.index() + 1 + type.ordinal(),
+                    last.index() + (type == OperationType.INVOKE ? 1 : 2),
                     last.time(),
                     Integer.MAX_VALUE,
                     type,

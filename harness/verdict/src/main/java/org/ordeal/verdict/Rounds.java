@@ -8,10 +8,10 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ordeal.checks.CheckBudget;
@@ -82,7 +82,7 @@ public record Rounds(
     // Where these checks see only a part of what was acknowledged, the whole history has the floor.
     long floor = names.equals(info.criteria().checks()) ? info.criteria().floor() : 1;
     History logs = history.withoutHeld();
-    Map<String, TreeMap<Long, IndexedMessage>> served = new HashMap<>();
+    Map<String, NavigableMap<Long, IndexedMessage>> served = new HashMap<>();
     long after = Long.MIN_VALUE;
     for (int i = 0; i < evidence.rounds().size(); i++) {
       RunEvidence.Round round = evidence.rounds().get(i);

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -64,7 +65,7 @@ final class QueuedMessage {
         .forEach(send -> all.put(send.message(), new QueuedMessage(history, send)));
     int settledAt =
         history.ok(SettleOp.class).mapToInt(Op::completedAt).min().orElse(Integer.MAX_VALUE);
-    Map<String, TreeMap<Long, QueueOccupant>> queues = new HashMap<>();
+    Map<String, NavigableMap<Long, QueueOccupant>> queues = new HashMap<>();
     Map<String, QueuedMessage> lastAcknowledged = new HashMap<>();
     for (Op op : history.all(Op.class).toList()) {
       if (op instanceof SendOp send) {
@@ -101,7 +102,8 @@ final class QueuedMessage {
     return all;
   }
 
-  private void place(QueueOffset at, long nanos, Map<String, TreeMap<Long, QueueOccupant>> queues) {
+  private void place(
+      QueueOffset at, long nanos, Map<String, NavigableMap<Long, QueueOccupant>> queues) {
     if (at.offset() < 0) {
       return;
     }

@@ -253,9 +253,12 @@ final class OpDecoder {
     }
 
     private HistoryFormatException malformed() {
-      String problem = "the %s at index %d has the malformed value %.60s";
+
       return new HistoryFormatException(
-          source, line.index() + 1, problem.formatted(line.f(), line.index(), line.value()));
+          source,
+          line.index() + 1,
+          "the %s at index %d has the malformed value %.60s"
+              .formatted(line.f(), line.index(), line.value()));
     }
   }
 }
