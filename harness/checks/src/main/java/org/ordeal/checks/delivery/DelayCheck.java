@@ -149,7 +149,7 @@ public final class DelayCheck extends JudgedCheck {
       boolean early = read.endNanos() < due - EARLY_TOLERANCE.toNanos();
       boolean overdue = !read.isFinal() && read.endNanos() > due + LATE_BOUND.toNanos();
       RiskInterval clock = Risk.WALL_CLOCK.during(send.startNanos(), read.endNanos());
-      if (early || overdue ? judge.waives(clock) : judge.wouldWaive(clock)) {
+      if ((early || overdue) ? judge.waives(clock) : judge.wouldWaive(clock)) {
         underClockSkew++;
         return;
       }

@@ -557,7 +557,7 @@ final class DeliveryRules {
 
   /** Beyond {@link #MAX_REDELIVERIES}, each redelivery of a copy takes a disruption. */
   private boolean isTooOften(int repeats, QueuedMessage message, Delivery delivery, Step again) {
-    long excess = 1 + (repeats - 1) / Math.max(1, message.copies.size()) - MAX_REDELIVERIES;
+    int excess = 1 + (repeats - 1) / Math.max(1, message.copies.size()) - MAX_REDELIVERIES;
     RiskInterval risk =
         Risk.FREQUENT_REDELIVERY.during(delivery.steps.get(0).nanos(), again.nanos());
     return excess > 0 && !judge.waives(risk.of(subscription.group()).times(excess));

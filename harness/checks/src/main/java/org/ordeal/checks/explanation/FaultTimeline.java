@@ -30,7 +30,6 @@ import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.LossCause;
 import org.ordeal.history.Operation;
-import org.ordeal.history.OperationType;
 import org.ordeal.history.format.HistoryReader;
 import org.ordeal.history.format.HistorySource;
 import org.ordeal.history.typed.History;
@@ -103,8 +102,13 @@ public final class FaultTimeline {
 
   private static FaultTimeline read(History history) {
     FaultTimeline timeline = new FaultTimeline();
-    history.forEach(timeline::take);
-    history.all(Op.class).forEach(timeline::takeClient);
+    history.forEach(
+        (line, position) -> {
+          timeline.take(line, position);
+          if (position != history.op(position).invokedAt()) {
+            timeline.completed(history.op(position));
+          }
+        });
     return timeline;
   }
 
@@ -157,12 +161,15 @@ public final class FaultTimeline {
         .orElse(fault.startNanos());
   }
 
-  private void takeClient(Op op) {
+  private void completed(Op op) {
+    Replicas group = byNode.get(op.node());
+    if (group != null && op.ok()) {
+      group.answered(op);
+    }
     if (op instanceof SendOp && op.endNanos() - op.startNanos() > SLOW_SEND_NANOS) {
       Disruption kind = op.ok() ? Disruption.SLOW_SEND : Disruption.SEND_TIMEOUT;
       record(kind, null, op.startNanos(), op.endNanos());
-    } else if ((op instanceof Op.JoinOp || op instanceof Op.LeaveOp || op instanceof Op.ResetOp)
-        && op.outcome() != OperationType.INVOKE) {
+    } else if (op instanceof Op.JoinOp || op instanceof Op.LeaveOp || op instanceof Op.ResetOp) {
       record(Disruption.REBALANCE, op.key(), op.startNanos(), op.endNanos());
     }
   }
@@ -178,12 +185,8 @@ public final class FaultTimeline {
       settling.remove(0).settledAt = position - 1;
     }
 
-    String node = operation.node();
-    Replicas group = byNode.get(node);
     if (operation.byNemesis()) {
       take(ClusterEvent.of(operation), nanos, position);
-    } else if (node != null && group != null && operation.type() == OperationType.OK) {
-      group.answered(node, operation, position);
     }
   }
 

@@ -4,19 +4,18 @@ import java.util.BitSet;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 import org.ordeal.history.BrokerRole;
 import org.ordeal.history.ClusterEvent.LogRead;
 import org.ordeal.history.ClusterEvent.RoleChanged;
-import org.ordeal.history.LogOperations;
-import org.ordeal.history.Operation;
 import org.ordeal.history.messages.MessageSet;
+import org.ordeal.history.typed.Op;
+import org.ordeal.history.typed.Op.PollOp;
+import org.ordeal.history.typed.Op.SendOp;
 
 /**
  * The facts of one broker group, by position in the history: who led, who acknowledged, and what
@@ -70,29 +69,23 @@ final class Replicas {
   }
 
   /** Takes an operation that a member has answered with success. */
-  void answered(String node, Operation answer, long position) {
+  void answered(Op op) {
+    String node = op.node();
     // A message whose send got no answer is known only by the leader that served it.
     RoleChanged claim = answers.get(node);
-    if (LogOperations.writes(answer.f())
-        || (answer.f().equals(LogOperations.POLL)
-            && claim != null
-            && claim.role() == BrokerRole.LEADER)) {
-      acknowledgements.computeIfAbsent(node, any -> new BitSet()).set(Math.toIntExact(position));
+    if (op.isWrite()
+        || (op instanceof PollOp && claim != null && claim.role() == BrokerRole.LEADER)) {
+      acknowledgements.computeIfAbsent(node, any -> new BitSet()).set(op.completedAt());
     }
-    if (LogOperations.appends(answer.f())) {
-      sent.add(id(answer.value()));
-    } else if (answer.f().equals(LogOperations.DRAIN) && answer.value() instanceof List<?> all) {
-      all.stream()
+    if (op instanceof SendOp send) {
+      sent.add(MessageSet.Id.of(send.message().value()));
+    } else if (op.isFinalRead()) {
+      op.sightings().stream()
           .takeWhile(any -> !readings.isEmpty() && !blind())
-          .map(Replicas::id)
+          .map(seen -> MessageSet.Id.of(seen.message().value()))
           .filter(id -> due.contains(id) && !named.contains(id))
           .forEach(overlooked::add);
     }
-  }
-
-  private static MessageSet.Id id(@Nullable Object message) {
-    Object value = message instanceof List<?> pair && pair.size() == 2 ? pair.get(1) : message;
-    return MessageSet.Id.of(String.valueOf(value));
   }
 
   void faultBegins() {

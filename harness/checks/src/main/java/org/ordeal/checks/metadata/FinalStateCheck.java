@@ -152,7 +152,7 @@ public final class FinalStateCheck {
         counts.merge(IDLE_VALUES, 1L, Long::sum);
       }
       if (!Objects.equals(before.get(what), answer.state().get(what))) {
-        String was = before.remove(what);
+        String was = String.valueOf(before.remove(what));
         if (!judge.waives(any, own)) {
           forgotten(answer, what, was);
         }
