@@ -44,7 +44,7 @@ final class DeliveryRules {
 
   static final Ending TOO_LATE = Ending.of(State.EXPIRED, "it came too late, or again");
 
-  /** By how much a message may seem to come early: brokers count in milliseconds. */
+  /** By how much a message may seem to be early: brokers count in milliseconds. */
   private static final long TOLERANCE = SECOND / 20;
 
   /** Longest time until a client has committed what it consumed; Apache's first waits 10 s. */
@@ -156,8 +156,7 @@ final class DeliveryRules {
       return false;
     }
     // With CONSUME_FROM_LAST_OFFSET, the first delivery shows where the group started. A member
-    // that
-    // joined later may have found no committed offset, and started at a later end.
+    // that joined later may have found no committed offset, and started at a later end.
     TreeSet<Long> times = arrivals.get(message.queue);
     return !subscription.fromEnd()
         || (times != null
@@ -309,7 +308,7 @@ final class DeliveryRules {
     return "Message %s %s.".formatted(message.value, what.formatted(name));
   }
 
-  /** A message must come until the group has finished it, and once more after a reset. */
+  /** A message must be delivered until the group has finished it, and once more after a reset. */
   private void checkDelivered(
       QueuedMessage message, @Nullable Delivery delivery, DeliveryHistory history) {
     long reached = highestFinished.getOrDefault(message.queue, -1L);
@@ -381,8 +380,7 @@ final class DeliveryRules {
     }
     long due = Math.max(message.visibleNanos, group.joins.get(0).nanos() + 1);
     TreeSet<Long> times = arrivals.getOrDefault(message.queue, new TreeSet<>());
-    // A client may take long to find its queues, also after a time-out. One that has got a message
-    // since then has found this one.
+    // A consumer may take long to find its queues. Its last read shows that it had this queue.
     Long lastRead = subscription.kind() == Kind.POP ? Long.valueOf(due) : times.floor(due);
     if (delivery == null || lastRead == null) {
       return;
@@ -476,7 +474,7 @@ final class DeliveryRules {
             one -> one.getKey().visibleNanos < from && one.getValue().steps.get(0).nanos() > to);
   }
 
-  /** An orderly group gets a message only when it is done with the one before. */
+  /** An orderly group gets a message only after it has finished the previous message. */
   private void checkOrder(QueuedMessage message, Delivery delivery) {
     QueuedMessage before = message.before;
     while (before != null && !subscription.wants(before.value, before.send.key())) {
@@ -590,7 +588,9 @@ final class DeliveryRules {
     return risks.toArray(RiskInterval[]::new);
   }
 
-  /** A popped message comes again only after its invisible time, and if it was not acknowledged. */
+  /**
+   * A popped message is redelivered only after its invisible time, and if it was not acknowledged.
+   */
   private void checkPopRedeliveries(
       QueuedMessage message, Delivery delivery, DeliveryHistory history) {
     Step acknowledged = delivery.acknowledgement;
