@@ -13,7 +13,6 @@ import org.ordeal.reports.html.Templates;
  * matrix.json}.
  *
  * @param system the system under test
- * @param command the command line that made the matrix
  * @param startedAt wall-clock time of its start, ISO 8601; empty for the entries of several calls
  * @param seconds how long it took
  * @param faults the columns, in order
@@ -21,7 +20,6 @@ import org.ordeal.reports.html.Templates;
  */
 public record MatrixReport(
     String system,
-    String command,
     String startedAt,
     double seconds,
     List<String> faults,

@@ -249,7 +249,6 @@ final class ReportPageTest {
     MatrixReport matrix =
         new MatrixReport(
             "reference",
-            "ordeal matrix",
             "now",
             1,
             List.of("kill"),

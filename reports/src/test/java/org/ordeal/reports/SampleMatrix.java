@@ -25,13 +25,7 @@ final class SampleMatrix {
         rows.add(new Row("rocketmq:5.1.0", topology, flush, "default", cells));
       }
     }
-    return new MatrixReport(
-        "rocketmq:5.1.0",
-        "ordeal matrix --system rocketmq:5.1.0 --seeds 10",
-        "2026-11-24T02:14:07Z",
-        5_214,
-        faults,
-        rows);
+    return new MatrixReport("rocketmq:5.1.0", "2026-11-24T02:14:07Z", 5_214, faults, rows);
   }
 
   private static final MatrixReport.Cost COST = new MatrixReport.Cost(4_210, 12.5, 3_100);

@@ -121,7 +121,7 @@ public final class Main implements Callable<Integer> {
 
   /**
    * Runs a command and catches errors: an uncaught error would exit with 1, which means that a
-   * promise was broken.
+   * guarantee was violated.
    *
    * @param command gives the exit code
    */

@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
     hidden = true,
     description = {
       "Measures whether Ordeal notices what is wrong: runs reference brokers with a known bug each,"
-          + " and sound ones under difficult conditions.",
+          + " and correct ones under difficult conditions.",
       "Needs a checkout of the repository. An interrupted benchmark continues when the same command"
           + " is called again.",
       "Exit code: 0 every bug was caught by an anomaly that names it, and no alarm was false; 1 a bug"

@@ -10,7 +10,7 @@ import org.ordeal.model.run.RunSpec;
  *
  * @param id name, which is that of its file
  * @param summary what the broker does, as a sentence
- * @param promise the promise that this breaks; empty for a control
+ * @param promise the guarantee that this breaks; empty for a control
  * @param anomalies names of the anomalies that name the bug, {@code unrecovered} among them; empty
  *     for a control
  * @param from the real bugs that it is drawn from

@@ -1,10 +1,10 @@
 /**
- * Detection benchmark: reference brokers with a seeded bug each, and sound ones that must raise no
- * alarm.
+ * Detection benchmark: reference brokers with a seeded bug each, and correct ones that must raise
+ * no alarm.
  *
  * <p>A {@link org.ordeal.detection.Subject} is a YAML file under {@code
- * reference-broker/src/test/detection}: edits to the broker's source, the promise that they break,
- * the anomalies that name it, and a schedule that reveals it. {@link
+ * reference-broker/src/test/detection}: edits to the broker's source, the guarantee that they
+ * break, the anomalies that name it, and a schedule that reveals it. {@link
  * org.ordeal.detection.MutantBuild} applies the edits to copies, compiles these alone, and puts the
  * classes before the broker's own. So production code has no switch for a bug, and no artifact
  * contains one.

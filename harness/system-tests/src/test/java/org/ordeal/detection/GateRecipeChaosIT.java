@@ -48,7 +48,7 @@ class GateRecipeChaosIT {
     // The mutant is compiled first, and the whole policy takes too long for every build.
     if ("full".equals(System.getProperty("ordeal.scenarios"))) {
       assertThat(ordeal(1, run.replace("reference", "mutant:ack-before-fsync")))
-          .contains("A promise was broken", "Left out: reference", "The gate is closed");
+          .contains("A guarantee was violated", "Left out: reference", "The gate is closed");
       for (String system : List.of("reference", "rocketmq")) {
         Files.delete(policy);
         ordeal(0, recipe.get(0).replace("reference", system));

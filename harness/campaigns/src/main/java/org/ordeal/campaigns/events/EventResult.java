@@ -19,7 +19,7 @@ import org.ordeal.reports.html.Figures;
  * @param what what became of the messages, or why that is not known
  * @param writes what producers saw; empty where that was not measured
  * @param missing acknowledged messages that the master's consumers do not get
- * @param promised whether every message was read as promised, and no known defect takes any
+ * @param promised whether every message was read as guaranteed, and no known defect takes any
  * @param outageNanos time in which the cluster took no writes
  * @param advice for each failure: which known finding it is and what to do, or that it is new
  * @param remedy the properties that the known findings among the failures ask for
@@ -75,7 +75,7 @@ public record EventResult(
   /**
    * Reads the results of an event's round.
    *
-   * @param promised whether the settings promise to keep every message under the event
+   * @param promised whether the settings guarantee to keep every message under the event
    * @param elects whether another broker could take the master's place
    */
   static EventResult of(

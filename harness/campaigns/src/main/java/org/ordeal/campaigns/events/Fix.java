@@ -17,7 +17,7 @@ import org.ordeal.verdict.findings.KnownFindings;
 
 /**
  * A change of settings against the harm that a test saw. It has the settings that the table of
- * promises needs to keep messages under these events, and the remedies of the known findings that
+ * guarantees needs to keep messages under these events, and the remedies of the known findings that
  * the test met. It never adds a broker or a controller. Immutable.
  *
  * @param settings as lines of a property file; empty where no setting helps
@@ -50,7 +50,7 @@ public record Fix(Map<String, String> settings) {
     return new Fix(settings);
   }
 
-  /** Returns the changes that may strengthen a promise, the dearest first. */
+  /** Returns the changes that may strengthen a guarantee, the dearest first. */
   private static List<Map<String, String>> steps(RunPlan plan) {
     Configuration now = plan.configuration();
     List<Map<String, String>> steps = new ArrayList<>();

@@ -47,7 +47,7 @@ public record TestReport(
   @JsonProperty
   public String headline() {
     List<String> parts = new ArrayList<>();
-    count(parts, "broke a promise", Outcome.FAILED);
+    count(parts, "violated a guarantee", Outcome.FAILED);
     count(parts, "lost messages, as these settings permit", Outcome.LOST);
     count(parts, "may lose messages", Outcome.AT_RISK);
     count(parts, "proved nothing", Outcome.UNPROVEN);

@@ -72,7 +72,7 @@ record Admission(Policy policy, LocalDate today, Tested release, Tested baseline
       findings.add(new Finding(line, Status.UNMET, "A run is inconclusive: " + reason, path));
     } else if (run.is(Verdict.FAIL)
         && (demands.isEmpty() || !demands.stream().allMatch(demand -> demand.expects(run)))) {
-      findings.add(failure(run, line, "A promise was broken: " + reason));
+      findings.add(failure(run, line, "A guarantee was violated: " + reason));
     }
     return findings;
   }

@@ -156,7 +156,7 @@ public final class Gate {
             .noneMatch(
                 d -> d instanceof PromiseDemand && Scope.names(d.scope().system(), release))) {
       throw new UsageException(
-          "No promise of %s is about %s. Remove 'system' from the promises."
+          "No guarantee of %s is about %s. Remove 'system' from the entries of 'promises'."
               .formatted(policyFile, release));
     }
     Store store = Store.below(results);

@@ -39,7 +39,9 @@ record JudgedRun(StoredRun stored, Results results) {
             .sum();
   }
 
-  /** Returns the number of anomalies that broke a promise and follow from no missing message. */
+  /**
+   * Returns the number of anomalies that violated a guarantee and follow from no missing message.
+   */
   long otherAnomalies() {
     return results.failures().stream()
         .map(Results.Failure::anomalies)
@@ -49,7 +51,7 @@ record JudgedRun(StoredRun stored, Results results) {
         .reduce(0L, Long::sum);
   }
 
-  /** Returns the name of each fault under which a promise was broken. */
+  /** Returns the name of each fault under which a guarantee was violated. */
   List<String> failedFaults() {
     return results.proven().stream()
         .filter(proof -> proof.verdict() == Verdict.FAIL)
@@ -63,18 +65,18 @@ record JudgedRun(StoredRun stored, Results results) {
     return messages.count(State.BROKEN) + messages.count(State.WAIVED);
   }
 
-  /** Returns why the run does not show that a promise is kept; empty if it does. */
+  /** Returns why the run does not show that a guarantee is kept; empty if it does. */
   Optional<String> whyUnproven() {
     if (!is(Verdict.PASS)) {
       return Optional.of("the run did not pass");
     }
     if (!info().criteria().promise().keeps()) {
-      return Optional.of("no promise was at stake (%s)".formatted(info().promise()));
+      return Optional.of("no guarantee was at stake (%s)".formatted(info().promise()));
     }
     Waivers waivers = Waivers.of(info(), results.faults());
     if (results.checks().keySet().stream().anyMatch(check -> waivers.waivesAlways(check))) {
       return Optional.of(
-          "%s never promised to keep what the workload reads".formatted(info().system()));
+          "%s never guaranteed to keep what the workload reads".formatted(info().system()));
     }
     return missingMessages() > 0
         ? Optional.of("not every acknowledged message was read again")

@@ -45,7 +45,8 @@ record Policy(String name, List<Demand> demands, List<Note.Kind> notes, List<Kno
     List<Demand> demands = new ArrayList<>();
     demands(policy, "promises", PromiseDemand.KEYS).map(PromiseDemand::of).forEach(demands::add);
     if (demands.isEmpty()) {
-      throw policy.error("The policy asks for no promise, so it would let everything pass.");
+      throw policy.error(
+          "The policy asks for no guarantee under 'promises', so it would let everything pass.");
     }
     demands(policy, "controls", ControlDemand.KEYS).map(ControlDemand::of).forEach(demands::add);
     policy

@@ -19,7 +19,7 @@ import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.run.RunSpec;
 
 /**
- * A promise that must have been at stake often enough, and have held.
+ * A guarantee that must have been at stake often enough, and have held.
  *
  * <p>A run is one cluster. A trial is one fault in a run that passed, as {@link DemandedFault}
  * defines it; if the demand names several faults, a run has as many trials as it has of the rarest,
@@ -98,7 +98,9 @@ record PromiseDemand(
     return limits.slowdown().isPresent();
   }
 
-  /** Hardens the cluster unless the policy has settings of its own, or it would promise nothing. */
+  /**
+   * Hardens the cluster unless the policy has settings of its own, or it would guarantee nothing.
+   */
   @Override
   public RunSpec spec() {
     RunSpec run = scope.run(trialsOfARun());

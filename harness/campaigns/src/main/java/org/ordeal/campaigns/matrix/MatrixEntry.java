@@ -14,7 +14,7 @@ import org.ordeal.model.store.RunCost;
  * @param configuration what it was run with, as in the plan
  * @param settings {@linkplain MatrixSettings#label name} of the settings of its cluster
  * @param cell which cell it belongs to
- * @param keeps whether the cell's promise is to lose nothing
+ * @param keeps whether the cell's guarantee is to lose nothing
  * @param verdict the run's verdict, null where the cell cannot be run
  * @param reason why
  * @param acknowledged acknowledged messages

@@ -33,7 +33,7 @@ public record MatrixSession(
 
   /**
    * Executes the planned runs that have no entry yet. The report is always written, so that a
-   * broken promise is reported even if a later run cannot be executed.
+   * violated guarantee is reported even if a later run cannot be executed.
    *
    * @param parallel runs at once
    */
@@ -51,7 +51,7 @@ public record MatrixSession(
         }
         testbed
             .output()
-            .say("A promise was broken before the matrix was interrupted: " + sentence(failed));
+            .say("A guarantee was violated before the matrix was interrupted: " + sentence(failed));
         return ExitCode.BROKEN;
       }
       return report();

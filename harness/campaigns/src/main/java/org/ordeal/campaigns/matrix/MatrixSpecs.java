@@ -128,8 +128,8 @@ public record MatrixSpecs(RunSpec common, MatrixSettings settings, Path director
 
   /**
    * Returns the plan of a cell's run. Faults that would count as one stand apart, or the cell would
-   * be judged by another's promise; and a group that agrees by majorities shows what its disks have
-   * lost only if others lag.
+   * be judged by another's guarantee; and a group that agrees by majorities shows what its disks
+   * have lost only if others lag.
    *
    * @throws ImpossibleException where the system cannot have the cell, or it could give no verdict
    */
@@ -149,7 +149,7 @@ public record MatrixSpecs(RunSpec common, MatrixSettings settings, Path director
     }
     if (request.faults().requests().contains(FaultRequest.MIXED)) {
       throw new UsageException(
-          "mixed is no column of a matrix, since its promise differs from seed to seed: use 'ordeal run --faults mixed'.");
+          "mixed is no column of a matrix, since its guarantee differs from seed to seed: use 'ordeal run --faults mixed'.");
     }
     RunPlan plan = Testbed.plan(request);
     Schedule schedule = plan.timetable().withDiskFaultsApart().schedule();

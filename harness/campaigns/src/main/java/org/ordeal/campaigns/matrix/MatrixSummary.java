@@ -78,8 +78,8 @@ public final class MatrixSummary {
           new MatrixReport.Row(
               plan.system(), row.topology().label(), row.flush().label(), settings, cells));
     }
-    String command = "ordeal matrix --system " + plan.system();
-    return new MatrixReport(plan.system(), command, startedAt, seconds, faults, rows);
+
+    return new MatrixReport(plan.system(), startedAt, seconds, faults, rows);
   }
 
   private static List<String> ordered(Stream<String> faults) {
@@ -130,8 +130,7 @@ public final class MatrixSummary {
                   cells));
         });
     List<String> systems = rows.stream().map(MatrixReport.Row::system).distinct().toList();
-    return new MatrixReport(String.join(", ", systems), "", "", 0, faults, rows)
-        .page(events(faults));
+    return new MatrixReport(String.join(", ", systems), "", 0, faults, rows).page(events(faults));
   }
 
   /** Returns the position of a fault in {@link #EVENTS}, or the length of that list. */

@@ -1,5 +1,5 @@
 /**
- * The durability matrix: topology x flush mode x fault, what is promised and what was measured.
+ * The durability matrix: topology x flush mode x fault, what is guaranteed and what was measured.
  *
  * <p>A <em>cell</em> is one configuration under one fault; it is run for a number of seeds. Each
  * run leaves an <em>entry</em>, a small file of its own, so that a matrix that was interrupted

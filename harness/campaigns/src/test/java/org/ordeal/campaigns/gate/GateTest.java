@@ -243,7 +243,7 @@ class GateTest {
     assertThat(decide(policy.formatted("reference"), registers).open()).isTrue();
     assertThat(refusals(policy.formatted("rocketmq"), registers))
         .anySatisfy(
-            finding -> assertThat(finding.sentence()).contains("rocketmq:5.5.0 never promised"));
+            finding -> assertThat(finding.sentence()).contains("rocketmq:5.5.0 never guaranteed"));
   }
 
   @Test

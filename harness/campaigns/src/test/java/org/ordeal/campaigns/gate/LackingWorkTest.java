@@ -116,7 +116,7 @@ class LackingWorkTest {
     new FakeRun().system("reference", "cc33", LATER).writeTo(store);
     assertThat(decide("promises: [{}]", null).open()).isFalse();
     assertThatThrownBy(() -> lacking("promises: [{system: rocketmq}]"))
-        .hasMessageContaining("No promise");
+        .hasMessageContaining("No guarantee");
   }
 
   @Test

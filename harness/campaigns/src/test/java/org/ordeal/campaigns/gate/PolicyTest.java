@@ -19,7 +19,7 @@ class PolicyTest {
       delimiter = '|',
       value = {
         "''|empty",
-        "'promises: []'|asks for no promise",
+        "'promises: []'|asks for no guarantee",
         "'promises: {'|:1: No YAML",
         "'promises:\n  - topologie: x'|:2: A demand has no 'topologie'. Did you mean topology?",
         "'promises:\n  - runs: many'|:2: A whole number",

@@ -66,9 +66,7 @@ class MatrixSessionTest {
     session().run(FakeCell.jobs(MatrixSessionTest::held), plan(1), 1);
     Path whole = store.resolve("whole");
     assertThat(session(whole).merge(List.of(directory))).isEqualTo(ExitCode.PASS);
-    assertThat(whole.resolve("matrix.json"))
-        .content()
-        .contains("\"ordeal matrix --system rocketmq:5.1.0\"");
+    assertThat(whole.resolve("matrix.json")).content().contains("\"rocketmq:5.1.0\"");
   }
 
   @Test

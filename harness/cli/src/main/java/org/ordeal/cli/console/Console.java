@@ -140,7 +140,7 @@ public final class Console implements Output {
     return "%d sends: %d acknowledged".formatted(sends.attempted(), sends.acknowledged())
         + (sends.failed() == 0 ? "" : ", %d refused".formatted(sends.failed()))
         + (unclear == 0 ? "" : ", %d without a clear answer".formatted(unclear))
-        + (sends.failed() + unclear == 0 ? "" : " (only an acknowledgement is a promise)")
+        + (sends.failed() + unclear == 0 ? "" : " (only an acknowledgement is a guarantee)")
         + (sends.duplicated() == 0 ? "" : "; %d stored twice".formatted(sends.duplicated()));
   }
 

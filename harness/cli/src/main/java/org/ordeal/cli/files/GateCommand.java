@@ -250,7 +250,7 @@ public final class GateCommand extends Subcommand {
             decision.policy(),
             counted(decision.runs(), "run"),
             count(decision, Status.FAIL, "failure"),
-            count(decision, Status.UNMET, "unmet demand"),
+            count(decision, Status.UNMET, "unmet rule"),
             count(decision, Status.KNOWN, "known failure"),
             count(decision, Status.OLD, "old failure"));
   }

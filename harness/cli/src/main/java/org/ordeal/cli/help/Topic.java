@@ -120,7 +120,7 @@ enum Topic {
     String excuse =
         kind.causes().isEmpty()
             ? ""
-            : " A fault can excuse it where the configuration promises nothing.";
+            : " A fault can waive it where the configuration guarantees nothing.";
     return new Item(kind.id(), kind.meaning() + excuse)
         .with("Look first at", kind.suspects())
         .with(

@@ -154,14 +154,14 @@ public record AdoptedProperties(
 
     if (!files.alike()) {
       assumed.add(
-          "Your groups differ in topology or promise; here all are like %s, which promises least. Test the files of the others too."
+          "Your groups differ in topology or guarantee; here all are like %s, which guarantees least. Test the files of the others too."
               .formatted(files.master().file().group()));
     }
     List<String> differing =
         files.differing().stream().filter(key -> !GivenProperties.decided(key)).sorted().toList();
     if (!differing.isEmpty()) {
       assumed.add(
-          "All brokers get the settings of %s, the master that promises least; your others differ in %s."
+          "All brokers get the settings of %s, the master that guarantees least; your others differ in %s."
               .formatted(files.master().file().name(), String.join(", ", differing)));
     }
     if (files.topology() == Topology.CONTROLLER

@@ -134,10 +134,10 @@ public final class RunOptions {
 
   @Option(
       names = "--require",
-      paramLabel = "PROMISE",
+      paramLabel = "LOSSES",
       description =
           "Which losses of acknowledged messages fail the run: documented (those that the"
-              + " configuration promises to prevent), keeps (all), none. Default:"
+              + " configuration guarantees to prevent), keeps (all), none. Default:"
               + " ${DEFAULT-VALUE}.")
   Requirement require = Requirement.DOCUMENTED;
 

@@ -44,13 +44,13 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code ordeal matrix}: topology x flush x fault, promised and measured. */
+/** {@code ordeal matrix}: topology x flush x fault, guaranteed and measured. */
 @Command(
     name = "matrix",
     description = {
       "Measures losses for every topology, flush mode and fault.",
       "An interrupted matrix continues when the same command is called again.",
-      "Exit code: 0 every promise held and every permitted loss was seen; 1 a promise was broken; 2"
+      "Exit code: 0 every guarantee held and every permitted loss was seen; 1 a guarantee was violated; 2"
           + " a cell is inconclusive, saw no loss although one is permitted, or was not run."
     },
     footer = {
@@ -121,7 +121,8 @@ public final class MatrixCommand extends Subcommand {
       names = "--time",
       paramLabel = "DURATION",
       defaultValue = "30s",
-      description = "Time for which the faults of each run are drawn. Default: ${DEFAULT-VALUE}.")
+      description =
+          "Time for which the faults of each run are generated. Default: ${DEFAULT-VALUE}.")
   private Duration time;
 
   @Mixin private TrialOptions trial;

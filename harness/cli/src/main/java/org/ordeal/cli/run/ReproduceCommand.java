@@ -164,7 +164,7 @@ public final class ReproduceCommand extends Subcommand {
 
     List<Results> rounds = Judge.of(stored).rounds(CheckBudget.standard());
     Schedule schedule = ScheduleFile.read(stored.executed());
-    // Of a series, the first round that failed is enough: it began with a sound cluster.
+    // Of a series, the first round that failed is enough: it began with a healthy cluster.
     List<Integer> starts = new ArrayList<>();
     int begun = 0;
     for (Results round : rounds) {

@@ -53,7 +53,7 @@ record SingleRun(
     console.say("Settings of every broker: " + words(system.settings(plan.spec())));
     if (!plan.store().properties().isEmpty()) {
       console.say(
-          "The seed drew %s; give one of them with --property to have none drawn."
+          "The seed chose %s; give one of them with --property to have none chosen."
               .formatted(String.join(", ", plan.store().properties().keySet())));
     }
     if (!plan.spec().nameServerProperties().isEmpty()) {

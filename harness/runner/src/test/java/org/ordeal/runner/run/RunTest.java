@@ -33,6 +33,7 @@ import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.RunInfo;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.store.RunDirectory;
+import org.ordeal.model.store.SpecFile;
 import org.ordeal.runner.plan.FakeFault;
 import org.ordeal.runner.plan.FakeFault.Conduct;
 import org.ordeal.runner.plan.FaultCatalogue;
@@ -552,6 +553,7 @@ class RunTest {
         runWith(new FakeWorld(Flaw.NONE), Conduct.TAKES, secret, logsIt, new Interruption())
             .directory();
 
+    assertThat(SpecFile.read(run.file("spec.json"))).isEqualTo(SpecFile.withoutSecrets(secret));
     assertThat(run.node("n0").resolve("a.log")).hasContent("with *******");
     assertThat(run.file("run.json")).content().contains("storePassword").doesNotContain("hunter2");
     assertThatThrownBy(() -> plan(new FakeWorld(Flaw.NONE), run.info().spec()))
