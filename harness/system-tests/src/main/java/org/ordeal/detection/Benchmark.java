@@ -11,6 +11,7 @@ import org.ordeal.campaigns.Campaign;
 import org.ordeal.campaigns.Job;
 import org.ordeal.campaigns.ResultJournal;
 import org.ordeal.campaigns.Testbed;
+import org.ordeal.cluster.systems.Digests;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.store.Documents;
 
@@ -123,7 +124,7 @@ public final class Benchmark {
   }
 
   private String build(Subject subject) {
-    return MutantProvider.digest(harness + MutantBuild.digest(subject));
+    return Digests.ofText(harness + MutantBuild.digest(subject));
   }
 
   private Campaign<Trial> campaign(String build, Predicate<Trial> conclusive) {

@@ -85,7 +85,7 @@ public final class MutantBuild {
   /** Returns a digest of a mutant's own code: its edits, and the classes that these may use. */
   static String digest(Subject mutant) {
     Path helpers = Subjects.sources().resolve(HELPERS);
-    return MutantProvider.digest(Documents.text(mutant) + Digests.ofClassPath(helpers.toString()));
+    return Digests.ofText(Documents.text(mutant) + Digests.ofClassPath(helpers.toString()));
   }
 
   private static boolean isClass(Path file) {

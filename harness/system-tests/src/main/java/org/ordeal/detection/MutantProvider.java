@@ -44,7 +44,7 @@ public final class MutantProvider implements SystemProvider {
     if (subject.code().edits().isEmpty()) {
       return sound;
     }
-    String digest = digest(sound.digest() + MutantBuild.digest(subject));
+    String digest = Digests.ofText(sound.digest() + MutantBuild.digest(subject));
     return new MutantSystem(
         "mutant:" + argument,
         digest,
@@ -61,7 +61,7 @@ public final class MutantProvider implements SystemProvider {
   private static LibraryCache cache(SystemUnderTest sound, Consumer<String> progress) {
     LibraryCache cache =
         new LibraryCache(
-            builds().resolve("libraries-" + digest(sound.digest()).substring(0, 16)),
+            builds().resolve("libraries-" + Digests.ofText(sound.digest()).substring(0, 16)),
             ReferenceProvider.classPath());
     try {
       if (NodeProgram.ownAotCache().isPresent()) {
@@ -100,9 +100,5 @@ public final class MutantProvider implements SystemProvider {
           "Mutants cannot be compiled in %s: %s.".formatted(builds, unwritable.getMessage()),
           unwritable);
     }
-  }
-
-  static String digest(String text) {
-    return Digests.ofText(text);
   }
 }

@@ -51,7 +51,8 @@ public record MutantRuns(Invocation invocation) implements Benchmark.Runs {
             subject.run(),
             RunSpec.of(ApplicationWorkload.NAME)
                 .withFaults(List.of(FaultRequest.MIXED), Duration.ofMinutes(1)));
-    if (run.faults().schedule() instanceof Schedule timed) {
+    Schedule timed = run.faults().schedule();
+    if (timed != null) {
       run = run.withSchedule(new Schedule(seed, timed.durationMillis(), timed.faults()));
     }
     return run.withSystem("mutant:" + subject.id()).withSeed(seed);

@@ -90,10 +90,7 @@ public final class Gate {
    * @param digests gives the digest of a system's files
    */
   public record Named(
-      @Nullable String release, @Nullable String baseline, UnaryOperator<String> digests) {
-    /** No system is named. */
-    public static final Named NONE = new Named(null, null, _ -> "");
-  }
+      @Nullable String release, @Nullable String baseline, UnaryOperator<String> digests) {}
 
   private final Function<RunDirectory, Results> judge;
   private final LocalDate today;

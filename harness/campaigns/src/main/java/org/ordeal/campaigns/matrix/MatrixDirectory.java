@@ -107,11 +107,13 @@ public record MatrixDirectory(Path path) {
 
   /** Returns the plan; empty where there is no matrix yet. */
   public Optional<MatrixPlan> plan() {
-    return read(planFile(), MatrixPlan.class);
+    return read(planFile());
   }
 
-  private static <T> Optional<T> read(Path file, Class<T> type) {
-    return Files.exists(file) ? Optional.of(Documents.read(file, type)) : Optional.empty();
+  private static Optional<MatrixPlan> read(Path file) {
+    return Files.exists(file)
+        ? Optional.of(Documents.read(file, MatrixPlan.class))
+        : Optional.empty();
   }
 
   /**
@@ -134,14 +136,10 @@ public record MatrixDirectory(Path path) {
    * @return the current plan
    */
   MatrixPlan add(MatrixPlan plan) {
-    Optional<MatrixPlan> holding = plan();
-    boolean same = holding.filter(before -> before.measuresAs(plan)).isPresent();
-    if (!same) {
-      holding.ifPresent(before -> Documents.save(planFile(before.configuration()), before));
-    }
+    plan().ifPresent(before -> Documents.save(planFile(before.configuration()), before));
     MatrixPlan all =
-        (same ? holding : read(planFile(plan.configuration()), MatrixPlan.class))
-            .filter(before -> before.measuresAs(plan))
+        read(planFile(plan.configuration()))
+            .filter(plan::measuresAs)
             .map(before -> before.with(plan))
             .orElse(plan);
     replace(all);
@@ -153,7 +151,7 @@ public record MatrixDirectory(Path path) {
     Documents.save(planFile(), plan);
   }
 
-  private EnvironmentException unwritable(IOException cause) {
+  EnvironmentException unwritable(IOException cause) {
     return new EnvironmentException(
         "The matrix cannot be written to %s: %s.".formatted(path, cause.getMessage()), cause);
   }

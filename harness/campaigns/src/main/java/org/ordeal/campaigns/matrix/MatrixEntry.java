@@ -1,10 +1,12 @@
 package org.ordeal.campaigns.matrix;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.Verdict;
+import org.ordeal.model.store.Documents;
 import org.ordeal.model.store.RunCost;
 
 /**
@@ -92,22 +94,8 @@ public record MatrixEntry(
   MatrixEntry seenFrom(Path directory, Path before) {
     String path =
         run == null ? null : directory.relativize(before.resolve(run).normalize()).toString();
-    return new MatrixEntry(
-        system,
-        configuration,
-        settings,
-        cell,
-        seed,
-        keeps,
-        verdict,
-        reason,
-        acknowledged,
-        lost,
-        followerOnly,
-        unrecovered,
-        path,
-        cost,
-        findings);
+    return Documents.strict(
+        before.toString(), ((ObjectNode) Documents.tree(this)).put("run", path), MatrixEntry.class);
   }
 
   /** Returns whether the run passed or failed. Others are repeated when the matrix resumes. */

@@ -3,7 +3,6 @@ package org.ordeal.campaigns.matrix;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Comparator;
@@ -11,11 +10,12 @@ import java.util.List;
 import java.util.function.Function;
 import org.ordeal.campaigns.Campaign;
 import org.ordeal.campaigns.Job;
+import org.ordeal.campaigns.Output;
 import org.ordeal.campaigns.Shard;
 import org.ordeal.campaigns.Testbed;
-import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.failure.OrdealException;
+import org.ordeal.model.store.Documents;
 import org.ordeal.reports.MatrixReport;
 
 /**
@@ -118,49 +118,36 @@ public record MatrixSession(
   }
 
   private ExitCode report() {
-    try {
-      return write();
-    } catch (IOException unwritable) {
-      throw new EnvironmentException(
-          "The matrix's report cannot be written to %s: %s."
-              .formatted(matrix.path(), unwritable.getMessage()),
-          unwritable);
-    }
-  }
-
-  private ExitCode write() throws IOException {
     MatrixReport report =
         MatrixSummary.of(
             matrix, startedAt.toString(), startedAt.until(Instant.now()).toMillis() / 1e3);
-    MatrixSummary.write(report, matrix.path());
+    try {
+      MatrixSummary.write(report, matrix.path());
+    } catch (IOException unwritable) {
+      throw matrix.unwritable(unwritable);
+    }
+    Output output = testbed.output();
     for (MatrixReport.Row row : report.rows()) {
       for (int i = 0; i < row.cells().size(); i++) {
         MatrixReport.Cell cell = row.cells().get(i);
-        testbed
-            .output()
-            .say(
-                "%-13s %-6s %-28s %s (documented: %s); runs %d, acknowledged %d, lost %d in %d runs (bound %.2f) %s"
-                    .formatted(
-                        row.topology(),
-                        row.flush(),
-                        report.faults().get(i),
-                        cell.outcome().words(),
-                        cell.promise().words(),
-                        cell.runs(),
-                        cell.acknowledged(),
-                        cell.lost(),
-                        cell.runsWithLoss(),
-                        cell.lossRateUpperBound(),
-                        cell.note()));
+        output.say(
+            "%-13s %-6s %-28s %s (documented: %s); runs %d, acknowledged %d, lost %d in %d runs (bound %.2f) %s"
+                .formatted(
+                    row.topology(),
+                    row.flush(),
+                    report.faults().get(i),
+                    cell.outcome().words(),
+                    cell.promise().words(),
+                    cell.runs(),
+                    cell.acknowledged(),
+                    cell.lost(),
+                    cell.runsWithLoss(),
+                    cell.lossRateUpperBound(),
+                    cell.note()));
       }
     }
 
-    testbed
-        .output()
-        .result(
-            json
-                ? Files.readString(matrix.path().resolve("matrix.json")).stripTrailing()
-                : "matrix " + matrix.path().resolve("matrix.html"));
+    output.result(json ? Documents.text(report) : "matrix " + matrix.path().resolve("matrix.html"));
     return ExitCode.of(report.verdict());
   }
 }

@@ -22,11 +22,6 @@ public record MatrixSettings(boolean hardened, Map<String, String> properties, L
     like = List.copyOf(like);
   }
 
-  /** Creates settings for the usual clusters. */
-  public MatrixSettings(boolean hardened, Map<String, String> properties) {
-    this(hardened, properties, List.of());
-  }
-
   /** Returns a name such as {@code default} or {@code hardened, controllerType=jRaft}. */
   public String label() {
     return Secrets.hidden(properties).entrySet().stream()

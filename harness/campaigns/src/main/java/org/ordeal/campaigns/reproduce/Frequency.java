@@ -55,4 +55,9 @@ public record Frequency(int failures, int runs) {
     double probability = (failures - 0.5) / runs;
     return (int) Math.ceil(Math.log(ERROR) / Math.log1p(-probability / 2));
   }
+
+  /** Returns the 95 % interval, such as {@code 0.62 to 0.97}. */
+  String interval() {
+    return "%.2f to %.2f".formatted(low(), high());
+  }
 }

@@ -20,13 +20,12 @@ public record ReproductionReport(RunSpec request, Signature signature, Reproduct
   /** Returns the result in one line. */
   public String line() {
     Frequency fresh = result.fresh();
-    return "%s: fails in %d of %d fresh runs (95 %%: %.2f to %.2f), %.0f s a run"
+    return "%s: fails in %d of %d fresh runs (95 %%: %s), %.0f s a run"
         .formatted(
             ScheduleWords.of(result.candidate().schedule()),
             fresh.failures(),
             fresh.runs(),
-            fresh.low(),
-            fresh.high(),
+            fresh.interval(),
             result.secondsPerRun());
   }
 

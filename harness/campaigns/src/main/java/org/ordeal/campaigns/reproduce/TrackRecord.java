@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -47,7 +46,7 @@ public final class TrackRecord {
       """;
 
   private final Path file;
-  private final List<Entry> entries;
+  private final List<Entry> entries = new ArrayList<>();
 
   /**
    * One run that proved something.
@@ -67,20 +66,16 @@ public final class TrackRecord {
       boolean failed,
       double seconds) {}
 
-  private TrackRecord(Path file, List<Entry> entries) {
+  private TrackRecord(Path file) {
     this.file = file;
-    this.entries = entries;
+    if (Files.exists(file)) {
+      entries.addAll(List.of(Documents.read(file, Entry[].class)));
+    }
   }
 
   /** Opens the record of a store, which may not exist yet. */
   public static TrackRecord in(Path store) {
-    Path file = store.resolve("known-bugs.json");
-    return new TrackRecord(
-        file,
-        new ArrayList<>(
-            Files.exists(file)
-                ? Arrays.asList(Documents.read(file, Entry[].class))
-                : List.<Entry>of()));
+    return new TrackRecord(store.resolve("known-bugs.json"));
   }
 
   /** Adds a run that proved something, and writes the file and the page. */
@@ -117,14 +112,13 @@ public final class TrackRecord {
     Frequency frequency = frequency(runs);
     return runs.isEmpty()
         ? system + ": no conclusive run"
-        : "%s: %d of %d runs failed with '%s' (95 %%: %.2f to %.2f), %.0f s a run"
+        : "%s: %d of %d runs failed with '%s' (95 %%: %s), %.0f s a run"
             .formatted(
                 system,
                 frequency.failures(),
                 frequency.runs(),
                 bug.anomaly(),
-                frequency.low(),
-                frequency.high(),
+                frequency.interval(),
                 seconds(runs));
   }
 
@@ -166,13 +160,12 @@ public final class TrackRecord {
     String version = Systems.traits(system).release();
     return frequency.runs() == 0
         ? version + ": not run"
-        : "%s: %d of %d (%.2f to %.2f), %.0f s"
+        : "%s: %d of %d (%s), %.0f s"
             .formatted(
                 version,
                 frequency.failures(),
                 frequency.runs(),
-                frequency.low(),
-                frequency.high(),
+                frequency.interval(),
                 seconds(runs));
   }
 

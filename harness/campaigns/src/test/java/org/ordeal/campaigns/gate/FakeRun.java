@@ -60,7 +60,7 @@ final class FakeRun {
 
   /** A gate that believes the results that this class writes. */
   static Gate gate() {
-    return new Gate(RunDirectory::readResults, TODAY, Gate.Named.NONE);
+    return new Gate(RunDirectory::readResults, TODAY, new Gate.Named(null, null, _ -> ""));
   }
 
   static final Hit LEADER = new Hit("n0", "g0", Role.LEADER);

@@ -124,7 +124,7 @@ class KnownFindingsTest {
 
   private Gate.Decision decide(String policy, LocalDate today) throws IOException {
     Path file = Files.writeString(directory.resolve("policy.yaml"), policy);
-    return new Gate(RunDirectory::readResults, today, Gate.Named.NONE)
+    return new Gate(RunDirectory::readResults, today, new Gate.Named(null, null, _ -> ""))
         .decide(file, List.of(directory), List.of(), List.of());
   }
 }

@@ -226,7 +226,8 @@ class LackingWorkTest {
     new FakeRun().system(OLD, "bb22", "2026-11-01T00:00:00Z").writeTo(kept);
     new FakeRun().seed(2).system("dist:rejected", "cc33", LATER).lost(5, 1).writeTo(kept);
     Path policy = Files.writeString(store.resolve("policy.yaml"), KILLS);
-    Gate gate = new Gate(RunDirectory::readResults, FakeRun.TODAY, Gate.Named.NONE);
+    Gate gate =
+        new Gate(RunDirectory::readResults, FakeRun.TODAY, new Gate.Named(null, null, _ -> ""));
 
     assertThatThrownBy(() -> gate.decide(policy, List.of(store), List.of(kept), List.of()))
         .hasMessageContaining("must be one build");

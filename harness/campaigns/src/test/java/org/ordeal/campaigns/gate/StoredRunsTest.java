@@ -29,7 +29,7 @@ class StoredRunsTest {
       })
   void shouldCountTheOneFailOverOfARealRun(String demand, boolean open) throws IOException {
     Gate.Decision decision =
-        new Gate(Gate.Named.NONE)
+        new Gate(new Gate.Named(null, null, _ -> ""))
             .decide(policy(demand), List.of(RUNS.resolve("queue")), List.of(), List.of());
 
     assertThat(decision.open()).as("%s", decision.findings()).isEqualTo(open);
@@ -50,7 +50,8 @@ class StoredRunsTest {
     Path stored = Path.of("src/test/resources/org/ordeal/campaigns/gate", run);
 
     Gate.Decision decision =
-        new Gate(Gate.Named.NONE).decide(policy, List.of(stored), List.of(), List.of());
+        new Gate(new Gate.Named(null, null, _ -> ""))
+            .decide(policy, List.of(stored), List.of(), List.of());
 
     assertThat(decision.open()).isFalse();
     assertThat(decision.findings()).anyMatch(one -> !one.held() && one.sentence().contains(why));
@@ -62,7 +63,10 @@ class StoredRunsTest {
     List<Path> run = List.of(new FakeRun().writeTo(scratch.resolve("store")));
 
     assertThat(FakeRun.gate().decide(policy, run, List.of(), List.of()).open()).isTrue();
-    assertThat(new Gate(Gate.Named.NONE).decide(policy, run, List.of(), List.of()).open())
+    assertThat(
+            new Gate(new Gate.Named(null, null, _ -> ""))
+                .decide(policy, run, List.of(), List.of())
+                .open())
         .isFalse();
   }
 

@@ -298,7 +298,7 @@ class MatrixSpecsTest {
     RunSpec plain = RunSpec.of("durability");
     RunSpec spec = plain.withCluster(plain.cluster().withProperties(properties));
 
-    assertThat(new MatrixSettings(false, properties).label())
+    assertThat(new MatrixSettings(false, properties, List.of()).label())
         .isEqualTo("default, maxMessageSize=1024, storePassword=***");
     assertThat(spec.describe()).contains("storePassword=***");
   }
@@ -310,7 +310,7 @@ class MatrixSpecsTest {
   private MatrixSpecs trials(String system, Duration time, boolean hardened) {
     return new MatrixSpecs(
         RunSpec.of("durability").withSystem(system).withTime(time),
-        new MatrixSettings(hardened, Map.of()),
+        new MatrixSettings(hardened, Map.of(), List.of()),
         directory);
   }
 

@@ -28,7 +28,8 @@ class KnownBugRunsTest {
   @MethodSource("bugs")
   void shouldHaveASymptomThatCanBeShown(KnownBug bug) {
     assertThat(bug.broken()).isNotEqualTo(bug.sound());
-    if (bug.answer() instanceof KnownBug.WrongAnswer answer) {
+    KnownBug.WrongAnswer answer = bug.answer();
+    if (answer != null) {
       assertThat(ConformanceSuite.ofCases(List.of(answer.id())).cases()).hasSize(1);
     } else {
       bug.systems()

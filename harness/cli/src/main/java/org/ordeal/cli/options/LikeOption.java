@@ -6,9 +6,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.campaigns.Testbed;
 import org.ordeal.history.Note;
+import org.ordeal.lint.Lint;
+import org.ordeal.lint.rules.Finding;
 import org.ordeal.runner.plan.RunPlan;
 import org.ordeal.workloads.Workload;
 import org.ordeal.workloads.Workloads;
@@ -105,5 +108,13 @@ public final class LikeOption {
         : likeness.caveats(plan, settings).stream()
             .map(sentence -> new Note(Note.Kind.UNLIKE_FILES, sentence))
             .toList();
+  }
+
+  /** Returns what lint finds in some files, or in none, for a release that it may not know. */
+  public static Stream<Finding> lint(List<Path> paths, String release) {
+    Lint lint = new Lint(release.matches("[45](\\.\\d+)*") ? release : "");
+    return paths.isEmpty()
+        ? Stream.empty()
+        : lint.check(paths).stream().flatMap(report -> report.findings().stream());
   }
 }

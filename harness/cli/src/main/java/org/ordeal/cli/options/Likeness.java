@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.ordeal.cluster.ClusterSpec;
 import org.ordeal.cluster.Systems;
-import org.ordeal.lint.Lint;
 import org.ordeal.lint.deployment.Deployment;
 import org.ordeal.lint.rules.Finding;
 import org.ordeal.model.configuration.HarnessSetting;
@@ -194,15 +193,13 @@ record Likeness(
 
   /** Returns the errors that a run would hide, since it replaces names, addresses and paths. */
   private static Optional<String> errors(List<Path> paths, String release) {
-    return new Lint(release.matches("[45](\\.\\d+)*") ? release : "")
-        .check(paths).stream()
-            .flatMap(report -> report.findings().stream())
-            .filter(finding -> finding.severity() == Finding.Severity.ERROR)
-            .map(Finding::key)
-            .distinct()
-            .reduce((some, other) -> some + ", " + other)
-            .map(
-                "Your files have errors, so your cluster may not work where this one does: see 'ordeal lint' on %s."
-                    ::formatted);
+    return LikeOption.lint(paths, release)
+        .filter(finding -> finding.severity() == Finding.Severity.ERROR)
+        .map(Finding::key)
+        .distinct()
+        .reduce((some, other) -> some + ", " + other)
+        .map(
+            "Your files have errors, so your cluster may not work where this one does: see 'ordeal lint' on %s."
+                ::formatted);
   }
 }

@@ -10,14 +10,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-import org.ordeal.history.Note;
 import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.FaultRequest;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.store.Documents;
 import org.ordeal.model.store.SpecFile;
-import org.ordeal.runner.plan.RunPlan;
 import org.ordeal.runner.plan.ScheduleFile;
 import org.ordeal.verdict.findings.KnownFindings;
 import picocli.CommandLine.Mixin;
@@ -61,7 +59,7 @@ public final class RunOptions {
 
   @Mixin public TrialOptions trial;
 
-  @Mixin private LikeOption like;
+  @Mixin public LikeOption like;
 
   @Option(
       names = "--faults",
@@ -141,12 +139,7 @@ public final class RunOptions {
               + " ${DEFAULT-VALUE}.")
   Requirement require = Requirement.DOCUMENTED;
 
-  @Option(
-      names = "--store",
-      paramLabel = "DIR",
-      defaultValue = "store",
-      description = "Where run directories go. Default: ${DEFAULT-VALUE}.")
-  public Path store;
+  @Mixin public StoreOption store;
 
   /**
    * Returns the run of {@code --spec}, or the default run, with the given options laid over it.
@@ -211,19 +204,5 @@ public final class RunOptions {
           .withObject(path.head())
           .set(path.last().getMatchingProperty(), Documents.tree(value));
     }
-  }
-
-  /** Returns what the cluster of {@code --like} has in common with the files, and what not. */
-  public List<String> likeness() {
-    return like.sentences();
-  }
-
-  /**
-   * Returns the reasons why a verdict may not hold for the cluster of {@code --like}.
-   *
-   * @param settings what the servers of the run are told
-   */
-  public List<Note> caveats(RunPlan plan, Map<String, String> settings) {
-    return like.notes(plan, settings);
   }
 }

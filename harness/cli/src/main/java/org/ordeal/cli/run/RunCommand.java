@@ -86,7 +86,11 @@ public final class RunCommand extends Subcommand {
     return console.interruptible(
         "Interrupted.",
         new KnownBugRuns(
-                bugs, system, runs, new Invocation(commandLine(), options.store), console.testbed())
+                bugs,
+                system,
+                runs,
+                new Invocation(commandLine(), options.store.path()),
+                console.testbed())
             ::run);
   }
 
@@ -99,9 +103,9 @@ public final class RunCommand extends Subcommand {
     RunSpec request = options.request(workload);
     // A schedule on standard output is one that --schedule reads: nothing else goes there.
     Console console = Console.of(spec, json || dryRun);
-    options.likeness().forEach(console::say);
-    Invocation invocation = new Invocation(commandLine(), options.store);
-    SingleRun run = new SingleRun(console, request, invocation, options::caveats);
+    options.like.sentences().forEach(console::say);
+    Invocation invocation = new Invocation(commandLine(), options.store.path());
+    SingleRun run = new SingleRun(console, request, invocation, options.like::notes);
     if (dryRun) {
       return run.dryRun();
     }

@@ -26,7 +26,6 @@ import org.ordeal.cli.options.StoreOption;
 import org.ordeal.cli.options.SystemOptions;
 import org.ordeal.cli.options.TrialOptions;
 import org.ordeal.cluster.systems.RocketmqProvider;
-import org.ordeal.lint.Lint;
 import org.ordeal.lint.deployment.Deployment;
 import org.ordeal.lint.rules.Finding;
 import org.ordeal.model.configuration.Secrets;
@@ -145,13 +144,9 @@ public final class TestCommand extends Subcommand {
   private TestReport.Subject subject(RunPlan plan, Testbed testbed) {
     String release = plan.traits().release();
     List<Finding> mistakes =
-        like.files.isEmpty()
-            ? List.of()
-            : new Lint(release.matches("[45](\\.\\d+)*") ? release : "")
-                .check(like.files).stream()
-                    .flatMap(report -> report.findings().stream())
-                    .filter(finding -> finding.severity() != Finding.Severity.NOTE)
-                    .toList();
+        LikeOption.lint(like.files, release)
+            .filter(finding -> finding.severity() != Finding.Severity.NOTE)
+            .toList();
     List<String> caveats = new ArrayList<>(mistakes.stream().map(Finding::text).toList());
     testbed.notes(plan).forEach(note -> caveats.add(note.sentence()));
     caveats.add(

@@ -65,7 +65,8 @@ class LikenessTest {
       switch (setting.need()) {
         case CONVENIENCE -> assertThat(told).containsEntry(setting.key(), setting.apacheDefault());
         case MACHINE ->
-            assertThat(command.options.likeness()).anyMatch(line -> line.contains(setting.key()));
+            assertThat(command.options.like.sentences())
+                .anyMatch(line -> line.contains(setting.key()));
       }
     }
   }
@@ -152,6 +153,6 @@ class LikenessTest {
   private List<String> notes(RunPlan plan, Map<String, String> ofProvider) {
     Map<String, String> settings = new TreeMap<>(plan.configuration().properties());
     settings.putAll(ofProvider);
-    return command.options.caveats(plan, settings).stream().map(Note::sentence).toList();
+    return command.options.like.notes(plan, settings).stream().map(Note::sentence).toList();
   }
 }
