@@ -110,7 +110,7 @@ class GateTest {
             finding -> {
               assertThat(finding.line()).isEqualTo(3);
               assertThat(finding.run()).isEqualTo(broken.toRealPath().toString());
-              assertThat(finding.sentence()).contains("broken");
+              assertThat(finding.sentence()).contains("violated");
             });
   }
 
@@ -400,7 +400,7 @@ class GateTest {
         .satisfies(
             finding -> {
               assertThat(finding.run()).isEqualTo(broken.toRealPath().toString());
-              assertThat(finding.sentence()).contains("broken");
+              assertThat(finding.sentence()).contains("violated");
             });
   }
 
@@ -418,7 +418,7 @@ class GateTest {
 
     assertThat(refusals(POLICY))
         .singleElement()
-        .satisfies(f -> assertThat(f.sentence()).contains("broken"));
+        .satisfies(f -> assertThat(f.sentence()).contains("violated"));
   }
 
   private static CheckResult lost(long count, long explained) {
