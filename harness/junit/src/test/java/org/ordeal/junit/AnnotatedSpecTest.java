@@ -10,7 +10,7 @@ import org.ordeal.model.store.SpecFile;
 
 /** The file that this module writes is the run that its annotations describe. */
 class AnnotatedSpecTest {
-  private interface Samples {
+  interface Samples {
     @Cluster(
         system = "5.5.1",
         topology = "SYNC_MASTER",

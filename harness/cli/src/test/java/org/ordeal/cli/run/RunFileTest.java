@@ -78,7 +78,8 @@ class RunFileTest {
       })
   void shouldNameACorruptFileOfAStore(String name) throws IOException {
     Path policy = Files.writeString(directory.resolve("policy.yaml"), "promises: [{}]");
-    Path folder = Files.createDirectories(directory.resolve("runs/x/entries")).getParent();
+    Path folder = directory.resolve("runs/x");
+    Files.createDirectories(folder.resolve("entries"));
     if (name.startsWith("entries")) {
       Documents.save(
           folder.resolve("plan.json"), new MatrixPlan("reference", "c", List.of(), 1, 1));
