@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.Writer;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -114,9 +115,8 @@ public final class DiskDaemon implements AutoCloseable {
             () -> {
               try {
                 control.complete(readControl(out));
-                while (out.readLine() != null) {
-                  // Read on, so that the daemon never waits for its output.
-                }
+                // Read on, so that the daemon never waits for its output.
+                out.transferTo(Writer.nullWriter());
               } catch (IOException | IllegalArgumentException e) {
                 control.completeExceptionally(e);
               }

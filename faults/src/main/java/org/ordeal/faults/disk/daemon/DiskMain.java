@@ -1,6 +1,7 @@
 package org.ordeal.faults.disk.daemon;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.faults.disk.FuseProbe;
@@ -81,9 +82,8 @@ public final class DiskMain {
         .start(
             () -> {
               try {
-                while (System.in.read() >= 0) {
-                  // What is written to it does not matter; that it ends does.
-                }
+                // What is written to it does not matter; that it ends does.
+                System.in.transferTo(OutputStream.nullOutputStream());
               } catch (IOException e) {
                 // As good as its end.
               }

@@ -23,6 +23,11 @@ public final class Libc {
 
   private Libc() {}
 
+  /** {@code kill(2)}. */
+  public static int kill(int pid, int signal) {
+    return Native.call("kill", pid, signal);
+  }
+
   /** See {@code open(2)}. */
   public static int open(String path, int flags, int mode) {
     return Native.call("open", path, flags, mode);

@@ -15,7 +15,6 @@ import org.ordeal.faults.disk.DiskInfo;
 import org.ordeal.faults.disk.DiskOptions;
 import org.ordeal.faults.disk.PowerLoss;
 import org.ordeal.faults.disk.PowerLossReport;
-import org.ordeal.faults.disk.PowerLossReport.Loss;
 import org.ordeal.faults.disk.ToxicEvidence;
 import org.ordeal.faults.disk.volume.Damage;
 import org.ordeal.faults.disk.volume.PowerCut;
@@ -88,30 +87,16 @@ final class DiskService {
     if (spec.keepData() > 0) {
       hit.forEach(MountedDisk::drawFromKernel);
     }
-    List<Long> inFlight = hit.stream().map(disk -> disk.toxics().waiting()).toList();
     List<PowerCut.Target> targets =
         hit.stream()
-            .map(disk -> new PowerCut.Target(disk.options().name(), disk.volume()))
+            .map(
+                disk ->
+                    new PowerCut.Target(
+                        disk.options().name(), disk.volume(), disk.toxics().waiting()))
             .toList();
     PowerCut.Outcome outcome = PowerCut.cut(targets, spec);
     hit.forEach(MountedDisk::forgetNames);
-    List<Loss> losses = new ArrayList<>();
-    for (int i = 0; i < hit.size(); i++) {
-      Loss l = outcome.losses().get(i);
-      losses.add(
-          new Loss(
-              l.disk(),
-              l.epoch(),
-              l.pagesLost(),
-              l.pagesKept(),
-              l.pagesTorn(),
-              l.bytesLost(),
-              l.metadataLost(),
-              l.metadataKept(),
-              inFlight.get(i),
-              l.files()));
-    }
-    return new PowerLossReport(began, outcome.cutNanos(), System.nanoTime(), losses);
+    return new PowerLossReport(began, outcome.cutNanos(), System.nanoTime(), outcome.losses());
   }
 
   CorruptionReport corrupt(String name, Corruption corruption) throws IOException {

@@ -36,7 +36,7 @@ public final class PowerCut {
   public record Outcome(long cutNanos, List<Loss> losses) {}
 
   /** A volume and how it is called. */
-  public record Target(String disk, Volume volume) {}
+  public record Target(String disk, Volume volume, long requestsInFlight) {}
 
   /**
    * Cuts.
@@ -101,7 +101,7 @@ public final class PowerCut {
           tally.lost * PagePool.PAGE,
           lostMetadata,
           pending - lostMetadata,
-          0,
+          target.requestsInFlight(),
           tally.files);
     }
   }

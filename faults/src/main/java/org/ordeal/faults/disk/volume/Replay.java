@@ -352,7 +352,7 @@ public final class Replay implements AutoCloseable {
   @Override
   public void close() throws IOException {
     try {
-      PowerCut.cut(List.of(new PowerCut.Target("", volume)), PowerLoss.of(List.of()));
+      PowerCut.cut(List.of(new PowerCut.Target("", volume, 0)), PowerLoss.of(List.of()));
       volume.close();
     } finally {
       try (Stream<Path> files = Files.walk(scratch)) {

@@ -64,7 +64,7 @@ class OpenDirectoryTest {
       long handle = request.answer().get(JAVA_LONG_UNALIGNED, 0);
       assertThat(names(serve(requests, Opcode.READDIR, lost.id(), handle, 0))).contains("inside");
 
-      PowerCut.cut(List.of(new PowerCut.Target("d", volume)), PowerLoss.of(List.of("d")));
+      PowerCut.cut(List.of(new PowerCut.Target("d", volume, 0)), PowerLoss.of(List.of("d")));
       assertThat(serve(requests, Opcode.RELEASEDIR, lost.id(), handle, 0)).isZero();
 
       // The kernel would not read on by a handle that it has let go.

@@ -316,7 +316,7 @@ class CrashImagesTest {
         disk.sync(queue);
         disk.write(queue, 0, bytes(2 * PAGE, 2));
         PowerCut.cut(
-            List.of(new PowerCut.Target("d", disk.volume)),
+            List.of(new PowerCut.Target("d", disk.volume, 0)),
             new PowerLoss(List.of("d"), 1, 1, 0, seed));
         assertThat(hashes.contains(hashOf(disk.volume))).isTrue();
       }

@@ -34,7 +34,7 @@ class FirstLostByteTest {
 
       var cut =
           PowerCut.cut(
-              List.of(new PowerCut.Target("n0", disk.volume)),
+              List.of(new PowerCut.Target("n0", disk.volume, 0)),
               new PowerLoss(List.of("n0"), 0, 0, 0, 1));
 
       assertThat(

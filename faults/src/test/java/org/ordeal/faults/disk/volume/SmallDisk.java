@@ -104,7 +104,7 @@ final class SmallDisk implements AutoCloseable {
 
   void cut(double keepData, double keepMetadata, long seed) throws IOException {
     PowerCut.cut(
-        List.of(new PowerCut.Target("d", volume)),
+        List.of(new PowerCut.Target("d", volume, 0)),
         new PowerLoss(List.of("d"), keepData, 0, keepMetadata, seed));
   }
 

@@ -339,7 +339,7 @@ class VolumeModelTest {
     }
 
     private void cut(Volume volume) throws IOException {
-      PowerCut.cut(List.of(new PowerCut.Target("d", volume)), PowerLoss.of(List.of("d")));
+      PowerCut.cut(List.of(new PowerCut.Target("d", volume, 0)), PowerLoss.of(List.of("d")));
       Map<ModelFile, ModelFile> reborn = new HashMap<>();
       seen = new TreeMap<>();
       durable.forEach(

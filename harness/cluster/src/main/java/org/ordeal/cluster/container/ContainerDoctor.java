@@ -1,5 +1,8 @@
 package org.ordeal.cluster.container;
 
+import static org.ordeal.cluster.runtime.Doctor.Finding.missing;
+import static org.ordeal.cluster.runtime.Doctor.Finding.ok;
+
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.model.Info;
 import java.nio.file.Files;
@@ -73,13 +76,5 @@ public final class ContainerDoctor {
             false,
             "%,d MB free at %s; images and their layers want %,d MB."
                 .formatted(free / 1_000_000, directory, COMFORTABLE_BYTES / 1_000_000));
-  }
-
-  private static Finding ok(String subject, String sentence) {
-    return new Finding(subject, State.OK, false, sentence);
-  }
-
-  private static Finding missing(String subject, String sentence) {
-    return new Finding(subject, State.MISSING, false, sentence);
   }
 }

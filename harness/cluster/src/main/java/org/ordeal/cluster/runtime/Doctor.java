@@ -18,8 +18,6 @@ import org.ordeal.model.failure.EnvironmentException;
 /** Checks a machine and reports what can run on it. Changes nothing. */
 public final class Doctor {
 
-  private static final int LEAST_JAVA = 25;
-
   // Three brokers, three NameServers and two client nodes.
   private static final long COMFORTABLE_MEBIBYTES = 1600;
 
@@ -47,7 +45,18 @@ public final class Doctor {
    * @param hinders whether nothing at all can be run without it
    * @param sentence what was seen, and what to do where something is missing
    */
-  public record Finding(String subject, State state, boolean hinders, String sentence) {}
+  public record Finding(String subject, State state, boolean hinders, String sentence) {
+
+    /** Returns the result for something that is in order. */
+    public static Finding ok(String subject, String message) {
+      return new Finding(subject, State.OK, false, message);
+    }
+
+    /** Returns the result for something that is missing, but that only some runs need. */
+    public static Finding missing(String subject, String message) {
+      return new Finding(subject, State.MISSING, false, message);
+    }
+  }
 
   /** Checks all prerequisites except container engines. */
   public static List<Finding> examine() {
@@ -64,18 +73,10 @@ public final class Doctor {
         clockLibrary(NodeClock.available()));
   }
 
+  /** An older Java cannot load this class: the launcher reports that. */
   private static Finding java() {
-    int version = Runtime.version().feature();
-    boolean fit = version >= LEAST_JAVA;
-    return new Finding(
-        "JDK",
-        fit ? State.OK : State.MISSING,
-        !fit,
-        "Java %s in %s%s"
-            .formatted(
-                Runtime.version(),
-                System.getProperty("java.home"),
-                fit ? "." : "; Ordeal needs " + LEAST_JAVA + "."));
+    return Finding.ok(
+        "JDK", "Java %s in %s.".formatted(Runtime.version(), System.getProperty("java.home")));
   }
 
   private static Finding linux() {
@@ -95,7 +96,7 @@ public final class Doctor {
   private static Finding addresses() {
     try (ServerSocket socket = new ServerSocket()) {
       socket.bind(new InetSocketAddress(InetAddress.ofLiteral("127.200.0.9"), 0));
-      return new Finding("loopback", State.OK, false, "Every address of 127.0.0.0/8 answers.");
+      return Finding.ok("loopback", "Every address of 127.0.0.0/8 answers.");
     } catch (IOException e) {
       return new Finding(
           "loopback",
@@ -123,7 +124,7 @@ public final class Doctor {
   static Finding cache(Path directory) {
     try {
       Files.delete(Files.createTempFile(Files.createDirectories(directory), "doctor", null));
-      return new Finding("cache", State.OK, false, directory.getParent() + " can be written.");
+      return Finding.ok("cache", directory.getParent() + " can be written.");
     } catch (IOException e) {
       return new Finding(
           "cache",
@@ -150,36 +151,28 @@ public final class Doctor {
   private static Finding reference() {
     try {
       SystemUnderTest system = Systems.resolve("reference", line -> {});
-      return new Finding(
-          "reference broker",
-          State.OK,
-          false,
-          "Built, SHA-256 %s.".formatted(system.digest().substring(0, 12)));
+      return Finding.ok(
+          "reference broker", "Built, SHA-256 %s.".formatted(system.digest().substring(0, 12)));
     } catch (EnvironmentException e) {
-      return new Finding("reference broker", State.MISSING, false, String.valueOf(e.getMessage()));
+      return Finding.missing("reference broker", String.valueOf(e.getMessage()));
     }
   }
 
   static Finding clockLibrary(boolean built) {
-    return new Finding(
-        "clock library",
-        built ? State.OK : State.MISSING,
-        false,
-        built
-            ? "Built: clock faults can be injected."
-            : "Not in this build, so 'mixed' leaves clock faults out, and proxies, RocketMQ 4 and"
+    return built
+        ? Finding.ok("clock library", "Built: clock faults can be injected.")
+        : Finding.missing(
+            "clock library",
+            "Not in this build, so 'mixed' leaves clock faults out, and proxies, RocketMQ 4 and"
                 + " Apache's masters with slaves cannot run as processes. Install a C compiler, then"
                 + " run 'ORDEAL_BUILD=always ./ordeal doctor'.");
   }
 
   private static Finding faultDisk() {
     FuseSupport support = FuseSupport.probe();
-    return new Finding(
-        "fault disk",
-        support.available() ? State.OK : State.MISSING,
-        false,
-        support.available()
-            ? "FUSE can be mounted: power loss and disk faults can be injected."
-            : support.reason());
+    return support.available()
+        ? Finding.ok(
+            "fault disk", "FUSE can be mounted: power loss and disk faults can be injected.")
+        : Finding.missing("fault disk", support.reason());
   }
 }

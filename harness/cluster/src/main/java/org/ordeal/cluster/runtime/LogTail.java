@@ -7,7 +7,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -34,7 +33,8 @@ public final class LogTail {
       List<Path> newestFirst =
           files
               .filter(file -> file.toString().endsWith(".log"))
-              .sorted(Comparator.comparing(LogTail::modified).reversed())
+              .sorted(
+                  Comparator.comparingLong((Path file) -> file.toFile().lastModified()).reversed())
               .toList();
       for (Path file : newestFirst) {
         int room = atMost - lines.size();
@@ -62,14 +62,6 @@ public final class LogTail {
     return Secrets.of(
         settings.stringPropertyNames().stream()
             .collect(Collectors.toMap(name -> name, settings::getProperty)));
-  }
-
-  private static FileTime modified(Path file) {
-    try {
-      return Files.getLastModifiedTime(file);
-    } catch (IOException e) {
-      return FileTime.fromMillis(0);
-    }
   }
 
   private static List<String> tail(Path file, int atMost) {

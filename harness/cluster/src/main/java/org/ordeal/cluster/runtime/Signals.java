@@ -1,9 +1,6 @@
 package org.ordeal.cluster.runtime;
 
-import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.Linker;
-import java.lang.foreign.ValueLayout;
-import java.lang.invoke.MethodHandle;
+import org.ordeal.faults.disk.libc.Libc;
 
 /** Sends signals by {@code kill(2)}: no process is needed to stop another. */
 public enum Signals {
@@ -18,13 +15,6 @@ public enum Signals {
   /** SIGSTOP: freezes it. */
   STOP(19);
 
-  private static final MethodHandle KILL_CALL =
-      Linker.nativeLinker()
-          .downcallHandle(
-              Linker.nativeLinker().defaultLookup().findOrThrow("kill"),
-              FunctionDescriptor.of(
-                  ValueLayout.JAVA_INT, ValueLayout.JAVA_INT, ValueLayout.JAVA_INT));
-
   private final int number;
 
   Signals(int number) {
@@ -36,12 +26,6 @@ public enum Signals {
     if (pid <= 1) {
       throw new IllegalArgumentException("No node has the process id " + pid + ".");
     }
-    try {
-      return (int) KILL_CALL.invokeExact(Math.toIntExact(pid), number) == 0;
-    } catch (RuntimeException | Error e) {
-      throw e;
-    } catch (Throwable e) {
-      throw new IllegalStateException("kill(2) could not be called.", e);
-    }
+    return Libc.kill(Math.toIntExact(pid), number) == 0;
   }
 }

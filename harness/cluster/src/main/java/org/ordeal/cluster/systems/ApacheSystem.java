@@ -205,12 +205,18 @@ record ApacheSystem(
 
   /** Returns the variables that keep a node on its own address, where nodes share a machine. */
   private Map<String, String> binding(ClusterSpec spec, PlannedNode node, Addresses addresses) {
+    return NodeClock.available() || announced(spec) || version4()
+        ? ownAddress(node, addresses)
+        : Map.of();
+  }
+
+  /** Returns the environment that keeps a process on its loopback address; none for a container. */
+  static Map<String, String> ownAddress(PlannedNode node, Addresses addresses) {
     String address = addresses.bindAddress(node);
-    if (!address.startsWith("127.") || !(NodeClock.available() || announced(spec) || version4())) {
-      return Map.of();
-    }
     try {
-      return NodeClock.binding(addresses.directory(node), address);
+      return address.startsWith("127.")
+          ? NodeClock.binding(addresses.directory(node), address)
+          : Map.of();
     } catch (IOException e) {
       throw new EnvironmentException(
           "%s could not be given an address of its own: %s.".formatted(node.name(), e), e);

@@ -1,6 +1,5 @@
 package org.ordeal.cluster.systems;
 
-import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.EnumSet;
@@ -17,7 +16,6 @@ import org.ordeal.cluster.ClusterSpec;
 import org.ordeal.cluster.NodeProgram;
 import org.ordeal.cluster.Port;
 import org.ordeal.cluster.SystemUnderTest;
-import org.ordeal.cluster.runtime.NodeClock;
 import org.ordeal.faults.GroupCommands;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.disk.StoreLayout;
@@ -129,7 +127,8 @@ public final class ProxiedSystem implements SystemUnderTest {
                 .toList()));
 
     Path home = addresses.directory(node);
-    Map<String, String> environment = new HashMap<>(binding(node, addresses));
+    // A proxy has no setting for its address, and asks for no password.
+    Map<String, String> environment = new HashMap<>(ApacheSystem.ownAddress(node, addresses));
     environment.put("ROCKETMQ_HOME", home.toString());
     return new NodeProgram(
         "org.apache.rocketmq.proxy.ProxyStartup",
@@ -142,19 +141,6 @@ public final class ProxiedSystem implements SystemUnderTest {
         environment,
         Map.of("proxy.json", Documents.text(settings)),
         null);
-  }
-
-  /** Keeps a proxy on its own address: it has no setting for that, and asks for no password. */
-  private static Map<String, String> binding(PlannedNode node, Addresses addresses) {
-    String address = addresses.bindAddress(node);
-    try {
-      return address.startsWith("127.")
-          ? NodeClock.binding(addresses.directory(node), address)
-          : Map.of();
-    } catch (IOException e) {
-      throw new EnvironmentException(
-          "%s could not be given an address of its own: %s.".formatted(node.name(), e), e);
-    }
   }
 
   @Override

@@ -3,14 +3,13 @@ package org.ordeal.cluster.systems;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.SystemProvider;
 import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.model.configuration.SystemTraits;
@@ -88,11 +87,14 @@ public final class ReferenceProvider implements SystemProvider {
     Path lib = target.resolve("lib");
     try (Stream<Path> jars = Files.list(lib)) {
       jars.filter(jar -> jar.toString().endsWith(".jar")).sorted().forEach(classPath::add);
+      if (!Files.exists(classPath.getFirst())) {
+        throw new NoSuchFileException(classPath.getFirst().toString());
+      }
     } catch (IOException e) {
-      throw unbuilt(target, e);
-    }
-    if (!Files.exists(classPath.getFirst())) {
-      throw unbuilt(target, null);
+      throw new EnvironmentException(
+          "The reference broker is not built: %s lacks classes/ or lib/. Run './ordeal' once, or 'mvn -DskipTests package'."
+              .formatted(target),
+          e);
     }
     return classPath;
   }
@@ -113,22 +115,14 @@ public final class ReferenceProvider implements SystemProvider {
       if (jars.size() != 1) {
         return classes;
       }
-      FileTime packaged = Files.getLastModifiedTime(jars.getFirst());
+      long packaged = jars.getFirst().toFile().lastModified();
       boolean stale =
           compiled
               .filter(Files::isRegularFile)
-              .anyMatch(file -> modified(file).compareTo(packaged) > 0);
+              .anyMatch(file -> file.toFile().lastModified() > packaged);
       return stale ? classes : jars.getFirst();
     } catch (IOException | UncheckedIOException e) {
       return classes;
-    }
-  }
-
-  private static FileTime modified(Path file) {
-    try {
-      return Files.getLastModifiedTime(file);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
     }
   }
 
@@ -145,14 +139,5 @@ public final class ReferenceProvider implements SystemProvider {
       }
     }
     return here;
-  }
-
-  private static EnvironmentException unbuilt(Path target, @Nullable Throwable cause) {
-    String sentence =
-        "The reference broker is not built: %s lacks classes/ or lib/. Run './ordeal' once, or 'mvn -DskipTests package'."
-            .formatted(target);
-    return cause == null
-        ? new EnvironmentException(sentence)
-        : new EnvironmentException(sentence, cause);
   }
 }

@@ -1,10 +1,15 @@
 package org.ordeal.cluster.wire;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.json.JsonReadFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectReader;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -18,11 +23,24 @@ public final class LenientJson {
   private static final Pattern LITERAL =
       Pattern.compile("-?\\d+(\\.\\d+)?([eE][+-]?\\d+)?|true|false|null");
 
-  private final String text;
+  /** A string, a literal, punctuation, or the empty token at the end. */
+  private static final Pattern TOKEN =
+      Pattern.compile(
+          "\\G\\s*+(\"(?:[^\"\\\\]++|\\\\.)*+\"|[-+.\\dEtruefalsn]++|[\\[\\]{}:,]|\\z)");
+
+  private static final ObjectReader STRING =
+      new ObjectMapper()
+          .readerFor(String.class)
+          .with(JsonReadFeature.ALLOW_UNESCAPED_CONTROL_CHARS)
+          .with(JsonReadFeature.ALLOW_BACKSLASH_ESCAPING_ANY_CHARACTER);
+
+  private final Matcher tokens;
+  private String next = "";
   private int at;
 
   private LenientJson(String text) {
-    this.text = text;
+    tokens = TOKEN.matcher(text);
+    take();
   }
 
   /**
@@ -33,51 +51,45 @@ public final class LenientJson {
   public static Object parse(String text) {
     LenientJson parser = new LenientJson(text);
     Object value = parser.value();
-    parser.blanks();
-    if (parser.at < text.length()) {
+    if (!parser.next.isEmpty()) {
       throw parser.failure();
     }
     return value;
   }
 
   private Object value() {
-    blanks();
-    return switch (peek()) {
-      case '{' -> object();
-      case '[' -> list();
-      case '"' -> {
-        String string = string();
-        yield LITERAL.matcher(string).matches() ? '"' + string + '"' : string;
+    String token = take();
+    return switch (token) {
+      case "{" -> {
+        Map<String, Object> object = new LinkedHashMap<>();
+        entries(
+            "}",
+            () -> {
+              String key = key(value());
+              expect(":");
+              object.put(key, value());
+            });
+        yield object;
       }
-      default -> literal();
+      case "[" -> {
+        List<Object> list = new ArrayList<>();
+        entries("]", () -> list.add(value()));
+        yield list;
+      }
+      case "}", "]", ":", ",", "" -> throw failure();
+      default -> token.startsWith("\"") ? string(token) : token;
     };
   }
 
-  private Map<String, Object> object() {
-    Map<String, Object> object = new LinkedHashMap<>();
-    at++;
-    blanks();
-    while (peek() != '}') {
-      String key = key(value());
-      blanks();
-      expect(':');
-      object.put(key, value());
-      separate('}');
-    }
-    at++;
-    return object;
-  }
-
-  /** Reads what is between two entries, or before the end: clients reject a trailing comma. */
-  private void separate(char end) {
-    blanks();
-    if (peek() != end) {
-      expect(',');
-      blanks();
-      if (peek() == end) {
-        throw failure();
+  /** Reads entries up to their end. A trailing comma is an error, since clients reject it. */
+  private void entries(String end, Runnable entry) {
+    for (boolean first = true; !next.equals(end); first = false) {
+      if (!first) {
+        expect(",");
       }
+      entry.run();
     }
+    take();
   }
 
   private static String key(Object value) {
@@ -89,78 +101,29 @@ public final class LenientJson {
         : String.valueOf(value);
   }
 
-  private List<Object> list() {
-    List<Object> list = new ArrayList<>();
-    at++;
-    blanks();
-    while (peek() != ']') {
-      list.add(value());
-      separate(']');
+  private String string(String token) {
+    try {
+      String string = STRING.readValue(token);
+      return LITERAL.matcher(string).matches() ? '"' + string + '"' : string;
+    } catch (JsonProcessingException badEscape) {
+      throw new IllegalArgumentException("no JSON before character " + at, badEscape);
     }
-    at++;
-    return list;
   }
 
-  private String string() {
-    StringBuilder string = new StringBuilder();
-    at++;
-    while (peek() != '"') {
-      char letter = text.charAt(at++);
-      if (letter != '\\') {
-        string.append(letter);
-        continue;
-      }
-      char escaped = peek();
-      at++;
-      switch (escaped) {
-        case 'n' -> string.append('\n');
-        case 't' -> string.append('\t');
-        case 'r' -> string.append('\r');
-        case 'b' -> string.append('\b');
-        case 'f' -> string.append('\f');
-        case 'u' -> {
-          if (at + 4 > text.length()) {
-            throw failure();
-          }
-          string.append((char) Integer.parseInt(text.substring(at, at + 4), 16));
-          at += 4;
-        }
-        default -> string.append(escaped);
-      }
-    }
-    at++;
-    return string.toString();
-  }
-
-  private String literal() {
-    int begin = at;
-    while (at < text.length() && "+-.0123456789truefalsenullE".indexOf(text.charAt(at)) >= 0) {
-      at++;
-    }
-    if (begin == at) {
+  private void expect(String wanted) {
+    if (!take().equals(wanted)) {
       throw failure();
     }
-    return text.substring(begin, at);
   }
 
-  private void expect(char wanted) {
-    if (peek() != wanted) {
+  private String take() {
+    String token = next;
+    if (!tokens.find()) {
       throw failure();
     }
-    at++;
-  }
-
-  private void blanks() {
-    while (at < text.length() && Character.isWhitespace(text.charAt(at))) {
-      at++;
-    }
-  }
-
-  private char peek() {
-    if (at >= text.length()) {
-      throw failure();
-    }
-    return text.charAt(at);
+    next = tokens.group(1);
+    at = tokens.start(1);
+    return token;
   }
 
   private IllegalArgumentException failure() {

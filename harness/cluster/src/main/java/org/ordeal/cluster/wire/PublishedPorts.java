@@ -1,13 +1,11 @@
 package org.ordeal.cluster.wire;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.net.InetSocketAddress;
 import java.net.ServerSocket;
-import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -36,10 +34,9 @@ public final class PublishedPorts implements AutoCloseable {
 
   private static final int FIRST = 8139;
   private static final int LAST = 8160;
-  private static final Duration DIAL_BOUND = Duration.ofSeconds(3);
   private static final int MOST_LOOKS = 600;
 
-  private final List<ServerSocket> servers = new ArrayList<>();
+  private final List<TcpRelay> servers = new ArrayList<>();
   private final Map<String, String> published = new HashMap<>();
   private final List<String> outside;
 
@@ -91,43 +88,15 @@ public final class PublishedPorts implements AutoCloseable {
     }
     try {
       ServerSocket server = new ServerSocket(FIRST + servers.size());
-      servers.add(server);
-      Thread.ofVirtual()
-          .name("published-port")
-          .start(() -> accept(server, HostPort.parse(address)));
+      servers.add(new TcpRelay(server, List.of(HostPort.parse(address)), InputStream::transferTo));
       return outside.get(servers.size() - 1);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  private static void accept(ServerSocket server, InetSocketAddress target) {
-    while (!server.isClosed()) {
-      try {
-        Socket client = server.accept();
-        Thread.startVirtualThread(() -> connect(client, target));
-      } catch (IOException closed) {
-        // Either the port was closed, or a client gave up before it was served.
-      }
-    }
-  }
-
-  private static void connect(Socket client, InetSocketAddress target) {
-    try (client;
-        Socket upstream = WireConnection.dial(target, DIAL_BOUND)) {
-      client.setTcpNoDelay(true);
-      upstream.setSoTimeout(0);
-      Thread.startVirtualThread(() -> RouteGateway.pass(client, upstream));
-      RouteGateway.pass(upstream, client);
-    } catch (IOException down) {
-      // The client sees its connection end, as it would without us.
-    }
-  }
-
   @Override
   public synchronized void close() throws IOException {
-    for (ServerSocket server : servers) {
-      server.close();
-    }
+    servers.forEach(TcpRelay::close);
   }
 }

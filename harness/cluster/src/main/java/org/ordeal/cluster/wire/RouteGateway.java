@@ -1,21 +1,18 @@
 package org.ordeal.cluster.wire;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
-import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -27,16 +24,13 @@ import java.util.regex.Pattern;
  */
 public final class RouteGateway implements AutoCloseable {
 
-  private static final Duration DIAL_BOUND = Duration.ofSeconds(1);
   private static final Pattern ADDRESS =
       Pattern.compile("\"([A-Za-z][A-Za-z0-9-]*):([1-9]\\d{0,4})\"");
 
   private final ServerSocket server;
-  private final List<InetSocketAddress> nameServers;
+  private final TcpRelay relay;
   private final Map<String, String> hosts;
   private final UnaryOperator<String> publish;
-  private final AtomicInteger next = new AtomicInteger();
-  private final Set<Socket> open = ConcurrentHashMap.newKeySet();
 
   private RouteGateway(
       ServerSocket server,
@@ -45,8 +39,8 @@ public final class RouteGateway implements AutoCloseable {
       UnaryOperator<String> publish) {
     this.publish = publish;
     this.server = server;
-    this.nameServers = List.copyOf(nameServers);
     this.hosts = Map.copyOf(hosts);
+    this.relay = new TcpRelay(server, nameServers, this::copyAnswers);
   }
 
   /**
@@ -76,9 +70,7 @@ public final class RouteGateway implements AutoCloseable {
               Integer.parseInt(address.substring(colon + 1))));
     }
     ServerSocket server = new ServerSocket(0, 0, InetAddress.ofLiteral("127.0.0.1"));
-    RouteGateway gateway = new RouteGateway(server, addresses, hosts, publish);
-    Thread.ofVirtual().name("gateway").start(gateway::accept);
-    return gateway;
+    return new RouteGateway(server, addresses, hosts, publish);
   }
 
   /** Returns the address for clients, as {@code NAMESRV_ADDR} wants it. */
@@ -92,58 +84,9 @@ public final class RouteGateway implements AutoCloseable {
     return host == null ? node + ":" + port : publish.apply(host + ":" + port);
   }
 
-  private void accept() {
-    while (!server.isClosed()) {
-      try {
-        Socket client = server.accept();
-        open.add(client);
-        Thread.ofVirtual().name("gateway-client").start(() -> serve(client));
-      } catch (IOException closed) {
-        // Either the gateway was closed, or a client gave up before it was served.
-      }
-    }
-  }
-
-  /** Serves a client over its own connection to a NameServer; NameServers are used in turn. */
-  private void serve(Socket client) {
-    try (client;
-        Socket upstream = dial()) {
-      open.add(upstream);
-      client.setTcpNoDelay(true);
-      upstream.setSoTimeout(0);
-      Thread.ofVirtual().name("gateway-requests").start(() -> pass(client, upstream));
-      while (true) {
-        client
-            .getOutputStream()
-            .write(WireFormat.withBody(upstream.getInputStream(), this::withAddresses));
-      }
-    } catch (IOException over) {
-      // One of the two hung up: the client dials again when it needs a route.
-    } finally {
-      open.removeIf(Socket::isClosed);
-    }
-  }
-
-  private Socket dial() throws IOException {
-    IOException last = new IOException("There is no NameServer.");
-    for (int i = 0; i < nameServers.size(); i++) {
-      try {
-        return WireConnection.dial(
-            nameServers.get(Math.floorMod(next.getAndIncrement(), nameServers.size())), DIAL_BOUND);
-      } catch (IOException e) {
-        last = e;
-      }
-    }
-    throw last;
-  }
-
-  /** Copies bytes until one of the sockets ends, then closes both. */
-  static void pass(Socket from, Socket to) {
-    try (from;
-        to) {
-      from.getInputStream().transferTo(to.getOutputStream());
-    } catch (IOException over) {
-      // Closing both ends the other direction too.
+  private void copyAnswers(InputStream from, OutputStream to) throws IOException {
+    while (true) {
+      to.write(WireFormat.withBody(from, this::withAddresses));
     }
   }
 
@@ -162,13 +105,6 @@ public final class RouteGateway implements AutoCloseable {
 
   @Override
   public void close() {
-    try {
-      server.close();
-      for (Socket socket : open) {
-        socket.close();
-      }
-    } catch (IOException e) {
-      // Nobody can reach it any more.
-    }
+    relay.close();
   }
 }

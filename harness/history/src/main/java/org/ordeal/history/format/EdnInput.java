@@ -22,7 +22,7 @@ final class EdnInput extends PushbackReader {
   /** Maximum length of a number or a name. Parsing a number takes quadratic time. */
   private static final int MAX_TOKEN_LENGTH = 10_000;
 
-  private final InputStream in;
+  private final InputStream utf8;
   private final String name;
   private final int maxGap;
   private final CharsetDecoder decoder = StandardCharsets.UTF_8.newDecoder();
@@ -40,7 +40,7 @@ final class EdnInput extends PushbackReader {
 
   EdnInput(InputStream utf8, String name, long firstLine, int maxGap) {
     super(Reader.nullReader());
-    this.in = utf8;
+    this.utf8 = utf8;
     this.name = name;
     this.maxGap = maxGap;
     this.line = firstLine;
@@ -94,7 +94,7 @@ final class EdnInput extends PushbackReader {
     characters.clear();
     for (int count = 0; count >= 0 && characters.position() == 0; ) {
       bytes.compact();
-      count = in.read(bytes.array(), bytes.position(), bytes.remaining());
+      count = utf8.read(bytes.array(), bytes.position(), bytes.remaining());
       bytes.position(bytes.position() + Math.max(0, count)).flip();
       if (decoder.decode(bytes, characters, false).isError() && characters.position() == 0) {
         throw error("not UTF-8");
