@@ -91,14 +91,20 @@ public final class Selection {
           case FOLLOWER, NEW_LEADER, OTHERS, ANOTHER -> 2;
           default -> 1;
         };
-    for (Map.Entry<String, List<PlannedNode>> group : groups(members).entrySet()) {
-      if (group.getValue().size() < least) {
-        return Optional.of(
-            "The target %s needs groups of at least %d brokers; %s has %d."
-                .formatted(target, least, group.getKey(), group.getValue().size()));
-      }
-    }
-    return Optional.empty();
+    return smallGroup(members, least, "The target " + target);
+  }
+
+  /**
+   * Returns a refusal if a group has too few brokers.
+   *
+   * @param subject the beginning of its message: the fault or target that needs more
+   */
+  public static Optional<String> smallGroup(List<PlannedNode> members, int min, String subject) {
+    String message = "%s needs groups of at least %d brokers; %s has %d.";
+    return groups(members).entrySet().stream()
+        .filter(group -> group.getValue().size() < min)
+        .map(group -> message.formatted(subject, min, group.getKey(), group.getValue().size()))
+        .findFirst();
   }
 
   /** Sentence for a target that a fault does not know. */

@@ -1,5 +1,6 @@
 package org.ordeal.faults;
 
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import org.ordeal.history.FaultRecord.Evidence;
@@ -41,12 +42,33 @@ public abstract class WitnessedInjection implements Injection {
    *
    * @throws FaultException as {@link #heal} does
    */
-  protected abstract void mend() throws FaultException, InterruptedException;
+  protected abstract void mend() throws FaultException, IOException, InterruptedException;
+
+  /** Makes the fault active, for {@link #inject}; if that fails, it undoes what it has done. */
+  protected void activate() throws FaultException, IOException, InterruptedException {}
+
+  /**
+   * Makes the fault active, and returns this injection.
+   *
+   * @throws FaultException if that fails, also for an I/O error of a fault disk or a proxy
+   */
+  public final Injection inject() throws FaultException, InterruptedException {
+    try {
+      activate();
+      return this;
+    } catch (IOException e) {
+      throw new FaultException("The fault could not be injected: " + e.getMessage(), e);
+    }
+  }
 
   @Override
   public final void heal() throws FaultException, InterruptedException {
     if (!healed) {
-      mend();
+      try {
+        mend();
+      } catch (IOException e) {
+        throw new FaultException("The fault could not be healed: " + e.getMessage(), e);
+      }
       healed = true;
     }
   }

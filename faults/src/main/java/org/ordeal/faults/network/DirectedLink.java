@@ -32,6 +32,13 @@ record DirectedLink(String from, String to) {
     return ways;
   }
 
+  /** Returns the way from every sender to every receiver. */
+  static Set<DirectedLink> oneWay(Collection<String> senders, Collection<String> receivers) {
+    Set<DirectedLink> ways = new LinkedHashSet<>();
+    senders.forEach(from -> receivers.forEach(to -> ways.add(new DirectedLink(from, to))));
+    return ways;
+  }
+
   /** Says what cutting these ways did: "separated n0 from n1, n2" or "dropped all that ...". */
   static String words(Set<DirectedLink> ways) {
     boolean mutual =

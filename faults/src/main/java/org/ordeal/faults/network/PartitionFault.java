@@ -103,14 +103,7 @@ public final class PartitionFault extends DescribedFault {
       return Selection.refusal(members, target);
     }
     int least = target == FaultTarget.BRIDGE || target == FaultTarget.MAJORITIES_RING ? 3 : 2;
-    for (Map.Entry<String, List<PlannedNode>> group : Selection.groups(members).entrySet()) {
-      if (group.getValue().size() < least) {
-        return Optional.of(
-            "A partition of the shape %s needs groups of at least %d brokers; %s has %d."
-                .formatted(target, least, group.getKey(), group.getValue().size()));
-      }
-    }
-    return Optional.empty();
+    return Selection.smallGroup(members, least, "A partition of the shape " + target);
   }
 
   @Override
@@ -190,43 +183,32 @@ public final class PartitionFault extends DescribedFault {
 
   /** Returns the links that are cut, given the nodes that {@link #choose} gave. */
   static Set<DirectedLink> ways(List<PlannedNode> members, FaultTarget target, List<String> nodes) {
-    List<String> brokers =
-        Selection.of(members, NodeKind.BROKER).stream().map(PlannedNode::name).toList();
-    Set<DirectedLink> ways = new LinkedHashSet<>();
-    switch (target) {
-      case NAMESERVERS, PROXY -> ways.addAll(DirectedLink.between(nodes, brokers));
+    List<String> brokers = names(Selection.of(members, NodeKind.BROKER));
+    return switch (target) {
+      case NAMESERVERS, PROXY -> DirectedLink.between(nodes, brokers);
       case CLIENTS -> {
-        ways.addAll(DirectedLink.between(nodes, brokers));
-        ways.addAll(
-            DirectedLink.between(
-                nodes,
-                Selection.of(members, NodeKind.PROXY).stream().map(PlannedNode::name).toList()));
+        Set<DirectedLink> ways = DirectedLink.between(nodes, brokers);
+        ways.addAll(DirectedLink.between(nodes, names(Selection.of(members, NodeKind.PROXY))));
+        yield ways;
       }
-      case TO_CONTROLLERS, FROM_CONTROLLERS -> {
-        for (PlannedNode controller : Selection.controllers(members)) {
-          for (String broker : nodes) {
-            ways.add(
-                target == FaultTarget.TO_CONTROLLERS
-                    ? new DirectedLink(broker, controller.name())
-                    : new DirectedLink(controller.name(), broker));
-          }
-        }
-      }
-      case SITES, LEADER_SITE ->
-          ways.addAll(
-              DirectedLink.between(
-                  nodes, without(members.stream().map(PlannedNode::name).toList(), nodes)));
+      case TO_CONTROLLERS -> DirectedLink.oneWay(nodes, names(Selection.controllers(members)));
+      case FROM_CONTROLLERS -> DirectedLink.oneWay(names(Selection.controllers(members)), nodes);
+      case SITES, LEADER_SITE -> DirectedLink.between(nodes, without(names(members), nodes));
       default -> {
+        Set<DirectedLink> ways = new LinkedHashSet<>();
         for (List<PlannedNode> group : Selection.groups(members).values()) {
-          List<String> names = group.stream().map(PlannedNode::name).toList();
-          List<String> named = nodes.stream().filter(names::contains).toList();
+          List<String> named = nodes.stream().filter(names(group)::contains).toList();
           if (!named.isEmpty()) {
-            ways.addAll(within(names, target, named));
+            ways.addAll(within(names(group), target, named));
           }
         }
+        yield ways;
       }
-    }
-    return ways;
+    };
+  }
+
+  private static List<String> names(List<PlannedNode> nodes) {
+    return nodes.stream().map(PlannedNode::name).toList();
   }
 
   private static Set<DirectedLink> within(
@@ -250,19 +232,10 @@ public final class PartitionFault extends DescribedFault {
           for (int next = 0; next < majority; next++) {
             heard.add(named.get((first + next) % size));
           }
-          String hearer = heard.get(majority / 2);
-          for (String deaf : without(named, heard)) {
-            ways.add(new DirectedLink(deaf, hearer));
-          }
+          ways.addAll(DirectedLink.oneWay(without(named, heard), List.of(heard.get(majority / 2))));
         }
       }
-      case ONE_WAY -> {
-        for (String speaker : named) {
-          for (String other : without(group, named)) {
-            ways.add(new DirectedLink(speaker, other));
-          }
-        }
-      }
+      case ONE_WAY -> ways.addAll(DirectedLink.oneWay(named, without(group, named)));
       default -> throw new IllegalArgumentException("No shape is called '" + target + "'.");
     }
     return ways;

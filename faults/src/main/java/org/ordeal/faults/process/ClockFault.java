@@ -64,9 +64,7 @@ public final class ClockFault extends ProcessFault {
   @Override
   public Injection inject(FaultEnvironment environment, Order order)
       throws FaultException, InterruptedException {
-    Shifting shifting = new Shifting(environment, resolve(environment, order));
-    shifting.apply();
-    return shifting;
+    return new Shifting(environment, resolve(environment, order)).inject();
   }
 
   /** Beside what every attribute refuses, a clock that would stay right. */
@@ -93,7 +91,8 @@ public final class ClockFault extends ProcessFault {
               () -> new FaultException("%s has no clock of its own.".formatted(node.name())));
     }
 
-    void apply() throws FaultException {
+    @Override
+    protected void activate() throws FaultException {
       long offset = Attribute.longValue(attributes(), OFFSET);
       long drift = Attribute.longValue(attributes(), DRIFT);
       environment.holds().holdAlone(nodes(), SHIFTED, order.id());

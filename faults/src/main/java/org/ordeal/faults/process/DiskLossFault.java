@@ -37,30 +37,24 @@ public final class DiskLossFault extends ProcessFault {
   @Override
   public Injection inject(FaultEnvironment environment, Order order)
       throws FaultException, InterruptedException {
-    return new Emptying(environment, resolve(environment, order)).inject();
-  }
+    return new KillFault.Killing(environment, resolve(environment, order)) {
 
-  private static final class Emptying extends KillFault.Killing {
-
-    Emptying(FaultEnvironment environment, Order order) {
-      super(environment, order);
-    }
-
-    /** Returns whether every node had something to lose. */
-    @Override
-    protected boolean crash() throws FaultException, DiskException, InterruptedException {
-      boolean showed = super.crash();
-      Optional<DiskControl> disks = environment.disks();
-      for (TargetNode node : hit) {
-        long files = node.emptyStore();
-        if (disks.isPresent()) {
-          // A later power loss would bring the files back that a fault disk has not synced away.
-          disks.get().sync(node.name());
+      /** Returns whether every node had something to lose. */
+      @Override
+      protected boolean crash() throws FaultException, DiskException, InterruptedException {
+        boolean showed = super.crash();
+        Optional<DiskControl> disks = environment.disks();
+        for (TargetNode node : hit) {
+          long files = node.emptyStore();
+          if (disks.isPresent()) {
+            // A later power loss would bring the files back that a fault disk has not synced away.
+            disks.get().sync(node.name());
+          }
+          log.add(node.name(), "its store is empty: %d files were deleted".formatted(files));
+          showed &= files > 0;
         }
-        log.add(node.name(), "its store is empty: %d files were deleted".formatted(files));
-        showed &= files > 0;
+        return showed;
       }
-      return showed;
-    }
+    }.inject();
   }
 }

@@ -42,24 +42,14 @@ public final class MembershipFault extends GroupFault {
 
   @Override
   public Optional<String> refusal(List<PlannedNode> members, FaultTarget target) {
-    Optional<String> refusal = super.refusal(members, target);
-    return refusal.isPresent()
-        ? refusal
-        : Selection.groups(members).entrySet().stream()
-            .filter(group -> group.getValue().size() < 3)
-            .map(
-                group ->
-                    "A group that loses a member must go on: it needs at least 3 brokers; %s has %d."
-                        .formatted(group.getKey(), group.getValue().size()))
-            .findFirst();
+    return super.refusal(members, target)
+        .or(() -> Selection.smallGroup(members, 3, "The removal of a member"));
   }
 
   @Override
   public Injection inject(FaultEnvironment environment, Order order)
       throws FaultException, InterruptedException {
-    Removal removal = new Removal(environment, resolve(environment, order));
-    removal.apply();
-    return removal;
+    return new Removal(environment, resolve(environment, order)).inject();
   }
 
   private final class Removal extends WitnessedInjection {
@@ -72,7 +62,8 @@ public final class MembershipFault extends GroupFault {
       this.member = hit.getFirst().member();
     }
 
-    void apply() throws FaultException, InterruptedException {
+    @Override
+    protected void activate() throws FaultException, InterruptedException {
       if (!commands(environment).changesMembers()) {
         throw new FaultException("The members of a group of this system cannot be changed.");
       }

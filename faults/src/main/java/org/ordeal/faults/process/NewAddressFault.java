@@ -43,24 +43,18 @@ public final class NewAddressFault extends ProcessFault {
   @Override
   public Injection inject(FaultEnvironment environment, Order order)
       throws FaultException, InterruptedException {
-    return new Moving(environment, resolve(environment, order)).inject();
-  }
+    return new KillFault.Killing(environment, resolve(environment, order)) {
 
-  private static final class Moving extends KillFault.Killing {
-
-    Moving(FaultEnvironment environment, Order order) {
-      super(environment, order);
-    }
-
-    @Override
-    protected boolean crash() throws FaultException, DiskException, InterruptedException {
-      boolean showed = super.crash();
-      for (TargetNode node : hit) {
-        List<String> changes = environment.changeAddress(node.name());
-        changes.forEach(change -> log.add(node.name(), change));
-        showed &= !changes.isEmpty();
+      @Override
+      protected boolean crash() throws FaultException, DiskException, InterruptedException {
+        boolean showed = super.crash();
+        for (TargetNode node : hit) {
+          List<String> changes = environment.changeAddress(node.name());
+          changes.forEach(change -> log.add(node.name(), change));
+          showed &= !changes.isEmpty();
+        }
+        return showed;
       }
-      return showed;
-    }
+    }.inject();
   }
 }

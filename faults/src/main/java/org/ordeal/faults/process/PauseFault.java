@@ -31,9 +31,7 @@ public final class PauseFault extends ProcessFault {
   @Override
   public Injection inject(FaultEnvironment environment, Order order)
       throws FaultException, InterruptedException {
-    Pausing pausing = new Pausing(environment, resolve(environment, order));
-    pausing.apply();
-    return pausing;
+    return new Pausing(environment, resolve(environment, order)).inject();
   }
 
   private static final class Pausing extends WitnessedInjection {
@@ -42,7 +40,8 @@ public final class PauseFault extends ProcessFault {
       super(environment, order);
     }
 
-    void apply() throws FaultException, InterruptedException {
+    @Override
+    protected void activate() throws FaultException, InterruptedException {
       boolean anyRan = false;
       for (TargetNode node : hit) {
         log.add(node.name(), "before: " + node.stateEvidence());

@@ -58,8 +58,7 @@ public final class RestartFault extends ProcessFault {
       throws FaultException, InterruptedException {
     Restarting restarting = new Restarting(environment, resolve(environment, order));
     restarting.stop = stop;
-    restarting.apply(false);
-    return restarting;
+    return restarting.apply(false);
   }
 
   /** Waves of nodes that are restarted one wave after the other. */
@@ -70,7 +69,7 @@ public final class RestartFault extends ProcessFault {
       super(environment, order);
     }
 
-    final void apply(boolean inTurn) throws FaultException, InterruptedException {
+    final Injection apply(boolean inTurn) throws FaultException, InterruptedException {
       List<List<TargetNode>> waves = inTurn ? hit.stream().map(List::of).toList() : List.of(hit);
       began();
       boolean all = true;
@@ -78,6 +77,7 @@ public final class RestartFault extends ProcessFault {
         all &= restart(wave);
       }
       took(all && !waves.isEmpty());
+      return this;
     }
 
     /** Restarts nodes at the same time; returns whether each is another process now. */

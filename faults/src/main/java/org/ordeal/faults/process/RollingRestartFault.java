@@ -39,9 +39,6 @@ public final class RollingRestartFault extends ProcessFault {
   @Override
   public Injection inject(FaultEnvironment environment, Order order)
       throws FaultException, InterruptedException {
-    RestartFault.Restarting restarting =
-        new RestartFault.Restarting(environment, resolve(environment, order));
-    restarting.apply(true);
-    return restarting;
+    return new RestartFault.Restarting(environment, resolve(environment, order)).apply(true);
   }
 }

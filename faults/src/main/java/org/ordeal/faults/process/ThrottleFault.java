@@ -34,9 +34,7 @@ public final class ThrottleFault extends ProcessFault {
   @Override
   public Injection inject(FaultEnvironment environment, Order order)
       throws FaultException, InterruptedException {
-    Throttling throttling = new Throttling(environment, resolve(environment, order));
-    throttling.apply();
-    return throttling;
+    return new Throttling(environment, resolve(environment, order)).inject();
   }
 
   private static final class Throttling extends WitnessedInjection {
@@ -47,7 +45,8 @@ public final class ThrottleFault extends ProcessFault {
       super(environment, order);
     }
 
-    void apply() throws FaultException, InterruptedException {
+    @Override
+    protected void activate() throws FaultException, InterruptedException {
       double share = ((Number) attributes().getOrDefault(SHARE, 1)).doubleValue();
       environment.holds().holdAlone(nodes(), THROTTLED, order.id());
       began();

@@ -50,9 +50,7 @@ public final class TransferFault extends GroupFault {
   @Override
   public Injection inject(FaultEnvironment environment, Order order)
       throws FaultException, InterruptedException {
-    Handover handover = new Handover(environment, resolve(environment, order));
-    handover.apply();
-    return handover;
+    return new Handover(environment, resolve(environment, order)).inject();
   }
 
   private static final class Handover extends WitnessedInjection {
@@ -63,7 +61,8 @@ public final class TransferFault extends GroupFault {
       super(environment, order);
     }
 
-    void apply() throws FaultException, InterruptedException {
+    @Override
+    protected void activate() throws FaultException, InterruptedException {
       PlannedNode successor = hit.getFirst().member();
       PlannedNode leader = leaderOf(environment, successor);
       log.add(successor.group(), "is led by " + leader.name());

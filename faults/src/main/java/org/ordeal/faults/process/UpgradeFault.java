@@ -78,9 +78,7 @@ public final class UpgradeFault extends ProcessFault {
   @Override
   public Injection inject(FaultEnvironment environment, Order order)
       throws FaultException, InterruptedException {
-    Upgrading upgrading = new Upgrading(environment, resolve(environment, order));
-    upgrading.upgrade();
-    return upgrading;
+    return new Upgrading(environment, resolve(environment, order)).inject();
   }
 
   private static final class Upgrading extends RestartFault.Restarting {
@@ -95,7 +93,8 @@ public final class UpgradeFault extends ProcessFault {
       super(environment, order);
     }
 
-    void upgrade() throws FaultException, InterruptedException {
+    @Override
+    protected void activate() throws FaultException, InterruptedException {
       try {
         apply(true);
         completeNanos = environment.nanos();

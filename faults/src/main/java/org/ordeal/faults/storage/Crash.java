@@ -33,15 +33,12 @@ public abstract class Crash extends WitnessedInjection {
   protected abstract boolean crash() throws FaultException, DiskException, InterruptedException;
 
   /** Injects the fault; if that fails, the nodes are started again. */
-  public final Crash inject() throws FaultException, InterruptedException {
+  @Override
+  protected final void activate() throws FaultException, DiskException, InterruptedException {
     try {
       took(CrashTrigger.isNamed(attributes()) ? crashAtOperation() : crashNow());
       completeNanos = environment.nanos();
-      return this;
-    } catch (DiskException e) {
-      startAgain();
-      throw new FaultException("A fault disk refused: " + e.getMessage(), e);
-    } catch (FaultException | InterruptedException e) {
+    } catch (DiskException | FaultException | InterruptedException e) {
       startAgain();
       throw e;
     }

@@ -1,5 +1,6 @@
 package org.ordeal.faults.storage;
 
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -61,9 +62,7 @@ abstract class DamageFault extends DiskFault {
   @Override
   public Injection inject(FaultEnvironment environment, Order order)
       throws FaultException, InterruptedException {
-    Damaged injection = new Damaged(environment, resolve(environment, order));
-    injection.apply();
-    return injection;
+    return new Damaged(environment, resolve(environment, order)).inject();
   }
 
   static String word(Map<String, Object> attributes, String name) {
@@ -83,24 +82,21 @@ abstract class DamageFault extends DiskFault {
       this.outage = new Outage(environment, order.id(), hit, log);
     }
 
-    void apply() throws FaultException, InterruptedException {
-      try {
-        for (TargetNode node : hit) {
-          String preparation = prepare(disks, node.name(), attributes());
-          if (preparation != null) {
-            prepared.put(node.name(), preparation);
-            log.add(node.name(), "its files are remembered as they are now: " + preparation);
-          }
+    @Override
+    protected void activate() throws FaultException, IOException, InterruptedException {
+      for (TargetNode node : hit) {
+        String preparation = prepare(disks, node.name(), attributes());
+        if (preparation != null) {
+          prepared.put(node.name(), preparation);
+          log.add(node.name(), "its files are remembered as they are now: " + preparation);
         }
-      } catch (DiskException e) {
-        throw refused(e);
       }
       if (prepared.isEmpty()) {
         damage();
       }
     }
 
-    private void damage() throws FaultException, InterruptedException {
+    private void damage() throws FaultException, IOException, InterruptedException {
       try {
         boolean all = outage.kill();
         for (TargetNode node : hit) {
@@ -122,10 +118,7 @@ abstract class DamageFault extends DiskFault {
         }
         damaged = true;
         took(all);
-      } catch (DiskException e) {
-        outage.start();
-        throw refused(e);
-      } catch (FaultException | InterruptedException e) {
+      } catch (DiskException | FaultException | InterruptedException e) {
         outage.start();
         throw e;
       }
@@ -136,30 +129,20 @@ abstract class DamageFault extends DiskFault {
       return Map.copyOf(places);
     }
 
-    private FaultException refused(DiskException e) {
-      return new FaultException("Files could not be damaged: " + e.getMessage(), e);
-    }
-
     private String sentence(List<CorruptionReport.Damage> damages) {
       if (damages.isEmpty()) {
         return "nothing was damaged: no durable file with data matches "
             + attributes().get(PATH.name());
       }
-      StringBuilder text =
-          new StringBuilder("%d places of its files were damaged: ".formatted(damages.size()));
-      damages.stream()
+      String head = "%d places of its files were damaged: ".formatted(damages.size());
+      return damages.stream()
           .limit(NAMED)
-          .forEach(
-              damage ->
-                  text.append(
-                      "%s at %d: %s; "
-                          .formatted(damage.path(), damage.offset(), damage.description())));
-      text.setLength(text.length() - 2);
-      return text.append(damages.size() > NAMED ? " and more" : "").toString();
+          .map(one -> "%s at %d: %s".formatted(one.path(), one.offset(), one.description()))
+          .collect(Collectors.joining("; ", head, damages.size() > NAMED ? " and more" : ""));
     }
 
     @Override
-    protected void mend() throws FaultException, InterruptedException {
+    protected void mend() throws FaultException, IOException, InterruptedException {
       if (!damaged) {
         damage();
       }

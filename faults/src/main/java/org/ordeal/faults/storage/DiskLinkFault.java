@@ -19,7 +19,6 @@ import org.ordeal.faults.Injection;
 import org.ordeal.faults.Order;
 import org.ordeal.faults.WitnessedInjection;
 import org.ordeal.faults.disk.DiskControl;
-import org.ordeal.faults.disk.DiskException;
 import org.ordeal.faults.disk.LinkStatistics;
 import org.ordeal.history.FaultTraits;
 import org.ordeal.history.FaultTraits.Trait;
@@ -63,9 +62,7 @@ public final class DiskLinkFault extends DiskFault {
   @Override
   public Injection inject(FaultEnvironment environment, Order order)
       throws FaultException, InterruptedException {
-    Poisoned injection = new Poisoned(environment, resolve(environment, order));
-    injection.apply();
-    return injection;
+    return new Poisoned(environment, resolve(environment, order)).inject();
   }
 
   private static final class Poisoned extends WitnessedInjection {
@@ -93,11 +90,11 @@ public final class DiskLinkFault extends DiskFault {
               toxic.breaks() ? Replacement.After.of(attributes()) : Replacement.After.NOTHING,
               new Outage(environment, order.id(), hit, log),
               disks,
-              nodes(),
-              order.seed());
+              order);
     }
 
-    void apply() throws FaultException {
+    @Override
+    protected void activate() throws FaultException, IOException {
       for (String node : nodes()) {
         usual.put(node, look(node));
       }
@@ -109,17 +106,14 @@ public final class DiskLinkFault extends DiskFault {
           then.put(node, look(node));
           log.add(node, "the link to its storage has the toxic " + toxic.type());
         }
-      } catch (IOException e) {
-        remove();
-        throw new FaultException("The toxic could not be added: " + e.getMessage(), e);
-      } catch (FaultException e) {
+      } catch (IOException | FaultException e) {
         remove();
         throw e;
       }
     }
 
     @Override
-    protected void mend() throws FaultException, InterruptedException {
+    protected void mend() throws FaultException, IOException, InterruptedException {
       if (!looked) {
         for (String node : nodes()) {
           LinkStatistics first = then.getOrDefault(node, NOTHING);
@@ -134,7 +128,9 @@ public final class DiskLinkFault extends DiskFault {
       if (toxic.breaks()) {
         // Nothing may wait for the storage any more when a node is killed: a thread that waits for
         // a map to be written does not die before that is done, or has failed.
-        cutOff();
+        for (String node : nodes()) {
+          proxy(node).disable();
+        }
         wentDown &= replacement.goDown();
       }
       remove();
@@ -152,17 +148,6 @@ public final class DiskLinkFault extends DiskFault {
               now.broken() - then.broken(),
               now.waiting(),
               now.longestWaitNanos() / 1e6);
-    }
-
-    private void cutOff() throws FaultException {
-      for (String node : nodes()) {
-        try {
-          proxy(node).disable();
-        } catch (IOException e) {
-          throw new FaultException(
-              "The disk link of %s could not be cut: %s.".formatted(node, e.getMessage()), e);
-        }
-      }
     }
 
     private void remove() throws FaultException {
@@ -188,10 +173,10 @@ public final class DiskLinkFault extends DiskFault {
     }
 
     /** Until the storage answers again, or nothing asks it. */
-    private void awaitAnswers() throws FaultException, InterruptedException {
+    private void awaitAnswers() throws FaultException, IOException, InterruptedException {
       long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(HEALED_SECONDS);
       for (String node : nodes()) {
-        if (poisonedStill(node)) {
+        if (!proxy(node).toxics().getAll().isEmpty()) {
           log.add(node, "the toxic is removed; the link is still under another fault");
           continue;
         }
@@ -214,17 +199,6 @@ public final class DiskLinkFault extends DiskFault {
       }
     }
 
-    private boolean poisonedStill(String node) throws FaultException {
-      try {
-        return !proxy(node).toxics().getAll().isEmpty();
-      } catch (IOException e) {
-        throw new FaultException(
-            "The toxics on the disk link of %s could not be listed: %s."
-                .formatted(node, e.getMessage()),
-            e);
-      }
-    }
-
     private Proxy proxy(String node) throws FaultException {
       return environment.diskLink(node).orElseThrow(() -> unlinked(node));
     }
@@ -234,16 +208,12 @@ public final class DiskLinkFault extends DiskFault {
           "The disk of %s was not mounted with a link to its storage.".formatted(node));
     }
 
-    private LinkStatistics look(String node) throws FaultException {
-      try {
-        LinkStatistics link = disks.statistics(node).link();
-        if (link == null) {
-          throw unlinked(node);
-        }
-        return link;
-      } catch (DiskException e) {
-        throw new FaultException("The disk of " + node + " does not answer: " + e.getMessage(), e);
+    private LinkStatistics look(String node) throws FaultException, IOException {
+      LinkStatistics link = disks.statistics(node).link();
+      if (link == null) {
+        throw unlinked(node);
       }
+      return link;
     }
   }
 }

@@ -1,5 +1,6 @@
 package org.ordeal.faults.storage;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -11,7 +12,6 @@ import org.ordeal.faults.Order;
 import org.ordeal.faults.Selection;
 import org.ordeal.faults.TargetOption;
 import org.ordeal.faults.WitnessedInjection;
-import org.ordeal.faults.disk.DiskException;
 import org.ordeal.faults.disk.DiskToxic;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.FaultTraits;
@@ -48,9 +48,7 @@ public final class DiskNearlyFullFault extends DiskFault {
   @Override
   public Injection inject(FaultEnvironment environment, Order order)
       throws FaultException, InterruptedException {
-    Filling filling = new Filling(environment, resolve(environment, order));
-    filling.apply();
-    return filling;
+    return new Filling(environment, resolve(environment, order)).inject();
   }
 
   private static final class Filling extends WitnessedInjection {
@@ -62,16 +60,13 @@ public final class DiskNearlyFullFault extends DiskFault {
       super(environment, order);
     }
 
-    void apply() throws FaultException, InterruptedException {
+    @Override
+    protected void activate() throws FaultException, IOException, InterruptedException {
       Optional<String> before = environment.refusesWrites(node);
       if (before.isPresent()) {
         throw new FaultException("%s refuses writes already: %s".formatted(node, before.get()));
       }
-      try {
-        disks(environment).addToxic(node, toxic);
-      } catch (DiskException e) {
-        throw new FaultException("The disk fault could not be injected: " + e.getMessage(), e);
-      }
+      disks(environment).addToxic(node, toxic);
       began();
       Optional<String> refusal = await(true);
       refusingNanos = environment.nanos();
@@ -102,12 +97,8 @@ public final class DiskNearlyFullFault extends DiskFault {
 
     /** A leader that goes on refusing has failed to recover, which the run finds out by itself. */
     @Override
-    protected void mend() throws FaultException, InterruptedException {
-      try {
-        disks(environment).removeToxic(node, toxic.name());
-      } catch (DiskException e) {
-        throw new FaultException("The disk fault could not be healed: " + e.getMessage(), e);
-      }
+    protected void mend() throws FaultException, IOException, InterruptedException {
+      disks(environment).removeToxic(node, toxic.name());
       if (took()) {
         log.add(node, await(false).isEmpty() ? "accepts writes again" : "still refuses writes");
       }

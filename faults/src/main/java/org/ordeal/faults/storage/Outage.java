@@ -81,8 +81,21 @@ public final class Outage {
               ? Fact.DROPPED_NOTHING
               : Fact.DROPPED_UNSYNCED);
     }
-    HostRefusals.note(environment, disks, hit.stream().map(TargetNode::name).toList(), log);
+    noteHostRefusals(disks);
     return report.disks().size();
+  }
+
+  /**
+   * Notes the last write under each node's disk that the machine's own disk refused, such as for
+   * lack of room. It looks like a failure of the broker, and is none.
+   */
+  void noteHostRefusals(DiskControl disks) throws DiskException {
+    for (TargetNode node : hit) {
+      String refusal = disks.statistics(node.name()).hostRefusal();
+      if (refusal != null) {
+        log.add(node.name(), refusal, Fact.HOST_REFUSED);
+      }
+    }
   }
 
   /** Lets go of the nodes and starts those that nobody else holds down; waits for nothing. */

@@ -1,12 +1,12 @@
 package org.ordeal.faults.storage;
 
-import java.util.List;
+import java.io.IOException;
 import java.util.Locale;
 import java.util.Map;
 import org.ordeal.faults.Attribute;
 import org.ordeal.faults.FaultException;
+import org.ordeal.faults.Order;
 import org.ordeal.faults.disk.DiskControl;
-import org.ordeal.faults.disk.DiskException;
 import org.ordeal.faults.disk.PowerLoss;
 import org.ordeal.history.FaultTraits;
 import org.ordeal.history.FaultTraits.Trait;
@@ -57,14 +57,13 @@ final class Replacement {
 
   /**
    * @param outage of the nodes that are hit
-   * @param nodes their names
-   * @param seed of the cut
+   * @param order gives their names, and the seed of the cut
    */
-  Replacement(After after, Outage outage, DiskControl disks, List<String> nodes, long seed) {
+  Replacement(After after, Outage outage, DiskControl disks, Order order) {
     this.after = after;
     this.outage = outage;
     this.disks = disks;
-    this.cut = new PowerLoss(nodes, 0, 0, 0, seed);
+    this.cut = new PowerLoss(order.nodes(), 0, 0, 0, order.seed());
   }
 
   /**
@@ -74,20 +73,16 @@ final class Replacement {
    *
    * @return whether every node that had to go is gone
    */
-  boolean goDown() throws FaultException, InterruptedException {
+  boolean goDown() throws FaultException, IOException, InterruptedException {
     if (after == After.NOTHING || down) {
       return true;
     }
-    try {
-      boolean gone = outage.kill();
-      if (after == After.REBOOT) {
-        outage.cut(disks, cut);
-      }
-      down = true;
-      return gone;
-    } catch (DiskException e) {
-      throw new FaultException("The disk could not be replaced: " + e.getMessage(), e);
+    boolean gone = outage.kill();
+    if (after == After.REBOOT) {
+      outage.cut(disks, cut);
     }
+    down = true;
+    return gone;
   }
 
   /** Starts the nodes that were taken down, on disks that work. */

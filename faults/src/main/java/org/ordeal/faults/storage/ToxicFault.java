@@ -1,5 +1,6 @@
 package org.ordeal.faults.storage;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -69,25 +70,14 @@ abstract class ToxicFault extends DiskFault {
   @Override
   public Injection inject(FaultEnvironment environment, Order order)
       throws FaultException, InterruptedException {
-    Order resolved = resolve(environment, order);
-    Map<String, Object> attributes = resolved.attributes();
-    DiskToxic toxic = toxic(name() + "-" + order.id(), attributes);
-    String path = String.valueOf(attributes.get(PATH.name()));
-    Poisoned injection =
-        new Poisoned(
-            environment,
-            resolved,
-            path.equals("**") ? toxic : toxic.onPath(path),
-            after(attributes));
-    injection.apply();
-    injection.awaitFirstHits(firstHitBound());
-    return injection;
+    return new Poisoned(environment, resolve(environment, order)).inject();
   }
 
-  private static final class Poisoned extends WitnessedInjection {
+  private final class Poisoned extends WitnessedInjection {
     private static final long LOOK_MILLIS = 10;
     private static final Duration ELECTION = Duration.ofSeconds(3);
     private final DiskControl disks;
+    private final Outage outage = new Outage(environment, order.id(), hit, log);
     private final Replacement replacement;
     private final List<String> poisoned = new ArrayList<>();
     private final DiskToxic toxic;
@@ -95,57 +85,50 @@ abstract class ToxicFault extends DiskFault {
     private final Set<String> globUnmatched = new HashSet<>();
     private boolean wentDown = true;
 
-    Poisoned(FaultEnvironment environment, Order order, DiskToxic toxic, Replacement.After after)
-        throws FaultException {
+    Poisoned(FaultEnvironment environment, Order order) throws FaultException {
       super(environment, order);
       this.disks = disks(environment);
-      this.toxic = toxic;
-      this.replacement =
-          new Replacement(
-              after, new Outage(environment, order.id(), hit, log), disks, nodes(), order.seed());
+      DiskToxic everywhere = toxic(name() + "-" + order.id(), attributes());
+      String path = String.valueOf(attributes().get(PATH.name()));
+      this.toxic = path.equals("**") ? everywhere : everywhere.onPath(path);
+      this.replacement = new Replacement(after(attributes()), outage, disks, order);
     }
 
-    void apply() throws FaultException, InterruptedException {
+    @Override
+    protected void activate() throws FaultException, IOException, InterruptedException {
       try {
         for (String node : nodes()) {
           disks.addToxic(node, toxic);
           poisoned.add(node);
           log.add(node, "its disk has the fault " + toxic.type() + " " + toxic.attributes());
         }
-      } catch (DiskException e) {
-        remove();
-        throw new FaultException("The disk fault could not be injected: " + e.getMessage(), e);
-      }
-    }
-
-    void awaitFirstHits(Duration bound) throws FaultException, InterruptedException {
-      long deadline = System.nanoTime() + bound.toNanos();
-      try {
-        for (String node : nodes()) {
-          while (System.nanoTime() < deadline) {
-            ToxicEvidence evidence = disks.evidence(node, toxic.name());
-            if (evidence.hits() + evidence.waiting() > 0) {
-              log.add(node, "its disk holds back its first operation");
-              break;
-            }
-            TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
-          }
-        }
-      } catch (DiskException e) {
-        remove();
-        throw new FaultException("The disk fault could not be watched: " + e.getMessage(), e);
-      } catch (InterruptedException e) {
+        awaitFirstHits();
+      } catch (DiskException | InterruptedException e) {
         remove();
         throw e;
       }
     }
 
+    private void awaitFirstHits() throws DiskException, InterruptedException {
+      long deadline = System.nanoTime() + firstHitBound().toNanos();
+      for (String node : nodes()) {
+        while (System.nanoTime() < deadline) {
+          ToxicEvidence evidence = disks.evidence(node, toxic.name());
+          if (evidence.hits() + evidence.waiting() > 0) {
+            log.add(node, "its disk holds back its first operation");
+            break;
+          }
+          TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
+        }
+      }
+    }
+
     @Override
-    protected void mend() throws FaultException, InterruptedException {
+    protected void mend() throws FaultException, IOException, InterruptedException {
       awaitTheRest();
       wentDown &= replacement.goDown();
       remove();
-      noteHostRefusals();
+      outage.noteHostRefusals(disks);
       List<String> spared = spared(environment, nodes(), struck);
       took(wentDown && spared.isEmpty());
       replacement.end();
@@ -180,14 +163,6 @@ abstract class ToxicFault extends DiskFault {
       }
     }
 
-    private void noteHostRefusals() throws FaultException {
-      try {
-        HostRefusals.note(environment, disks, nodes(), log);
-      } catch (DiskException e) {
-        throw new FaultException("The disks could not be asked: " + e.getMessage(), e);
-      }
-    }
-
     /** Notes when syncs began to fail and to drop data, which is long before it is asked for. */
     private void noteDropped(String node, ToxicEvidence evidence) {
       Long first = evidence.firstNanos();
@@ -206,12 +181,10 @@ abstract class ToxicFault extends DiskFault {
     private void noteMappedWithoutSpace(String node, ToxicEvidence evidence) {
       if (evidence.mappedWithoutSpace() > 0) {
         log.add(
-            new Evidence(
-                environment.nanos(),
-                node,
-                "%d KiB of its memory maps did not fit on the disk"
-                    .formatted((evidence.mappedWithoutSpace() + 1023) / 1024),
-                Fact.MAPPED_WRITE_ON_FULL_DISK));
+            node,
+            "%d KiB of its memory maps did not fit on the disk"
+                .formatted((evidence.mappedWithoutSpace() + 1023) / 1024),
+            Fact.MAPPED_WRITE_ON_FULL_DISK);
       }
     }
 

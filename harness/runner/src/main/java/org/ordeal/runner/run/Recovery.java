@@ -8,12 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import org.ordeal.cluster.ClusterNode;
 import org.ordeal.cluster.RunningCluster;
 import org.ordeal.faults.FaultException;
+import org.ordeal.faults.NodeActions;
 import org.ordeal.faults.NodeState;
 import org.ordeal.history.ClusterEvent.BrokersRestarted;
 import org.ordeal.history.ClusterEvent.NodeStarted;
@@ -156,35 +154,15 @@ record Recovery(RunningCluster cluster, Fleet fleet, NemesisJournal journal, Pro
     journal.write(new BrokersRestarted(false));
     List<ClusterNode> brokers =
         cluster.nodes().stream().filter(n -> n.member().kind() == NodeKind.BROKER).toList();
-    List<Callable<Void>> stops = brokers.stream().map(broker -> stopping(broker, kill)).toList();
-    try (ExecutorService side = Executors.newVirtualThreadPerTaskExecutor()) {
-      side.invokeAll(stops);
-    }
-    brokers.forEach(this::startQuietly);
-    journal.write(new BrokersRestarted(true));
-  }
-
-  private Callable<Void> stopping(ClusterNode broker, boolean kill) {
-    return () -> {
-      try {
-        if (kill) {
-          broker.kill();
-        } else {
-          broker.stop();
-        }
-      } catch (FaultException | RuntimeException stuck) {
-        progress.say(String.valueOf(stuck.getMessage()));
-      }
-      return null;
-    };
-  }
-
-  private void startQuietly(ClusterNode node) {
     try {
-      start(node);
-    } catch (InterruptedException ended) {
-      Thread.currentThread().interrupt();
+      NodeActions.<ClusterNode>onEach(brokers, kill ? ClusterNode::kill : ClusterNode::stop);
+    } catch (FaultException stuck) {
+      progress.say(String.valueOf(stuck.getMessage()));
     }
+    for (ClusterNode broker : brokers) {
+      start(broker);
+    }
+    journal.write(new BrokersRestarted(true));
   }
 
   private void start(ClusterNode node) throws InterruptedException {

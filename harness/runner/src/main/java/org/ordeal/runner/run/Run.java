@@ -63,7 +63,7 @@ public final class Run {
   /** Length of an extra load, if the planned load ended before the cluster had recovered. */
   private static final long LOAD_AFTER_RECOVERY_MILLIS = 3_000;
 
-  private static final String TOPICS = "ordeal";
+  static final String TOPICS = "ordeal";
 
   private static final long TICK_MILLIS = 500;
 
@@ -328,7 +328,7 @@ public final class Run {
     fleet.awaitReady(SETUP_BOUND);
     fleet.setUp(plan.program(), layout, SETUP_BOUND);
     findings.created(layout);
-    double rate = new WarmUp(plan, TOPICS, fleet, clock, progress).rate(run, layout, SETUP_BOUND);
+    double rate = new WarmUp(plan, fleet, clock, progress).rate(run, layout, SETUP_BOUND);
     ageing.awaitTopics(layout);
     if (!logsAreOnFaultDisks(cluster)) {
       return;

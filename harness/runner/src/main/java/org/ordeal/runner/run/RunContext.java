@@ -3,7 +3,6 @@ package org.ordeal.runner.run;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.HistoryCheck;
 import org.ordeal.checks.HistoryChecks;
@@ -54,8 +53,8 @@ record RunContext(
   }
 
   private static Fleet clientFleet(RunningCluster cluster) {
-    LongSupplier nanos = cluster::nanos;
     return new ClientFleet(
-        cluster.nodes().stream().filter(n -> n.member().kind() == NodeKind.CLIENT).toList(), nanos);
+        cluster.nodes().stream().filter(n -> n.member().kind() == NodeKind.CLIENT).toList(),
+        cluster::nanos);
   }
 }

@@ -16,7 +16,7 @@ import org.ordeal.workloads.control.Layout;
  * cluster a fault shows little: messages wait in queues of their own, and a leader may be too busy
  * to say that it leads.
  */
-public final class WarmUp {
+public record WarmUp(RunPlan plan, Fleet fleet, RunClock clock, Progress progress) {
 
   private static final Duration LONGEST = Duration.ofSeconds(15);
   private static final Duration SAMPLE_INTERVAL = Duration.ofMillis(250);
@@ -34,22 +34,8 @@ public final class WarmUp {
   /** Workloads with a lower rate of their own do not serve to measure throughput. */
   private static final int HEAVY_PER_SECOND = 1_000;
 
-  private final RunPlan plan;
-
-  /** Name of the topics that it writes to; no check looks at them. */
-  private final String topics;
-
-  private final Fleet fleet;
-  private final RunClock clock;
-  private final Progress progress;
-
-  WarmUp(RunPlan plan, String topicPrefix, Fleet fleet, RunClock clock, Progress progress) {
-    this.plan = plan;
-    this.topics = topicPrefix + "-warm-up";
-    this.fleet = fleet;
-    this.clock = clock;
-    this.progress = progress;
-  }
+  /** Prefix of the topics that it writes to; no check looks at them. */
+  private static final String TOPICS = Run.TOPICS + "-warm-up";
 
   /**
    * Returns the rate of the load, in operations a second. One that was measured is written to the
@@ -112,7 +98,7 @@ public final class WarmUp {
   private double carried(Layout layout, Duration setUpBound)
       throws IOException, InterruptedException {
     LoadDefaults defaults = plan.workload().defaults();
-    Layout apart = plan.layout(topics, layout.groups());
+    Layout apart = plan.layout(TOPICS, layout.groups());
     fleet.setUp(plan.program(), apart, setUpBound);
     fleet.warmUp(
         new Fleet.LoadOrder(
