@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.disk.daemon.DiskCanary;
+import org.ordeal.history.NodeKind;
 
 /**
  * A running cluster. Safe for use by several threads. It ends with {@link #close}, with the JVM,
@@ -19,6 +20,11 @@ public interface RunningCluster extends FaultEnvironment, AutoCloseable {
 
   /** Returns every node, brokers first, then NameServers, then clients, each by number. */
   List<ClusterNode> nodes();
+
+  /** Returns the brokers among {@link #nodes}. */
+  default List<ClusterNode> brokerNodes() {
+    return nodes().stream().filter(node -> node.member().kind() == NodeKind.BROKER).toList();
+  }
 
   @Override
   default List<ClusterNode> targets() {

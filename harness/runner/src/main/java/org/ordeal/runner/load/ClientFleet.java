@@ -28,12 +28,12 @@ public final class ClientFleet implements Fleet {
   private static final Duration LOAD_ANSWER = Duration.ofSeconds(30);
 
   private static final Duration PROGRESS_ANSWER = Duration.ofSeconds(2);
-  private static final long SEND_TIMEOUT_MILLIS = 3_000;
+
   private static final Reply.Progress NOTHING = new Reply.Progress(false, 0, 0, 0, 0, 0, 0, 0, 0);
 
   private final List<Client> clients;
   private final LongSupplier nanos;
-  private @Nullable LoadOrder order;
+  private @Nullable Request.Load order;
   private boolean held;
 
   /** One client node, its connection and its counters. */
@@ -115,7 +115,7 @@ public final class ClientFleet implements Fleet {
   }
 
   @Override
-  public void start(LoadOrder load) throws IOException, InterruptedException {
+  public void start(Request.Load load) throws IOException, InterruptedException {
     order = load;
     held = false;
     for (Client client : clients) {
@@ -129,7 +129,7 @@ public final class ClientFleet implements Fleet {
   }
 
   @Override
-  public void warmUp(LoadOrder load) throws IOException, InterruptedException {
+  public void warmUp(Request.Load load) throws IOException, InterruptedException {
     for (Client client : clients) {
       ClientControl control = connect(client);
       if (control != null) {
@@ -141,7 +141,7 @@ public final class ClientFleet implements Fleet {
     }
   }
 
-  private void begin(Client client, ClientControl control, LoadOrder load)
+  private void begin(Client client, ClientControl control, Request.Load load)
       throws IOException, InterruptedException {
     client.loaded = control;
     long now = nanos.getAsLong();
@@ -158,7 +158,8 @@ public final class ClientFleet implements Fleet {
   }
 
   /** Returns one client node's share of a load. */
-  private Request.Load share(Client client, LoadOrder load, long startNanos, long durationMillis) {
+  private Request.Load share(
+      Client client, Request.Load load, long startNanos, long durationMillis) {
     Map<String, Object> options = new HashMap<>(load.options());
     // Background readers are shared out between the client nodes.
     options.put("clientIndex", clients.indexOf(client));
@@ -171,7 +172,7 @@ public final class ClientFleet implements Fleet {
         load.processesPerQueue(),
         startNanos,
         durationMillis,
-        SEND_TIMEOUT_MILLIS,
+        load.sendTimeoutMillis(),
         options);
   }
 

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Reply;
 import org.ordeal.workloads.control.Request;
@@ -17,25 +16,6 @@ import org.ordeal.workloads.control.ServingNode;
  */
 public interface Fleet extends AutoCloseable {
 
-  /**
-   * Load that the fleet is to run.
-   *
-   * @param options of the workload, except the options that differ by client node
-   */
-  record LoadOrder(
-      String workload,
-      Layout layout,
-      long seed,
-      double ratePerSecond,
-      int processesPerQueue,
-      long startNanos,
-      long durationMillis,
-      Map<String, Object> options) {
-    public LoadOrder {
-      options = Map.copyOf(options);
-    }
-  }
-
   /** Waits until every client node takes requests. */
   void awaitReady(Duration bound) throws IOException, InterruptedException;
 
@@ -47,10 +27,13 @@ public interface Fleet extends AutoCloseable {
    * Starts the load as a warm-up: as fast as the system carries it, and kept out of the history.
    * Goes on until {@link #stop}. The order's rate does not count.
    */
-  void warmUp(LoadOrder order) throws IOException, InterruptedException;
+  void warmUp(Request.Load order) throws IOException, InterruptedException;
 
-  /** Starts the load on every client node; returns once it is under way. */
-  void start(LoadOrder order) throws IOException, InterruptedException;
+  /**
+   * Starts the load on every client node, each with an equal share of its rate; returns once it is
+   * under way.
+   */
+  void start(Request.Load order) throws IOException, InterruptedException;
 
   /** Returns the sums of all client nodes, and resumes the load on those that a fault restarted. */
   Reply.Progress progress() throws InterruptedException;

@@ -14,7 +14,6 @@ import org.ordeal.faults.Injection;
 import org.ordeal.history.ClusterEvent.LogRead;
 import org.ordeal.history.FaultTraits;
 import org.ordeal.history.FaultTraits.Trait;
-import org.ordeal.history.NodeKind;
 import org.ordeal.history.messages.MessageSet;
 import org.ordeal.runner.clock.RunClock;
 import org.ordeal.runner.load.LogTail;
@@ -57,10 +56,8 @@ public final class LogWatch implements AutoCloseable {
 
   /** Watches until {@link #close}. Call it once, before the first fault. */
   public void start() {
-    for (ClusterNode node : cluster.nodes()) {
-      if (node.member().kind() == NodeKind.BROKER) {
-        logs.put(node.name(), new LogTail(node.name(), node.store(), clock::nanos));
-      }
+    for (ClusterNode node : cluster.brokerNodes()) {
+      logs.put(node.name(), new LogTail(node.name(), node.store(), clock::nanos));
     }
     cluster.holds().beforeStart(this::beforeStart);
     ended = false;

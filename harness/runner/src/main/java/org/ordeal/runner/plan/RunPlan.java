@@ -36,6 +36,7 @@ import org.ordeal.workloads.LoadDefaults;
 import org.ordeal.workloads.Workload;
 import org.ordeal.workloads.Workloads;
 import org.ordeal.workloads.control.Layout;
+import org.ordeal.workloads.control.Request;
 
 /**
  * Everything that is decided before anything runs. Planning rejects, by name, what is unknown or
@@ -68,6 +69,7 @@ public record RunPlan(
   /** Load before the first fault, in which replicas copy the settings of gRPC clients' groups. */
   private static final long PROXIES_CALM_MILLIS = 15_000;
 
+  private static final long SEND_TIMEOUT_MILLIS = 3_000;
   static final String DELETES_FOR_ROOM = "cleanFileForciblyEnable";
   private static final Duration LONGEST = Duration.ofDays(7);
   private static final Duration LEAST_RECOVERY = Duration.ofSeconds(1);
@@ -223,6 +225,20 @@ public record RunPlan(
             spec.proxies() > 0
                 ? 1
                 : Objects.requireNonNullElse(shape.queues(), workload.defaults().queues())));
+  }
+
+  /**
+   * Returns the request for a load of all clients together.
+   *
+   * @param rate operations a second
+   * @param processes maximum operations outstanding on one queue
+   * @param startNanos since the start of the run
+   */
+  public Request.Load load(
+      Layout layout, long seed, double rate, int processes, long startNanos, long millis) {
+    Map<String, Object> options = request.load().shape().workloadOptions(spec.brokerProperties());
+    return new Request.Load(
+        program(), layout, seed, rate, processes, startNanos, millis, SEND_TIMEOUT_MILLIS, options);
   }
 
   /**

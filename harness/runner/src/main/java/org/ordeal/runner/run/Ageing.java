@@ -49,8 +49,8 @@ record Ageing(RunPlan plan, RunningCluster cluster, RunClock clock, Progress pro
    */
   void backdate() throws InterruptedException {
     Instant old = Instant.now().minus(plan.configuration().retention().multipliedBy(2));
-    for (ClusterNode node : cluster.nodes()) {
-      if (plan.store().pastBytes() > 0 && node.member().kind() == NodeKind.BROKER) {
+    for (ClusterNode node : cluster.brokerNodes()) {
+      if (plan.store().pastBytes() > 0) {
         Optional<Path> probed =
             clock.poll(
                 PROBE_BOUND,

@@ -18,7 +18,6 @@ import org.ordeal.checks.CheckBudget;
 import org.ordeal.cluster.ClusterNode;
 import org.ordeal.cluster.RunningCluster;
 import org.ordeal.history.CheckResult;
-import org.ordeal.history.NodeKind;
 import org.ordeal.history.Results;
 import org.ordeal.history.format.HistorySource;
 import org.ordeal.history.messaging.MessageType;
@@ -211,8 +210,7 @@ record DrainStage(
       return;
     }
     Map<String, Set<String>> found = new ConcurrentSkipListMap<>();
-    cluster.nodes().parallelStream()
-        .filter(node -> node.member().kind() == NodeKind.BROKER)
+    cluster.brokerNodes().parallelStream()
         .forEach(
             node ->
                 found.put(
@@ -230,9 +228,9 @@ record DrainStage(
 
   private List<ServingNode> brokers() {
     List<ServingNode> nodes = new ArrayList<>();
-    for (ClusterNode node : cluster.nodes()) {
+    for (ClusterNode node : cluster.brokerNodes()) {
       String address = cluster.brokerAddresses().get(node.name());
-      if (node.member().kind() == NodeKind.BROKER && address != null) {
+      if (address != null) {
         nodes.add(new ServingNode(node.name(), node.member().group(), address));
       }
     }

@@ -132,8 +132,8 @@ record Recovery(RunningCluster cluster, Fleet fleet, NemesisJournal journal, Pro
   /** Returns the last log lines of the brokers of a group without a leader. */
   private String lastLines(String group) {
     StringBuilder lines = new StringBuilder();
-    for (ClusterNode node : cluster.nodes()) {
-      if (node.member().kind() == NodeKind.BROKER && node.member().group().equals(group)) {
+    for (ClusterNode node : cluster.brokerNodes()) {
+      if (node.member().group().equals(group)) {
         lines
             .append("\nLast log lines of ")
             .append(node.name())
@@ -152,8 +152,7 @@ record Recovery(RunningCluster cluster, Fleet fleet, NemesisJournal journal, Pro
    */
   void restartBrokers(boolean kill) throws InterruptedException {
     journal.write(new BrokersRestarted(false));
-    List<ClusterNode> brokers =
-        cluster.nodes().stream().filter(n -> n.member().kind() == NodeKind.BROKER).toList();
+    List<ClusterNode> brokers = cluster.brokerNodes();
     try {
       NodeActions.<ClusterNode>onEach(brokers, kill ? ClusterNode::kill : ClusterNode::stop);
     } catch (FaultException stuck) {

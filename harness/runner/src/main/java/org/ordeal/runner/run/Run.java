@@ -39,7 +39,6 @@ import org.ordeal.runner.nemesis.RoleWatch;
 import org.ordeal.runner.nemesis.RunEvents;
 import org.ordeal.runner.plan.RunPlan;
 import org.ordeal.verdict.promise.Promises;
-import org.ordeal.workloads.LoadDefaults;
 import org.ordeal.workloads.ProcessLog;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Request;
@@ -282,8 +281,7 @@ public final class Run {
         clock.poll(
             plan.request().faults().recovery(),
             () ->
-                cluster.nodes().stream()
-                    .filter(node -> node.member().kind() == NodeKind.BROKER)
+                cluster.brokerNodes().stream()
                     .filter(
                         node -> StoreSearch.firstWith(node.store(), Request.Probe.VALUE).isEmpty())
                     .map(ClusterNode::name)
@@ -320,7 +318,6 @@ public final class Run {
       RunEvents events)
       throws IOException, InterruptedException {
 
-    LoadDefaults defaults = plan.workload().defaults();
     Layout layout = plan.layout(TOPICS, cluster.groups());
     progress.phase("set up");
     Ageing ageing = new Ageing(plan, cluster, clock, progress);
@@ -346,16 +343,10 @@ public final class Run {
         logs.start();
       }
       progress.phase("load");
-      Fleet.LoadOrder order =
-          new Fleet.LoadOrder(
-              plan.program(),
-              layout,
-              plan.request().seed(),
-              rate,
-              defaults.processesPerQueue(),
-              cluster.nanos() + LEAD_NANOS,
-              longestLoadMillis(),
-              plan.request().load().shape().workloadOptions(plan.spec().brokerProperties()));
+      int processes = plan.workload().defaults().processesPerQueue();
+      long begin = cluster.nanos() + LEAD_NANOS;
+      Request.Load order =
+          plan.load(layout, plan.request().seed(), rate, processes, begin, longestLoadMillis());
       fleet.start(order);
       LoadWatch counters =
           new LoadWatch(fleet, nemesis, events, findings, progress, order.startNanos());
@@ -426,22 +417,20 @@ public final class Run {
   }
 
   /** Runs a short extra load if needed, so that the cluster is also tested after the last fault. */
-  private void loadAfterRecovery(RunningCluster cluster, Fleet fleet, Fleet.LoadOrder order)
+  private void loadAfterRecovery(RunningCluster cluster, Fleet fleet, Request.Load order)
       throws IOException, InterruptedException {
     fleet.stop(STOP_GRACE);
     long length = Math.min(LOAD_AFTER_RECOVERY_MILLIS, plan.schedule().durationMillis());
     long start = cluster.nanos() + LEAD_NANOS;
     findings.loadBegins();
     fleet.start(
-        new Fleet.LoadOrder(
-            order.workload(),
+        plan.load(
             order.layout(),
             order.seed() + 1,
             order.ratePerSecond(),
             order.processesPerQueue(),
             start,
-            length,
-            order.options()));
+            length));
     long end = start + length * 1_000_000;
     while (cluster.nanos() < end) {
       clock.sleep(

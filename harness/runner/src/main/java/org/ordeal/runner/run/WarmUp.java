@@ -7,7 +7,6 @@ import org.ordeal.runner.clock.RunClock;
 import org.ordeal.runner.load.Fleet;
 import org.ordeal.runner.load.SteadyRate;
 import org.ordeal.runner.plan.RunPlan;
-import org.ordeal.workloads.LoadDefaults;
 import org.ordeal.workloads.control.Layout;
 
 /**
@@ -97,19 +96,12 @@ public record WarmUp(RunPlan plan, Fleet fleet, RunClock clock, Progress progres
   /** Returns operations a second that the warm cluster carried; 0 where it carried none. */
   private double carried(Layout layout, Duration setUpBound)
       throws IOException, InterruptedException {
-    LoadDefaults defaults = plan.workload().defaults();
+    int processes = Math.min(PROCESSES_PER_QUEUE, plan.workload().defaults().processesPerQueue());
     Layout apart = plan.layout(TOPICS, layout.groups());
     fleet.setUp(plan.program(), apart, setUpBound);
+    long seed = plan.request().seed();
     fleet.warmUp(
-        new Fleet.LoadOrder(
-            plan.program(),
-            apart,
-            plan.request().seed(),
-            plan.ratePerSecond(),
-            Math.min(PROCESSES_PER_QUEUE, defaults.processesPerQueue()),
-            clock.nanos(),
-            LONGEST.toMillis(),
-            plan.request().load().shape().workloadOptions(plan.spec().brokerProperties())));
+        plan.load(apart, seed, plan.ratePerSecond(), processes, clock.nanos(), LONGEST.toMillis()));
     SteadyRate rate = new SteadyRate();
     long end = clock.nanos() + LONGEST.toNanos();
     while (!rate.steady() && clock.nanos() < end) {

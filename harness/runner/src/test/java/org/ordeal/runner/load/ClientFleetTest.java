@@ -47,8 +47,8 @@ class ClientFleetTest {
             live(server, false);
           });
       fleet.start(
-          new Fleet.LoadOrder(
-              "w", Layout.of("t", 1, List.of("g"), 1), 1, 1, 1, 0, 1_000, Map.of()));
+          new Request.Load(
+              "w", Layout.of("t", 1, List.of("g"), 1), 1, 1, 1, 0, 1_000, 3_000, Map.of()));
 
       fleet.progress();
       fleet.hold(held);

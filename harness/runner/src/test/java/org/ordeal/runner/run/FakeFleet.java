@@ -71,12 +71,12 @@ final class FakeFleet implements Fleet {
 
   /** Carries 400 operations a second. */
   @Override
-  public synchronized void warmUp(LoadOrder order) {
+  public synchronized void warmUp(Request.Load order) {
     warmUpNanos = cluster.nanos();
   }
 
   @Override
-  public synchronized void start(LoadOrder order) {
+  public synchronized void start(Request.Load order) {
     running = true;
     attemptedBefore = attempted;
     world.ratePerSecond = order.ratePerSecond();

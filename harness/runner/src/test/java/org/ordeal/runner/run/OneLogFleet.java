@@ -78,10 +78,10 @@ final class OneLogFleet implements Fleet {
   }
 
   @Override
-  public void warmUp(LoadOrder order) {}
+  public void warmUp(Request.Load order) {}
 
   @Override
-  public void start(LoadOrder order) {
+  public void start(Request.Load order) {
     running = true;
   }
 
