@@ -44,7 +44,7 @@ public abstract class WitnessedInjection implements Injection {
    */
   protected abstract void mend() throws FaultException, IOException, InterruptedException;
 
-  /** Makes the fault active, for {@link #inject}; if that fails, it undoes what it has done. */
+  /** Makes the fault active, for {@link #activated}; if that fails, it undoes what it has done. */
   protected void activate() throws FaultException, IOException, InterruptedException {}
 
   /**
@@ -52,7 +52,7 @@ public abstract class WitnessedInjection implements Injection {
    *
    * @throws FaultException if that fails, also for an I/O error of a fault disk or a proxy
    */
-  public final Injection inject() throws FaultException, InterruptedException {
+  public final Injection activated() throws FaultException, InterruptedException {
     try {
       activate();
       return this;

@@ -64,7 +64,7 @@ public final class ClockFault extends ProcessFault {
   @Override
   public Injection inject(FaultEnvironment environment, Order order)
       throws FaultException, InterruptedException {
-    return new Shifting(environment, resolve(environment, order)).inject();
+    return new Shifting(environment, resolve(environment, order)).activated();
   }
 
   /** Beside what every attribute refuses, a clock that would stay right. */

@@ -55,6 +55,6 @@ public final class DiskLossFault extends ProcessFault {
         }
         return showed;
       }
-    }.inject();
+    }.activated();
   }
 }

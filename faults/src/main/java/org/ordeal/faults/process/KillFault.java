@@ -51,7 +51,7 @@ public final class KillFault extends ProcessFault {
   @Override
   public Injection inject(FaultEnvironment environment, Order order)
       throws FaultException, InterruptedException {
-    return new Killing(environment, resolve(environment, order)).inject();
+    return new Killing(environment, resolve(environment, order)).activated();
   }
 
   /** Nodes that are down until they are let go. */

@@ -49,7 +49,7 @@ public final class MembershipFault extends GroupFault {
   @Override
   public Injection inject(FaultEnvironment environment, Order order)
       throws FaultException, InterruptedException {
-    return new Removal(environment, resolve(environment, order)).inject();
+    return new Removal(environment, resolve(environment, order)).activated();
   }
 
   private final class Removal extends WitnessedInjection {

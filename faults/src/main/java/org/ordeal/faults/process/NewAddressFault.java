@@ -55,6 +55,6 @@ public final class NewAddressFault extends ProcessFault {
         }
         return showed;
       }
-    }.inject();
+    }.activated();
   }
 }

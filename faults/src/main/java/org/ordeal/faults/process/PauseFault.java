@@ -31,7 +31,7 @@ public final class PauseFault extends ProcessFault {
   @Override
   public Injection inject(FaultEnvironment environment, Order order)
       throws FaultException, InterruptedException {
-    return new Pausing(environment, resolve(environment, order)).inject();
+    return new Pausing(environment, resolve(environment, order)).activated();
   }
 
   private static final class Pausing extends WitnessedInjection {

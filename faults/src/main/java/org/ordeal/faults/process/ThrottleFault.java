@@ -34,7 +34,7 @@ public final class ThrottleFault extends ProcessFault {
   @Override
   public Injection inject(FaultEnvironment environment, Order order)
       throws FaultException, InterruptedException {
-    return new Throttling(environment, resolve(environment, order)).inject();
+    return new Throttling(environment, resolve(environment, order)).activated();
   }
 
   private static final class Throttling extends WitnessedInjection {

@@ -50,7 +50,7 @@ public final class TransferFault extends GroupFault {
   @Override
   public Injection inject(FaultEnvironment environment, Order order)
       throws FaultException, InterruptedException {
-    return new Handover(environment, resolve(environment, order)).inject();
+    return new Handover(environment, resolve(environment, order)).activated();
   }
 
   private static final class Handover extends WitnessedInjection {

@@ -78,7 +78,7 @@ public final class UpgradeFault extends ProcessFault {
   @Override
   public Injection inject(FaultEnvironment environment, Order order)
       throws FaultException, InterruptedException {
-    return new Upgrading(environment, resolve(environment, order)).inject();
+    return new Upgrading(environment, resolve(environment, order)).activated();
   }
 
   private static final class Upgrading extends RestartFault.Restarting {

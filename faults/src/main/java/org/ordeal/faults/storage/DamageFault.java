@@ -62,7 +62,7 @@ abstract class DamageFault extends DiskFault {
   @Override
   public Injection inject(FaultEnvironment environment, Order order)
       throws FaultException, InterruptedException {
-    return new Damaged(environment, resolve(environment, order)).inject();
+    return new Damaged(environment, resolve(environment, order)).activated();
   }
 
   static String word(Map<String, Object> attributes, String name) {

@@ -62,7 +62,7 @@ public final class DiskLinkFault extends DiskFault {
   @Override
   public Injection inject(FaultEnvironment environment, Order order)
       throws FaultException, InterruptedException {
-    return new Poisoned(environment, resolve(environment, order)).inject();
+    return new Poisoned(environment, resolve(environment, order)).activated();
   }
 
   private static final class Poisoned extends WitnessedInjection {

@@ -48,7 +48,7 @@ public final class DiskNearlyFullFault extends DiskFault {
   @Override
   public Injection inject(FaultEnvironment environment, Order order)
       throws FaultException, InterruptedException {
-    return new Filling(environment, resolve(environment, order)).inject();
+    return new Filling(environment, resolve(environment, order)).activated();
   }
 
   private static final class Filling extends WitnessedInjection {

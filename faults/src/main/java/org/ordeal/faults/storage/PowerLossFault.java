@@ -137,7 +137,7 @@ public final class PowerLossFault extends DiskFault {
   @Override
   public Injection inject(FaultEnvironment environment, Order order)
       throws FaultException, InterruptedException {
-    return new Cut(environment, resolve(environment, order)).inject();
+    return new Cut(environment, resolve(environment, order)).activated();
   }
 
   private static double fraction(Map<String, Object> attributes, String name) {

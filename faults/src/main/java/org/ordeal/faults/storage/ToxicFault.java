@@ -70,7 +70,7 @@ abstract class ToxicFault extends DiskFault {
   @Override
   public Injection inject(FaultEnvironment environment, Order order)
       throws FaultException, InterruptedException {
-    return new Poisoned(environment, resolve(environment, order)).inject();
+    return new Poisoned(environment, resolve(environment, order)).activated();
   }
 
   private final class Poisoned extends WitnessedInjection {

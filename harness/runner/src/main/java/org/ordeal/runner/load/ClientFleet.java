@@ -33,7 +33,7 @@ public final class ClientFleet implements Fleet {
 
   private final List<Client> clients;
   private final LongSupplier nanos;
-  private @Nullable Request.Load order;
+  private Request.@Nullable Load order;
   private boolean held;
 
   /** One client node, its connection and its counters. */
