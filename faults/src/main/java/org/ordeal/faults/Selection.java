@@ -100,10 +100,13 @@ public final class Selection {
    * @param subject the beginning of its message: the fault or target that needs more
    */
   public static Optional<String> smallGroup(List<PlannedNode> members, int min, String subject) {
-    String message = "%s needs groups of at least %d brokers; %s has %d.";
+
     return groups(members).entrySet().stream()
         .filter(group -> group.getValue().size() < min)
-        .map(group -> message.formatted(subject, min, group.getKey(), group.getValue().size()))
+        .map(
+            group ->
+                "%s needs groups of at least %d brokers; %s has %d."
+                    .formatted(subject, min, group.getKey(), group.getValue().size()))
         .findFirst();
   }
 

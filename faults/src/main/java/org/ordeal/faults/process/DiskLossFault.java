@@ -39,7 +39,7 @@ public final class DiskLossFault extends ProcessFault {
       throws FaultException, InterruptedException {
     return new KillFault.Killing(environment, resolve(environment, order)) {
 
-      /** Returns whether every node had something to lose. */
+      // The fault shows only if every node had something to lose.
       @Override
       protected boolean crash() throws FaultException, DiskException, InterruptedException {
         boolean showed = super.crash();
