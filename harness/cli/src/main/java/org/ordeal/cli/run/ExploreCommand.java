@@ -67,7 +67,7 @@ public final class ExploreCommand extends Subcommand {
 
   @Option(
       names = "--require",
-      paramLabel = "PROMISE",
+      paramLabel = "GUARANTEE",
       description = "Which losses fail: documented, keeps (all), none. Default: ${DEFAULT-VALUE}.")
   private Requirement require = Requirement.DOCUMENTED;
 

@@ -21,7 +21,7 @@ final class Deliveries {
   /**
    * One message that was served.
    *
-   * @param name the message that it is, whole; empty if it is none
+   * @param name the message that it is; empty if it is damaged
    * @param damage the parts in which it differs from what was sent; empty if it is intact
    */
   record Delivery(String name, int queue, long offset, List<String> damage) {}

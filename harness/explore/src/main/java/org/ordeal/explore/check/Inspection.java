@@ -228,7 +228,7 @@ public final class Inspection {
       return found;
     }
 
-    /** Reads a queue to its end, and returns the messages that are whole and in their places. */
+    /** Reads a queue to its end, and returns the messages that are intact and in their places. */
     private Set<String> read(int queue, String subscription)
         throws IOException, InterruptedException {
       Set<String> names = new HashSet<>();

@@ -44,7 +44,7 @@ public final class ExplorationPage {
             .map(worst -> "After a crash, " + worst.finding().clause())
             .orElse(
                 results.verdict() == Verdict.PASS
-                    ? "No crash broke a promise"
+                    ? "No crash violated a guarantee"
                     : "This exploration proves nothing"));
     model.put("signs", Sign.values());
     Templates.write(file, "explore/results/exploration.html", model);

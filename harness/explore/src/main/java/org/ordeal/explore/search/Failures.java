@@ -96,7 +96,7 @@ public final class Failures {
             waived ->
                 outcome.findings().stream()
                     .filter(finding -> finding.waived() == waived)
-                    .min(Comparator.comparing(ImageAnomaly::rank))
+                    .min(Comparator.comparingInt(ImageAnomaly::rank))
                     .stream())
         .toList();
   }
@@ -236,7 +236,7 @@ public final class Failures {
 
   private static Comparator<Group> order() {
     return Comparator.comparing((Group group) -> group.finding().waived())
-        .thenComparing(group -> group.finding().rank());
+        .thenComparingInt(group -> group.finding().rank());
   }
 
   private void confirm(Group group) throws IOException, InterruptedException {

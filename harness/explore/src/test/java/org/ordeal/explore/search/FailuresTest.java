@@ -23,6 +23,8 @@ import org.ordeal.history.anomaly.LostWrite;
 
 class FailuresTest {
 
+  private static final List<FileClass> FILES =
+      List.of(FileClass.COMMIT_LOG, FileClass.QUEUE, FileClass.INDEX);
   private static final int[] ALL = IntStream.range(0, 30).toArray();
 
   /** Writes 0 to 9 are to the commit log, 10 to 19 to a queue, and so on. */
@@ -30,9 +32,7 @@ class FailuresTest {
     static Image losing(int... writes) {
       return new FakeImage(
           Arrays.stream(writes)
-              .mapToObj(
-                  write ->
-                      new Loss(write, false, write >= 100, FileClass.values()[write / 10 % 10]))
+              .mapToObj(write -> new Loss(write, false, write >= 100, FILES.get(write / 10 % 10)))
               .toList());
     }
 

@@ -99,7 +99,7 @@ public final class KnownFindings {
     return ALL.stream().filter(finding -> finding.affects(system, configuration)).toList();
   }
 
-  /** Returns the defects by which a system may lose messages to a fault, whatever it promises. */
+  /** Returns the defects by which a system may lose messages to a fault, whatever it guarantees. */
   public static List<Finding> losing(
       SystemTraits system, Configuration configuration, FaultImpact fault) {
     return of(system, configuration).stream()
