@@ -9,7 +9,7 @@ import java.util.Set;
 
 /**
  * Every anomaly that a check can report: its name in documents, its meaning, and the causes that
- * may waive single occurrences of it where a configuration does not promise to survive them.
+ * may waive single occurrences of it where a configuration does not guarantee to survive them.
  *
  * <p>An anomaly without a cause is a failure in every configuration.
  */
@@ -43,7 +43,8 @@ public enum AnomalyKind {
       "The end of a queue is smaller than one that was named earlier.",
       LossCause.values()),
   OFFSET_GAP("offset-gap", "An offset below the end of a queue at which no replica has a message."),
-  DIVERGENCE("divergence", "Two replicas serve different values at one offset after the drain."),
+  DIVERGENCE(
+      "divergence", "Two replicas serve different values at one offset after the final read."),
   DUPLICATE("duplicate", "One message at two offsets that the client sent once."),
   /** Reported, and no failure: the client itself sent the message more than once. */
   DUPLICATE_BY_CLIENT("duplicate-by-client", "One message at two offsets that was sent twice."),
@@ -107,7 +108,7 @@ public enum AnomalyKind {
       "not-found-by-key", "A message that a replica serves, but does not find by its key."),
   GONE_AFTER_RESTART(
       "gone-after-restart",
-      "A message that a replica served in the drain, and not after the closing restart."),
+      "A message that a replica served in the final read, and not after the closing restart."),
   FORGOTTEN(
       "forgotten",
       "A setting, an offset or the end of a queue that nobody changed is gone from a replica."),
