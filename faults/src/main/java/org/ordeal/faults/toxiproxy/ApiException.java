@@ -18,28 +18,8 @@ final class ApiException extends Exception {
     return new ApiException(400, "missing required field: " + field);
   }
 
-  static ApiException proxyNotFound() {
-    return new ApiException(404, "proxy not found");
-  }
-
-  static ApiException proxyAlreadyExists() {
-    return new ApiException(409, "proxy already exists");
-  }
-
   static ApiException invalidStream() {
     return new ApiException(400, "stream was invalid, can be either upstream or downstream");
-  }
-
-  static ApiException invalidToxicType() {
-    return new ApiException(400, "invalid toxic type");
-  }
-
-  static ApiException toxicAlreadyExists() {
-    return new ApiException(409, "toxic already exists");
-  }
-
-  static ApiException toxicNotFound() {
-    return new ApiException(404, "toxic not found");
   }
 
   /** A failure of the network: the Go server has no status of its own for these. */

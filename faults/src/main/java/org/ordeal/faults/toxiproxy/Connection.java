@@ -9,6 +9,7 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
+import io.netty.util.NetUtil;
 import io.netty.util.ReferenceCountUtil;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -52,13 +53,9 @@ final class Connection {
    */
   void open(HostAndPort address) {
     client.pipeline().addLast(clientRelay);
-    byte[] literal = io.netty.util.NetUtil.createByteArrayFromIpAddressString(address.host());
+    InetAddress literal = NetUtil.createInetAddressFromIpAddressString(address.host());
     if (literal != null) {
-      try {
-        dial(new InetAddress[] {InetAddress.getByAddress(literal)}, address.port(), 0);
-      } catch (java.net.UnknownHostException e) {
-        throw new IllegalStateException("an address of " + literal.length + " bytes", e);
-      }
+      dial(new InetAddress[] {literal}, address.port(), 0);
       return;
     }
     // Name services block: not on an event loop.
@@ -125,18 +122,8 @@ final class Connection {
       abandonLinks();
       return;
     }
-    ToxicLink newUp =
-        new ToxicLink(
-            client,
-            opened,
-            proxy.counters(Direction.UPSTREAM),
-            proxy.toxics().chain(Direction.UPSTREAM));
-    ToxicLink newDown =
-        new ToxicLink(
-            opened,
-            client,
-            proxy.counters(Direction.DOWNSTREAM),
-            proxy.toxics().chain(Direction.DOWNSTREAM));
+    ToxicLink newUp = newLink(client, opened, Direction.UPSTREAM);
+    ToxicLink newDown = newLink(opened, client, Direction.DOWNSTREAM);
     if (proxy.toxics().resetsPeers()) {
       // With nothing to linger for, closing sends RST.
       client.config().setOption(ChannelOption.SO_LINGER, 0);
@@ -148,6 +135,10 @@ final class Connection {
     newDown.start();
     clientRelay.replay(newUp);
     upstreamRelay.replay(newDown);
+  }
+
+  private ToxicLink newLink(Channel from, Channel to, Direction direction) {
+    return new ToxicLink(from, to, proxy.counters(direction), proxy.toxics().chain(direction));
   }
 
   /** Applies a change to the link of one direction; without effect before there are links. */
@@ -229,7 +220,7 @@ final class Connection {
       for (ByteBuf buffer = early.poll(); buffer != null; buffer = early.poll()) {
         link.read(buffer);
       }
-      link.readComplete();
+      link.flushAndReadOn();
       if (endedEarly) {
         link.sourceEnded();
       }
@@ -247,7 +238,7 @@ final class Connection {
     public void channelReadComplete(ChannelHandlerContext context) {
       ToxicLink link = fed();
       if (link != null) {
-        link.readComplete();
+        link.flushAndReadOn();
       }
     }
 

@@ -87,13 +87,8 @@ public final class EmbeddedToxiproxy implements AutoCloseable {
     if (!bound.isSuccess()) {
       server.close();
       throw new IOException(
-          "cannot serve Toxiproxy's API at "
-              + host
-              + ":"
-              + port
-              + ": "
-              + bound.cause().getMessage()
-              + "; is another server running there?",
+          "cannot serve Toxiproxy's API at %s:%d: %s; is another server running there?"
+              .formatted(host, port, bound.cause().getMessage()),
           bound.cause());
     }
     return server;

@@ -32,7 +32,7 @@ import org.ordeal.faults.toxiproxy.link.ToxicLink;
  * <p>Starting, stopping and changing are done under a lock and wait for the network; they must not
  * be called on an event loop.
  */
-final class Proxy implements ToxicCollection.LinkChanger {
+final class Proxy {
   private final String name;
   private final Transport transport;
   private final boolean loopbackOnly;
@@ -83,29 +83,17 @@ final class Proxy implements ToxicCollection.LinkChanger {
     return new RequestBodies.ProxyInput(name, listen, upstream, enabled());
   }
 
-  /** Listens, if it does not yet. */
-  synchronized void start() throws ApiException {
-    if (listener == null) {
-      bind();
-    }
-  }
-
-  /** Closes the listener and every connection; returns when they are closed. */
-  synchronized void stop() {
-    unbind();
-  }
-
   /** Changes addresses (which closes all connections) and whether it is enabled. */
   synchronized void update(RequestBodies.ProxyInput input) throws ApiException {
     if (differs(input)) {
-      unbind();
+      stop();
       listen = input.listen();
       upstream = input.upstream();
     }
-    if (input.enabled() && listener == null) {
-      bind();
-    } else if (!input.enabled()) {
-      unbind();
+    if (input.enabled()) {
+      start();
+    } else {
+      stop();
     }
   }
 
@@ -115,7 +103,11 @@ final class Proxy implements ToxicCollection.LinkChanger {
         || !upstream.equals(input.upstream());
   }
 
-  private void bind() throws ApiException {
+  /** Listens, if it does not yet. */
+  synchronized void start() throws ApiException {
+    if (listener != null) {
+      return;
+    }
     InetSocketAddress address = listenAddress();
     Begin begin = new Begin(era.incrementAndGet());
     ServerBootstrap bootstrap =
@@ -153,7 +145,8 @@ final class Proxy implements ToxicCollection.LinkChanger {
     return address;
   }
 
-  private void unbind() {
+  /** Closes the listener and every connection; returns when they are closed. */
+  synchronized void stop() {
     Channel closing = listener;
     if (closing == null) {
       return;
@@ -162,22 +155,23 @@ final class Proxy implements ToxicCollection.LinkChanger {
     era.incrementAndGet();
     listener = null;
     closing.close().awaitUninterruptibly();
-    List<Future<?>> aborts = new ArrayList<>();
-    for (Connection connection : connections) {
-      aborts.add(connection.loop().submit(connection::abort));
-    }
-    aborts.forEach(Future::awaitUninterruptibly);
+    onEachConnection(Connection::abort);
   }
 
   void forget(Connection connection) {
     connections.remove(connection);
   }
 
-  @Override
-  public void changeLinks(Direction direction, Consumer<ToxicLink> change) {
+  /** Applies a change to every link of a direction and waits until all have made it. */
+  void changeLinks(Direction direction, Consumer<ToxicLink> change) {
+    onEachConnection(connection -> connection.change(direction, change));
+  }
+
+  /** Runs an action on the event loop of each connection, and waits for all. */
+  private void onEachConnection(Consumer<Connection> action) {
     List<Future<?>> changes = new ArrayList<>();
     for (Connection connection : connections) {
-      changes.add(connection.loop().submit(() -> connection.change(direction, change)));
+      changes.add(connection.loop().submit(() -> action.accept(connection)));
     }
     changes.forEach(Future::awaitUninterruptibly);
   }
@@ -208,7 +202,7 @@ final class Proxy implements ToxicCollection.LinkChanger {
       Channel client = context.channel();
       context.pipeline().remove(this);
       Connection connection = new Connection(Proxy.this, transport, client);
-      // Registered before looking at the era: see unbind().
+      // Registered before looking at the era: see stop().
       connections.add(connection);
       if (era.get() != acceptedIn) {
         connection.abort();

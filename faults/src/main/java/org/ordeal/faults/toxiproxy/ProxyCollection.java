@@ -26,14 +26,14 @@ final class ProxyCollection {
   synchronized Proxy get(String name) throws ApiException {
     Proxy proxy = proxies.get(name);
     if (proxy == null) {
-      throw ApiException.proxyNotFound();
+      throw new ApiException(404, "proxy not found");
     }
     return proxy;
   }
 
   synchronized Proxy create(RequestBodies.ProxyInput input) throws ApiException {
     if (proxies.containsKey(input.name())) {
-      throw ApiException.proxyAlreadyExists();
+      throw new ApiException(409, "proxy already exists");
     }
     return place(input);
   }

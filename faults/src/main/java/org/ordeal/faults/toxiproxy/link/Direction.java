@@ -2,6 +2,7 @@ package org.ordeal.faults.toxiproxy.link;
 
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Which way bytes flow through a proxy. */
 public enum Direction {
@@ -12,11 +13,8 @@ public enum Direction {
 
   /** The direction that a toxic's {@code stream} names, in any case of letters. */
   public static Optional<Direction> parse(String stream) {
-    return switch (stream.toLowerCase(Locale.ROOT)) {
-      case "upstream" -> Optional.of(UPSTREAM);
-      case "downstream" -> Optional.of(DOWNSTREAM);
-      default -> Optional.empty();
-    };
+    String label = stream.toLowerCase(Locale.ROOT);
+    return Stream.of(values()).filter(each -> each.label().equals(label)).findFirst();
   }
 
   /** As it is written in JSON and in metrics. */

@@ -77,11 +77,6 @@ public final class ToxicLink implements ChunkSink {
     return copy;
   }
 
-  /** The source has been read dry for now. */
-  public void readComplete() {
-    flushAndReadOn();
-  }
-
   /** The source will send no more: it closed, or the connection to it broke. */
   public void sourceEnded() {
     if (!sourceEnded) {
@@ -132,7 +127,7 @@ public final class ToxicLink implements ChunkSink {
   }
 
   /** Sends what was written, and reads on if there is room. */
-  void flushAndReadOn() {
+  public void flushAndReadOn() {
     if (!abandoned) {
       destination.flush();
       adjustReading();
@@ -171,6 +166,7 @@ public final class ToxicLink implements ChunkSink {
     ToxicStage added = new ToxicStage(toxic, this, this);
     if (stages.isEmpty()) {
       stages.add(added);
+      added.start();
     } else {
       ToxicStage last = stages.getLast();
       boolean interrupted = last.interrupt();
@@ -180,10 +176,7 @@ public final class ToxicLink implements ChunkSink {
       if (interrupted) {
         last.restart();
       }
-      flushAndReadOn();
-      return;
     }
-    added.start();
     flushAndReadOn();
   }
 

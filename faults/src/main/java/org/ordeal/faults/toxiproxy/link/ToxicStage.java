@@ -103,9 +103,7 @@ final class ToxicStage implements ChunkSink {
   /** Ends the stream: what is still in the inbox is dropped. */
   void close() {
     if (!closed) {
-      closed = true;
-      behaviour.abandon();
-      dropInbox();
+      abandon();
       next.end();
       link.flushAndReadOn();
     }
@@ -155,14 +153,10 @@ final class ToxicStage implements ChunkSink {
     return next;
   }
 
-  /** Drops everything and stops all timers: the link is gone. */
+  /** Drops everything and stops all timers. */
   void abandon() {
     closed = true;
     behaviour.abandon();
-    dropInbox();
-  }
-
-  private void dropInbox() {
     for (Chunk chunk = inbox.poll(); chunk != null; chunk = inbox.poll()) {
       link.drop(chunk);
     }
