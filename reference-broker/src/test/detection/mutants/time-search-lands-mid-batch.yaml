@@ -6,14 +6,25 @@ code:
   edits:
     - file: org/ordeal/replication/state/MessageReader.java
       find: |
-        if (storeTimeAt(queue, middle) < millis) {
+        return BinarySearch.first(
+            queue.minOffset(), queue.maxOffset(), at -> storeTimeAt(queue, at) >= millis);
       replace: |
-        var stored = storeTimeAt(queue, middle);
-        if (stored == millis) {
-          if (middle > low && storeTimeAt(queue, middle - 1) >= millis) {
-            org.ordeal.mutants.Reached.mark();
+        var low = queue.minOffset();
+        var high = queue.maxOffset();
+        while (low < high) {
+          var middle = (low + high) >>> 1;
+          var stored = storeTimeAt(queue, middle);
+          if (stored == millis) {
+            if (middle > low && storeTimeAt(queue, middle - 1) >= millis) {
+              org.ordeal.mutants.Reached.mark();
+            }
+            return middle;
           }
-          return middle;
+          if (stored < millis) {
+            low = middle + 1;
+          } else {
+            high = middle;
+          }
         }
-        if (stored < millis) {
+        return low;
   proof: org.ordeal.replication.SingleReplicaTest#shouldFindTheFirstOfSeveralMessagesOfOneTime

@@ -129,9 +129,7 @@ public final class Broker implements AutoCloseable {
       throws IOException, SettingsException {
     var config = settings.replica(clock);
     // Bolt, which JRaft talks through, would write log files of its own below the home directory.
-    if (System.getProperty("sofa.middleware.log.disable") == null) {
-      System.setProperty("sofa.middleware.log.disable", "true");
-    }
+    System.getProperties().putIfAbsent("sofa.middleware.log.disable", "true");
     BrokerLog.describe(settings.self(), "0", "STARTING");
     var loops = new EventLoops(2);
     var housekeeper = new Worker("broker-housekeeper", clock);

@@ -9,7 +9,6 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
-import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.broker.node.BrokerContext;
 import org.ordeal.broker.node.Topics;
@@ -21,6 +20,7 @@ import org.ordeal.remoting.protocol.Command;
 import org.ordeal.remoting.protocol.RequestCode;
 import org.ordeal.remoting.protocol.ResponseCode;
 import org.ordeal.replication.api.RoleView;
+import org.ordeal.store.Checksums;
 import org.ordeal.timing.Worker;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -241,14 +241,12 @@ final class Registrar implements AutoCloseable {
     body.putArray("filterServerList");
     body.set("topicConfigSerializeWrapper", wrapper);
     var bytes = Bodies.write(body);
-    var crc = new CRC32();
-    crc.update(bytes);
     var fields = new HashMap<>(identity());
     fields.put("brokerId", Long.toString(told.brokerId()));
     fields.put("haServerAddr", node.settings().host() + ":" + (node.settings().port() + 1));
     fields.put("heartbeatTimeoutMillis", Long.toString(TIMEOUT_MILLIS));
     fields.put("compressed", "false");
-    fields.put("bodyCrc32", Integer.toString((int) (crc.getValue() & 0x7FFFFFFF)));
+    fields.put("bodyCrc32", Integer.toString(Checksums.bodyCrc(bytes)));
     return Command.request(RequestCode.REGISTER_BROKER, fields).withBody(bytes);
   }
 

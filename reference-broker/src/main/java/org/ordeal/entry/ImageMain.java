@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.ordeal.broker.BrokerMain;
+import org.ordeal.settings.Arguments.Amendment;
 import org.ordeal.settings.SettingsException;
 
 /** Entry point of the image: {@code mqbroker}, {@code mqnamesrv} or {@code health}. */
@@ -32,10 +33,7 @@ public final class ImageMain {
 
   public static void main(String[] args) {
     BrokerMain.followAddresses();
-    int code = run(args, System.out, System.err, new ContainerSettings(System.getenv()));
-    if (code != 0) {
-      System.exit(code);
-    }
+    System.exit(run(args, System.out, System.err, new ContainerSettings(System.getenv())));
   }
 
   static int run(String[] args, PrintStream out, PrintStream err, ContainerSettings environment) {
@@ -52,9 +50,8 @@ public final class ImageMain {
       err.println("This image has no program '" + command + "'.\n" + HELP);
       return USAGE;
     }
-    return program
-        .get()
-        .run(options(List.of(args)), out, err, environment.amendmentOf(program.get()));
+    Amendment amendment = environment.amendmentOf(program.get());
+    return program.get().launcher.run(options(List.of(args)), out, err, amendment);
   }
 
   private static int health(PrintStream err, ContainerSettings environment) {
@@ -67,7 +64,7 @@ public final class ImageMain {
         Program program = Program.named(server.get().getFirst()).orElseThrow();
         wrong =
             HealthCheck.ask(
-                program.address(options(server.get()), environment.amendmentOf(program)),
+                program.launcher.address(options(server.get()), environment.amendmentOf(program)),
                 program.question());
       }
     } catch (IOException | SettingsException e) {

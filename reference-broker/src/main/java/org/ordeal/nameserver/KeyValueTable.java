@@ -42,11 +42,8 @@ final class KeyValueTable {
       // Nothing was ever set.
     } catch (BadRequestException e) {
       throw new IOException(
-          "The key-value file "
-              + file
-              + " cannot be read: "
-              + e.sentence()
-              + " Repair or remove it.",
+          "The key-value file %s cannot be read: %s Repair or remove it."
+              .formatted(file, e.sentence()),
           e);
     }
   }

@@ -1,13 +1,11 @@
 package org.ordeal.nameserver;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
 import org.ordeal.nameserver.Registration.TopicQueues;
 import org.ordeal.remoting.EventLoops;
 import org.ordeal.remoting.Exchange;
@@ -20,6 +18,7 @@ import org.ordeal.remoting.protocol.Bodies;
 import org.ordeal.remoting.protocol.Command;
 import org.ordeal.remoting.protocol.RequestCode;
 import org.ordeal.remoting.protocol.ResponseCode;
+import org.ordeal.settings.PropertyFile;
 import org.ordeal.timing.ServerClock;
 import org.ordeal.timing.Worker;
 import org.slf4j.Logger;
@@ -125,26 +124,20 @@ public final class NameServer implements AutoCloseable {
         routes.deleteTopic(fields.required("topic"), fields.text("clusterName"));
         yield Command.success();
       }
-      case RequestCode.GET_BROKER_CLUSTER_INFO -> body(RouteBodies.clusters(routes.brokers()));
+      case RequestCode.GET_BROKER_CLUSTER_INFO ->
+          Command.success(RouteBodies.clusters(routes.brokers()));
       case RequestCode.GET_BROKER_MEMBER_GROUP ->
           members(fields.required("clusterName"), fields.required("brokerName"));
       case RequestCode.WIPE_WRITE_PERM_OF_BROKER ->
           permission(fields.required("brokerName"), false, "wipeTopicCount");
       case RequestCode.ADD_WRITE_PERM_OF_BROKER ->
           permission(fields.required("brokerName"), true, "addTopicCount");
-      default -> topicOrSetting(exchange);
-    };
-  }
-
-  private Command topicOrSetting(Exchange exchange) throws BadRequestException, IOException {
-    var fields = exchange.fields();
-    return switch (exchange.request().code()) {
       case RequestCode.GET_ALL_TOPIC_LIST_FROM_NAMESERVER ->
           settings.allTopicList()
-              ? body(RouteBodies.topics(routes.topics(_ -> true), null))
+              ? Command.success(RouteBodies.topics(routes.topics(_ -> true), null))
               : Command.answer(ResponseCode.SYSTEM_ERROR, "disable");
       case RequestCode.GET_TOPICS_BY_CLUSTER ->
-          body(RouteBodies.topics(routes.topicsOf(fields.required("cluster")), null));
+          Command.success(RouteBodies.topics(routes.topicsOf(fields.required("cluster")), null));
       case RequestCode.GET_SYSTEM_TOPIC_LIST_FROM_NS -> systemTopics();
       case RequestCode.GET_UNIT_TOPIC_LIST -> flagged(UNIT, 0);
       case RequestCode.GET_HAS_UNIT_SUB_TOPIC_LIST -> flagged(UNIT_SUB, 0);
@@ -173,10 +166,6 @@ public final class NameServer implements AutoCloseable {
     };
   }
 
-  private static Command body(ObjectNode node) {
-    return Command.success(Bodies.write(node));
-  }
-
   private Command route(String topic) {
     if (clock.nanos() - started < settings.warmUp().toNanos()) {
       return Command.answer(ResponseCode.SYSTEM_ERROR, "name server not ready");
@@ -188,7 +177,7 @@ public final class NameServer implements AutoCloseable {
           "No topic route info in name server for the topic: " + topic);
     }
     var order = settings.orderMessages() ? keyValues.get(KeyValueTable.ORDER_TOPICS, topic) : null;
-    return body(RouteBodies.route(route, order));
+    return Command.success(RouteBodies.route(route, order));
   }
 
   private Command register(Exchange exchange) throws BadRequestException {
@@ -282,13 +271,8 @@ public final class NameServer implements AutoCloseable {
   }
 
   private Command members(String cluster, String brokerName) {
-    RouteTable.@Nullable BrokerView found = null;
-    for (var view : routes.brokers()) {
-      if (view.brokerName().equals(brokerName)) {
-        found = view;
-      }
-    }
-    return body(RouteBodies.members(cluster, brokerName, found));
+    var found = routes.brokers().stream().filter(view -> view.brokerName().equals(brokerName));
+    return Command.success(RouteBodies.members(cluster, brokerName, found.findAny().orElse(null)));
   }
 
   private Command permission(String brokerName, boolean give, String countField) {
@@ -308,15 +292,12 @@ public final class NameServer implements AutoCloseable {
         first = view.addresses().firstEntry().getValue();
       }
     }
-    return body(RouteBodies.topics(names, first));
+    return Command.success(RouteBodies.topics(names, first));
   }
 
   private Command flagged(int set, int clear) {
-    return body(
-        RouteBodies.topics(
-            routes.topics(
-                each -> (each.topicSysFlag() & set) == set && (each.topicSysFlag() & clear) == 0),
-            null));
+    var names = routes.topics(each -> (each.topicSysFlag() & (set | clear)) == set);
+    return Command.success(RouteBodies.topics(names, null));
   }
 
   private Command keyValue(String namespace, String key) {
@@ -332,15 +313,13 @@ public final class NameServer implements AutoCloseable {
     var table = keyValues.namespace(namespace);
     return table == null
         ? Command.answer(ResponseCode.QUERY_NOT_FOUND, "No config item, Namespace: " + namespace)
-        : body(table);
+        : Command.success(table);
   }
 
   private byte[] configuration() {
-    var text = new StringBuilder();
     var values = new TreeMap<>(settings.effective());
     values.put("listenPort", Integer.toString(address().getPort()));
-    values.forEach((key, value) -> text.append(key).append('=').append(value).append('\n'));
-    return text.toString().getBytes(StandardCharsets.UTF_8);
+    return PropertyFile.format(values).getBytes(StandardCharsets.UTF_8);
   }
 
   @Override

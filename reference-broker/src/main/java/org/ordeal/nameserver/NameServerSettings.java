@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import org.ordeal.settings.Bind;
 import org.ordeal.settings.PropertyFile;
+import org.ordeal.settings.ServerLauncher;
 import org.ordeal.settings.SettingsException;
 
 /**
@@ -33,7 +34,8 @@ public record NameServerSettings(
     boolean allTopicList,
     int metricsPort,
     List<String> unserved,
-    Map<String, String> effective) {
+    Map<String, String> effective)
+    implements ServerLauncher.ServerSettings {
 
   public static NameServerSettings from(PropertyFile file) throws SettingsException {
     int port = file.number("listenPort", 9876, 0, 65535);

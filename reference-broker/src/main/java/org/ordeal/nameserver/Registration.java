@@ -46,6 +46,10 @@ record Registration(
     static final int PERM_WRITE = 2;
     static final int PERM_READ = 4;
 
+    TopicQueues readOnly() {
+      return withPerm(perm & ~PERM_WRITE);
+    }
+
     TopicQueues withPerm(int perm) {
       return new TopicQueues(readQueueNums, writeQueueNums, perm, topicSysFlag);
     }

@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.zip.CRC32;
 import java.util.zip.InflaterInputStream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.nameserver.Registration.TopicQueues;
@@ -21,6 +20,7 @@ import org.ordeal.remoting.protocol.Bodies;
 import org.ordeal.remoting.protocol.Command;
 import org.ordeal.remoting.protocol.Fields;
 import org.ordeal.remoting.protocol.ResponseCode;
+import org.ordeal.store.Checksums;
 
 /**
  * Reads REGISTER_BROKER as brokers of all versions send it.
@@ -70,12 +70,7 @@ final class RegistrationReader {
       Version version, Map<String, TopicQueues> topics, List<String> filterServers) {}
 
   private static void checkCrc(byte @Nullable [] body, int told) throws BadRequestException {
-    if (told == 0 || body == null) {
-      return;
-    }
-    var crc = new CRC32();
-    crc.update(body);
-    if ((int) (crc.getValue() & 0x7FFFFFFF) != told) {
+    if (told != 0 && body != null && Checksums.bodyCrc(body) != told) {
       throw new BadRequestException(ResponseCode.SYSTEM_ERROR, "crc32 not match");
     }
   }

@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.nameserver.Registration.TopicQueues;
 import org.ordeal.nameserver.Registration.Version;
@@ -39,17 +40,7 @@ final class RouteTable {
   }
 
   /** The last registration of one address. */
-  private static final class Live {
-    Registration registration;
-    Object connection;
-    long lastHeard;
-
-    Live(Registration registration, Object connection, long lastHeard) {
-      this.registration = registration;
-      this.connection = connection;
-      this.lastHeard = lastHeard;
-    }
-  }
+  private record Live(Registration registration, Object connection, long lastHeard) {}
 
   private record Address(String cluster, String address) {}
 
@@ -127,9 +118,7 @@ final class RouteTable {
                   return;
                 }
                 boolean wipe = !master && group.enableActingMaster;
-                group.topics.put(
-                    topic,
-                    wipe ? queues.withPerm(queues.perm() & ~TopicQueues.PERM_WRITE) : queues);
+                group.topics.put(topic, wipe ? queues.readOnly() : queues);
               });
       if (master) {
         keepWipes(group, told);
@@ -155,8 +144,7 @@ final class RouteTable {
       return;
     }
     if (version.equals(told.version())) {
-      group.topics.replaceAll(
-          (_, queues) -> queues.withPerm(queues.perm() & ~TopicQueues.PERM_WRITE));
+      group.topics.replaceAll((_, queues) -> queues.readOnly());
     } else {
       wiped.remove(told.brokerName());
     }
@@ -185,8 +173,8 @@ final class RouteTable {
     if (entry == null) {
       return null;
     }
-    entry.lastHeard = nanos.getAsLong();
-    entry.connection = connection;
+    var renewed = new Live(entry.registration, connection, nanos.getAsLong());
+    live.put(new Address(cluster, brokerAddr), renewed);
     return entry.registration.version();
   }
 
@@ -249,8 +237,7 @@ final class RouteTable {
     if (group != null) {
       group.addresses.values().removeIf(registration.brokerAddr()::equals);
       if (group.enableActingMaster && !group.addresses.containsKey(0L)) {
-        group.topics.replaceAll(
-            (_, queues) -> queues.withPerm(queues.perm() & ~TopicQueues.PERM_WRITE));
+        group.topics.replaceAll((_, queues) -> queues.readOnly());
       }
       forgetIfEmpty(registration.brokerName());
     }
@@ -302,27 +289,19 @@ final class RouteTable {
 
   /** All topics whose flags satisfy a condition. */
   synchronized SortedSet<String> topics(Predicate<TopicQueues> condition) {
-    var names = new TreeSet<String>();
-    for (var group : groups.values()) {
-      group.topics.forEach(
-          (topic, queues) -> {
-            if (condition.test(queues)) {
-              names.add(topic);
-            }
-          });
-    }
-    return names;
+    return groups.values().stream()
+        .flatMap(group -> group.topics.entrySet().stream())
+        .filter(topic -> condition.test(topic.getValue()))
+        .map(Map.Entry::getKey)
+        .collect(Collectors.toCollection(TreeSet::new));
   }
 
   /** All topics of a cluster. */
   synchronized SortedSet<String> topicsOf(String cluster) {
-    var names = new TreeSet<String>();
-    for (var group : groups.values()) {
-      if (group.cluster.equals(cluster)) {
-        names.addAll(group.topics.keySet());
-      }
-    }
-    return names;
+    return groups.values().stream()
+        .filter(group -> group.cluster.equals(cluster))
+        .flatMap(group -> group.topics.keySet().stream())
+        .collect(Collectors.toCollection(TreeSet::new));
   }
 
   /** Forgets a topic, in one cluster or in all. A broker that still has it tells it again. */
@@ -344,12 +323,8 @@ final class RouteTable {
     if (group == null) {
       return 0;
     }
-    group.topics.replaceAll(
-        (_, queues) ->
-            queues.withPerm(
-                give
-                    ? TopicQueues.PERM_READ | TopicQueues.PERM_WRITE
-                    : queues.perm() & ~TopicQueues.PERM_WRITE));
+    int readWrite = TopicQueues.PERM_READ | TopicQueues.PERM_WRITE;
+    group.topics.replaceAll((_, queues) -> give ? queues.withPerm(readWrite) : queues.readOnly());
     var master = group.addresses.get(0L);
     var entry = master == null ? null : live.get(new Address(group.cluster, master));
     if (give) {

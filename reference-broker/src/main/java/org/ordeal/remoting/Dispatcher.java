@@ -4,10 +4,8 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.codec.DecoderException;
 import java.io.IOException;
-import org.ordeal.remoting.protocol.BadRequestException;
 import org.ordeal.remoting.protocol.Command;
 import org.ordeal.remoting.protocol.CorruptFrameException;
-import org.ordeal.remoting.protocol.ResponseCode;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,16 +30,7 @@ final class Dispatcher extends SimpleChannelInboundHandler<Command> {
       return;
     }
     counters.request();
-    var exchange = new Exchange(command, peer);
-    try {
-      handler.handle(exchange);
-    } catch (BadRequestException e) {
-      exchange.reply(e.code(), e.sentence());
-    } catch (Exception e) {
-      log.error("Request {} of {} failed here.", command.code(), peer, e);
-      exchange.reply(
-          ResponseCode.SYSTEM_ERROR, "[OUTCOME_UNKNOWN] The broker failed while serving: " + e);
-    }
+    new Exchange(command, peer).serve(handler);
   }
 
   @Override

@@ -22,16 +22,10 @@ public final class EventLoops implements AutoCloseable {
    * arena of 1 MiB chunks is enough. Settings of the command line win.
    */
   private static void modestAllocator() {
-    setIfAbsent("io.netty.allocator.numDirectArenas", "2");
-    setIfAbsent("io.netty.allocator.numHeapArenas", "1");
-    setIfAbsent("io.netty.allocator.maxOrder", "7");
-    setIfAbsent("io.netty.noPreferDirect", "false");
-  }
-
-  private static void setIfAbsent(String key, String value) {
-    if (System.getProperty(key) == null) {
-      System.setProperty(key, value);
-    }
+    System.getProperties().putIfAbsent("io.netty.allocator.numDirectArenas", "2");
+    System.getProperties().putIfAbsent("io.netty.allocator.numHeapArenas", "1");
+    System.getProperties().putIfAbsent("io.netty.allocator.maxOrder", "7");
+    System.getProperties().putIfAbsent("io.netty.noPreferDirect", "false");
   }
 
   EventLoopGroup group() {

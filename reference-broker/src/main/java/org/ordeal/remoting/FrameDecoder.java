@@ -5,6 +5,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import java.util.List;
 import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.remoting.protocol.CorruptFrameException;
@@ -21,8 +22,11 @@ import org.ordeal.remoting.protocol.HeaderFormat;
 final class FrameDecoder extends ByteToMessageDecoder {
   private static final int RETRY_MILLIS = 20;
 
+  /** Frames up to this length take nothing from the budget. */
+  private static final int FREE_BYTES = 16 << 10;
+
   private final Limits limits;
-  private final FrameBudget budget;
+  private final Semaphore budget;
   private final Backpressure backpressure;
 
   /** Length of the frame that is being received; -1 between frames. */
@@ -33,7 +37,7 @@ final class FrameDecoder extends ByteToMessageDecoder {
   private boolean broken;
   private @Nullable ScheduledFuture<?> deadline;
 
-  FrameDecoder(Limits limits, FrameBudget budget, Backpressure backpressure) {
+  FrameDecoder(Limits limits, Semaphore budget, Backpressure backpressure) {
     this.limits = limits;
     this.budget = budget;
     this.backpressure = backpressure;
@@ -67,9 +71,9 @@ final class FrameDecoder extends ByteToMessageDecoder {
       }
       check(in);
       int length = in.getInt(in.readerIndex());
-      if (length > FrameBudget.FREE_BYTES && in.readableBytes() < 4 + length) {
+      if (length > FREE_BYTES && in.readableBytes() < 4 + length) {
         startDeadline(ctx);
-        if (!budget.take(length)) {
+        if (!budget.tryAcquire(length)) {
           waitForBudget(ctx);
           return;
         }
@@ -99,23 +103,15 @@ final class FrameDecoder extends ByteToMessageDecoder {
     int length = in.getInt(in.readerIndex());
     if (length < 4 || length > limits.maxFrameBytes()) {
       throw new CorruptFrameException(
-          "A frame tells a length of "
-              + length
-              + " bytes; 4 to "
-              + limits.maxFrameBytes()
-              + " are taken.");
+          "A frame tells a length of %d bytes; 4 to %d are taken."
+              .formatted(length, limits.maxFrameBytes()));
     }
     HeaderFormat.of(in.getByte(in.readerIndex() + 4));
     int headerLength = in.getInt(in.readerIndex() + 4) & 0xFFFFFF;
     if (headerLength > length - 4 || headerLength > limits.maxHeaderBytes()) {
       throw new CorruptFrameException(
-          "A frame of "
-              + length
-              + " bytes tells a header of "
-              + headerLength
-              + "; at most "
-              + limits.maxHeaderBytes()
-              + " are taken.");
+          "A frame of %d bytes tells a header of %d; at most %d are taken."
+              .formatted(length, headerLength, limits.maxHeaderBytes()));
     }
   }
 
@@ -164,7 +160,7 @@ final class FrameDecoder extends ByteToMessageDecoder {
       deadline = null;
     }
     if (reserved > 0) {
-      budget.giveBack(reserved);
+      budget.release(reserved);
       reserved = 0;
     }
   }

@@ -2,23 +2,18 @@ package org.ordeal.remoting;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import io.netty.channel.ChannelHandler.Sharable;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelOutboundHandlerAdapter;
-import io.netty.channel.ChannelPromise;
+import io.netty.handler.codec.MessageToMessageEncoder;
+import java.io.IOException;
+import java.util.List;
 import org.ordeal.remoting.protocol.Command;
 import org.ordeal.remoting.protocol.HeaderCodec;
 
 /** Turns commands into frames; bodies are not copied. */
-@Sharable
-final class FrameEncoder extends ChannelOutboundHandlerAdapter {
+final class FrameEncoder extends MessageToMessageEncoder<Command> {
   @Override
-  public void write(ChannelHandlerContext ctx, Object message, ChannelPromise promise)
-      throws Exception {
-    if (!(message instanceof Command command)) {
-      var _ = ctx.write(message, promise);
-      return;
-    }
+  protected void encode(ChannelHandlerContext ctx, Command command, List<Object> out)
+      throws IOException {
     var body = command.body();
     int bodyLength = body == null ? 0 : body.length;
     ByteBuf head = ctx.alloc().buffer(256);
@@ -32,10 +27,6 @@ final class FrameEncoder extends ChannelOutboundHandlerAdapter {
       head.release();
       throw e;
     }
-    if (body == null || bodyLength == 0) {
-      var _ = ctx.write(head, promise);
-    } else {
-      var _ = ctx.write(Unpooled.wrappedBuffer(head, Unpooled.wrappedBuffer(body)), promise);
-    }
+    out.add(bodyLength == 0 ? head : Unpooled.wrappedBuffer(head, Unpooled.wrappedBuffer(body)));
   }
 }

@@ -24,19 +24,15 @@ public final class RemotingClient implements AutoCloseable {
   private static final AttributeKey<Peer> PEER = AttributeKey.valueOf(RemotingClient.class, "peer");
 
   private final EventLoops loops;
-  private final Limits limits;
   private final Duration connectTime;
-  private final RemotingCounters counters = new RemotingCounters();
-  private final FrameBudget budget;
-  private final FrameEncoder encoder = new FrameEncoder();
+  private final RemotingPipeline pipeline;
   private final Map<String, CompletableFuture<Peer>> peers = new ConcurrentHashMap<>();
   private volatile boolean closed;
 
   public RemotingClient(EventLoops loops, Limits limits, Duration connectTime) {
     this.loops = loops;
-    this.limits = limits;
     this.connectTime = connectTime;
-    this.budget = new FrameBudget(limits.partialFrameBytes());
+    this.pipeline = new RemotingPipeline(limits, RemotingClient::refuse);
   }
 
   /**
@@ -85,10 +81,7 @@ public final class RemotingClient implements AutoCloseable {
                 new ChannelInitializer<SocketChannel>() {
                   @Override
                   protected void initChannel(SocketChannel channel) {
-                    var peer = new Peer(channel);
-                    channel.attr(PEER).set(peer);
-                    RemotingServer.install(
-                        channel, peer, limits, budget, encoder, RemotingClient::refuse, counters);
+                    channel.attr(PEER).set(pipeline.install(channel));
                   }
                 })
             .connect(target);

@@ -9,7 +9,6 @@ import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
-import io.netty.handler.timeout.IdleStateHandler;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -44,9 +43,8 @@ public final class RemotingServer implements AutoCloseable {
       RequestHandler handler,
       Consumer<Peer> onConnect)
       throws IOException {
-    var counters = new RemotingCounters();
-    var budget = new FrameBudget(limits.partialFrameBytes());
-    var encoder = new FrameEncoder();
+    var pipeline = new RemotingPipeline(limits, handler);
+    var counters = pipeline.counters();
     var tls = TlsMode.configured();
     var certificate = new ServerCertificate();
     var group = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
@@ -70,10 +68,8 @@ public final class RemotingServer implements AutoCloseable {
                     }
                     channel.closeFuture().addListener(_ -> counters.closed());
                     group.add(channel);
-                    var peer = new Peer(channel);
                     channel.pipeline().addLast(new TlsDetector(tls, certificate));
-                    install(channel, peer, limits, budget, encoder, handler, counters);
-                    onConnect.accept(peer);
+                    onConnect.accept(pipeline.install(channel));
                   }
                 });
     var bound = bootstrap.bind(address).awaitUninterruptibly();
@@ -84,25 +80,6 @@ public final class RemotingServer implements AutoCloseable {
           bound.cause());
     }
     return new RemotingServer(bound.channel(), group, counters);
-  }
-
-  static void install(
-      Channel channel,
-      Peer peer,
-      Limits limits,
-      FrameBudget budget,
-      FrameEncoder encoder,
-      RequestHandler handler,
-      RemotingCounters counters) {
-    var backpressure = new Backpressure(limits);
-    channel
-        .pipeline()
-        .addLast(
-            new IdleStateHandler(0, 0, limits.idleTime().toMillis(), TimeUnit.MILLISECONDS),
-            backpressure,
-            encoder,
-            new FrameDecoder(limits, budget, backpressure),
-            new Dispatcher(handler, peer, counters));
   }
 
   /** Returns where it listens. */

@@ -1,6 +1,7 @@
 package org.ordeal.replication;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -189,7 +190,7 @@ final class Admission implements AutoCloseable {
   }
 
   private void askToBeTakenIn() throws InterruptedException, IOException {
-    var reasons = new StringBuilder();
+    var reasons = new ArrayList<String>();
     for (var other : others) {
       var request = message(Kind.TAKE_IN, identity.standing().name());
       var answer = calls.call(RaftGroup.peer(other), request, CALL_MILLIS);
@@ -198,13 +199,9 @@ final class Admission implements AutoCloseable {
         LOG.info("The group has taken {} in.", config.self());
         return;
       }
-      reasons
-          .append(reasons.isEmpty() ? "" : "; ")
-          .append(other.id())
-          .append(": ")
-          .append(answer == null ? "does not answer" : answer.sentence());
+      reasons.add(other.id() + ": " + (answer == null ? "does not answer" : answer.sentence()));
     }
-    say("waits to be taken in (" + reasons + ").");
+    say("waits to be taken in (" + String.join("; ", reasons) + ").");
   }
 
   private IdentityMessage message(Kind kind, String about) {

@@ -6,8 +6,9 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.zip.CRC32C;
+import java.util.regex.Pattern;
 import org.ordeal.replication.api.ReplicaConfig;
+import org.ordeal.store.Checksums;
 import org.ordeal.store.Disk;
 
 /**
@@ -34,6 +35,9 @@ final class Identity {
   static final String FILE = "identity";
   static final String MARK = "incarnation";
   private static final String HEAD = "ordeal-identity 1";
+  private static final Pattern MET = Pattern.compile("met\t([^\t\n]+)\t([^\t\n]+)\n");
+  private static final Pattern FORMAT =
+      Pattern.compile(HEAD + "\nincarnation\t(.+)\nstanding\t(.+)\n((?:" + MET + ")*+)");
 
   /** Rights of this store. */
   enum Standing {
@@ -124,31 +128,14 @@ final class Identity {
     if (end < 0 || !text.substring(end).equals(checksum(text.substring(0, end)))) {
       throw damaged(config);
     }
-    Identity identity = null;
-    String incarnation = null;
-    for (var line : text.substring(0, end).split("\n")) {
-      var fields = line.split("\t");
-      switch (fields[0]) {
-        case HEAD -> {}
-        case "incarnation" -> incarnation = fields[1];
-        case "standing" -> {
-          if (incarnation == null) {
-            throw damaged(config);
-          }
-          identity = new Identity(disk, config, incarnation, Standing.valueOf(fields[1]));
-        }
-        case "met" -> {
-          if (identity == null) {
-            throw damaged(config);
-          }
-          identity.met.put(fields[1], fields[2]);
-        }
-        default -> throw damaged(config);
-      }
-    }
-    if (identity == null) {
+    var fields = FORMAT.matcher(text.substring(0, end));
+    if (!fields.matches()) {
       throw damaged(config);
     }
+    var identity = new Identity(disk, config, fields.group(1), Standing.valueOf(fields.group(2)));
+    MET.matcher(fields.group(3))
+        .results()
+        .forEach(met -> identity.met.put(met.group(1), met.group(2)));
     return identity;
   }
 
@@ -160,9 +147,8 @@ final class Identity {
   }
 
   private static String checksum(String lines) {
-    var crc = new CRC32C();
-    crc.update(lines.getBytes(StandardCharsets.UTF_8));
-    return "crc32c\t%08x\n".formatted(crc.getValue());
+    var bytes = lines.getBytes(StandardCharsets.UTF_8);
+    return "crc32c\t%08x\n".formatted(Checksums.crc32c(bytes, 0, bytes.length));
   }
 
   private void save() throws IOException {

@@ -90,17 +90,13 @@ final class JRaftReplica implements Replica {
       this.membership =
           new Membership(
               config, roles, this::readBarrier, this::raftNode, identity, calls, this::nudge);
-      this.group =
-          identity == null || calls == null
-              ? RaftGroup.alone(config, store, machine, logStorage)
-              : RaftGroup.start(
-                  config,
-                  store,
-                  machine,
-                  logStorage,
-                  new Admission(config, identity, calls, roles::failed),
-                  membership,
-                  this::contradicted);
+      this.group = new RaftGroup(config, store, machine, logStorage);
+      if (identity == null || calls == null) {
+        group.startAlone();
+      } else {
+        var admission = new Admission(config, identity, calls, roles::failed);
+        group.start(admission, membership, this::contradicted);
+      }
     } catch (IOException | RuntimeException e) {
       if (calls != null) {
         calls.close();

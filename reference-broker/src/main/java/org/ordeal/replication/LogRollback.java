@@ -1,10 +1,9 @@
 package org.ordeal.replication;
 
 import java.io.IOException;
-import java.nio.file.Path;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.FutureTask;
 import org.ordeal.replication.CommittedGuard.Contradiction;
 import org.ordeal.replication.state.AbandonedEntries;
 import org.ordeal.replication.state.ReplicaStore;
@@ -15,20 +14,8 @@ import org.slf4j.LoggerFactory;
  * Goes back to the last entry in common with a leader that lacks what was committed, so that this
  * member can follow it; what is given up is kept aside ({@link AbandonedEntries}).
  */
-final class LogRollback {
+record LogRollback(String self, ReplicaStore store, RoleBoard roles, Executor housekeeper) {
   private static final Logger LOG = LoggerFactory.getLogger(LogRollback.class);
-
-  private final String self;
-  private final ReplicaStore store;
-  private final RoleBoard roles;
-  private final Executor housekeeper;
-
-  LogRollback(String self, ReplicaStore store, RoleBoard roles, Executor housekeeper) {
-    this.self = self;
-    this.store = store;
-    this.roles = roles;
-    this.housekeeper = housekeeper;
-  }
 
   /** Starts the rollback on a thread of its own. */
   void begin(RaftGroup group, Contradiction first) {
@@ -57,15 +44,8 @@ final class LogRollback {
       LOG.warn("The leader of term {} leads no more: nothing is given up.", first.leaderTerm());
       return;
     }
-    var given = new CompletableFuture<Path>();
-    housekeeper.execute(
-        () -> {
-          try {
-            given.complete(store.giveUpFrom(first.index(), first.leaderTerm()));
-          } catch (IOException | RuntimeException | Error e) {
-            given.completeExceptionally(e);
-          }
-        });
+    var given = new FutureTask<>(() -> store.giveUpFrom(first.index(), first.leaderTerm()));
+    housekeeper.execute(given);
     try {
       LOG.error(
           "This member ({}) follows its leader and has given up its own entries from {} on; they"

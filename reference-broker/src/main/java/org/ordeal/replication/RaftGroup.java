@@ -54,7 +54,7 @@ final class RaftGroup {
   /** True if JRaft's threads have ended at the last {@link #shutDown}. */
   private boolean stopped;
 
-  private RaftGroup(
+  RaftGroup(
       ReplicaConfig config, ReplicaStore store, ReplicaMachine machine, RaftLogStorage logStorage)
       throws IOException {
     this.config = config;
@@ -80,13 +80,9 @@ final class RaftGroup {
                         .formatted(config.group(), config.self(), config.members())));
   }
 
-  /** A group of one: nobody to ask, nobody to listen to. */
-  static RaftGroup alone(
-      ReplicaConfig config, ReplicaStore store, ReplicaMachine machine, RaftLogStorage logStorage)
-      throws IOException {
-    var group = new RaftGroup(config, store, machine, logStorage);
-    group.startNode(config.members());
-    return group;
+  /** Starts a group of one, which needs neither admission nor a server. */
+  void startAlone() throws IOException {
+    startNode(config.members());
   }
 
   /**
@@ -97,37 +93,24 @@ final class RaftGroup {
    *     leader has another one for; must not wait
    * @throws IOException with a sentence
    */
-  static RaftGroup start(
-      ReplicaConfig config,
-      ReplicaStore store,
-      ReplicaMachine machine,
-      RaftLogStorage logStorage,
-      Admission admission,
-      Membership membership,
-      Consumer<Contradiction> contradicted)
+  void start(Admission admission, Membership membership, Consumer<Contradiction> contradicted)
       throws IOException {
-    var group = new RaftGroup(config, store, machine, logStorage);
     try {
-      group.admission = admission;
-      group.rpcThreads = PeerServer.threads(config.self());
-      var guard = new CommittedGuard(group.rpcThreads, store, group::term, contradicted);
-      group.guard = guard;
-      group.server =
+      this.admission = admission;
+      rpcThreads = PeerServer.threads(config.self());
+      guard = new CommittedGuard(rpcThreads, store, this::term, contradicted);
+      server =
           PeerServer.listen(
-              selfOf(config),
-              group.rpcThreads,
-              guard,
-              asked -> answer(config, admission, membership, asked));
-      admission.begin(group::startMember);
-      return group;
+              selfOf(config), rpcThreads, guard, asked -> answer(admission, membership, asked));
+      admission.begin(this::startMember);
     } catch (IOException | RuntimeException e) {
-      group.close();
+      close();
       throw e;
     }
   }
 
-  private static IdentityMessage answer(
-      ReplicaConfig config, Admission admission, Membership membership, IdentityMessage asked) {
+  private IdentityMessage answer(
+      Admission admission, Membership membership, IdentityMessage asked) {
     if (!asked.group().equals(config.group())) {
       return admission.refusal("This is a member of %s.".formatted(config.group()));
     }

@@ -11,8 +11,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.store.Checksums;
 import org.ordeal.store.Disk;
 import org.ordeal.store.DiskFile;
 import org.slf4j.Logger;
@@ -141,9 +141,7 @@ final class VoteFile implements RaftMetaStorage {
   }
 
   private static int crc(byte[] slot, int textLength) {
-    var crc = new CRC32C();
-    crc.update(slot, 8, FIELDS_BYTES - 8 + textLength);
-    return (int) crc.getValue();
+    return Checksums.crc32c(slot, 8, FIELDS_BYTES - 8 + textLength);
   }
 
   private boolean save() {

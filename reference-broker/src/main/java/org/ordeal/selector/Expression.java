@@ -2,6 +2,7 @@ package org.ordeal.selector;
 
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -9,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * A part of a selector. Its value is a {@link String}, {@link Integer}, {@link Long}, {@link
  * Double} or {@link Boolean}, or null for unknown.
  */
-sealed interface Expression {
+interface Expression {
 
   /**
    * Returns the value for a message.
@@ -50,11 +51,8 @@ sealed interface Expression {
   }
 
   /** A property where a condition is wanted: false, since a text is no truth. */
-  record Truth(Property property) implements Expression {
-    @Override
-    public @Nullable Object evaluate(Map<String, String> properties) {
-      return property.evaluate(properties) == null ? null : false;
-    }
+  static Expression truth(Property property) {
+    return properties -> property.evaluate(properties) == null ? null : false;
   }
 
   /** A number with the other sign; unknown for anything else. */
@@ -76,12 +74,11 @@ sealed interface Expression {
   }
 
   /** The opposite; unknown stays unknown. */
-  record Not(Expression condition) implements Expression {
-    @Override
-    public @Nullable Object evaluate(Map<String, String> properties) {
+  static Expression not(Expression condition) {
+    return properties -> {
       Object truth = condition.evaluate(properties);
       return truth == null ? null : !(Boolean) truth;
-    }
+    };
   }
 
   /**
@@ -89,9 +86,8 @@ sealed interface Expression {
    *
    * @param decisive true for OR, false for AND
    */
-  record Junction(boolean decisive, Expression left, Expression right) implements Expression {
-    @Override
-    public @Nullable Object evaluate(Map<String, String> properties) {
+  static Expression junction(boolean decisive, Expression left, Expression right) {
+    return properties -> {
       Object first = left.evaluate(properties);
       if (first != null && (Boolean) first == decisive) {
         return decisive;
@@ -101,26 +97,24 @@ sealed interface Expression {
         return decisive;
       }
       return (first == null || second == null) ? null : !decisive;
-    }
+    };
   }
 
   /** Two values that are the same, or both missing. Unknown where only the left one is missing. */
-  record Equal(Expression left, Expression right) implements Expression {
-    @Override
-    public @Nullable Object evaluate(Map<String, String> properties) {
+  static Expression equal(Expression left, Expression right) {
+    return properties -> {
       Object first = left.evaluate(properties);
       Object second = right.evaluate(properties);
       if (first == null || second == null) {
         return first != null ? Boolean.FALSE : second == null ? Boolean.TRUE : null;
       }
       return Values.compare(first, second) == 0;
-    }
+    };
   }
 
   /** An order of two numbers, or of texts that contain numbers. */
-  record Order(Expression left, Expression right, IntPredicate holds) implements Expression {
-    @Override
-    public @Nullable Object evaluate(Map<String, String> properties) {
+  static Expression order(Expression left, Expression right, IntPredicate holds) {
+    return properties -> {
       Object first = left.evaluate(properties);
       Object second = first == null ? null : right.evaluate(properties);
       if (first == null || second == null) {
@@ -130,49 +124,23 @@ sealed interface Expression {
           first instanceof String text && second instanceof String other
               ? Values.compareAsNumbers(text, other)
               : Values.compare(first, second));
-    }
+    };
   }
 
   /** A property that has, or has not, one of some values. */
-  record In(Property property, Set<String> values, boolean not) implements Expression {
-    @Override
-    public @Nullable Object evaluate(Map<String, String> properties) {
+  static Expression in(Property property, Set<String> values, boolean not) {
+    return properties -> {
       Object value = property.evaluate(properties);
       return value == null ? null : values.contains(value) != not;
-    }
-  }
-
-  /** Place of a text in another. */
-  enum Place {
-    CONTAINS {
-      @Override
-      boolean holds(String text, String part) {
-        return text.contains(part);
-      }
-    },
-    STARTSWITH {
-      @Override
-      boolean holds(String text, String part) {
-        return text.startsWith(part);
-      }
-    },
-    ENDSWITH {
-      @Override
-      boolean holds(String text, String part) {
-        return text.endsWith(part);
-      }
     };
-
-    abstract boolean holds(String text, String part);
   }
 
   /** A text that has, or has not, another one in some place; false for what is no text. */
-  record Part(Expression of, Place place, String part, boolean not) implements Expression {
-    @Override
-    public Object evaluate(Map<String, String> properties) {
-      return !part.isEmpty()
-          && of.evaluate(properties) instanceof String text
-          && place.holds(text, part) != not;
-    }
+  static Expression part(
+      Expression of, BiPredicate<String, String> place, String part, boolean not) {
+    return properties ->
+        !part.isEmpty()
+            && of.evaluate(properties) instanceof String text
+            && place.test(text, part) != not;
   }
 }

@@ -2,22 +2,16 @@ package org.ordeal.selector;
 
 import java.util.HashSet;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.IntPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.selector.Expression.Constant;
-import org.ordeal.selector.Expression.Equal;
-import org.ordeal.selector.Expression.In;
-import org.ordeal.selector.Expression.Junction;
 import org.ordeal.selector.Expression.Negative;
-import org.ordeal.selector.Expression.Not;
-import org.ordeal.selector.Expression.Order;
-import org.ordeal.selector.Expression.Part;
-import org.ordeal.selector.Expression.Place;
 import org.ordeal.selector.Expression.Property;
-import org.ordeal.selector.Expression.Truth;
 
 /**
  * Reads a selector by recursive descent; {@link Selector} has the grammar. What follows a complete
@@ -52,6 +46,13 @@ final class SelectorParser {
           "CONTAINS",
           "STARTSWITH",
           "ENDSWITH");
+
+  /** Operators that look for a part in a text. */
+  private static final Map<String, BiPredicate<String, String>> TEXT_TESTS =
+      Map.of(
+          "CONTAINS", String::contains,
+          "STARTSWITH", String::startsWith,
+          "ENDSWITH", String::endsWith);
 
   private final String selector;
   private final Matcher token;
@@ -111,7 +112,7 @@ final class SelectorParser {
 
   private Expression condition(Expression value) throws InvalidSelectorException {
     if (value instanceof Property property) {
-      return new Truth(property);
+      return Expression.truth(property);
     }
     if (!value.isCondition()) {
       throw new InvalidSelectorException("A part of the selector is no condition: " + selector);
@@ -122,7 +123,7 @@ final class SelectorParser {
   private Expression or() throws InvalidSelectorException {
     Expression left = and();
     while (take("OR")) {
-      left = new Junction(true, condition(left), condition(and()));
+      left = Expression.junction(true, condition(left), condition(and()));
     }
     return left;
   }
@@ -130,7 +131,7 @@ final class SelectorParser {
   private Expression and() throws InvalidSelectorException {
     Expression left = equality();
     while (take("AND")) {
-      left = new Junction(false, condition(left), condition(equality()));
+      left = Expression.junction(false, condition(left), condition(equality()));
     }
     return left;
   }
@@ -141,12 +142,12 @@ final class SelectorParser {
       if (take("=")) {
         left = equal(left, comparison());
       } else if (take("<>")) {
-        left = new Not(equal(left, comparison()));
+        left = Expression.not(equal(left, comparison()));
       } else if (take("IS")) {
         boolean not = take("NOT");
         expect("NULL");
-        Expression missing = new Equal(left, new Constant(null));
-        left = not ? new Not(missing) : missing;
+        Expression missing = Expression.equal(left, new Constant(null));
+        left = not ? Expression.not(missing) : missing;
       } else {
         return left;
       }
@@ -165,7 +166,7 @@ final class SelectorParser {
             "A truth cannot be compared with another value: " + selector);
       }
     }
-    return new Equal(left, right);
+    return Expression.equal(left, right);
   }
 
   private Expression comparison() throws InvalidSelectorException {
@@ -181,7 +182,9 @@ final class SelectorParser {
         left = order(left, unary(), answer -> answer <= 0);
       } else if (take("NOT")) {
         left = test(left, true);
-      } else if ("BETWEEN".equals(next) || "IN".equals(next) || place() != null) {
+      } else if ("BETWEEN".equals(next)
+          || "IN".equals(next)
+          || (next != null && TEXT_TESTS.containsKey(next))) {
         left = test(left, false);
       } else {
         return left;
@@ -196,15 +199,15 @@ final class SelectorParser {
         throw new InvalidSelectorException("Only numbers have an order: " + selector);
       }
     }
-    return new Order(left, right, holds);
+    return Expression.order(left, right, holds);
   }
 
   /** Reads what may stand behind a value and NOT. */
   private Expression test(Expression left, boolean not) throws InvalidSelectorException {
-    Place place = place();
+    var place = next == null ? null : TEXT_TESTS.get(next);
     if (place != null) {
-      expect(place.name());
-      return new Part(left, place, text(), not);
+      advance(token.end());
+      return Expression.part(left, place, text(), not);
     }
     if (take("IN")) {
       if (!(left instanceof Property property)) {
@@ -216,18 +219,18 @@ final class SelectorParser {
         values.add(text());
       } while (take(","));
       expect(")");
-      return new In(property, Set.copyOf(values), not);
+      return Expression.in(property, Set.copyOf(values), not);
     }
     expect("BETWEEN");
     Expression low = unary();
     expect("AND");
     Expression high = unary();
     if (not) {
-      return new Junction(
+      return Expression.junction(
           true, order(left, low, answer -> answer < 0), order(left, high, answer -> answer > 0));
     }
     Expression range =
-        new Junction(
+        Expression.junction(
             false,
             order(left, low, answer -> answer >= 0),
             order(left, high, answer -> answer <= 0));
@@ -239,15 +242,6 @@ final class SelectorParser {
       throw new InvalidSelectorException("BETWEEN needs the lower value first: " + selector);
     }
     return range;
-  }
-
-  private @Nullable Place place() {
-    for (Place place : Place.values()) {
-      if (place.name().equals(next)) {
-        return place;
-      }
-    }
-    return null;
   }
 
   private Expression unary() throws InvalidSelectorException {
@@ -262,7 +256,7 @@ final class SelectorParser {
       if (take("-")) {
         return new Negative(unary());
       }
-      return take("NOT") ? new Not(condition(unary())) : primary();
+      return take("NOT") ? Expression.not(condition(unary())) : primary();
     } finally {
       depth--;
     }

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Properties;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -135,11 +136,8 @@ public final class PropertyFile {
   }
 
   public String text(String key, String otherwise) {
-    var value = text(key);
-    if (value == null) {
-      effective.put(key, otherwise);
-      return otherwise;
-    }
+    var value = Objects.requireNonNullElse(text(key), otherwise);
+    effective.put(key, value);
     return value;
   }
 
@@ -148,11 +146,7 @@ public final class PropertyFile {
   }
 
   public long large(String key, long otherwise, long least, long most) {
-    var value = text(key);
-    if (value == null) {
-      effective.put(key, Long.toString(otherwise));
-      return otherwise;
-    }
+    var value = text(key, Long.toString(otherwise));
     try {
       long number = Long.parseLong(value);
       if (number >= least && number <= most) {
@@ -161,16 +155,14 @@ public final class PropertyFile {
     } catch (NumberFormatException e) {
       // told below, with the bounds
     }
-    if (errorsOf(key).isEmpty()) {
-      error(key, "must be a whole number from " + least + " to " + most);
-    }
+    errorIfFirst(key, "must be a whole number from " + least + " to " + most);
     return otherwise;
   }
 
   public boolean flag(String key, boolean otherwise) {
     var value = text(key, Boolean.toString(otherwise));
-    if (!value.equals("true") && !value.equals("false") && errorsOf(key).isEmpty()) {
-      error(key, "must be true or false");
+    if (!value.equals("true") && !value.equals("false")) {
+      errorIfFirst(key, "must be true or false");
     }
     return value.equals("true");
   }
@@ -182,9 +174,8 @@ public final class PropertyFile {
         return each;
       }
     }
-    if (errorsOf(key).isEmpty()) {
-      error(key, "must be one of " + List.of(otherwise.getDeclaringClass().getEnumConstants()));
-    }
+    errorIfFirst(
+        key, "must be one of " + List.of(otherwise.getDeclaringClass().getEnumConstants()));
     return otherwise;
   }
 
@@ -197,8 +188,10 @@ public final class PropertyFile {
             : entry.place() + ": " + key + "=\"" + entry.value() + "\" " + problem + ".");
   }
 
-  private List<String> errorsOf(String key) {
-    return errors.stream().filter(each -> each.contains(": " + key + "=")).toList();
+  private void errorIfFirst(String key, String problem) {
+    if (errors.stream().noneMatch(each -> each.contains(": " + key + "="))) {
+      error(key, problem);
+    }
   }
 
   /**
@@ -226,5 +219,12 @@ public final class PropertyFile {
   /** Each key that was asked for, with the effective value. */
   public Map<String, String> effective() {
     return Map.copyOf(effective);
+  }
+
+  /** Returns lines of {@code key=value}, sorted by key and not escaped. */
+  public static String format(Map<String, String> values) {
+    var text = new StringBuilder();
+    new TreeMap<>(values).forEach((key, value) -> text.append(key + "=" + value + "\n"));
+    return text.toString();
   }
 }

@@ -7,7 +7,6 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.zip.CRC32C;
 
 /**
  * The messages of one queue in offset order: for each one where it lies in the commit log.
@@ -227,22 +226,10 @@ public final class ConsumeQueue implements Closeable {
   }
 
   private static void encode(ByteBuffer target, long offset, long position, int size, long tag) {
-    target.putLong(position).putInt(size).putLong(tag).putInt(crc(offset, position, size, tag));
-  }
-
-  private static int crc(long offset, long position, int size, long tag) {
-    return crc(
-        ByteBuffer.allocate(CHECKED_BYTES)
-            .putLong(offset)
-            .putLong(position)
-            .putInt(size)
-            .putLong(tag));
-  }
-
-  private static int crc(ByteBuffer checked) {
-    var crc = new CRC32C();
-    crc.update(checked.array(), checked.arrayOffset(), CHECKED_BYTES);
-    return (int) crc.getValue();
+    var checked = ByteBuffer.allocate(CHECKED_BYTES);
+    checked.putLong(offset).putLong(position).putInt(size).putLong(tag);
+    target.putLong(position).putInt(size).putLong(tag);
+    target.putInt(Checksums.crc32c(checked.array(), 0, CHECKED_BYTES));
   }
 
   /**
@@ -291,7 +278,7 @@ public final class ConsumeQueue implements Closeable {
       units.position[i] = bytes.getLong();
       units.size[i] = bytes.getInt();
       units.tag[i] = bytes.getLong();
-      if (bytes.getInt() != crc(checked)) {
+      if (bytes.getInt() != Checksums.crc32c(checked.array(), 0, CHECKED_BYTES)) {
         throw new IOException(
             "The unit of offset %d in %s is damaged.".formatted(offset + i, chunk.path));
       }
@@ -299,18 +286,14 @@ public final class ConsumeQueue implements Closeable {
     return units;
   }
 
+  /** Returns the position in the log of the message at an offset; fails like {@link #read}. */
+  public long positionAt(long offset) throws IOException {
+    return read(offset, 1).position[0];
+  }
+
   /** Raises the minimum to the first message at or after a position of the log. */
   public void raiseMinTo(long minPosition) throws IOException {
-    var low = minOffset();
-    var high = maxOffset();
-    while (low < high) {
-      var middle = (low + high) >>> 1;
-      if (read(middle, 1).position[0] < minPosition) {
-        low = middle + 1;
-      } else {
-        high = middle;
-      }
-    }
+    var low = BinarySearch.first(minOffset(), maxOffset(), at -> positionAt(at) >= minPosition);
     minOffset = Math.max(minOffset, low);
   }
 

@@ -4,20 +4,12 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Objects;
-import java.util.zip.CRC32C;
 
 /**
  * An index at which the log begins, written down: eight bytes and their checksum, replaced as a
  * whole.
  */
-final class FirstIndexFile {
-  private final Disk disk;
-  private final Path path;
-
-  FirstIndexFile(Disk disk, Path path) {
-    this.disk = disk;
-    this.path = path;
-  }
+record FirstIndexFile(Disk disk, Path path) {
 
   /** 0 where none was ever written. */
   long read() throws IOException {
@@ -26,7 +18,7 @@ final class FirstIndexFile {
       return 0;
     }
     var buffer = ByteBuffer.wrap(content);
-    if (content.length != 12 || buffer.getInt(8) != crc(content)) {
+    if (content.length != 12 || buffer.getInt(8) != Checksums.crc32c(content, 0, 8)) {
       throw new DamagedLogException(
           path + " is damaged: the beginning of the log is not known without it.");
     }
@@ -35,18 +27,12 @@ final class FirstIndexFile {
 
   void write(long firstIndex) throws IOException {
     var buffer = ByteBuffer.allocate(12).putLong(firstIndex);
-    disk.replace(path, buffer.putInt(crc(buffer.array())).array());
+    disk.replace(path, buffer.putInt(Checksums.crc32c(buffer.array(), 0, 8)).array());
   }
 
   /** Deletes the file, durably. */
   void delete() throws IOException {
     disk.delete(path);
     disk.forceDirectory(Objects.requireNonNull(path.getParent()));
-  }
-
-  private static int crc(byte[] content) {
-    var crc = new CRC32C();
-    crc.update(content, 0, 8);
-    return (int) crc.getValue();
   }
 }

@@ -12,7 +12,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
-import java.util.zip.CRC32C;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -107,14 +106,12 @@ public final class KeyIndex implements Closeable {
       for (var i : order) {
         bytes.putLong(hashes[i]).putLong(positions[i]);
       }
-      return bytes.putInt(4, crc(bytes)).array();
+      return bytes.putInt(4, crc(bytes.array())).array();
     }
   }
 
-  private static int crc(ByteBuffer whole) {
-    var crc = new CRC32C();
-    crc.update(whole.slice(HEADER_BYTES, whole.capacity() - HEADER_BYTES));
-    return (int) crc.getValue();
+  private static int crc(byte[] run) {
+    return Checksums.crc32c(run, HEADER_BYTES, run.length - HEADER_BYTES);
   }
 
   private KeyIndex(Disk disk, Path directory, int runEntries) {
@@ -161,7 +158,7 @@ public final class KeyIndex implements Closeable {
     var bytes = ByteBuffer.wrap(content == null ? new byte[0] : content);
     if (bytes.capacity() < HEADER_BYTES
         || bytes.getInt(0) != (bytes.capacity() - HEADER_BYTES) / ENTRY_BYTES
-        || bytes.getInt(4) != crc(bytes)) {
+        || bytes.getInt(4) != crc(bytes.array())) {
       LOG.warn("Dropping {}: it is damaged.", path);
       disk.delete(path);
       return;
@@ -284,17 +281,8 @@ public final class KeyIndex implements Closeable {
     if (!run.filter.get(bit(hash))) {
       return;
     }
-    var low = 0;
-    var high = run.count;
-    while (low < high) { // The first entry with a greater hash.
-      var middle = (low + high) >>> 1;
-      if (entry(run, middle).getLong(0) <= hash) {
-        low = middle + 1;
-      } else {
-        high = middle;
-      }
-    }
-    for (var i = low - 1; i >= 0; i--) {
+    var end = BinarySearch.first(0, run.count, i -> entry(run, i).getLong(0) > hash);
+    for (var i = end - 1; i >= 0; i--) {
       var entry = entry(run, i);
       if (entry.getLong(0) != hash) {
         return;
@@ -303,9 +291,9 @@ public final class KeyIndex implements Closeable {
     }
   }
 
-  private static ByteBuffer entry(Run run, int i) throws IOException {
+  private static ByteBuffer entry(Run run, long i) throws IOException {
     var bytes = ByteBuffer.allocate(ENTRY_BYTES);
-    run.file.read(bytes, HEADER_BYTES + (long) i * ENTRY_BYTES);
+    run.file.read(bytes, HEADER_BYTES + i * ENTRY_BYTES);
     return bytes;
   }
 

@@ -61,7 +61,8 @@ public final class LogFiles {
     return true;
   }
 
-  private static boolean isEmpty(Disk disk, Path segment) throws IOException {
+  /** Returns whether a segment file has nothing behind its header. */
+  static boolean isEmpty(Disk disk, Path segment) throws IOException {
     try (var file = disk.open(segment)) {
       return file.size() <= Segment.HEADER_BYTES;
     }

@@ -20,21 +20,11 @@ import org.slf4j.LoggerFactory;
  * checkpoint ({@link CommitLog#requireForced}) covered it, cannot be told from one that was never
  * forced.
  */
-final class LogRecovery {
+record LogRecovery(Disk disk, Path directory, CommitLog.Options options) {
   private static final Logger LOG = LoggerFactory.getLogger(LogRecovery.class);
 
   /** End of the names under which damaged files and ends of files are kept. */
   static final String ASIDE = ".damaged";
-
-  private final Disk disk;
-  private final Path directory;
-  private final CommitLog.Options options;
-
-  LogRecovery(Disk disk, Path directory, CommitLog.Options options) {
-    this.disk = disk;
-    this.directory = directory;
-    this.options = options;
-  }
 
   /** The segments in order, each scanned as far as it is good. */
   List<Segment> recover() throws IOException {
@@ -79,7 +69,7 @@ final class LogRecovery {
         continue;
       }
       // The header is forced before anything is written behind it.
-      if (i < names.size() - 1 || sizeOf(path) > Segment.HEADER_BYTES) {
+      if (i < names.size() - 1 || !LogFiles.isEmpty(disk, path)) {
         damage(options.onDamage(), path, "its header is not intact");
         for (var later : names.subList(i, names.size())) {
           setAside(directory.resolve(later));
@@ -91,12 +81,6 @@ final class LogRecovery {
       disk.forceDirectory(directory);
     }
     return segments;
-  }
-
-  private long sizeOf(Path path) throws IOException {
-    try (var file = disk.open(path)) {
-      return file.size();
-    }
   }
 
   /** Returns the bytes behind the header. */

@@ -5,8 +5,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The disk is full; nothing was written, and the same may be tried again later. */
 public final class NoSpaceException extends IOException {
-  private static final long serialVersionUID = 1L;
-
   public NoSpaceException(String message, @Nullable Throwable cause) {
     super(message, cause);
   }

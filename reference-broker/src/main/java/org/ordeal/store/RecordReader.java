@@ -7,21 +7,11 @@ import java.nio.file.Path;
 /**
  * Reads the records of a commit log by index and by position, and checks what it reads. Any number
  * of threads may, beside one that writes; none waits for another.
+ *
+ * @param ring positions that are known already; what is found is put there
+ * @param directory named in errors
  */
-final class RecordReader {
-  private final Segments segments;
-  private final PositionRing ring;
-  private final Path directory;
-
-  /**
-   * @param ring positions that are known already; what is found is put there
-   * @param directory named in errors
-   */
-  RecordReader(Segments segments, PositionRing ring, Path directory) {
-    this.segments = segments;
-    this.ring = ring;
-    this.directory = directory;
-  }
+record RecordReader(Segments segments, PositionRing ring, Path directory) {
 
   /** The record with this index, which must be on disk. */
   CommitLog.Read read(long index) throws IOException {

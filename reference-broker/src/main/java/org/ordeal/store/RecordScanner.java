@@ -40,11 +40,6 @@ final class RecordScanner {
     return header;
   }
 
-  /** Returns where the next record would be. */
-  long position() {
-    return position;
-  }
-
   private LogRecord.@Nullable Header intactAt(long at) throws IOException {
     if (!fill(at, LogRecord.HEADER_BYTES)) {
       return null;

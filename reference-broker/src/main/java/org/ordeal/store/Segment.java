@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -110,7 +109,7 @@ final class Segment {
       var header = ByteBuffer.allocate(HEADER_BYTES);
       header.putInt(MAGIC).putInt(1).putLong(base).putLong(firstIndex);
       header.putLong(previousTerm).putLong(nowMillis);
-      header.putInt(CRC_AT, crc(header, CRC_AT));
+      header.putInt(CRC_AT, Checksums.crc32c(header.array(), 0, CRC_AT));
       file.write(header.rewind(), 0);
       file.force();
       disk.forceDirectory(directory);
@@ -137,19 +136,13 @@ final class Segment {
     var whole =
         header.getInt() == MAGIC
             && header.getInt() == 1
-            && header.getInt(CRC_AT) == crc(header, CRC_AT);
+            && header.getInt(CRC_AT) == Checksums.crc32c(header.array(), 0, CRC_AT);
     if (!whole) {
       file.close();
       return null;
     }
     return new Segment(
         path, file, header.getLong(), header.getLong(), header.getLong(), header.getLong());
-  }
-
-  private static int crc(ByteBuffer buffer, int length) {
-    var crc = new CRC32C();
-    crc.update(buffer.slice(0, length));
-    return (int) crc.getValue();
   }
 
   long fileOffset(long position) {
@@ -241,7 +234,7 @@ final class Segment {
     for (var i = 0; i < known.count; i++) {
       buffer.putLong(known.indexes[i]).putLong(known.positions[i]);
     }
-    buffer.putInt(crc(buffer, buffer.position()));
+    buffer.putInt(Checksums.crc32c(buffer.array(), 0, buffer.position()));
     return buffer.array();
   }
 
@@ -258,7 +251,8 @@ final class Segment {
     }
     var buffer = ByteBuffer.wrap(content);
     var crcAt = content.length - 4;
-    if (buffer.getInt() != INDEX_MAGIC || buffer.getInt(crcAt) != crc(buffer, crcAt)) {
+    if (buffer.getInt() != INDEX_MAGIC
+        || buffer.getInt(crcAt) != Checksums.crc32c(buffer.array(), 0, crcAt)) {
       return base;
     }
     var count = buffer.getInt();

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.ToLongFunction;
 
 /**
  * The segments of a commit log, oldest first; never empty. One thread at a time changes them; any
@@ -43,19 +44,18 @@ final class Segments {
 
   /** The segment that holds this index, or would; the oldest for what lies before it. */
   Segment ofIndex(long index) {
-    var here = all;
-    var i = here.size() - 1;
-    while (i > 0 && here.get(i).firstIndex > index) {
-      i--;
-    }
-    return here.get(i);
+    return floor(segment -> segment.firstIndex, index);
   }
 
   /** The segment that holds this position, or would; the oldest for what lies before it. */
   Segment ofPosition(long position) {
+    return floor(segment -> segment.base, position);
+  }
+
+  private Segment floor(ToLongFunction<Segment> start, long wanted) {
     var here = all;
     var i = here.size() - 1;
-    while (i > 0 && here.get(i).base > position) {
+    while (i > 0 && start.applyAsLong(here.get(i)) > wanted) {
       i--;
     }
     return here.get(i);

@@ -58,13 +58,14 @@ class ImageMainTest {
   void shouldListenAtEveryAddressUnlessToldOtherwise() throws Exception {
     assertThat(
             Program.NAME_SERVER
+                .launcher
                 .address(
                     new String[0], new ContainerSettings(Map.of()).amendmentOf(Program.NAME_SERVER))
                 .getAddress()
                 .isAnyLocalAddress())
         .isTrue();
     assertThat(
-            Program.BROKER.address(
+            Program.BROKER.launcher.address(
                 new String[0],
                 new ContainerSettings(Map.of("ROCKETMQ_CONF_bindAddress", "127.0.0.1"))
                     .amendmentOf(Program.BROKER)))

@@ -12,28 +12,20 @@ import org.ordeal.broker.statistics.TrafficMeter;
 import org.ordeal.remoting.Exchange;
 import org.ordeal.remoting.protocol.Bodies;
 import org.ordeal.remoting.protocol.Command;
+import org.ordeal.settings.PropertyFile;
 
 /** Serves a broker's settings (26) and runtime statistics (28). */
-final class BrokerInfoHandler {
-  private final BrokerContext node;
-
-  BrokerInfoHandler(BrokerContext node) {
-    this.node = node;
-  }
+record BrokerInfoHandler(BrokerContext node) {
 
   /** KVTable of the whole broker. */
-  void runtime(Exchange exchange) {
-    node.read(
-        exchange,
-        () -> {
-          var body = Bodies.object();
-          var table = body.putObject("table");
-          new TreeMap<>(runtime()).forEach(table::put);
-          return Command.success(Bodies.write(body));
-        });
+  Command runtime() {
+    var body = Bodies.object();
+    var table = body.putObject("table");
+    new TreeMap<>(statistics()).forEach(table::put);
+    return Command.success(body);
   }
 
-  private Map<String, String> runtime() {
+  private Map<String, String> statistics() {
     var counters = node.counters();
     var status = node.replica().status();
     var role = node.replica().role();
@@ -159,16 +151,13 @@ final class BrokerInfoHandler {
 
   /** The effective settings, as a property file. */
   void configuration(Exchange exchange) {
-    var text = new StringBuilder();
     var effective = new TreeMap<>(node.settings().effective());
     // As Apache's broker does, what the role decides is told as it is now; the term is our own.
     var role = node.replica().role();
     effective.put("brokerRole", role.leads() ? "SYNC_MASTER" : "SLAVE");
     effective.put("brokerId", Long.toString(node.brokerId()));
     effective.put("term", Long.toString(role.term()));
-    effective.forEach((key, value) -> text.append(key).append('=').append(value).append('\n'));
-    exchange.reply(
-        Command.success(Map.of("version", "0"))
-            .withBody(text.toString().getBytes(StandardCharsets.UTF_8)));
+    var body = PropertyFile.format(effective).getBytes(StandardCharsets.UTF_8);
+    exchange.reply(Command.success(body).withField("version", "0"));
   }
 }

@@ -13,19 +13,11 @@ import org.ordeal.remoting.protocol.RequestCode;
  * Passes requests on that a follower gets and only the leader can serve. Apache's admin API sends
  * deletions to each broker of a name, one after another, and stops at the first refusal.
  */
-final class LeaderForwarding {
+record LeaderForwarding(BrokerContext node, NameServerQueries nameServers) {
   /** Field of a request that was passed on: it is not passed on again. */
   private static final String FORWARDED = "ordealForwarded";
 
   private static final Duration ANSWER_TIME = Duration.ofSeconds(10);
-
-  private final BrokerContext node;
-  private final NameServerQueries nameServers;
-
-  LeaderForwarding(BrokerContext node, NameServerQueries nameServers) {
-    this.node = node;
-    this.nameServers = nameServers;
-  }
 
   /** Answers with the leader's answer; refuses where the NameServers know no leader. */
   void forward(Exchange exchange) {

@@ -21,13 +21,7 @@ import org.ordeal.replication.api.Member;
  *   9004 SHOW_GROUP           body: role, term, leader, members, indexes
  * </pre>
  */
-final class MembershipHandler {
-
-  private final BrokerContext node;
-
-  MembershipHandler(BrokerContext node) {
-    this.node = node;
-  }
+record MembershipHandler(BrokerContext node) {
 
   void transfer(Exchange exchange) {
     var member = exchange.fields().text("member", "");
@@ -53,30 +47,26 @@ final class MembershipHandler {
         exchange, node.replica().removeMember(exchange.fields().required("member")));
   }
 
-  void show(Exchange exchange) {
-    node.read(
-        exchange,
-        () -> {
-          var status = node.replica().status();
-          var role = status.role();
-          var body = Bodies.object();
-          body.put("group", node.settings().brokerName());
-          body.put("self", role.self());
-          body.put("role", role.role().name());
-          body.put("term", role.term());
-          body.put("leader", role.leader());
-          body.put("failure", role.failure());
-          body.put("firstIndex", status.firstIndex());
-          body.put("lastIndex", status.lastIndex());
-          body.put("committedIndex", status.committedIndex());
-          body.put("appliedIndex", status.appliedIndex());
-          var members = body.putArray("members");
-          node.replica().members().stream()
-              .sorted(Comparator.comparing(Member::id))
-              .forEach(each -> members.add(each.toString()));
-          var followers = body.putArray("liveFollowers");
-          status.liveFollowers().forEach(followers::add);
-          return Command.success(Bodies.write(body));
-        });
+  Command show() {
+    var status = node.replica().status();
+    var role = status.role();
+    var body = Bodies.object();
+    body.put("group", node.settings().brokerName());
+    body.put("self", role.self());
+    body.put("role", role.role().name());
+    body.put("term", role.term());
+    body.put("leader", role.leader());
+    body.put("failure", role.failure());
+    body.put("firstIndex", status.firstIndex());
+    body.put("lastIndex", status.lastIndex());
+    body.put("committedIndex", status.committedIndex());
+    body.put("appliedIndex", status.appliedIndex());
+    var members = body.putArray("members");
+    node.replica().members().stream()
+        .sorted(Comparator.comparing(Member::id))
+        .forEach(each -> members.add(each.toString()));
+    var followers = body.putArray("liveFollowers");
+    status.liveFollowers().forEach(followers::add);
+    return Command.success(body);
   }
 }

@@ -19,20 +19,15 @@ import org.ordeal.remoting.Exchange;
 import org.ordeal.remoting.protocol.BadRequestException;
 import org.ordeal.remoting.protocol.Bodies;
 import org.ordeal.remoting.protocol.Command;
+import org.ordeal.remoting.protocol.Fields;
 import org.ordeal.remoting.protocol.RequestCode;
 import org.ordeal.remoting.protocol.ResponseCode;
 import org.ordeal.replication.api.CommandOutcome;
 import org.ordeal.replication.api.ConsumerOffset;
 
 /** Moves a group's offsets at an operator's wish: 222 by time, 314 from another group. */
-final class ResetHandler {
+record ResetHandler(BrokerContext node) {
   private static final Duration CLIENT_TIME = Duration.ofSeconds(5);
-
-  private final BrokerContext node;
-
-  ResetHandler(BrokerContext node) {
-    this.node = node;
-  }
 
   /**
    * Commits the new offsets, then tells the group's clients, and answers with a ResetOffsetBody.
@@ -175,10 +170,9 @@ final class ResetHandler {
     var only = fields.text("clientAddr", "");
     var members = node.clients().consumers(group);
     if (members.isEmpty()) {
-      exchange.reply(
+      throw new BadRequestException(
           ResponseCode.SYSTEM_ERROR,
           "No Any Consumer online in the consumer group: [" + group + "]");
-      return;
     }
     var request =
         Command.request(
@@ -207,7 +201,7 @@ final class ResetHandler {
           }
         });
     body.putObject("messageQueueTable");
-    return Command.success(Bodies.write(body));
+    return Command.success(body);
   }
 
   /** The value of messageQueueTable in a client's answer, whose keys are objects. */
@@ -229,32 +223,26 @@ final class ResetHandler {
    * Answers with the lowest offset of each queue among a topic's groups but {@code filterGroups}
    * (308); with {@link Long#MAX_VALUE} where {@code compareGroup} is behind all of them.
    */
-  void correction(Exchange exchange) throws BadRequestException {
-    var fields = exchange.fields();
+  Command correction(Fields fields) throws BadRequestException {
     var topic = fields.required("topic");
     var compare = fields.required("compareGroup");
     var excluded = List.of(fields.text("filterGroups", "").split(","));
-    node.read(
-        exchange,
-        () -> {
-          var lowest = new TreeMap<Integer, Long>();
-          for (var each : node.replica().consumerOffsets()) {
-            if (each.topic().equals(topic)
-                && !excluded.contains(each.group())
-                && each.offset() >= node.replica().minOffset(topic, each.queueId())) {
-              lowest.merge(each.queueId(), each.offset(), Math::min);
-            }
-          }
-          var body = Bodies.object();
-          var corrected = body.putObject("correctionOffsets");
-          lowest.forEach(
-              (queueId, offset) -> {
-                long compared = node.replica().consumerOffset(compare, topic, queueId);
-                corrected.put(
-                    queueId.toString(),
-                    compared >= 0 && compared < offset ? Long.MAX_VALUE : offset);
-              });
-          return Command.success(Bodies.write(body));
+    var lowest = new TreeMap<Integer, Long>();
+    for (var each : node.replica().consumerOffsets()) {
+      if (each.topic().equals(topic)
+          && !excluded.contains(each.group())
+          && each.offset() >= node.replica().minOffset(topic, each.queueId())) {
+        lowest.merge(each.queueId(), each.offset(), Math::min);
+      }
+    }
+    var body = Bodies.object();
+    var corrected = body.putObject("correctionOffsets");
+    lowest.forEach(
+        (queueId, offset) -> {
+          long compared = node.replica().consumerOffset(compare, topic, queueId);
+          corrected.put(
+              queueId.toString(), compared >= 0 && compared < offset ? Long.MAX_VALUE : offset);
         });
+    return Command.success(body);
   }
 }

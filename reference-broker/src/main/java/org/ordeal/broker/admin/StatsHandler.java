@@ -14,17 +14,13 @@ import org.ordeal.remoting.Exchange;
 import org.ordeal.remoting.protocol.BadRequestException;
 import org.ordeal.remoting.protocol.Bodies;
 import org.ordeal.remoting.protocol.Command;
+import org.ordeal.remoting.protocol.Fields;
 import org.ordeal.remoting.protocol.ResponseCode;
 import org.ordeal.replication.api.ConsumerOffset;
 import org.ordeal.replication.api.HeldBack;
 
 /** Serves the numbers that operators look at: 202, 208, 300, 303, 315, 317, 343. */
-final class StatsHandler {
-  private final BrokerContext node;
-
-  StatsHandler(BrokerContext node) {
-    this.node = node;
-  }
+record StatsHandler(BrokerContext node) {
 
   /** BrokerStatsData: one statistic over the last minute, hour and day. */
   void traffic(Exchange exchange) throws BadRequestException {
@@ -32,15 +28,15 @@ final class StatsHandler {
     var key = exchange.fields().required("statsKey");
     var meter = node.counters().traffic().find(name, key);
     if (meter == null) {
-      exchange.reply(ResponseCode.SYSTEM_ERROR, "The stats <" + name + "> <" + key + "> not exist");
-      return;
+      throw new BadRequestException(
+          ResponseCode.SYSTEM_ERROR, "The stats <" + name + "> <" + key + "> not exist");
     }
     long now = node.clock().nanos();
     var body = Bodies.object();
     body.set("statsMinute", json(meter.lastMinute(now)));
     body.set("statsHour", json(meter.lastHour(now)));
     body.set("statsDay", json(meter.lastDay(now)));
-    exchange.reply(Command.success(Bodies.write(body)));
+    exchange.reply(Command.success(body));
   }
 
   private static ObjectNode json(TrafficMeter.Amount amount) {
@@ -51,49 +47,39 @@ final class StatsHandler {
   }
 
   /** TopicStatsTable. */
-  void topicStats(Exchange exchange) throws BadRequestException {
-    var name = exchange.fields().required("topic");
-    node.readInAnyRole(
-        exchange,
-        () -> {
-          var topic = node.topics().find(name);
-          if (topic == null) {
-            return Command.answer(ResponseCode.TOPIC_NOT_EXIST, "topic[" + name + "] not exist");
-          }
-          var table = new LinkedHashMap<ObjectNode, ObjectNode>();
-          for (int i = 0; i < Math.max(topic.readQueueNums(), topic.writeQueueNums()); i++) {
-            long max = node.replica().maxOffset(name, i);
-            long last = max > 0 ? node.replica().storeTimeAt(name, i, max - 1) : 0;
-            table.put(
-                node.queue(name, i),
-                Bodies.object()
-                    .put("lastUpdateTimestamp", Math.max(0, last))
-                    .put("maxOffset", max)
-                    .put("minOffset", node.replica().minOffset(name, i)));
-          }
-          var body = Bodies.object();
-          Bodies.putObjectKeyed(body, "offsetTable", table);
-          body.put(
-              "topicPutTps",
-              node.counters().traffic().perSecond(TrafficStatistics.Name.TOPIC_PUT_NUMS, name));
-          return Command.success(Bodies.write(body));
-        });
+  Command topicStats(Fields fields) throws BadRequestException {
+    var name = fields.required("topic");
+    var topic = node.topics().find(name);
+    if (topic == null) {
+      return Command.answer(ResponseCode.TOPIC_NOT_EXIST, "topic[" + name + "] not exist");
+    }
+    var table = new LinkedHashMap<ObjectNode, ObjectNode>();
+    for (int i = 0; i < Math.max(topic.readQueueNums(), topic.writeQueueNums()); i++) {
+      long max = node.replica().maxOffset(name, i);
+      long last = max > 0 ? node.replica().storeTimeAt(name, i, max - 1) : 0;
+      table.put(
+          node.queue(name, i),
+          Bodies.object()
+              .put("lastUpdateTimestamp", Math.max(0, last))
+              .put("maxOffset", max)
+              .put("minOffset", node.replica().minOffset(name, i)));
+    }
+    var body = Bodies.object();
+    Bodies.putObjectKeyed(body, "offsetTable", table);
+    body.put(
+        "topicPutTps",
+        node.counters().traffic().perSecond(TrafficStatistics.Name.TOPIC_PUT_NUMS, name));
+    return Command.success(body);
   }
 
   /** ConsumeStats of a group. */
-  void consumeStats(Exchange exchange) throws BadRequestException {
-    var fields = exchange.fields();
+  Command consumeStats(Fields fields) throws BadRequestException {
     var group = fields.required("consumerGroup");
     var topic = fields.text("topic");
-    node.readInAnyRole(
-        exchange,
-        () ->
-            Command.success(
-                Bodies.write(
-                    consumeStats(group, topic == null || topic.isBlank() ? null : topic))));
+    return Command.success(groupStats(group, topic == null || topic.isBlank() ? null : topic));
   }
 
-  private ObjectNode consumeStats(String group, @Nullable String only) {
+  private ObjectNode groupStats(String group, @Nullable String only) {
     var topics = only == null ? topicsOf(group) : Set.of(only);
     var table = new LinkedHashMap<ObjectNode, ObjectNode>();
     var perSecond = 0.0;
@@ -157,7 +143,7 @@ final class StatsHandler {
     var body = Bodies.object();
     var list = body.putArray("groupList");
     groups.forEach(list::add);
-    exchange.reply(Command.success(Bodies.write(body)));
+    exchange.reply(Command.success(body));
   }
 
   /** TopicList: what a group consumes. */
@@ -170,74 +156,64 @@ final class StatsHandler {
     var body = Bodies.object().put("brokerAddr", node.settings().address());
     var list = body.putArray("topicList");
     topics.forEach(list::add);
-    exchange.reply(Command.success(Bodies.write(body)));
+    exchange.reply(Command.success(body));
   }
 
   /** ConsumeStatsList of all groups. */
-  void allConsumeStats(Exchange exchange) throws BadRequestException {
-    boolean ordered = exchange.fields().flag("isOrder");
-    node.readInAnyRole(
-        exchange,
-        () -> {
-          var body = Bodies.object();
-          body.put("brokerAddr", node.settings().address());
-          var list = body.putArray("consumeStatsList");
-          long total = 0;
-          var groups = new TreeSet<String>(node.replica().subscriptionGroups().keySet());
-          offsets().forEach(each -> groups.add(each.group()));
-          for (var group : groups) {
-            var stats = Bodies.array();
-            for (var name : topicsOf(group)) {
-              var topic = node.topics().find(name);
-              if (topic != null && (!ordered || topic.order())) {
-                stats.add(consumeStats(group, name));
-                for (int i = 0; i < topic.readQueueNums(); i++) {
-                  total +=
-                      node.replica().maxOffset(name, i)
-                          - Math.max(0, node.replica().consumerOffset(group, name, i));
-                }
-              }
-            }
-            if (!stats.isEmpty()) {
-              list.addObject().set(group, stats);
-            }
+  Command allConsumeStats(Fields fields) throws BadRequestException {
+    boolean ordered = fields.flag("isOrder");
+    var body = Bodies.object();
+    body.put("brokerAddr", node.settings().address());
+    var list = body.putArray("consumeStatsList");
+    long total = 0;
+    var groups = new TreeSet<String>(node.replica().subscriptionGroups().keySet());
+    offsets().forEach(each -> groups.add(each.group()));
+    for (var group : groups) {
+      var stats = Bodies.array();
+      for (var name : topicsOf(group)) {
+        var topic = node.topics().find(name);
+        if (topic != null && (!ordered || topic.order())) {
+          stats.add(groupStats(group, name));
+          for (int i = 0; i < topic.readQueueNums(); i++) {
+            total +=
+                node.replica().maxOffset(name, i)
+                    - Math.max(0, node.replica().consumerOffset(group, name, i));
           }
-          body.put("totalDiff", total);
-          body.put("totalInflightDiff", 0);
-          return Command.success(Bodies.write(body));
-        });
+        }
+      }
+      if (!stats.isEmpty()) {
+        list.addObject().set(group, stats);
+      }
+    }
+    body.put("totalDiff", total);
+    body.put("totalInflightDiff", 0);
+    return Command.success(body);
   }
 
   /** QueryConsumeTimeSpanBody. */
-  void timeSpan(Exchange exchange) throws BadRequestException {
-    var fields = exchange.fields();
+  Command timeSpan(Fields fields) throws BadRequestException {
     var name = fields.required("topic");
     var group = fields.required("group");
-    node.readInAnyRole(
-        exchange,
-        () -> {
-          var topic = node.topics().find(name);
-          if (topic == null) {
-            return Command.answer(ResponseCode.TOPIC_NOT_EXIST, "topic[" + name + "] not exist");
-          }
-          var body = Bodies.object();
-          var list = body.putArray("consumeTimeSpanSet");
-          for (int i = 0; i < topic.writeQueueNums(); i++) {
-            var replica = node.replica();
-            long max = replica.maxOffset(name, i);
-            long consumed = replica.consumerOffset(group, name, i);
-            long consumedTime = consumed > 0 ? replica.storeTimeAt(name, i, consumed - 1) : -1;
-            long oldestTime = replica.storeTimeAt(name, i, replica.minOffset(name, i));
-            long reached = consumedTime >= 0 ? consumedTime : oldestTime;
-            var span = list.addObject();
-            span.set("messageQueue", node.queue(name, i));
-            span.put("minTimeStamp", oldestTime);
-            span.put("maxTimeStamp", max > 0 ? replica.storeTimeAt(name, i, max - 1) : -1);
-            span.put("consumeTimeStamp", reached);
-            span.put(
-                "delayTime", consumed >= max || reached < 0 ? 0 : node.clock().millis() - reached);
-          }
-          return Command.success(Bodies.write(body));
-        });
+    var topic = node.topics().find(name);
+    if (topic == null) {
+      return Command.answer(ResponseCode.TOPIC_NOT_EXIST, "topic[" + name + "] not exist");
+    }
+    var body = Bodies.object();
+    var list = body.putArray("consumeTimeSpanSet");
+    for (int i = 0; i < topic.writeQueueNums(); i++) {
+      var replica = node.replica();
+      long max = replica.maxOffset(name, i);
+      long consumed = replica.consumerOffset(group, name, i);
+      long consumedTime = consumed > 0 ? replica.storeTimeAt(name, i, consumed - 1) : -1;
+      long oldestTime = replica.storeTimeAt(name, i, replica.minOffset(name, i));
+      long reached = consumedTime >= 0 ? consumedTime : oldestTime;
+      var span = list.addObject();
+      span.set("messageQueue", node.queue(name, i));
+      span.put("minTimeStamp", oldestTime);
+      span.put("maxTimeStamp", max > 0 ? replica.storeTimeAt(name, i, max - 1) : -1);
+      span.put("consumeTimeStamp", reached);
+      span.put("delayTime", consumed >= max || reached < 0 ? 0 : node.clock().millis() - reached);
+    }
+    return Command.success(body);
   }
 }

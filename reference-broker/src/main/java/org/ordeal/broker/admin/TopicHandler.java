@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.ordeal.broker.delay.PopReceipt;
@@ -29,27 +28,16 @@ import org.ordeal.replication.api.TopicConfig;
 
 /**
  * Creates, deletes and shows topics (17, 18, 21, 215, 305, 351) and groups (200, 201, 207, 352).
+ *
+ * @param publish tells the NameServers of the topics; completes when they know
  */
-final class TopicHandler {
+record TopicHandler(
+    BrokerContext node, Supplier<CompletableFuture<Void>> publish, LeaderForwarding leader) {
   private static final int MAX_QUEUES = 65_536;
 
   /** Attributes that a topic can have. */
   private static final List<String> ATTRIBUTES =
       List.of("cleanup.policy", "message.type", "queue.type");
-
-  private final BrokerContext node;
-  private final Supplier<CompletableFuture<Void>> publish;
-  private final LeaderForwarding leader;
-
-  /**
-   * @param publish tells the NameServers of the topics; completes when they know
-   */
-  TopicHandler(
-      BrokerContext node, Supplier<CompletableFuture<Void>> publish, LeaderForwarding leader) {
-    this.node = node;
-    this.publish = publish;
-    this.leader = leader;
-  }
 
   void put(Exchange exchange) throws BadRequestException {
     putAll(exchange, List.of(topic(exchange.fields())));
@@ -88,22 +76,7 @@ final class TopicHandler {
 
   private void putAll(Exchange exchange, List<TopicConfig> topics) throws BadRequestException {
     node.requireLeader();
-    answerPublished(exchange, inTurn(topics, node.replica()::putTopic));
-  }
-
-  /** Makes changes one after another, until one is not done. */
-  private static <T> CompletableFuture<CommandOutcome> inTurn(
-      List<T> each, Function<T, CompletableFuture<CommandOutcome>> change) {
-    var all = CompletableFuture.<CommandOutcome>completedFuture(new CommandOutcome.Done());
-    for (var one : each) {
-      all =
-          all.thenCompose(
-              before ->
-                  before instanceof CommandOutcome.Done
-                      ? change.apply(one)
-                      : CompletableFuture.completedFuture(before));
-    }
-    return all;
+    answerPublished(exchange, CommandOutcome.inTurn(topics, node.replica()::putTopic));
   }
 
   /** Reads a topic that is to be created or changed. */
@@ -162,11 +135,8 @@ final class TopicHandler {
       if (each.matches("[+-].*") && !ATTRIBUTES.contains(attribute)) {
         throw AppendResponses.refusal(
             ResponseCode.SYSTEM_ERROR,
-            "unsupported key: "
-                + attribute
-                + "; a topic has the attributes "
-                + String.join(", ", ATTRIBUTES)
-                + ".");
+            "unsupported key: %s; a topic has the attributes %s."
+                .formatted(attribute, String.join(", ", ATTRIBUTES)));
       }
       if (each.startsWith("+") && equals > 1) {
         attributes.put(each.substring(1, equals), each.substring(equals + 1));
@@ -220,10 +190,10 @@ final class TopicHandler {
     var name = exchange.fields().required("topic");
     var topic = node.topics().find(name);
     if (topic == null) {
-      exchange.reply(ResponseCode.TOPIC_NOT_EXIST, "No topic in this broker. topic: " + name);
-      return;
+      throw new BadRequestException(
+          ResponseCode.TOPIC_NOT_EXIST, "No topic in this broker. topic: " + name);
     }
-    exchange.reply(Command.success(Bodies.write(Topics.json(topic))));
+    exchange.reply(Command.success(Topics.json(topic)));
   }
 
   /** All topics: TopicConfigSerializeWrapper. */
@@ -232,7 +202,7 @@ final class TopicHandler {
     body.set("dataVersion", node.version(node.replica().topicVersion()));
     var table = body.putObject("topicConfigTable");
     node.topics().all().forEach((name, topic) -> table.set(name, Topics.json(topic)));
-    exchange.reply(Command.success(Bodies.write(body)));
+    exchange.reply(Command.success(body));
   }
 
   /** The topics that every broker has. */
@@ -240,7 +210,7 @@ final class TopicHandler {
     var body = Bodies.object();
     var list = body.putArray("topicList");
     node.topics().builtInNames().forEach(list::add);
-    exchange.reply(Command.success(Bodies.write(body)));
+    exchange.reply(Command.success(body));
   }
 
   void putGroup(Exchange exchange) throws BadRequestException {
@@ -271,7 +241,8 @@ final class TopicHandler {
   private void putGroups(Exchange exchange, List<SubscriptionGroup> groups)
       throws BadRequestException {
     node.requireLeader();
-    AppendResponses.reply(exchange, inTurn(groups, node.replica()::putSubscriptionGroup));
+    AppendResponses.reply(
+        exchange, CommandOutcome.inTurn(groups, node.replica()::putSubscriptionGroup));
   }
 
   void deleteGroup(Exchange exchange) throws BadRequestException {
@@ -296,7 +267,7 @@ final class TopicHandler {
     if (stored != null) {
       exchange.reply(Command.success(stored.json().getBytes(StandardCharsets.UTF_8)));
     } else if (node.groups().find(name) != null) {
-      exchange.reply(Command.success(Bodies.write(SubscriptionGroups.json(name))));
+      exchange.reply(Command.success(SubscriptionGroups.json(name)));
     } else {
       exchange.reply(
           ResponseCode.SUBSCRIPTION_GROUP_NOT_EXIST, "No group in this broker. group: " + name);
@@ -314,7 +285,6 @@ final class TopicHandler {
       table.set(each.groupName(), Bodies.readAny(each.json().getBytes(StandardCharsets.UTF_8)));
     }
     exchange.reply(
-        Command.success(Bodies.write(body))
-            .withField("totalGroupNum", Integer.toString(table.size())));
+        Command.success(body).withField("totalGroupNum", Integer.toString(table.size())));
   }
 }

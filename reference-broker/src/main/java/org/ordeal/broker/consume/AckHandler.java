@@ -24,16 +24,7 @@ import org.ordeal.remoting.protocol.ResponseCode;
  * Serves what pop consumers do with a message: acknowledge it (200051, several: 200151), or have it
  * come back at another time (200053). Late ones change nothing: the message has come back already.
  */
-final class AckHandler {
-  private final BrokerContext node;
-  private final TimedDelivery timed;
-  private final PopHandler pops;
-
-  AckHandler(BrokerContext node, TimedDelivery timed, PopHandler pops) {
-    this.pops = pops;
-    this.node = node;
-    this.timed = timed;
-  }
+record AckHandler(BrokerContext node, TimedDelivery timed, PopHandler pops) {
 
   void acknowledge(Exchange exchange) throws BadRequestException {
     var receipt = receipt(exchange);

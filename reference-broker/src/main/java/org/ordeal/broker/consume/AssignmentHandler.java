@@ -26,21 +26,13 @@ import org.ordeal.replication.api.ConsumerOffset;
  * (400). An operator sets that mode for a group and a topic (401); it is committed like an offset,
  * so every member knows it.
  */
-final class AssignmentHandler {
+record AssignmentHandler(BrokerContext node, NameServerQueries nameServers) {
   private static final String PREFIX = SubscriptionGroups.MODE_PREFIX;
   private static final String IN_BLOCKS = "AVG";
   private static final String IN_TURN = "AVG_BY_CIRCLE";
 
   /** A queue; with the id -1, all queues of its broker. */
   private record Queue(String broker, int id) {}
-
-  private final BrokerContext node;
-  private final NameServerQueries nameServers;
-
-  AssignmentHandler(BrokerContext node, NameServerQueries nameServers) {
-    this.node = node;
-    this.nameServers = nameServers;
-  }
 
   void setMode(Exchange exchange) throws BadRequestException {
     var body = Bodies.read(exchange.request().body());
@@ -90,7 +82,7 @@ final class AssignmentHandler {
         !node.replica().role().leads()
             && node.replica().consumerMetadata(PREFIX + group, topic, 0).isEmpty();
     if (unsure || route.isMissingNode() || (!all && (clients.isEmpty() || !known))) {
-      return Command.success(Bodies.write(body));
+      return Command.success(body);
     }
     var mode = mode(group, topic);
     var queues = queues(route);
@@ -107,7 +99,7 @@ final class AssignmentHandler {
       var queue = node.queue(topic, each.id()).put("brokerName", each.broker());
       assignments.addObject().put("mode", mode.name()).set("messageQueue", queue);
     }
-    return Command.success(Bodies.write(body));
+    return Command.success(body);
   }
 
   private RequestMode mode(String group, String topic) {

@@ -25,17 +25,11 @@ import org.ordeal.remoting.protocol.ResponseCode;
  * Serves heartbeats and questions about clients: 34, 35, 38, 46, 203, 204, 328, 345, and what is
  * passed on to a client: 307 and 309.
  */
-final class ClientHandler {
+record ClientHandler(BrokerContext node) {
   private static final Duration FORWARD_TIME = Duration.ofSeconds(10);
 
   /** Longest time for which a heartbeat waits until what it creates is there. */
   private static final long CREATION_MILLIS = 1_000;
-
-  private final BrokerContext node;
-
-  ClientHandler(BrokerContext node) {
-    this.node = node;
-  }
 
   void heartbeat(Exchange exchange) throws BadRequestException {
     var body = Bodies.read(exchange.request().body());
@@ -114,13 +108,13 @@ final class ClientHandler {
     var group = exchange.fields().required("consumerGroup");
     var members = node.clients().consumers(group);
     if (members.isEmpty()) {
-      exchange.reply(ResponseCode.SYSTEM_ERROR, "no consumer for this group, " + group);
-      return;
+      throw new BadRequestException(
+          ResponseCode.SYSTEM_ERROR, "no consumer for this group, " + group);
     }
     var body = Bodies.object();
     var list = body.putArray("consumerIdList");
     members.stream().map(Clients.Client::id).distinct().forEach(list::add);
-    exchange.reply(Command.success(Bodies.write(body)));
+    exchange.reply(Command.success(body));
   }
 
   /** Checks a subscription that a client is about to make. */
@@ -137,9 +131,8 @@ final class ClientHandler {
     var group = exchange.fields().required("consumerGroup");
     var found = node.clients().consumerGroup(group);
     if (found.isEmpty()) {
-      exchange.reply(
+      throw new BadRequestException(
           ResponseCode.CONSUMER_NOT_ONLINE, "the consumer group[" + group + "] not online");
-      return;
     }
     var view = found.get();
     var body = Bodies.object();
@@ -151,7 +144,7 @@ final class ClientHandler {
     for (var each : view.subscriptions()) {
       table.set(each.topic(), json(each));
     }
-    exchange.reply(Command.success(Bodies.write(body)));
+    exchange.reply(Command.success(body));
   }
 
   /** SubscriptionData. */
@@ -180,19 +173,19 @@ final class ClientHandler {
     node.clients()
         .subscription(group, topic)
         .ifPresent(subscription -> body.set("subscriptionData", json(subscription)));
-    exchange.reply(Command.success(Bodies.write(body)));
+    exchange.reply(Command.success(body));
   }
 
   void producerConnections(Exchange exchange) throws BadRequestException {
     var group = exchange.fields().required("producerGroup");
     var found = node.clients().producerGroup(group);
     if (found.isEmpty()) {
-      exchange.reply(ResponseCode.SYSTEM_ERROR, "the producer group[" + group + "] not exist");
-      return;
+      throw new BadRequestException(
+          ResponseCode.SYSTEM_ERROR, "the producer group[" + group + "] not exist");
     }
     var body = Bodies.object();
     body.set("connectionSet", connections(found));
-    exchange.reply(Command.success(Bodies.write(body)));
+    exchange.reply(Command.success(body));
   }
 
   /** ProducerTableInfo. */
@@ -216,7 +209,7 @@ final class ClientHandler {
                     .put("version", each.version());
               }
             });
-    exchange.reply(Command.success(Bodies.write(body)));
+    exchange.reply(Command.success(body));
   }
 
   private static ArrayNode connections(Collection<Clients.Client> clients) {
@@ -265,9 +258,8 @@ final class ClientHandler {
     var target =
         node.clients().consumers(group).stream().filter(each -> each.id().equals(id)).findAny();
     if (target.isEmpty()) {
-      exchange.reply(
+      throw new BadRequestException(
           ResponseCode.SYSTEM_ERROR, "The Consumer <" + group + "> <" + id + "> not online");
-      return;
     }
     var passed = Command.request(request.code(), request.fields()).withBody(request.body());
     AppendResponses.relay(

@@ -36,10 +36,11 @@ public final class ConsumeRequests {
     routes.put(RequestCode.QUERY_CONSUMER_OFFSET, offsets::queryConsumer);
     routes.put(RequestCode.UPDATE_CONSUMER_OFFSET, offsets::updateConsumer);
     routes.put(RequestCode.GET_MAX_OFFSET, offsets::maxOffset);
-    routes.put(RequestCode.GET_MIN_OFFSET, offsets::minOffset);
+    routes.put(RequestCode.GET_MIN_OFFSET, node.reading(offsets::minOffset));
     routes.put(RequestCode.SEARCH_OFFSET_BY_TIMESTAMP, offsets::searchOffset);
-    routes.put(RequestCode.GET_EARLIEST_MSG_STORETIME, offsets::earliestStoreTime);
-    routes.put(RequestCode.GET_ALL_CONSUMER_OFFSET, offsets::allConsumerOffsets);
+    routes.put(RequestCode.GET_EARLIEST_MSG_STORETIME, node.reading(offsets::earliestStoreTime));
+    routes.put(
+        RequestCode.GET_ALL_CONSUMER_OFFSET, node.reading(_ -> offsets.allConsumerOffsets()));
     routes.put(RequestCode.LOCK_BATCH_MQ, locks::lock);
     routes.put(RequestCode.UNLOCK_BATCH_MQ, locks::unlock);
     routes.put(RequestCode.QUERY_ASSIGNMENT, assignments::assign);

@@ -11,6 +11,7 @@ import org.ordeal.remoting.Exchange;
 import org.ordeal.remoting.protocol.BadRequestException;
 import org.ordeal.remoting.protocol.Bodies;
 import org.ordeal.remoting.protocol.Command;
+import org.ordeal.remoting.protocol.Fields;
 import org.ordeal.remoting.protocol.ResponseCode;
 import org.ordeal.replication.api.ConsumerOffset;
 
@@ -95,11 +96,10 @@ final class OffsetHandler {
                 exchange, offset(node.replica().maxOffset(topic, queueId)), true));
   }
 
-  void minOffset(Exchange exchange) throws BadRequestException {
-    var fields = exchange.fields();
+  Command minOffset(Fields fields) throws BadRequestException {
     var topic = fields.required("topic");
     int queueId = fields.number("queueId");
-    node.read(exchange, () -> offset(node.replica().minOffset(topic, queueId)));
+    return offset(node.replica().minOffset(topic, queueId));
   }
 
   void searchOffset(Exchange exchange) throws BadRequestException {
@@ -124,43 +124,34 @@ final class OffsetHandler {
         node.replica().offsetByTime(topic, queueId, Math.min(time, Long.MAX_VALUE - 1) + 1) - 1);
   }
 
-  void earliestStoreTime(Exchange exchange) throws BadRequestException {
-    var fields = exchange.fields();
+  Command earliestStoreTime(Fields fields) throws BadRequestException {
     var topic = fields.required("topic");
     int queueId = fields.number("queueId");
-    node.read(
-        exchange,
-        () -> {
-          long min = node.replica().minOffset(topic, queueId);
-          return Command.success(
-              Map.of("timestamp", Long.toString(node.replica().storeTimeAt(topic, queueId, min))));
-        });
+    long min = node.replica().minOffset(topic, queueId);
+    return Command.success(
+        Map.of("timestamp", Long.toString(node.replica().storeTimeAt(topic, queueId, min))));
   }
 
   /**
    * ConsumerOffsetSerializeWrapper: {"offsetTable":{"topic@group":{"0":12}},
    * "groupTopicMap":{"group":["topic"]}}.
    */
-  void allConsumerOffsets(Exchange exchange) {
-    node.read(
-        exchange,
-        () -> {
-          var body = Bodies.object();
-          body.set("dataVersion", node.version(node.replica().consumerOffsetVersion()));
-          var table = body.putObject("offsetTable");
-          var topics = new TreeMap<String, Set<String>>();
-          for (var each : node.replica().consumerOffsets()) {
-            if (!SubscriptionGroups.isInternal(each.group())) {
-              table
-                  .withObjectProperty(each.topic() + "@" + each.group())
-                  .put(Integer.toString(each.queueId()), each.offset());
-              topics.computeIfAbsent(each.group(), _ -> new TreeSet<>()).add(each.topic());
-            }
-          }
-          var groups = body.putObject("groupTopicMap");
-          topics.forEach((group, names) -> names.forEach(groups.withArrayProperty(group)::add));
-          return Command.success(Bodies.write(body));
-        });
+  Command allConsumerOffsets() {
+    var body = Bodies.object();
+    body.set("dataVersion", node.version(node.replica().consumerOffsetVersion()));
+    var table = body.putObject("offsetTable");
+    var topics = new TreeMap<String, Set<String>>();
+    for (var each : node.replica().consumerOffsets()) {
+      if (!SubscriptionGroups.isInternal(each.group())) {
+        table
+            .withObjectProperty(each.topic() + "@" + each.group())
+            .put(Integer.toString(each.queueId()), each.offset());
+        topics.computeIfAbsent(each.group(), _ -> new TreeSet<>()).add(each.topic());
+      }
+    }
+    var groups = body.putObject("groupTopicMap");
+    topics.forEach((group, names) -> names.forEach(groups.withArrayProperty(group)::add));
+    return Command.success(body);
   }
 
   private static Command offset(long offset) {

@@ -161,7 +161,7 @@ final class QueueLocks {
     for (var key : granted) {
       set.add(node.queue(key.topic(), key.queueId()));
     }
-    return Command.success(Bodies.write(body));
+    return Command.success(body);
   }
 
   /** A number that stands for a client: 63 bits of FNV-1a over its id, never 0. */

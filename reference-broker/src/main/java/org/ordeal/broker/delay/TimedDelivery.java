@@ -5,9 +5,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.broker.message.MessageProperties;
@@ -58,7 +58,7 @@ public final class TimedDelivery implements AutoCloseable {
   private final int manyEnded;
   private final Worker worker;
 
-  private final Queue<Ending> endings = new ConcurrentLinkedQueue<>();
+  private final BlockingQueue<Ending> endings = new LinkedBlockingQueue<>();
   private @Nullable TimerQueue queue;
   private volatile int waiting;
 
@@ -283,15 +283,7 @@ public final class TimedDelivery implements AutoCloseable {
 
   private void endAll() {
     var taken = new ArrayList<Ending>();
-    for (var next = endings.poll(); next != null; next = endings.poll()) {
-      taken.add(next);
-      if (taken.size() >= MAX_ENDINGS) {
-        break;
-      }
-    }
-    if (taken.isEmpty()) {
-      return;
-    }
+    endings.drainTo(taken, MAX_ENDINGS);
     AppendOutcome outcome;
     try {
       outcome = end(taken);

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -12,9 +13,11 @@ import org.ordeal.broker.message.MessageProperties;
 import org.ordeal.broker.message.StoredMessage;
 import org.ordeal.broker.statistics.BrokerCounters;
 import org.ordeal.remoting.Exchange;
+import org.ordeal.remoting.RequestHandler;
 import org.ordeal.remoting.protocol.BadRequestException;
 import org.ordeal.remoting.protocol.Bodies;
 import org.ordeal.remoting.protocol.Command;
+import org.ordeal.remoting.protocol.Fields;
 import org.ordeal.remoting.protocol.ResponseCode;
 import org.ordeal.replication.api.AppendOutcome;
 import org.ordeal.replication.api.DataVersion;
@@ -22,8 +25,6 @@ import org.ordeal.replication.api.MessageDraft;
 import org.ordeal.replication.api.ReadBarrier;
 import org.ordeal.replication.api.Replica;
 import org.ordeal.timing.ServerClock;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Components that all handlers of one broker share.
@@ -47,12 +48,15 @@ public record BrokerContext(
   /** Field of our own, in requests and answers. */
   private static final String LINEARIZABLE = "linearizable";
 
-  private static final Logger log = LoggerFactory.getLogger(BrokerContext.class);
-
   /** Computes an answer; null when the answer is given later by other means. */
   @FunctionalInterface
   public interface AnswerSource {
     @Nullable Command answer() throws BadRequestException;
+  }
+
+  /** Computes the answer to a request from its header fields; may read files. */
+  public interface StoreQuery {
+    Command answer(Fields fields) throws BadRequestException;
   }
 
   /** RocketMQ's message id of what begins at an offset of the commit log here. */
@@ -142,21 +146,14 @@ public record BrokerContext(
     }
   }
 
+  /** Returns a handler that answers a query by {@link #read}. */
+  public RequestHandler reading(StoreQuery query) {
+    return exchange -> read(exchange, () -> query.answer(exchange.fields()));
+  }
+
   /** Answers, or tells why not. */
   public static void answer(Exchange exchange, AnswerSource source) {
-    try {
-      var answer = source.answer();
-      if (answer != null) {
-        exchange.reply(answer);
-      }
-    } catch (BadRequestException e) {
-      exchange.reply(e.code(), e.sentence());
-    } catch (RuntimeException e) {
-      log.error("Request {} of {} failed here.", exchange.request().code(), exchange.peer(), e);
-      exchange.reply(
-          ResponseCode.SYSTEM_ERROR,
-          AppendResponses.UNKNOWN + "The broker failed while serving: " + e);
-    }
+    exchange.serve(_ -> Optional.ofNullable(source.answer()).ifPresent(exchange::reply));
   }
 
   /** Answers as the leader, after leadership has been confirmed; refuses otherwise. */
@@ -171,16 +168,16 @@ public record BrokerContext(
     var _ = commits.earlier().thenRun(() -> confirm(exchange, () -> read(exchange, source)));
   }
 
-  /**
-   * Answers as the leader where this member leads, confirmed; as a follower, from what it has,
-   * where it follows.
-   */
-  public void readInAnyRole(Exchange exchange, AnswerSource source) {
-    if (leads()) {
-      confirm(exchange, () -> read(exchange, source));
-    } else {
-      read(exchange, source);
-    }
+  /** Returns a handler like {@link #reading}, but a leader confirms its leadership first. */
+  public RequestHandler readingInAnyRole(StoreQuery query) {
+    return exchange -> {
+      AnswerSource source = () -> query.answer(exchange.fields());
+      if (leads()) {
+        confirm(exchange, () -> read(exchange, source));
+      } else {
+        read(exchange, source);
+      }
+    };
   }
 
   /**

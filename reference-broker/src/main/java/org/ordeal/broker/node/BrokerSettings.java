@@ -13,6 +13,7 @@ import org.ordeal.replication.api.Member;
 import org.ordeal.replication.api.ReplicaConfig;
 import org.ordeal.settings.Bind;
 import org.ordeal.settings.PropertyFile;
+import org.ordeal.settings.ServerLauncher;
 import org.ordeal.settings.SettingsException;
 import org.ordeal.timing.ServerClock;
 
@@ -60,7 +61,8 @@ public record BrokerSettings(
     int metricsPort,
     List<String> unserved,
     InetSocketAddress listen,
-    Map<String, String> effective) {
+    Map<String, String> effective)
+    implements ServerLauncher.ServerSettings {
 
   /** Way in which a push consumer fetches the queues that the broker assigns to it. */
   public enum RequestMode {

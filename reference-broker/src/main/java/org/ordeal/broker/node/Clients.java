@@ -150,8 +150,7 @@ public final class Clients {
   }
 
   public synchronized Optional<Subscription> subscription(String group, String topic) {
-    var entry = consumers.get(group);
-    return entry == null ? Optional.empty() : Optional.ofNullable(entry.subscriptions.get(topic));
+    return Optional.ofNullable(consumers.get(group)).map(entry -> entry.subscriptions.get(topic));
   }
 
   public synchronized Optional<GroupView> consumerGroup(String group) {

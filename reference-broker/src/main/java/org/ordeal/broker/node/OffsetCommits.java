@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Gatherers;
 import org.ordeal.replication.api.CommandOutcome;
 import org.ordeal.replication.api.ConsumerOffset;
 import org.ordeal.replication.api.Replica;
@@ -77,28 +78,14 @@ public final class OffsetCommits {
       told = next;
       next = new CompletableFuture<>();
     }
+    var entries = batch.stream().gather(Gatherers.windowFixed(MAX_OFFSETS)).toList();
     var _ =
-        commitAll(batch)
+        CommandOutcome.inTurn(entries, replica::commitOffsets)
             .whenCompleteAsync(
                 (outcome, failure) -> {
                   told.complete(
                       failure == null ? outcome : new CommandOutcome.Unknown(failure.toString()));
                   flush();
                 });
-  }
-
-  /** Commits in entries of a limited size; the outcome is that of the first one that failed. */
-  private CompletableFuture<CommandOutcome> commitAll(List<ConsumerOffset> batch) {
-    if (batch.size() <= MAX_OFFSETS) {
-      return replica.commitOffsets(batch);
-    }
-    var rest = batch.subList(MAX_OFFSETS, batch.size());
-    return replica
-        .commitOffsets(batch.subList(0, MAX_OFFSETS))
-        .thenCompose(
-            outcome ->
-                outcome instanceof CommandOutcome.Done
-                    ? commitAll(rest)
-                    : CompletableFuture.completedFuture(outcome));
   }
 }

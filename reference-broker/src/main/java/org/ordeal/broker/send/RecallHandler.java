@@ -16,7 +16,7 @@ import org.ordeal.remoting.protocol.ResponseCode;
 import org.ordeal.replication.api.AppendOutcome;
 
 /** Recalls messages that wait for an exact time (370), by the handle that the sender was given. */
-final class RecallHandler {
+record RecallHandler(BrokerContext node, TimedDelivery timed) {
   /**
    * Names a message: {@code v1 topic brokerName time UNIQ_KEY}, in Base64.
    *
@@ -47,14 +47,6 @@ final class RecallHandler {
   /** Fields that every answer has. */
   private static final Map<String, String> PLACE =
       Map.of(MessageProperties.MSG_REGION, MessageProperties.REGION);
-
-  private final BrokerContext node;
-  private final TimedDelivery timed;
-
-  RecallHandler(BrokerContext node, TimedDelivery timed) {
-    this.node = node;
-    this.timed = timed;
-  }
 
   /** Returns the handle of a message that was held back; null for one that was not. */
   static @Nullable String handle(String brokerName, Map<String, String> properties) {

@@ -21,7 +21,7 @@ import org.ordeal.replication.api.MessageDraft;
  * Passes the answer to a message on to the producer that waits for it (324, 325), and stores it in
  * the cluster's reply topic.
  */
-final class ReplyHandler {
+record ReplyHandler(BrokerContext node) {
   private static final Duration PUSH_TIME = Duration.ofSeconds(10);
   private static final String REPLY_TO = "REPLY_TO_CLIENT";
   private static final String PUSH_TIME_PROPERTY = "PUSH_REPLY_TIME";
@@ -39,12 +39,6 @@ final class ReplyHandler {
           Map.entry("flag", "h"),
           Map.entry("reconsumeTimes", "j"),
           Map.entry("unitMode", "k"));
-
-  private final BrokerContext node;
-
-  ReplyHandler(BrokerContext node) {
-    this.node = node;
-  }
 
   void reply(Exchange exchange) throws BadRequestException {
     node.requireLeader();

@@ -19,17 +19,9 @@ import org.ordeal.replication.api.MessageDraft;
 import org.ordeal.replication.api.TopicConfig;
 
 /** Takes back messages that a consumer could not use (36): to be tried later, or never again. */
-final class SendBackHandler {
+record SendBackHandler(BrokerContext node, DelayedDelivery delayed) {
   /** The first retry waits as long as this level. */
   private static final int FIRST_DELAY_LEVEL = 3;
-
-  private final BrokerContext node;
-  private final DelayedDelivery delayed;
-
-  SendBackHandler(BrokerContext node, DelayedDelivery delayed) {
-    this.node = node;
-    this.delayed = delayed;
-  }
 
   void takeBack(Exchange exchange) throws BadRequestException {
     var fields = exchange.fields();

@@ -27,18 +27,10 @@ import org.ordeal.replication.api.MessageDraft;
 import org.ordeal.replication.api.TopicConfig;
 
 /** Takes messages: 10, 310 and 320. */
-final class SendHandler {
+record SendHandler(BrokerContext node, DelayedDelivery delayed) {
   private static final int COMPRESSED = 1;
   private static final int MULTI_TAGS = 2;
   private static final int TRANSACTION_BITS = 12;
-
-  private final BrokerContext node;
-  private final DelayedDelivery delayed;
-
-  SendHandler(BrokerContext node, DelayedDelivery delayed) {
-    this.node = node;
-    this.delayed = delayed;
-  }
 
   /** The header of a send, whichever of its two spellings came. */
   private record Header(

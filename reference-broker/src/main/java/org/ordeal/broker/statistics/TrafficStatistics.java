@@ -1,6 +1,6 @@
 package org.ordeal.broker.statistics;
 
-import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -33,13 +33,15 @@ public final class TrafficStatistics {
 
   private final String cluster;
   private final ServerClock clock;
-  private final Map<Name, Map<String, TrafficMeter>> meters = new EnumMap<>(Name.class);
+
+  /** Meters by the name of the statistic, then by its key. */
+  private final Map<String, Map<String, TrafficMeter>> meters = new HashMap<>();
 
   TrafficStatistics(String cluster, ServerClock clock) {
     this.clock = clock;
     this.cluster = cluster;
     for (var name : Name.values()) {
-      meters.put(name, new ConcurrentHashMap<>());
+      meters.put(name.name(), new ConcurrentHashMap<>());
     }
   }
 
@@ -48,12 +50,12 @@ public final class TrafficStatistics {
     return topic + "@" + group;
   }
 
-  private Map<String, TrafficMeter> of(Name name) {
+  private Map<String, TrafficMeter> of(String name) {
     return meters.getOrDefault(name, Map.of());
   }
 
   private void add(Name name, String key, long amount) {
-    of(name).computeIfAbsent(key, _ -> new TrafficMeter(clock.nanos())).add(amount);
+    of(name.name()).computeIfAbsent(key, _ -> new TrafficMeter(clock.nanos())).add(amount);
   }
 
   /** Counts messages that were stored, all of one request. */
@@ -80,17 +82,12 @@ public final class TrafficStatistics {
 
   /** Returns the meter of a statistic; null where nothing was counted. */
   public @Nullable TrafficMeter find(String name, String key) {
-    for (var known : Name.values()) {
-      if (known.name().equals(name)) {
-        return of(known).get(key);
-      }
-    }
-    return null;
+    return of(name).get(key);
   }
 
   /** Returns how many a second there were in the last minute. */
   public double perSecond(Name name, String key) {
-    var meter = of(name).get(key);
+    var meter = of(name.name()).get(key);
     return meter == null ? 0 : meter.lastMinute(clock.nanos()).perSecond();
   }
 

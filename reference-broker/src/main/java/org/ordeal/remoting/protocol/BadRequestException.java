@@ -1,11 +1,7 @@
 package org.ordeal.remoting.protocol;
 
-import java.io.Serial;
-
 /** A request that lacks a field, or has one that cannot be read: it had no effect. */
 public final class BadRequestException extends Exception {
-  @Serial private static final long serialVersionUID = 1L;
-
   private final int code;
   private final String sentence;
 

@@ -12,6 +12,7 @@ import com.fasterxml.jackson.databind.util.RawValue;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -84,24 +85,20 @@ public final class Bodies {
     try {
       return MAPPER.readTree(body);
     } catch (IOException e) {
-      var message = String.valueOf(e.getMessage());
-      int end = message.indexOf('\n');
-      throw new BadRequestException(
-          "The request's body is no JSON: " + (end < 0 ? message : message.substring(0, end)));
+      throw new BadRequestException("The request's body is no JSON: " + firstLine(e));
     }
   }
 
   /** Sets a map whose keys are objects, in fastjson's way. */
   public static void putObjectKeyed(
       ObjectNode target, String name, Map<? extends JsonNode, ? extends JsonNode> map) {
-    var text = new StringBuilder("{");
-    map.forEach(
-        (key, value) -> {
-          if (text.length() > 1) {
-            text.append(',');
-          }
-          text.append(text(key)).append(':').append(text(value));
-        });
-    target.putRawValue(name, new RawValue(text.append('}').toString()));
+    var entries = new StringJoiner(",", "{", "}");
+    map.forEach((key, value) -> entries.add(text(key) + ":" + text(value)));
+    target.putRawValue(name, new RawValue(entries.toString()));
+  }
+
+  /** Returns a parser's error without the excerpt of the input that follows it. */
+  static String firstLine(IOException e) {
+    return String.valueOf(e.getMessage()).split("\n", 2)[0];
   }
 }

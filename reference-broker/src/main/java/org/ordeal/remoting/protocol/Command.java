@@ -1,5 +1,6 @@
 package org.ordeal.remoting.protocol;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +49,10 @@ public record Command(
 
   public static Command success(byte[] body) {
     return success().withBody(body);
+  }
+
+  public static Command success(JsonNode body) {
+    return success(Bodies.write(body));
   }
 
   public static Command success(Map<String, String> fields) {

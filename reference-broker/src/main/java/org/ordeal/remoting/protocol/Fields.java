@@ -1,6 +1,7 @@
 package org.ordeal.remoting.protocol;
 
 import java.util.Map;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a request's header fields, with a sentence for each that is missing or malformed. */
@@ -29,46 +30,35 @@ public record Fields(Map<String, String> values) {
   }
 
   public int number(String name) throws BadRequestException {
-    return parseInt(name, required(name));
+    return (int) parse(name, required(name), Integer::parseInt);
   }
 
   public int number(String name, int otherwise) throws BadRequestException {
-    var value = values.get(name);
-    return value == null || value.isEmpty() ? otherwise : parseInt(name, value);
+    var value = text(name, "");
+    return value.isEmpty() ? otherwise : (int) parse(name, value, Integer::parseInt);
   }
 
   public long large(String name) throws BadRequestException {
-    return parseLong(name, required(name));
+    return parse(name, required(name), Long::parseLong);
   }
 
   public long large(String name, long otherwise) throws BadRequestException {
-    var value = values.get(name);
-    return value == null || value.isEmpty() ? otherwise : parseLong(name, value);
+    var value = text(name, "");
+    return value.isEmpty() ? otherwise : parse(name, value, Long::parseLong);
   }
 
   public boolean flag(String name) {
     return Boolean.parseBoolean(values.get(name));
   }
 
-  private static int parseInt(String name, String value) throws BadRequestException {
+  private static long parse(String name, String value, ToLongFunction<String> parser)
+      throws BadRequestException {
     try {
-      return Integer.parseInt(value);
+      return parser.applyAsLong(value);
     } catch (NumberFormatException e) {
-      throw malformed(name, value);
+      var shown = value.length() > 40 ? value.substring(0, 40) + "..." : value;
+      throw new BadRequestException(
+          "The header field " + name + " is no number in its range: \"" + shown + "\".");
     }
-  }
-
-  private static long parseLong(String name, String value) throws BadRequestException {
-    try {
-      return Long.parseLong(value);
-    } catch (NumberFormatException e) {
-      throw malformed(name, value);
-    }
-  }
-
-  private static BadRequestException malformed(String name, String value) {
-    var shown = value.length() > 40 ? value.substring(0, 40) + "..." : value;
-    return new BadRequestException(
-        "The header field " + name + " is no number in its range: \"" + shown + "\".");
   }
 }

@@ -105,16 +105,10 @@ public final class HeaderCodec {
         throw new CorruptFrameException("A JSON header does not end.");
       }
     } catch (IOException e) {
-      throw new CorruptFrameException("A JSON header cannot be read: " + firstLine(e));
+      throw new CorruptFrameException("A JSON header cannot be read: " + Bodies.firstLine(e));
     }
     return new Command(
         code, flag, language, version, opaque, remark, fields, body, HeaderFormat.JSON);
-  }
-
-  private static String firstLine(IOException e) {
-    var message = String.valueOf(e.getMessage());
-    int end = message.indexOf('\n');
-    return end < 0 ? message : message.substring(0, end);
   }
 
   private static int integer(JsonParser parser, JsonToken token)

@@ -244,7 +244,7 @@ public final class AppliedStore implements Closeable {
         var progress = tables.offset(kind.group(), kind.topic(), each.getKey().queueId);
         var next = Math.max(progress, queue.minOffset());
         if (next < queue.maxOffset()) {
-          oldest = Math.min(oldest, queue.read(next, 1).position()[0]);
+          oldest = Math.min(oldest, queue.positionAt(next));
         }
       }
     }

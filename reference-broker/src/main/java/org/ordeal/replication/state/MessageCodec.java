@@ -5,11 +5,11 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
-import java.util.zip.CRC32;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.replication.api.MessageDraft;
 import org.ordeal.replication.api.Replica;
+import org.ordeal.store.Checksums;
 import org.ordeal.store.LogRecord;
 
 /**
@@ -56,8 +56,6 @@ public final class MessageCodec {
 
   /** Thrown for drafts that the format cannot hold; the message is a sentence. */
   public static final class IllegalDraftException extends Exception {
-    private static final long serialVersionUID = 1L;
-
     IllegalDraftException(String message) {
       super(message);
     }
@@ -147,7 +145,8 @@ public final class MessageCodec {
     var crcAt = target.position();
     var start = crcAt + CRC_BYTES;
     target.putInt(0);
-    target.putInt(size).putInt(isLong(topic) ? MAGIC_V2 : MAGIC_V1).putInt(bodyCrc(draft.body()));
+    target.putInt(size).putInt(isLong(topic) ? MAGIC_V2 : MAGIC_V1);
+    target.putInt(Checksums.bodyCrc(draft.body()));
     target.putInt(draft.queueId()).putInt(draft.flag()).putLong(0).putLong(0);
     target.putInt(sysFlag(draft, storeHost)).putLong(draft.bornTimestampMillis());
     putHost(target, draft.bornHost());
@@ -174,12 +173,6 @@ public final class MessageCodec {
 
   private static void putHost(ByteBuffer target, InetSocketAddress host) {
     target.put(host.getAddress().getAddress()).putInt(host.getPort());
-  }
-
-  private static int bodyCrc(byte[] body) {
-    var crc = new CRC32();
-    crc.update(body);
-    return (int) crc.getValue() & 0x7FFFFFFF;
   }
 
   private static int crc(ByteBuffer buffer, int start, int size) {

@@ -8,6 +8,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.replication.api.Fetch;
 import org.ordeal.replication.api.Replica;
+import org.ordeal.store.BinarySearch;
 import org.ordeal.store.CommitLog;
 import org.ordeal.store.ConsumeQueue;
 import org.ordeal.store.KeyIndex;
@@ -38,8 +39,6 @@ public final class MessageReader {
 
   /** Thrown where an applied entry cannot be read back as it was written. */
   public static final class DamageException extends IOException {
-    private static final long serialVersionUID = 1L;
-
     DamageException(String message, @Nullable Throwable cause) {
       super(message, cause);
     }
@@ -233,21 +232,9 @@ public final class MessageReader {
   }
 
   private static long offsetOf(ConsumeQueue queue, long position) throws IOException {
-    var low = queue.minOffset();
-    var high = queue.maxOffset() - 1;
-    while (low <= high) {
-      var middle = (low + high) >>> 1;
-      var there = queue.read(middle, 1).position()[0];
-      if (there == position) {
-        return middle;
-      }
-      if (there < position) {
-        low = middle + 1;
-      } else {
-        high = middle - 1;
-      }
-    }
-    return -1;
+    var end = queue.maxOffset();
+    var offset = BinarySearch.first(queue.minOffset(), end, at -> queue.positionAt(at) >= position);
+    return offset < end && queue.positionAt(offset) == position ? offset : -1;
   }
 
   /** See {@link Replica#messagesByKey}. */
@@ -290,16 +277,7 @@ public final class MessageReader {
 
   /** See {@link Replica#offsetByTime}. */
   public long offsetByTime(ConsumeQueue queue, long millis) throws IOException {
-    var low = queue.minOffset();
-    var high = queue.maxOffset();
-    while (low < high) {
-      var middle = (low + high) >>> 1;
-      if (storeTimeAt(queue, middle) < millis) {
-        low = middle + 1;
-      } else {
-        high = middle;
-      }
-    }
-    return low;
+    return BinarySearch.first(
+        queue.minOffset(), queue.maxOffset(), at -> storeTimeAt(queue, at) >= millis);
   }
 }

@@ -9,8 +9,8 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.store.Checksums;
 import org.ordeal.store.KeyIndex;
 
 /**
@@ -86,9 +86,7 @@ public record StateImage(
   }
 
   private static int crc(byte[] whole) {
-    var crc = new CRC32C();
-    crc.update(whole, 8, whole.length - 8);
-    return (int) crc.getValue();
+    return Checksums.crc32c(whole, 8, whole.length - 8);
   }
 
   /** Decodes an image; null if the bytes are not a whole one. */

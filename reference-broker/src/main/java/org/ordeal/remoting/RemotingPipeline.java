@@ -1,0 +1,33 @@
+package org.ordeal.remoting;
+
+import io.netty.channel.Channel;
+import io.netty.handler.timeout.IdleStateHandler;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Handlers of the connections of one server or client, and the state that they share.
+ *
+ * @param budget one permit for each byte that half-received large frames may take together
+ */
+record RemotingPipeline(
+    Limits limits, RequestHandler handler, Semaphore budget, RemotingCounters counters) {
+  RemotingPipeline(Limits limits, RequestHandler handler) {
+    this(limits, handler, new Semaphore(limits.partialFrameBytes()), new RemotingCounters());
+  }
+
+  /** Adds the handlers to a new connection, and returns its peer. */
+  Peer install(Channel channel) {
+    var peer = new Peer(channel);
+    var backpressure = new Backpressure(limits);
+    channel
+        .pipeline()
+        .addLast(
+            new IdleStateHandler(0, 0, limits.idleTime().toMillis(), TimeUnit.MILLISECONDS),
+            backpressure,
+            new FrameEncoder(),
+            new FrameDecoder(limits, budget, backpressure),
+            new Dispatcher(handler, peer, counters));
+    return peer;
+  }
+}
