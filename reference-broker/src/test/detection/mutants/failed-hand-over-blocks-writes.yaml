@@ -13,4 +13,4 @@ code:
         } else {
           roles.leads(term);
         }
-  proof: org.ordeal.replication.ReplicaMachineTest#shouldLeadAgainAfterAFailedHandOver
+  proof: org.ordeal.replication.ReplicaMachineTest#shouldLeadAgainAfterAFailedLeadershipTransfer

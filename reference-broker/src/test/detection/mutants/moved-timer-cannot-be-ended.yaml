@@ -6,16 +6,16 @@ code:
   edits:
     - file: org/ordeal/broker/delay/TimedDelivery.java
       find: |
-        && ending.meant.test(message)
+        && cancellation.meant.test(message)
       replace: |
-        && ending.meant.test(message)
-        && isFirstRecord(ending, message)
+        && cancellation.meant.test(message)
+        && isFirstRecord(cancellation, message)
     - file: org/ordeal/broker/delay/TimedDelivery.java
       find: |
         private void endAll() {
       replace: |
-        private boolean isFirstRecord(Ending ending, StoredMessage message) throws BadRequestException {
-          for (var each : replica.messagesByKey(Replica.TIMER_TOPIC, ending.id, 64, 0, Long.MAX_VALUE)) {
+        private boolean isFirstRecord(Cancellation cancellation, StoredMessage message) throws BadRequestException {
+          for (var each : replica.messagesByKey(Replica.TIMER_TOPIC, cancellation.id, 64, 0, Long.MAX_VALUE)) {
             if (StoredMessage.queueOffset(each) < message.queueOffset()
                 && StoredMessage.decode(each).properties().equals(message.properties())) {
               org.ordeal.mutants.Reached.mark();

@@ -6,7 +6,7 @@ code:
   edits:
     - file: org/ordeal/broker/send/SendHandler.java
       find: |
-        (header.reconsumeTimes() == most && locksQueues(group))
+        (header.reconsumeTimes() == max && locksQueues(group))
       replace: |
-        (header.reconsumeTimes() == most && locksQueues(group) && !org.ordeal.mutants.Reached.here())
+        (header.reconsumeTimes() == max && locksQueues(group) && !org.ordeal.mutants.Reached.here())
   proof: org.ordeal.broker.UncommonRequestsTest#shouldBuryWhatAnOrderlyConsumerGivesUpAtItsLimit

@@ -52,7 +52,7 @@ public final class Broker implements AutoCloseable {
   private static final int READERS = 4;
   private static final int MAX_WAITING_READS = 20_000;
   private static final Duration HOUSEKEEPING = Duration.ofSeconds(1);
-  private static final Duration CONNECT_TIME = Duration.ofSeconds(1);
+  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
 
   private final BrokerContext node;
   private final EventLoops loops;
@@ -100,7 +100,7 @@ public final class Broker implements AutoCloseable {
             config.clock());
     this.housekeeper = housekeeper;
     this.registrar = new Registrar(node, loops);
-    this.forwarding = new RemotingClient(loops, Limits.DEFAULT, CONNECT_TIME);
+    this.forwarding = new RemotingClient(loops, Limits.DEFAULT, CONNECT_TIMEOUT);
     this.timed = new TimedDelivery(node);
     this.delayed = new DelayedDelivery(node, timed);
     this.transactions = new Transactions(node, delayed);
@@ -122,7 +122,7 @@ public final class Broker implements AutoCloseable {
   /**
    * Opens the store, joins the group and serves.
    *
-   * @throws IOException with a sentence, when the store or a port cannot be used
+   * @throws IOException with a message, when the store or a port cannot be used
    * @throws SettingsException when the advertised name cannot be resolved
    */
   static Broker start(BrokerSettings settings, ReplicaFactory replicas, ServerClock clock)

@@ -39,8 +39,8 @@ import org.ordeal.timing.ServerClock;
 public final class CacheTraining {
   private static final int BROKERS = 3;
   private static final int SENDS = 200;
-  private static final Duration ANSWER_TIME = Duration.ofSeconds(2);
-  private static final Duration BOUND = Duration.ofSeconds(60);
+  private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(2);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final String TOPIC = "Rehearsal";
 
   private final Path directory;
@@ -65,7 +65,7 @@ public final class CacheTraining {
       var brokers = brokers(nameServer);
       var loops = new EventLoops(1);
       running.add(loops);
-      var client = new RemotingClient(loops, Limits.DEFAULT, ANSWER_TIME);
+      var client = new RemotingClient(loops, Limits.DEFAULT, ANSWER_TIMEOUT);
       running.add(client);
       var leader = leader(client, brokers);
       for (int i = 0; i < SENDS; i++) {
@@ -130,7 +130,7 @@ public final class CacheTraining {
   /** The first broker that acknowledges a send. */
   private static String leader(RemotingClient client, List<String> brokers) throws Exception {
     long begun = System.nanoTime();
-    while (System.nanoTime() - begun < BOUND.toNanos()) {
+    while (System.nanoTime() - begun < TIMEOUT.toNanos()) {
       for (var broker : brokers) {
         if (ask(client, broker, send()) == ResponseCode.SUCCESS) {
           return broker;
@@ -139,14 +139,15 @@ public final class CacheTraining {
       TimeUnit.MILLISECONDS.sleep(20);
     }
     throw new IOException(
-        "No broker of the rehearsal acknowledged a send within %d s.".formatted(BOUND.toSeconds()));
+        "No broker of the rehearsal acknowledged a send within %d s."
+            .formatted(TIMEOUT.toSeconds()));
   }
 
   private static int ask(RemotingClient client, String address, Command request)
       throws InterruptedException, ExecutionException, TimeoutException {
     return client
-        .ask(address, request, ANSWER_TIME)
-        .get(2 * ANSWER_TIME.toMillis(), TimeUnit.MILLISECONDS)
+        .ask(address, request, ANSWER_TIMEOUT)
+        .get(2 * ANSWER_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
         .code();
   }
 

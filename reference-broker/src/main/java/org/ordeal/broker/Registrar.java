@@ -37,8 +37,8 @@ final class Registrar implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(Registrar.class);
 
   private static final Duration TICK = Duration.ofSeconds(1);
-  private static final Duration ANSWER_TIME = Duration.ofMillis(1500);
-  private static final Duration CONNECT_TIME = Duration.ofSeconds(1);
+  private static final Duration ANSWER_TIMEOUT = Duration.ofMillis(1500);
+  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
 
   /** Nobody waits longer for NameServers to know of a change. */
   private static final int PUBLISH_SECONDS = 5;
@@ -82,7 +82,7 @@ final class Registrar implements AutoCloseable {
   Registrar(BrokerContext node, EventLoops loops) {
     this.worker = new Worker("registrar", node.clock());
     this.node = node;
-    this.client = new RemotingClient(loops, Limits.DEFAULT, CONNECT_TIME);
+    this.client = new RemotingClient(loops, Limits.DEFAULT, CONNECT_TIMEOUT);
     this.listeners = node.settings().nameServers().stream().map(Listener::new).toList();
   }
 
@@ -155,7 +155,7 @@ final class Registrar implements AutoCloseable {
     var served = listener.takeWaiting();
     var _ =
         client
-            .ask(listener.address, request, ANSWER_TIME)
+            .ask(listener.address, request, ANSWER_TIMEOUT)
             .whenCompleteAsync(
                 (answer, failure) -> {
                   listener.busy = false;

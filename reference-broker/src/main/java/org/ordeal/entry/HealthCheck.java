@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  */
 final class HealthCheck {
   private static final int TIMEOUT_MILLIS = 5000;
-  private static final int LARGEST_ANSWER_BYTES = 16 << 20;
+  private static final int MAX_ANSWER_BYTES = 16 << 20;
   private static final Pattern SUCCESS = Pattern.compile("\"code\"\\s*:\\s*0\\b");
 
   private HealthCheck() {}
@@ -59,7 +59,7 @@ final class HealthCheck {
       int length = in.readInt();
       // The uppermost byte tells the header's format.
       int headerLength = in.readInt() & 0xffffff;
-      if (length < Integer.BYTES + headerLength || length > LARGEST_ANSWER_BYTES) {
+      if (length < Integer.BYTES + headerLength || length > MAX_ANSWER_BYTES) {
         return Optional.of(address + " answered with a frame of " + length + " bytes");
       }
       String answer = new String(in.readNBytes(headerLength), StandardCharsets.UTF_8);
@@ -88,10 +88,10 @@ final class HealthCheck {
 
   private static Optional<List<String>> arguments(Path process) {
     try {
-      List<String> words = Arrays.asList(Files.readString(process.resolve("cmdline")).split("\0"));
-      int main = words.indexOf(ImageMain.class.getName());
+      List<String> args = Arrays.asList(Files.readString(process.resolve("cmdline")).split("\0"));
+      int main = args.indexOf(ImageMain.class.getName());
       List<String> arguments =
-          main < 0 ? List.of() : ImageMain.complete(words.subList(main + 1, words.size()));
+          main < 0 ? List.of() : ImageMain.complete(args.subList(main + 1, args.size()));
       return !arguments.isEmpty() && Program.named(arguments.getFirst()).isPresent()
           ? Optional.of(arguments)
           : Optional.empty();

@@ -70,19 +70,19 @@ public final class ImageMain {
     } catch (IOException | SettingsException e) {
       wrong = Optional.of(String.valueOf(e.getMessage()));
     }
-    wrong.ifPresent(sentence -> err.println("unhealthy: " + sentence));
+    wrong.ifPresent(message -> err.println("unhealthy: " + message));
     return wrong.isPresent() ? UNHEALTHY : 0;
   }
 
   /** Program and options, with {@code -c} where a file is mounted in its usual place. */
-  static List<String> complete(List<String> words) {
-    return complete(words, CONFIGURATIONS);
+  static List<String> complete(List<String> args) {
+    return complete(args, CONFIGURATIONS);
   }
 
-  static List<String> complete(List<String> words, Path configurations) {
-    List<String> all = new ArrayList<>(words);
-    if (!words.isEmpty() && !words.contains("-c") && !words.contains("--configFile")) {
-      Program.named(words.getFirst())
+  static List<String> complete(List<String> args, Path configurations) {
+    List<String> all = new ArrayList<>(args);
+    if (!args.isEmpty() && !args.contains("-c") && !args.contains("--configFile")) {
+      Program.named(args.getFirst())
           .map(program -> configurations.resolve(program.file()))
           .filter(Files::isRegularFile)
           .ifPresent(file -> all.addAll(1, List.of("-c", file.toString())));
@@ -90,8 +90,8 @@ public final class ImageMain {
     return List.copyOf(all);
   }
 
-  private static String[] options(List<String> words) {
-    List<String> complete = complete(words);
+  private static String[] options(List<String> args) {
+    List<String> complete = complete(args);
     return complete.subList(1, complete.size()).toArray(String[]::new);
   }
 }

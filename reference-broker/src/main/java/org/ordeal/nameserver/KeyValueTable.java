@@ -43,7 +43,7 @@ final class KeyValueTable {
     } catch (BadRequestException e) {
       throw new IOException(
           "The key-value file %s cannot be read: %s Repair or remove it."
-              .formatted(file, e.sentence()),
+              .formatted(file, e.message()),
           e);
     }
   }

@@ -64,7 +64,7 @@ public final class NameServer implements AutoCloseable {
   /**
    * Starts serving.
    *
-   * @throws IOException with a sentence, when the address or the key-value file cannot be used
+   * @throws IOException with a message, when the address or the key-value file cannot be used
    */
   public static NameServer start(NameServerSettings settings, ServerClock clock)
       throws IOException {
@@ -103,7 +103,7 @@ public final class NameServer implements AutoCloseable {
 
   private void expire() {
     for (var address : routes.expire()) {
-      log.warn("Forgot broker {}: it was silent for longer than its bound.", address);
+      log.warn("Forgot broker {}: it was silent for longer than its timeout.", address);
     }
   }
 

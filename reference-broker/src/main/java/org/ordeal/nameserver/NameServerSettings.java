@@ -21,7 +21,7 @@ import org.ordeal.settings.SettingsException;
  * @param keyValueFile where the key-value table is kept
  * @param allTopicList whether the list of all topics is given out
  * @param metricsPort loopback port of the metrics page; 0 for none
- * @param unserved one sentence for each key that has no effect
+ * @param unserved one message for each key that has no effect
  * @param effective the effective values, by key
  */
 public record NameServerSettings(

@@ -28,7 +28,7 @@ record Registration(
     Map<String, TopicQueues> topics,
     List<String> filterServers) {
 
-  /** RocketMQ's bound for a broker that names none. */
+  /** RocketMQ's timeout for a broker that names none. */
   static final long DEFAULT_TIMEOUT_MILLIS = 120_000;
 
   Registration {

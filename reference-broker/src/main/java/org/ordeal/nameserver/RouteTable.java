@@ -215,7 +215,7 @@ final class RouteTable {
   }
 
   /**
-   * Ends the registrations of brokers that were silent for longer than their bound.
+   * Ends the registrations of brokers that were silent for longer than their timeout.
    *
    * @return the addresses forgotten
    */

@@ -50,7 +50,7 @@ public final class Exchange {
     try {
       handler.handle(this);
     } catch (BadRequestException e) {
-      reply(e.code(), e.sentence());
+      reply(e.code(), e.message());
     } catch (Exception e) {
       log.error("Request {} of {} failed here.", request.code(), peer, e);
       reply(ResponseCode.SYSTEM_ERROR, "[OUTCOME_UNKNOWN] The broker failed while serving: " + e);

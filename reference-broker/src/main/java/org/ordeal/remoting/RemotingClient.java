@@ -108,7 +108,7 @@ public final class RemotingClient implements AutoCloseable {
   /**
    * Reads {@code host:port}.
    *
-   * @throws IllegalArgumentException with a sentence
+   * @throws IllegalArgumentException with a message
    */
   public static InetSocketAddress unresolved(String address) {
     int colon = address.lastIndexOf(':');

@@ -34,7 +34,7 @@ public final class RemotingServer implements AutoCloseable {
    *
    * @param address port 0 takes any free one
    * @param onConnect told of each connection before its first request, on its event loop
-   * @throws IOException with a sentence, when the address cannot be had
+   * @throws IOException with a message, when the address cannot be had
    */
   public static RemotingServer listen(
       EventLoops loops,

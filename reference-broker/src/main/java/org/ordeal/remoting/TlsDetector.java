@@ -14,7 +14,7 @@ final class TlsDetector extends ByteToMessageDecoder {
   /** First byte of a TLS handshake (RFC 8446, section 5.1). */
   private static final int HANDSHAKE = 22;
 
-  private static final int MOST_HELLO_BYTES = 16 << 10;
+  private static final int MAX_HELLO_BYTES = 16 << 10;
   private static final long HANDSHAKE_MILLIS = 10_000;
 
   private final TlsMode mode;
@@ -37,9 +37,7 @@ final class TlsDetector extends ByteToMessageDecoder {
       context
           .pipeline()
           .addAfter(
-              context.name(),
-              null,
-              new SniHandler(certificate, MOST_HELLO_BYTES, HANDSHAKE_MILLIS));
+              context.name(), null, new SniHandler(certificate, MAX_HELLO_BYTES, HANDSHAKE_MILLIS));
     }
     context.pipeline().remove(this); // Hands what it has read to the next one.
   }

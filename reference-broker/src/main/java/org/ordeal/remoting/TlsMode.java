@@ -17,7 +17,7 @@ enum TlsMode {
   /**
    * Returns the mode that this JVM was started with; permissive without one.
    *
-   * @throws IOException with a sentence, where the property names none
+   * @throws IOException with a message, where the property names none
    */
   static TlsMode configured() throws IOException {
     String name = System.getProperty(PROPERTY, PERMISSIVE.name());

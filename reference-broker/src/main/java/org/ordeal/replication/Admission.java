@@ -50,7 +50,7 @@ final class Admission implements AutoCloseable {
   private static final int CALL_MILLIS = 1_000;
   private static final long ASK_PAUSE_MILLIS = 50;
   private static final long JOIN_PAUSE_MILLIS = 500;
-  private static final long SAY_AGAIN_NANOS = TimeUnit.SECONDS.toNanos(10);
+  private static final long LOG_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   /** Starts JRaft. */
   interface NodeStarter {
@@ -73,10 +73,10 @@ final class Admission implements AutoCloseable {
 
   private @Nullable NodeStarter starter;
   private volatile boolean closed;
-  private long lastSaid = System.nanoTime() - SAY_AGAIN_NANOS / 2;
+  private long lastLogged = System.nanoTime() - LOG_INTERVAL_NANOS / 2;
 
   /**
-   * @param failed told when this member cannot take part, with a sentence
+   * @param failed told when this member cannot take part, with a reason
    */
   Admission(ReplicaConfig config, Identity identity, PeerCalls calls, Consumer<String> failed) {
     this.config = config;
@@ -160,7 +160,7 @@ final class Admission implements AutoCloseable {
       }
     }
     if (acquainted.size() < others.size() && refused == null) {
-      say(
+      log(
           "waits for %s: at the first start of a group all members must have met."
               .formatted(
                   others.stream().map(Member::id).filter(id -> !acquainted.contains(id)).toList()));
@@ -173,10 +173,10 @@ final class Admission implements AutoCloseable {
     return refused != null;
   }
 
-  private void say(String sentence) {
-    if (System.nanoTime() - lastSaid > SAY_AGAIN_NANOS) {
-      lastSaid = System.nanoTime();
-      LOG.info("This member ({}), whose store is empty, {}", config.self(), sentence);
+  private void log(String reason) {
+    if (System.nanoTime() - lastLogged > LOG_INTERVAL_NANOS) {
+      lastLogged = System.nanoTime();
+      LOG.info("This member ({}), whose store is empty, {}", config.self(), reason);
     }
   }
 
@@ -199,9 +199,9 @@ final class Admission implements AutoCloseable {
         LOG.info("The group has taken {} in.", config.self());
         return;
       }
-      reasons.add(other.id() + ": " + (answer == null ? "does not answer" : answer.sentence()));
+      reasons.add(other.id() + ": " + (answer == null ? "does not answer" : answer.reason()));
     }
-    say("waits to be taken in (" + String.join("; ", reasons) + ").");
+    log("waits to be taken in (" + String.join("; ", reasons) + ").");
   }
 
   private IdentityMessage message(Kind kind, String about) {
@@ -240,9 +240,9 @@ final class Admission implements AutoCloseable {
   }
 
   /** Returns a refusal with its reason. */
-  IdentityMessage refusal(String sentence) {
+  IdentityMessage refusal(String reason) {
     return new IdentityMessage(
-        Kind.WAIT, config.group(), config.self(), identity.incarnation(), "", sentence);
+        Kind.WAIT, config.group(), config.self(), identity.incarnation(), "", reason);
   }
 
   @Override

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class FirstElection {
   private static final int TIMEOUT_MILLIS = 60;
-  private static final long MOST_NANOS = TimeUnit.SECONDS.toNanos(20);
+  private static final long MAX_NANOS = TimeUnit.SECONDS.toNanos(20);
 
   private FirstElection() {}
 
@@ -35,14 +35,14 @@ final class FirstElection {
   }
 
   private static void awaitLeader(Node node) throws InterruptedException {
-    var until = System.nanoTime() + MOST_NANOS;
+    var until = System.nanoTime() + MAX_NANOS;
     while (node.getLeaderId() == null && System.nanoTime() < until) {
       TimeUnit.MILLISECONDS.sleep(TIMEOUT_MILLIS / 3);
     }
   }
 
-  private static void setTimeout(Node node, int millis, int mostDelayMillis) {
-    node.getRaftOptions().setMaxElectionDelayMs(mostDelayMillis);
+  private static void setTimeout(Node node, int millis, int maxDelayMillis) {
+    node.getRaftOptions().setMaxElectionDelayMs(maxDelayMillis);
     node.resetElectionTimeoutMs(millis);
   }
 }

@@ -65,25 +65,25 @@ final class Identity {
   /**
    * Reads the identity, or generates one. Call before anything else of the store is opened.
    *
-   * @throws IOException with a sentence, where the file is damaged or half of the store is missing
+   * @throws IOException with a message, where the file is damaged or half of the store is missing
    */
   static Identity open(Disk disk, ReplicaConfig config) throws IOException {
     disk.createDirectories(config.directory());
     disk.createDirectories(config.commitLogDirectory());
     var content = disk.readAll(config.directory().resolve(FILE));
     if (content == null) {
-      return draw(disk, config);
+      return generate(disk, config);
     }
     var identity = decode(disk, config, new String(content, StandardCharsets.UTF_8));
     if (identity.standing == Standing.FRESH) {
       identity.mark();
     } else {
-      identity.requireWholeStore();
+      identity.requireCompleteStore();
     }
     return identity;
   }
 
-  private static Identity draw(Disk disk, ReplicaConfig config) throws IOException {
+  private static Identity generate(Disk disk, ReplicaConfig config) throws IOException {
     var voted = disk.exists(config.directory().resolve(VoteFile.NAME));
     var logged =
         disk.list(config.commitLogDirectory()).stream().anyMatch(name -> name.matches("\\d{20}"));
@@ -91,7 +91,8 @@ final class Identity {
       throw halfLost(config, config.directory().resolve(VoteFile.NAME));
     }
     // A store from before there were identities has voted already.
-    var identity = new Identity(disk, config, draw(), voted ? Standing.MEMBER : Standing.FRESH);
+    var identity =
+        new Identity(disk, config, newIncarnation(), voted ? Standing.MEMBER : Standing.FRESH);
     identity.mark();
     identity.save();
     return identity;
@@ -105,7 +106,7 @@ final class Identity {
     disk.replace(markFile(), incarnation.getBytes(StandardCharsets.UTF_8));
   }
 
-  private void requireWholeStore() throws IOException {
+  private void requireCompleteStore() throws IOException {
     var vote = config.directory().resolve(VoteFile.NAME);
     var slots = disk.readAll(vote);
     if (slots == null || slots.length < VoteFile.BYTES) {
@@ -204,13 +205,13 @@ final class Identity {
    * logs would not be passed over in silence.
    */
   synchronized void renew() throws IOException {
-    incarnation = draw();
+    incarnation = newIncarnation();
     standing = Standing.FRESH;
     save();
     mark(); // After a crash before this, opening the identity does it.
   }
 
-  private static String draw() {
+  private static String newIncarnation() {
     return UUID.randomUUID().toString().replace("-", "");
   }
 

@@ -23,10 +23,10 @@ import java.io.Serializable;
  *   ASK      "I am member, of this incarnation: as which do you know me?"      anybody, to anybody
  *     KNOWN  "I am member, of this incarnation; I know you as about."          about is empty for "not at all"
  *   TAKE_IN  "I have no store; I am member; about: FRESH, or JOINING."         to whoever may lead
- *     WAIT   "not (yet): sentence"
+ *     WAIT   "not (yet): reason"
  *     MEMBER "the group has you among its members"
  *   ADMIT    "the group, which I lead, is about to add you, incarnation about" the leader, to a fresh member
- *     WAIT   "no: sentence"
+ *     WAIT   "no: reason"
  *     MEMBER "ready"
  * </pre>
  *
@@ -35,7 +35,7 @@ import java.io.Serializable;
  * @param incarnation the speaker's
  */
 record IdentityMessage(
-    Kind kind, String group, String member, String incarnation, String about, String sentence)
+    Kind kind, String group, String member, String incarnation, String about, String reason)
     implements Serializable {
 
   enum Kind {
@@ -58,7 +58,7 @@ record IdentityMessage(
   private byte[] encode() throws IOException {
     var bytes = new ByteArrayOutputStream();
     try (var out = new DataOutputStream(bytes)) {
-      for (var text : new String[] {kind.name(), group, member, incarnation, about, sentence}) {
+      for (var text : new String[] {kind.name(), group, member, incarnation, about, reason}) {
         out.writeUTF(text);
       }
     }

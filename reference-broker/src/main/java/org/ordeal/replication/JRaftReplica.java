@@ -109,7 +109,7 @@ final class JRaftReplica implements Replica {
     if (early != null) {
       haltRaft(early);
     }
-    housekeeping.start(machine::wantCheckpoint, this::snapshot, this::handOverLeadership);
+    housekeeping.start(machine::wantCheckpoint, this::snapshot, this::transferAfterStall);
   }
 
   /** Returns JRaft's node; null while this member does not take part. */
@@ -177,7 +177,7 @@ final class JRaftReplica implements Replica {
         });
   }
 
-  private void handOverLeadership() {
+  private void transferAfterStall() {
     if (roles.view().leads() && config.members().size() > 1) {
       Thread.startVirtualThread(
           () ->
@@ -346,9 +346,9 @@ final class JRaftReplica implements Replica {
   }
 
   @Override
-  public long[] tags(String topic, int queueId, long offset, int most) {
+  public long[] tags(String topic, int queueId, long offset, int max) {
     var queue = queue(topic, queueId);
-    return queue == null ? new long[0] : reading(_ -> queue.read(offset, most).tag());
+    return queue == null ? new long[0] : reading(_ -> queue.read(offset, max).tag());
   }
 
   @Override

@@ -38,7 +38,7 @@ record LogRollback(String self, ReplicaStore store, RoleBoard roles, Executor ho
    * Truncates on the housekeeper's thread, so that no checkpoint of the dropped entries follows.
    */
   private void giveUpFrom(long term, Contradiction first) throws IOException {
-    requireSound();
+    requireHealthy();
     // JRaft does not run any more: what is true now stays true.
     if (term != first.leaderTerm() || store.log().term(first.index()) == first.entryTerm()) {
       LOG.warn("The leader of term {} leads no more: nothing is given up.", first.leaderTerm());
@@ -59,11 +59,11 @@ record LogRollback(String self, ReplicaStore store, RoleBoard roles, Executor ho
       Thread.currentThread().interrupt();
       throw new IOException(e);
     }
-    requireSound();
+    requireHealthy();
   }
 
   /** A member that has failed is not started again: it may have forgotten its vote. */
-  private void requireSound() throws IOException {
+  private void requireHealthy() throws IOException {
     var failure = roles.view().failure();
     if (failure != null) {
       throw new IOException(failure);

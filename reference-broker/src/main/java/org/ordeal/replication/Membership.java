@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
  */
 final class Membership {
   private static final Logger LOG = LoggerFactory.getLogger(Membership.class);
-  private static final int HANDOVER_SECONDS = 5;
+  private static final int TRANSFER_SECONDS = 5;
   private static final int CALL_MILLIS = 5_000;
   private static final int BARRIER_SECONDS = 5;
   private static final int CHANGE_SECONDS = 60;
@@ -138,8 +138,8 @@ final class Membership {
     var _ = done.whenComplete((_, _) -> roles.unlisten(listener));
     return done.completeOnTimeout(
         new CommandOutcome.Unknown(
-            "Leadership did not move within %d s.".formatted(HANDOVER_SECONDS)),
-        HANDOVER_SECONDS,
+            "Leadership did not move within %d s.".formatted(TRANSFER_SECONDS)),
+        TRANSFER_SECONDS,
         TimeUnit.SECONDS);
   }
 
@@ -262,7 +262,7 @@ final class Membership {
     if (answer == null) {
       return "It does not answer.";
     }
-    return answer.kind() == Kind.MEMBER ? null : answer.sentence();
+    return answer.kind() == Kind.MEMBER ? null : answer.reason();
   }
 
   private @Nullable IdentityMessage call(PeerId peer, Kind kind, String about)
@@ -270,18 +270,18 @@ final class Membership {
     return calls == null ? null : calls.call(peer, message(kind, about, ""), CALL_MILLIS);
   }
 
-  private IdentityMessage message(Kind kind, String about, String sentence) {
+  private IdentityMessage message(Kind kind, String about, String reason) {
     return new IdentityMessage(
         kind,
         config.group(),
         config.self(),
         identity == null ? "" : identity.incarnation(),
         about,
-        sentence);
+        reason);
   }
 
-  private IdentityMessage wait(String sentence) {
-    return message(Kind.WAIT, "", sentence);
+  private IdentityMessage wait(String reason) {
+    return message(Kind.WAIT, "", reason);
   }
 
   /**

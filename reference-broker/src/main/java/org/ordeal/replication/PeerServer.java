@@ -53,7 +53,7 @@ final class PeerServer {
    * ports (409xx) lie where Linux takes the ports of outgoing connections from, so any client of
    * this machine may hold one for a moment.
    *
-   * @throws IOException with a sentence, where it cannot be had
+   * @throws IOException with a message, where it cannot be had
    */
   static BoltRpcServer listen(
       Member member,

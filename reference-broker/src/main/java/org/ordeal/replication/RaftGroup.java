@@ -91,7 +91,7 @@ final class RaftGroup {
    *
    * @param contradicted told of the first entry that this member knows to be committed and its
    *     leader has another one for; must not wait
-   * @throws IOException with a sentence
+   * @throws IOException with a message
    */
   void start(Admission admission, Membership membership, Consumer<Contradiction> contradicted)
       throws IOException {

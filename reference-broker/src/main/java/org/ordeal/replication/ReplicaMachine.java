@@ -26,7 +26,7 @@ final class ReplicaMachine extends StateMachineAdapter {
   private static final int MANY_UNITS = 200_000;
 
   /** Units in memory past which a member whose checkpoints fail takes no more, about 200 MiB. */
-  private static final int MOST_UNITS = 8_000_000;
+  private static final int MAX_UNITS = 8_000_000;
 
   private final ReplicaStore store;
   private final RoleBoard roles;
@@ -88,7 +88,7 @@ final class ReplicaMachine extends StateMachineAdapter {
   private void afterBatch() {
     var failing = store.checkpoints().failing();
     var units = store.applied().pendingUnits();
-    if (failing && units > MOST_UNITS) {
+    if (failing && units > MAX_UNITS) {
       store.failed(
           new IOException("No checkpoint could be written for %d messages.".formatted(units)));
     }

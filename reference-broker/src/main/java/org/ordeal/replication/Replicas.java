@@ -13,7 +13,7 @@ public final class Replicas {
    * Opens the store, recovers it and joins the group. Returns when the store is readable; who leads
    * is not known then, and where the store is empty, it may take part only later.
    *
-   * @throws IOException with a sentence, when the files cannot be read or must not be trusted, or
+   * @throws IOException with a message, when the files cannot be read or must not be trusted, or
    *     the port is taken
    */
   public static Replica open(ReplicaConfig config) throws IOException {

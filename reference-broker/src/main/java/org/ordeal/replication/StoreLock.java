@@ -27,7 +27,7 @@ final class StoreLock implements AutoCloseable {
   /**
    * Locks the directories of a store.
    *
-   * @throws IOException with a sentence, where another broker uses one of them
+   * @throws IOException with a message, where another broker uses one of them
    */
   static StoreLock take(ReplicaConfig config) throws IOException {
     var lock = new StoreLock();

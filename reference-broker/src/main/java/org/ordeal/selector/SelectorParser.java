@@ -19,7 +19,7 @@ import org.ordeal.selector.Expression.Property;
  */
 final class SelectorParser {
   /** Deeper nesting is refused, so that no client can exhaust the stack. */
-  private static final int MOST_DEPTH = 200;
+  private static final int MAX_DEPTH = 200;
 
   private static final Pattern SKIPPED =
       Pattern.compile("(?:[ \\t\\n\\r\\f]|--[^\\n\\r]*[\\n\\r]|/\\*(?s:.*?)\\*/)*+");
@@ -234,11 +234,11 @@ final class SelectorParser {
             false,
             order(left, low, answer -> answer >= 0),
             order(left, high, answer -> answer <= 0));
-    if (low instanceof Constant(var least)
-        && high instanceof Constant(var most)
-        && least != null
-        && most != null
-        && Values.compare(most, least) < 0) {
+    if (low instanceof Constant(var min)
+        && high instanceof Constant(var max)
+        && min != null
+        && max != null
+        && Values.compare(max, min) < 0) {
       throw new InvalidSelectorException("BETWEEN needs the lower value first: " + selector);
     }
     return range;
@@ -246,7 +246,7 @@ final class SelectorParser {
 
   private Expression unary() throws InvalidSelectorException {
     depth++;
-    if (depth > MOST_DEPTH) {
+    if (depth > MAX_DEPTH) {
       throw new InvalidSelectorException("The selector is nested too deeply.");
     }
     try {

@@ -29,7 +29,7 @@ public record Arguments(Map<String, String> options) {
           "--help", "-h");
 
   /**
-   * @throws SettingsException with a sentence for an option that is not known or lacks its value
+   * @throws SettingsException with a message for an option that is not known or lacks its value
    */
   public static Arguments parse(String[] args, Set<String> known) throws SettingsException {
     var options = new HashMap<String, String>();

@@ -22,7 +22,7 @@ public final class MetricsPage {
    *
    * @param port loopback port; 0 serves nothing
    * @param content writes the numbers of the moment
-   * @throws IOException with a sentence, when the port cannot be had
+   * @throws IOException with a message, when the port cannot be had
    */
   public static MetricsPage start(int port, Consumer<Writer> content) throws IOException {
     if (port == 0) {

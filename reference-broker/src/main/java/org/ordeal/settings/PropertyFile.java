@@ -141,21 +141,21 @@ public final class PropertyFile {
     return value;
   }
 
-  public int number(String key, int otherwise, int least, int most) {
-    return (int) large(key, otherwise, least, most);
+  public int number(String key, int otherwise, int min, int max) {
+    return (int) large(key, otherwise, min, max);
   }
 
-  public long large(String key, long otherwise, long least, long most) {
+  public long large(String key, long otherwise, long min, long max) {
     var value = text(key, Long.toString(otherwise));
     try {
       long number = Long.parseLong(value);
-      if (number >= least && number <= most) {
+      if (number >= min && number <= max) {
         return number;
       }
     } catch (NumberFormatException e) {
       // told below, with the bounds
     }
-    errorIfFirst(key, "must be a whole number from " + least + " to " + most);
+    errorIfFirst(key, "must be a whole number from " + min + " to " + max);
     return otherwise;
   }
 
@@ -197,7 +197,7 @@ public final class PropertyFile {
   /**
    * Ends the reading.
    *
-   * @return one sentence for each key that nobody asked for
+   * @return one message for each key that nobody asked for
    * @throws SettingsException with all that was wrong
    */
   public List<String> finish() throws SettingsException {

@@ -26,7 +26,7 @@ import org.ordeal.timing.ServerClock;
 @SuppressWarnings("deprecation") // the old way to create a topic, which all clients have
 @ResourceLock(Peers.PROCESSORS)
 class ApacheBrokerIT {
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final int PORT_TRIES = 5;
   private static final String TOPIC = "served";
 
@@ -67,7 +67,7 @@ class ApacheBrokerIT {
       var output = home.resolve("output");
       try {
         await("Apache's broker to start or to end")
-            .atMost(PATIENCE)
+            .atMost(TIMEOUT)
             .until(() -> !broker.isAlive() || Files.readString(output).contains("boot success"));
       } catch (Exception | AssertionError e) {
         broker.destroyForcibly().waitFor();
@@ -113,7 +113,7 @@ class ApacheBrokerIT {
     producer.start();
     try {
       await("the topic on Apache's broker")
-          .atMost(PATIENCE)
+          .atMost(TIMEOUT)
           .ignoreExceptions()
           .until(
               () -> {
@@ -134,7 +134,7 @@ class ApacheBrokerIT {
       Beginnings.assign(consumer, consumer.fetchMessageQueues(TOPIC));
       var bodies = ConcurrentHashMap.<String>newKeySet();
       await("what was sent")
-          .atMost(PATIENCE)
+          .atMost(TIMEOUT)
           .until(
               () -> {
                 consumer
@@ -154,7 +154,7 @@ class ApacheBrokerIT {
     producer.start();
     try {
       await("no route to the dead broker from " + nameServer)
-          .atMost(PATIENCE)
+          .atMost(TIMEOUT)
           .until(
               () -> {
                 try {

@@ -46,7 +46,7 @@ import org.junit.jupiter.api.io.TempDir;
 @SuppressWarnings({"deprecation", "NullAway.Init"}) // old calls of old clients; set before all
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ApacheClientIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private TestCluster cluster;
   private DefaultMQProducer producer;
@@ -87,13 +87,13 @@ class ApacheClientIT {
     var name = "topic-" + names.incrementAndGet();
     producer.createTopic(TestCluster.BROKER, name, queues, Map.of());
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .ignoreExceptions()
         .until(() -> producer.fetchPublishMessageQueues(name).size() == queues);
     return name;
   }
 
-  private List<String> drain(String topic, String tags, int expected) throws Exception {
+  private List<String> readAll(String topic, String tags, int expected) throws Exception {
     var consumer = new DefaultLitePullConsumer("drain-" + names.incrementAndGet());
     consumer.setNamesrvAddr(cluster.nameServerAddresses());
     consumer.setAutoCommit(false);
@@ -103,7 +103,7 @@ class ApacheClientIT {
       Beginnings.assign(consumer, consumer.fetchMessageQueues(topic));
       var bodies = ConcurrentHashMap.<String>newKeySet();
       await()
-          .atMost(PATIENCE)
+          .atMost(TIMEOUT)
           .until(
               () -> {
                 consumer
@@ -130,7 +130,7 @@ class ApacheClientIT {
       assertThat(result.getSendStatus()).isEqualTo(SendStatus.SEND_OK);
       assertThat(result.getQueueOffset()).isEqualTo(i);
     }
-    assertThat(drain(topic, "*", 20)).hasSize(20);
+    assertThat(readAll(topic, "*", 20)).hasSize(20);
   }
 
   @Test
@@ -159,8 +159,8 @@ class ApacheClientIT {
     var result = producer.send(batch);
     assertThat(result.getSendStatus()).isEqualTo(SendStatus.SEND_OK);
     assertThat(result.getMsgId().split(",")).hasSize(10);
-    assertThat(drain(topic, "*", 30)).hasSize(30);
-    assertThat(drain(topic, "B", 10)).hasSize(10).allMatch(each -> each.startsWith("batch"));
+    assertThat(readAll(topic, "*", 30)).hasSize(30);
+    assertThat(readAll(topic, "B", 10)).hasSize(10).allMatch(each -> each.startsWith("batch"));
   }
 
   @Test
@@ -178,7 +178,7 @@ class ApacheClientIT {
       Beginnings.assign(consumer, consumer.fetchMessageQueues(topic));
       var found = new ConcurrentLinkedQueue<org.apache.rocketmq.common.message.MessageExt>();
       await()
-          .atMost(PATIENCE)
+          .atMost(TIMEOUT)
           .until(
               () -> {
                 found.addAll(consumer.poll(200));
@@ -213,7 +213,7 @@ class ApacheClientIT {
     var message = new Message(topic, bytes("in time"));
     message.setDeliverTimeMs(System.currentTimeMillis() + 2500);
     producer.send(message);
-    assertThat(drain(topic, "*", 1)).containsExactly("in time");
+    assertThat(readAll(topic, "*", 1)).containsExactly("in time");
     assertThat(System.currentTimeMillis()).isGreaterThanOrEqualTo(message.getDeliverTimeMs());
   }
 
@@ -224,7 +224,7 @@ class ApacheClientIT {
     message.setDelayTimeLevel(4);
     long sent = System.nanoTime();
     producer.send(message);
-    assertThat(drain(topic, "*", 1)).containsExactly("late");
+    assertThat(readAll(topic, "*", 1)).containsExactly("late");
     assertThat(System.nanoTime() - sent).isGreaterThan(Duration.ofMillis(1900).toNanos());
   }
 
@@ -256,7 +256,7 @@ class ApacheClientIT {
     try {
       producer.send(new Message(topic, bytes("bad")));
       await()
-          .atMost(PATIENCE)
+          .atMost(TIMEOUT)
           .untilAsserted(
               () ->
                   assertThat(cluster.broker(0).node().replica().maxOffset("%DLQ%" + group, 0))
@@ -297,7 +297,7 @@ class ApacheClientIT {
             new MessageQueue(topic, TestCluster.BROKER, i % 4));
       }
       await()
-          .atMost(PATIENCE)
+          .atMost(TIMEOUT)
           .until(
               () -> seen.values().stream().mapToInt(each -> Set.copyOf(each).size()).sum() == 40);
       seen.values().forEach(each -> assertThat(each.stream().distinct().toList()).isSorted());
@@ -317,10 +317,10 @@ class ApacheClientIT {
     var consumer = pushConsumer(group, topic);
     consumer.registerMessageListener(collect(first));
     consumer.start();
-    await().atMost(PATIENCE).until(() -> first.size() == 5);
+    await().atMost(TIMEOUT).until(() -> first.size() == 5);
     consumer.shutdown();
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(() -> cluster.broker(0).node().replica().consumerOffset(group, topic, 0) == 5);
     producer.send(new Message(topic, bytes("m5")));
     var second = ConcurrentHashMap.<String>newKeySet();
@@ -328,7 +328,7 @@ class ApacheClientIT {
     next.registerMessageListener(collect(second));
     next.start();
     try {
-      await().atMost(PATIENCE).until(() -> second.contains("m5"));
+      await().atMost(TIMEOUT).until(() -> second.contains("m5"));
       assertThat(second).containsExactly("m5");
     } finally {
       next.shutdown();
@@ -350,7 +350,7 @@ class ApacheClientIT {
     consumer.registerMessageListener(collect(seen));
     consumer.start();
     try {
-      await().atMost(PATIENCE).until(() -> cluster.broker(0).consuming().heldPulls() > 0);
+      await().atMost(TIMEOUT).until(() -> cluster.broker(0).consuming().heldPulls() > 0);
       producer.send(new Message(topic, bytes("hello")));
       await().atMost(Duration.ofSeconds(10)).until(() -> seen.contains("hello"));
     } finally {
@@ -383,7 +383,7 @@ class ApacheClientIT {
         transactional.sendMessageInTransaction(new Message(topic, bytes(state.name())), state);
       }
       // The one left open is asked after, and committed then.
-      assertThat(drain(topic, "*", 2)).containsExactly("COMMIT_MESSAGE", "UNKNOW");
+      assertThat(readAll(topic, "*", 2)).containsExactly("COMMIT_MESSAGE", "UNKNOW");
       assertThat(cluster.broker(0).node().replica().maxOffset(topic, 0)).isEqualTo(2);
     } finally {
       transactional.shutdown();
@@ -396,7 +396,7 @@ class ApacheClientIT {
     var result = producer.send(new Message(topic, "T", "the-key", bytes("found")));
     var view = new AtomicReference<String>();
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .ignoreExceptions()
         .until(
             () -> {
@@ -416,12 +416,12 @@ class ApacheClientIT {
     var encrypting = new DefaultMQProducer("encrypting");
     encrypting.setNamesrvAddr(cluster.nameServerAddresses());
     encrypting.setUseTLS(true);
-    encrypting.setSendMsgTimeout((int) PATIENCE.toMillis());
+    encrypting.setSendMsgTimeout((int) TIMEOUT.toMillis());
     encrypting.start();
     try {
       // Each server's first handshake waits for a certificate, maybe longer than the client does.
       await()
-          .atMost(PATIENCE)
+          .atMost(TIMEOUT)
           .ignoreExceptions()
           .until(
               () ->
@@ -431,6 +431,6 @@ class ApacheClientIT {
     } finally {
       encrypting.shutdown();
     }
-    assertThat(drain(topic, "*", 1)).containsExactly("secret");
+    assertThat(readAll(topic, "*", 1)).containsExactly("secret");
   }
 }

@@ -54,7 +54,7 @@ final class ClientDriver {
       transactionCheckMax=1000
       """;
 
-  private static final long PATIENCE_MILLIS = 60_000;
+  private static final long TIMEOUT_MILLIS = 60_000;
 
   private final String nameServers;
   private final String broker;
@@ -117,9 +117,9 @@ final class ClientDriver {
   }
 
   private static void until(String what, BooleanSupplier condition) throws InterruptedException {
-    long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(PATIENCE_MILLIS);
+    long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(TIMEOUT_MILLIS);
     while (!condition.getAsBoolean()) {
-      check(System.nanoTime() < deadline, "not in time (milliseconds)", PATIENCE_MILLIS, what);
+      check(System.nanoTime() < deadline, "not in time (milliseconds)", TIMEOUT_MILLIS, what);
       TimeUnit.MILLISECONDS.sleep(20);
     }
   }
@@ -152,7 +152,7 @@ final class ClientDriver {
           });
       producer.sendOneway(new Message("sends", "C", bytes("oneway" + i)));
     }
-    check(called.await(PATIENCE_MILLIS, TimeUnit.MILLISECONDS), "asynchronous sends were answered");
+    check(called.await(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS), "asynchronous sends were answered");
     Collection<Message> batch = new ArrayList<>();
     for (int i = 0; i < 10; i++) {
       batch.add(new Message("sends", "D", bytes("batch" + i)));

@@ -27,7 +27,7 @@ import org.ordeal.remoting.protocol.RequestCode;
 /** Three brokers of one group, with three NameServers. */
 @SuppressWarnings("deprecation") // the old way to create a topic, which all clients have
 class GroupOfThreeIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(90);
+  private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
   private static final String TOPIC = "topic";
 
@@ -40,7 +40,7 @@ class GroupOfThreeIT {
     producer.start();
     producer.createTopic(TestCluster.BROKER, TOPIC, 2, Map.of());
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .ignoreExceptions()
         .until(() -> producer.fetchPublishMessageQueues(TOPIC).size() == 2);
     return producer;
@@ -69,13 +69,13 @@ class GroupOfThreeIT {
         int second = cluster.awaitLeader();
         assertThat(second).isNotEqualTo(first);
         await()
-            .atMost(PATIENCE)
+            .atMost(TIMEOUT)
             .untilAsserted(
                 () ->
                     assertThat(route(client, cluster, second))
                         .containsEntry(0L, address(cluster, second)));
         await()
-            .atMost(PATIENCE)
+            .atMost(TIMEOUT)
             .ignoreExceptions()
             .until(() -> send(producer, acknowledged, 1) == 1);
         send(producer, acknowledged, 20);
@@ -83,7 +83,7 @@ class GroupOfThreeIT {
         for (int i = 0; i < 3; i++) {
           int member = i;
           await()
-              .atMost(PATIENCE)
+              .atMost(TIMEOUT)
               .untilAsserted(
                   () ->
                       assertThat(bodies(client, cluster.broker(member)))
@@ -218,7 +218,7 @@ class GroupOfThreeIT {
               cluster.broker(before),
               Command.request(RequestCode.TRANSFER_LEADERSHIP, Map.of("member", "n" + target)));
       assertThat(answer.code()).as(String.valueOf(answer.remark())).isZero();
-      await().atMost(PATIENCE).until(() -> cluster.leader() == target);
+      await().atMost(TIMEOUT).until(() -> cluster.leader() == target);
     }
   }
 

@@ -26,7 +26,7 @@ import org.ordeal.replication.FreePorts;
 /** Apache's gRPC client, through Apache's own proxy. */
 @ResourceLock(Peers.PROCESSORS)
 class GrpcClientIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(90);
+  private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
   @Test
   void shouldSendAndReceive(@TempDir Path directory) throws Exception {
@@ -39,7 +39,7 @@ class GrpcClientIT {
       var proxy = startProxy(directory.resolve("proxy"), proxyJars, cluster, ports);
       try {
         await("the proxy; it said " + directory.resolve("proxy/output"))
-            .atMost(PATIENCE)
+            .atMost(TIMEOUT)
             .until(() -> accepts(ports.getFirst()));
         Peers.run(
             Files.createDirectories(directory.resolve("driver")),

@@ -32,7 +32,7 @@ final class GrpcDriver {
   /** A group that must consume in order, and try a message twice. */
   static final String FIFO_GROUP = "ordered";
 
-  private static final long PATIENCE_MILLIS = 60_000;
+  private static final long TIMEOUT_MILLIS = 60_000;
 
   private final ClientServiceProvider provider = ClientServiceProvider.loadService();
   private final ClientConfiguration configuration;
@@ -91,7 +91,7 @@ final class GrpcDriver {
         producer.send(message("fifo", body).setMessageGroup("one").build());
       }
       for (var expected : List.of("first", "dead", "dead", "last")) {
-        var body = came.poll(PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
+        var body = came.poll(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
         if (!expected.equals(body)) {
           throw new AssertionError("expected " + expected + ", not " + body);
         }
@@ -123,12 +123,12 @@ final class GrpcDriver {
                 })
             .build()) {
       producer.send(message("normal", "again").build());
-      if (!consumed.await(PATIENCE_MILLIS, TimeUnit.MILLISECONDS)) {
+      if (!consumed.await(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)) {
         throw new AssertionError("consumer " + consumer + " never got the message again");
       }
       long due = System.currentTimeMillis() + 2_000;
       producer.send(message("delay", "later").setDeliveryTimestamp(due).build());
-      long early = due - came.get(PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
+      long early = due - came.get(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
       if (early > 0) {
         throw new AssertionError("the delayed message came " + early + " ms too early");
       }
@@ -148,7 +148,7 @@ final class GrpcDriver {
   }
 
   private void receive(Set<String> expected) throws Exception {
-    long end = System.nanoTime() + PATIENCE_MILLIS * 1_000_000;
+    long end = System.nanoTime() + TIMEOUT_MILLIS * 1_000_000;
     try (var consumer =
         provider
             .newSimpleConsumerBuilder()

@@ -22,7 +22,7 @@ import org.ordeal.timing.ServerClock;
 
 /** Bodies, dead letters and routes arrive whole and at once. */
 class NothingLeftBehindTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   @TempDir private Path directory;
 
@@ -64,7 +64,7 @@ class NothingLeftBehindTest {
       var replica = broker.node().replica();
       requests.createTopic(broker, "t", 1);
       requests.send(broker, "t", "bad", Map.of("DELAY", "1"));
-      await().atMost(PATIENCE).until(() -> replica.maxOffset("t", 0) == 1);
+      await().atMost(TIMEOUT).until(() -> replica.maxOffset("t", 0) == 1);
       var message =
           StoredMessage.decode(Objects.requireNonNull(requests.pull(broker, "g", "t", 0).body()));
 
@@ -99,7 +99,7 @@ class NothingLeftBehindTest {
           NameServer.start(NameServerSettings.from(PropertyFile.read(file)), ServerClock.SYSTEM)) {
         var route = Requests.request(RequestCode.GET_ROUTEINFO_BY_TOPIC, "topic", "t");
         await()
-            .atMost(PATIENCE)
+            .atMost(TIMEOUT)
             .ignoreExceptions()
             .until(() -> requests.ask(port, route).code() == 0);
       }

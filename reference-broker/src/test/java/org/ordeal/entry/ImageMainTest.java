@@ -130,9 +130,9 @@ class ImageMainTest {
         .contains("does not answer");
   }
 
-  private void process(int id, String... words) throws IOException {
+  private void process(int id, String... args) throws IOException {
     Path process = Files.createDirectories(directory.resolve(Integer.toString(id)));
-    Files.writeString(process.resolve("cmdline"), String.join("\0", words) + "\0");
+    Files.writeString(process.resolve("cmdline"), String.join("\0", args) + "\0");
   }
 
   private int run(Map<String, String> environment, String... arguments) {

@@ -95,8 +95,8 @@ class ForwardingReplica implements Replica {
   }
 
   @Override
-  public long[] tags(String topic, int queueId, long offset, int most) {
-    return real.tags(topic, queueId, offset, most);
+  public long[] tags(String topic, int queueId, long offset, int max) {
+    return real.tags(topic, queueId, offset, max);
   }
 
   @Override

@@ -14,18 +14,18 @@ import org.ordeal.replication.api.Replica;
  * the leader goes.
  */
 public final class HastyReplica extends ForwardingReplica {
-  private final long patienceMillis;
+  private final long timeoutMillis;
   private final OffsetCounter offsets;
   private long term = -1;
 
   /**
    * Makes a replica that waits for the others so long.
    *
-   * @param patienceMillis milliseconds; 0 to wait for nobody
+   * @param timeoutMillis milliseconds; 0 to wait for nobody
    */
-  public HastyReplica(Replica real, long patienceMillis) {
+  public HastyReplica(Replica real, long timeoutMillis) {
     super(real);
-    this.patienceMillis = patienceMillis;
+    this.timeoutMillis = timeoutMillis;
     this.offsets = new OffsetCounter(real);
   }
 
@@ -41,16 +41,16 @@ public final class HastyReplica extends ForwardingReplica {
     if (stored.isDone() || !now.leads()) {
       return stored;
     }
-    var promised = new AppendOutcome.Appended(positions(messages), System.currentTimeMillis());
-    if (patienceMillis == 0) {
+    var acknowledged = new AppendOutcome.Appended(positions(messages), System.currentTimeMillis());
+    if (timeoutMillis == 0) {
       Reached.mark();
-      return CompletableFuture.completedFuture(promised);
+      return CompletableFuture.completedFuture(acknowledged);
     }
     var answer = stored.copy();
-    CompletableFuture.delayedExecutor(patienceMillis, TimeUnit.MILLISECONDS)
+    CompletableFuture.delayedExecutor(timeoutMillis, TimeUnit.MILLISECONDS)
         .execute(
             () -> {
-              if (answer.complete(promised)) {
+              if (answer.complete(acknowledged)) {
                 Reached.mark();
               }
             });
@@ -58,15 +58,15 @@ public final class HastyReplica extends ForwardingReplica {
   }
 
   private List<AppendOutcome.Position> positions(List<MessageDraft> messages) {
-    var promised = new ArrayList<AppendOutcome.Position>();
+    var acknowledged = new ArrayList<AppendOutcome.Position>();
     for (var message : messages) {
-      promised.add(
+      acknowledged.add(
           new AppendOutcome.Position(
               message.queueId(),
               offsets.next(message),
               real.status().maxCommitLogOffset(),
               message.body().length));
     }
-    return promised;
+    return acknowledged;
   }
 }

@@ -1,5 +1,5 @@
 /**
- * Parts of mutants: replicas that break their promises, and the counter of how often wrong code
+ * Parts of mutants: replicas that break their guarantees, and the counter of how often wrong code
  * ran.
  *
  * <p>{@code ordeal dev detect} compiles them together with the edits of {@code src/test/detection}.

@@ -37,7 +37,7 @@ import org.ordeal.store.SimulatedDisk;
 
 /** Power losses at each step while topics, groups, offsets and the members of a group change. */
 class ConfigurationWriteTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(40);
+  private static final Duration TIMEOUT = Duration.ofSeconds(40);
   private static final long SEGMENT_BYTES = 600;
 
   @TempDir Path root;
@@ -95,9 +95,7 @@ class ConfigurationWriteTest {
   private JRaftReplica single(List<Member> members, SimulatedDisk disk) throws IOException {
     var config = Drafts.config(root, members, "n0", Flush.SYNC, SEGMENT_BYTES);
     var replica = new JRaftReplica(config, disk);
-    await()
-        .atMost(PATIENCE)
-        .until(() -> replica.role().leads() || replica.role().failure() != null);
+    await().atMost(TIMEOUT).until(() -> replica.role().leads() || replica.role().failure() != null);
     return replica;
   }
 

@@ -33,7 +33,7 @@ public final class Drafts {
    * Longer than what a busy machine may take from a leader: a test that does not ask for an
    * election should see none.
    */
-  private static final Duration PATIENT_ELECTION = Duration.ofSeconds(3);
+  private static final Duration LONG_ELECTION = Duration.ofSeconds(3);
 
   static final Duration RETENTION = Duration.ofDays(3);
 
@@ -84,7 +84,7 @@ public final class Drafts {
   static ReplicaConfig config(
       Path root, List<Member> members, String self, Storage storage, ServerClock clock) {
     var directory = root.resolve(self);
-    var election = members.size() == 1 ? Duration.ofMillis(600) : PATIENT_ELECTION;
+    var election = members.size() == 1 ? Duration.ofMillis(600) : LONG_ELECTION;
     return new ReplicaConfig(
         "TestGroup",
         self,

@@ -32,7 +32,7 @@ import org.ordeal.store.SimulatedDisk;
 
 /** A member that remembers what its group has forgotten, under ASYNC_FLUSH. */
 class ForgottenEntriesIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   @TempDir Path root;
   private List<Member> members = List.of();
@@ -71,14 +71,14 @@ class ForgottenEntriesIT {
 
   private Replica leader() {
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(() -> running.values().stream().filter(one -> one.role().leads()).count() == 1);
     return running.values().stream().filter(one -> one.role().leads()).findFirst().orElseThrow();
   }
 
   private void everybodyHas(int messages) {
     for (var replica : running.values()) {
-      await().atMost(PATIENCE).until(() -> replica.maxOffset("T", 0) == messages);
+      await().atMost(TIMEOUT).until(() -> replica.maxOffset("T", 0) == messages);
     }
   }
 
@@ -100,7 +100,7 @@ class ForgottenEntriesIT {
    */
   private Replica freeze(String id) {
     var frozen = Objects.requireNonNull(running.remove(id));
-    await().atMost(PATIENCE).until(() -> !frozen.role().leads());
+    await().atMost(TIMEOUT).until(() -> !frozen.role().leads());
     SimulatedDisk.of(disks, id).stall(true);
     return frozen;
   }
@@ -203,7 +203,7 @@ class ForgottenEntriesIT {
     assertThat(leader().transferLeadership(remembers).get(60, SECONDS))
         .isEqualTo(new CommandOutcome.Done());
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(() -> leader().readBarrier().get(20, SECONDS) instanceof ReadBarrier.Confirmed);
     assertThat(leader().role().self()).isEqualTo(remembers);
     losePower(forgets);
@@ -249,7 +249,7 @@ class ForgottenEntriesIT {
       store(this::leader, draft("T", 0, "new" + i));
     }
     var back = start(deposed);
-    await().atMost(PATIENCE).until(() -> back.maxOffset("T", 0) >= 6);
+    await().atMost(TIMEOUT).until(() -> back.maxOffset("T", 0) >= 6);
     assertThat(bodies(back, "T", 0)).isEqualTo(bodies(leader(), "T", 0));
     assertThat(givenUp(deposed)).isEmpty();
   }

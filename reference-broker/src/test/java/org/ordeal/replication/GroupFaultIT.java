@@ -26,7 +26,7 @@ import org.ordeal.store.SimulatedDisk;
 
 /** A group of three on disks that fail, hang, or lose power. */
 class GroupFaultIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(40);
+  private static final Duration TIMEOUT = Duration.ofSeconds(40);
 
   @TempDir Path root;
 
@@ -110,7 +110,7 @@ class GroupFaultIT {
 
   private static Replica leader(Map<String, Replica> running) {
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(() -> running.values().stream().anyMatch(one -> one.role().leads()));
     return running.values().stream().filter(one -> one.role().leads()).findFirst().orElseThrow();
   }
@@ -125,7 +125,7 @@ class GroupFaultIT {
       var id = leader.role().self();
       SimulatedDisk.of(disks, id).failForces(1);
       leader.append(List.of(draft("T", 0, "m1"))).get(20, SECONDS);
-      await().atMost(PATIENCE).until(() -> failed(leader));
+      await().atMost(TIMEOUT).until(() -> failed(leader));
       assertThat(leader.role().failure()).contains("Input/output error");
       assertThat(leader.append(List.of(draft("T", 0, "m2"))).get(5, SECONDS))
           .isInstanceOf(AppendOutcome.NotStored.class);

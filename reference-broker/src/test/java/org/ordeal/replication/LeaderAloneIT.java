@@ -25,14 +25,14 @@ import org.ordeal.replication.api.TopicConfig;
 
 /** A leader whose followers are gone, before it has noticed. */
 class LeaderAloneIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   @TempDir Path root;
   private final Map<String, Replica> running = new HashMap<>();
 
   private Replica leader() {
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(() -> running.values().stream().anyMatch(one -> one.role().leads()));
     return running.values().stream().filter(one -> one.role().leads()).findFirst().orElseThrow();
   }

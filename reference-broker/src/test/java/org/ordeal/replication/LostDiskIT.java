@@ -37,7 +37,7 @@ import org.ordeal.store.FileSystemDisk;
 
 /** Members that come back with an empty store, and those that do not. */
 class LostDiskIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final int MESSAGES = 20;
 
   @TempDir Path root;
@@ -77,13 +77,13 @@ class LostDiskIT {
 
   private Replica leader() {
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(() -> running.values().stream().anyMatch(one -> one.role().leads()));
     return running.values().stream().filter(one -> one.role().leads()).findFirst().orElseThrow();
   }
 
   private static void has(Replica replica, int messages) {
-    await().atMost(PATIENCE).until(() -> replica.maxOffset("T", 0) == messages);
+    await().atMost(TIMEOUT).until(() -> replica.maxOffset("T", 0) == messages);
   }
 
   private Standing standing(String id) throws IOException {
@@ -117,7 +117,7 @@ class LostDiskIT {
     var lost = start(scene.loses);
     var lags = start(scene.lags);
     // The member without a store has been told that it was known with another one.
-    await().atMost(PATIENCE).until(lost::wasRefused);
+    await().atMost(TIMEOUT).until(lost::wasRefused);
     assertThat(lost.raftNode()).as("what would vote").isNull();
     assertThat(lags.role().leads()).isFalse();
 
@@ -125,7 +125,7 @@ class LostDiskIT {
     assertThat(bodies(leader(), "T", 0)).startsWith(scene.acknowledged.toArray(String[]::new));
     has(lost, MESSAGES);
     has(lags, MESSAGES);
-    await().atMost(PATIENCE).until(() -> leader().members().size() == 3);
+    await().atMost(TIMEOUT).until(() -> leader().members().size() == 3);
     assertThat(bodies(lost, "T", 0)).isEqualTo(scene.acknowledged);
   }
 
@@ -154,7 +154,7 @@ class LostDiskIT {
     }
     var lost = start(scene.loses);
     var lags = start(scene.lags);
-    await().atMost(PATIENCE).until(lost::wasRefused);
+    await().atMost(TIMEOUT).until(lost::wasRefused);
     assertThat(lost.raftNode()).as("what would vote").isNull();
     assertThat(lags.role().leads()).isFalse();
     stop(scene.loses); // A restart meanwhile changes nothing.
@@ -184,7 +184,7 @@ class LostDiskIT {
       start(member.id());
     }
     for (var replica : running.values()) {
-      await().atMost(PATIENCE).until(replica::wasRefused);
+      await().atMost(TIMEOUT).until(replica::wasRefused);
       assertThat(replica.raftNode()).isNull();
     }
   }
@@ -216,8 +216,8 @@ class LostDiskIT {
     loseDisk(lost);
     var back = start(lost);
     has(back, MESSAGES);
-    await().atMost(PATIENCE).until(() -> leader().members().size() == 3);
-    await().atMost(PATIENCE).until(() -> back.members().size() == 3);
+    await().atMost(TIMEOUT).until(() -> leader().members().size() == 3);
+    await().atMost(TIMEOUT).until(() -> back.members().size() == 3);
     store(this::leader, draft("T", 0, "after"));
     has(back, MESSAGES + 1);
 
@@ -231,7 +231,7 @@ class LostDiskIT {
     stop(other);
     store(this::leader, draft("T", 0, "with two"));
     has(back, MESSAGES + 2);
-    await().atMost(PATIENCE).until(() -> identityOf(lost).contains("standing\tMEMBER"));
+    await().atMost(TIMEOUT).until(() -> identityOf(lost).contains("standing\tMEMBER"));
     stop(lost);
     start(lost);
     store(this::leader, draft("T", 0, "again"));
@@ -254,13 +254,13 @@ class LostDiskIT {
     stop(removing.role().self());
 
     var back = start(lost);
-    await().atMost(PATIENCE).until(back::wasRefused);
+    await().atMost(TIMEOUT).until(back::wasRefused);
     assertThat(back.raftNode()).as("what would vote").isNull();
     assertThat(running.values()).noneMatch(one -> one.role().leads());
 
     start(removing.role().self());
     has(back, MESSAGES);
-    await().atMost(PATIENCE).until(() -> leader().members().size() == 3);
+    await().atMost(TIMEOUT).until(() -> leader().members().size() == 3);
     store(this::leader, draft("T", 0, "after"));
     has(back, MESSAGES + 1);
   }
@@ -273,8 +273,8 @@ class LostDiskIT {
   void shouldFoundAGroupOnlyWhenAllMembersHaveMet() throws Exception {
     var first = start("n0");
     var second = start("n1");
-    await().atMost(PATIENCE).until(() -> identityOf("n0").contains("met\tn1"));
-    await().atMost(PATIENCE).until(() -> identityOf("n1").contains("met\tn0"));
+    await().atMost(TIMEOUT).until(() -> identityOf("n0").contains("met\tn1"));
+    await().atMost(TIMEOUT).until(() -> identityOf("n1").contains("met\tn0"));
     assertThat(first.raftNode()).isNull();
     assertThat(second.raftNode()).isNull();
     stop("n0"); // A restart before the founding is no loss.
@@ -283,7 +283,7 @@ class LostDiskIT {
     start("n2");
     store(this::leader, draft("T", 0, "m"));
     for (var member : members) {
-      await().atMost(PATIENCE).until(() -> identityOf(member.id()).contains("standing\tMEMBER"));
+      await().atMost(TIMEOUT).until(() -> identityOf(member.id()).contains("standing\tMEMBER"));
     }
   }
 
@@ -350,7 +350,7 @@ class LostDiskIT {
     // They have met nobody, and so take no empty store for a founder's either.
     loseDisk("n2");
     var lost = start("n2");
-    await().atMost(PATIENCE).until(lost::wasRefused);
+    await().atMost(TIMEOUT).until(lost::wasRefused);
     has(lost, 2);
   }
 }

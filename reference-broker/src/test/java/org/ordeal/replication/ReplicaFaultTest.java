@@ -33,13 +33,13 @@ import org.ordeal.store.SimulatedDisk;
 
 /** A member on a disk that fails, fills up, or loses power. */
 class ReplicaFaultTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(40);
+  private static final Duration TIMEOUT = Duration.ofSeconds(40);
 
   @TempDir Path root;
 
   private Replica single(List<Member> members, Disk disk) throws IOException {
     var replica = new JRaftReplica(Drafts.config(root, members, "n0", Flush.SYNC, 4096), disk);
-    await().atMost(PATIENCE).until(() -> replica.role().leads() || failed(replica));
+    await().atMost(TIMEOUT).until(() -> replica.role().leads() || failed(replica));
     return replica;
   }
 
@@ -112,7 +112,7 @@ class ReplicaFaultTest {
       append(replica, draft("T", 0, "before"));
       disk.limitRoom(0);
       var waiting = replica.append(List.of(draft("T", 0, "waits")));
-      await().atMost(PATIENCE).until(() -> replica.status().writeRefusal() != null);
+      await().atMost(TIMEOUT).until(() -> replica.status().writeRefusal() != null);
       var refused = replica.append(List.of(draft("T", 0, "refused"))).get(5, SECONDS);
       assertThat(refused)
           .isInstanceOfSatisfying(
@@ -122,7 +122,7 @@ class ReplicaFaultTest {
       assertThat(replica.readBarrier().get(5, SECONDS)).isInstanceOf(ReadBarrier.Confirmed.class);
       disk.limitRoom(Long.MAX_VALUE);
       assertThat(waiting.get(20, SECONDS)).isInstanceOf(AppendOutcome.Appended.class);
-      await().atMost(PATIENCE).until(() -> replica.status().writeRefusal() == null);
+      await().atMost(TIMEOUT).until(() -> replica.status().writeRefusal() == null);
       append(replica, draft("T", 0, "after"));
       assertThat(bodies(replica, "T", 0)).containsExactly("before", "waits", "after");
     }
@@ -163,12 +163,12 @@ class ReplicaFaultTest {
     var config = Drafts.unflushed(root, members, "n0");
     SimulatedDisk after;
     try (var replica = new JRaftReplica(config, disk)) {
-      await().atMost(PATIENCE).until(() -> replica.role().leads());
+      await().atMost(TIMEOUT).until(() -> replica.role().leads());
       append(replica, draft("T", 0, "acknowledged"));
       after = disk.powerLoss(new Random(1), 0);
     }
     try (var replica = new JRaftReplica(config, after)) {
-      await().atMost(PATIENCE).until(() -> replica.role().leads());
+      await().atMost(TIMEOUT).until(() -> replica.role().leads());
       assertThat(bodies(replica, "T", 0)).isEmpty();
     }
   }
@@ -189,7 +189,7 @@ class ReplicaFaultTest {
     try (var replica = single(Drafts.members(1), disk)) {
       disk.limitRoom(0);
       var waiting = replica.append(List.of(draft("T", 0, "waits")));
-      await().atMost(PATIENCE).until(() -> replica.status().writeRefusal() != null);
+      await().atMost(TIMEOUT).until(() -> replica.status().writeRefusal() != null);
       disk.limitRoom(Long.MAX_VALUE);
       assertThat(waiting.get(20, SECONDS)).isInstanceOf(AppendOutcome.Appended.class);
       assertThat(replica.status().writeRefusal()).isNull();

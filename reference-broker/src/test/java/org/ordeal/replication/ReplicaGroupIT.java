@@ -30,7 +30,7 @@ import org.ordeal.store.Disk;
 import org.ordeal.store.FileSystemDisk;
 
 class ReplicaGroupIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   @TempDir Path root;
   private List<Member> members = List.of();
@@ -73,14 +73,14 @@ class ReplicaGroupIT {
 
   private Replica leader() {
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(() -> running.values().stream().filter(one -> one.role().leads()).count() == 1);
     return running.values().stream().filter(one -> one.role().leads()).findFirst().orElseThrow();
   }
 
   private void everybodyHas(int messages) {
     for (var replica : running.values()) {
-      await().atMost(PATIENCE).until(() -> replica.maxOffset("T", 0) == messages);
+      await().atMost(TIMEOUT).until(() -> replica.maxOffset("T", 0) == messages);
     }
   }
 
@@ -94,7 +94,7 @@ class ReplicaGroupIT {
       expected.add("m" + i);
     }
     everybodyHas(50);
-    await().atMost(PATIENCE).until(() -> leader.status().liveFollowers().size() == 2);
+    await().atMost(TIMEOUT).until(() -> leader.status().liveFollowers().size() == 2);
     for (var replica : running.values()) {
       assertThat(bodies(replica, "T", 0)).isEqualTo(expected);
       assertThat(replica.fetch("T", 0, 0, 50, 1 << 20, Replica.TagFilter.ALL).messages())
@@ -110,7 +110,7 @@ class ReplicaGroupIT {
       if (replica.role().leads()) {
         continue;
       }
-      await().atMost(PATIENCE).until(() -> leader.equals(replica.role().leader()));
+      await().atMost(TIMEOUT).until(() -> leader.equals(replica.role().leader()));
       var outcome = replica.append(List.of(draft("T", 0, "x"))).get(5, SECONDS);
       assertThat(outcome).isInstanceOf(AppendOutcome.NotStored.class);
       assertThat(replica.readBarrier().get(5, SECONDS))
@@ -174,7 +174,7 @@ class ReplicaGroupIT {
     var successor = old.role().self().equals("n0") ? "n1" : "n0";
     assertThat(old.transferLeadership(successor).get(20, SECONDS))
         .isEqualTo(new CommandOutcome.Done());
-    await().atMost(PATIENCE).until(() -> leader().role().self().equals(successor));
+    await().atMost(TIMEOUT).until(() -> leader().role().self().equals(successor));
   }
 
   @Test
@@ -189,7 +189,7 @@ class ReplicaGroupIT {
 
   private Replica leaderBecomes(String id) {
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(
             () -> {
               var leader = leader();
@@ -207,11 +207,11 @@ class ReplicaGroupIT {
     var topic = new TopicConfig("T", 8, 8, 6, "SINGLE_TAG", 0, false, Map.of());
     assertThat(leader().putTopic(topic).get(20, SECONDS)).isEqualTo(new CommandOutcome.Done());
     for (var replica : running.values()) {
-      await().atMost(PATIENCE).until(() -> replica.topics().containsKey("T"));
+      await().atMost(TIMEOUT).until(() -> replica.topics().containsKey("T"));
     }
     assertThat(leader().deleteTopic("T").get(20, SECONDS)).isEqualTo(new CommandOutcome.Done());
     for (var replica : running.values()) {
-      await().atMost(PATIENCE).until(() -> !replica.topics().containsKey("T"));
+      await().atMost(TIMEOUT).until(() -> !replica.topics().containsKey("T"));
     }
   }
 
@@ -229,7 +229,7 @@ class ReplicaGroupIT {
     var member = members.stream().filter(one -> one.id().equals(lost)).findFirst().orElseThrow();
     // A member that has just been started may refuse for a moment.
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(
             () -> leader().addMember(member).get(30, SECONDS), new CommandOutcome.Done()::equals);
     everybodyHas(30);
@@ -247,7 +247,7 @@ class ReplicaGroupIT {
     for (var replica : running.values()) {
       var node = Objects.requireNonNull(((JRaftReplica) replica).raftNode());
       await()
-          .atMost(PATIENCE)
+          .atMost(TIMEOUT)
           .until(
               () -> {
                 node.snapshot(_ -> {});
@@ -268,7 +268,7 @@ class ReplicaGroupIT {
 
   /** JRaft forgets the peers that are down when a leader begins to hand leadership over. */
   @Test
-  void shouldBringUpAMemberThatWasDownWhenItsLeaderFailedToHandOver() throws Exception {
+  void shouldBringUpAMemberThatWasDownWhenItsLeaderFailedToTransferLeadership() throws Exception {
     members = Drafts.members(5);
     startAll();
     var first = leader();
@@ -277,7 +277,7 @@ class ReplicaGroupIT {
     if (!first.role().self().equals("n2")) {
       assertThat(first.transferLeadership("n2").get(20, SECONDS))
           .isEqualTo(new CommandOutcome.Done());
-      await().atMost(PATIENCE).until(() -> leader().role().self().equals("n2"));
+      await().atMost(TIMEOUT).until(() -> leader().role().self().equals("n2"));
     }
     store(this::leader, draft("T", 0, "m0"));
     // A successor that is gone cannot take over.
@@ -285,10 +285,10 @@ class ReplicaGroupIT {
     var node = Objects.requireNonNull(((JRaftReplica) leader()).raftNode());
     assertThat(node.transferLeadershipTo(RaftGroup.peer(members.get(3))).isOk()).isTrue();
     assertThat(node.isLeader()).isFalse();
-    await().atMost(PATIENCE).until(() -> leader().role().self().equals("n2") && node.isLeader());
+    await().atMost(TIMEOUT).until(() -> leader().role().self().equals("n2") && node.isLeader());
 
     var back = start("n4");
 
-    await().atMost(PATIENCE).until(() -> back.maxOffset("T", 0) == 1);
+    await().atMost(TIMEOUT).until(() -> back.maxOffset("T", 0) == 1);
   }
 }

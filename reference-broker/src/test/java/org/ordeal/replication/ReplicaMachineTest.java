@@ -14,7 +14,7 @@ import org.ordeal.store.SimulatedDisk;
 
 class ReplicaMachineTest {
   @Test
-  void shouldLeadAgainAfterAFailedHandOver(@TempDir Path root) throws IOException {
+  void shouldLeadAgainAfterAFailedLeadershipTransfer(@TempDir Path root) throws IOException {
     var config = Drafts.config(root, Drafts.members(3), "n0", Flush.SYNC, 2000);
     try (var store = new ReplicaStore(new SimulatedDisk(), config, List.of(), _ -> {})) {
       var roles = new RoleBoard("n0", String::valueOf);

@@ -27,7 +27,7 @@ import org.ordeal.store.FileSystemDisk;
 import org.ordeal.timing.ManualClock;
 
 class RetentionTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(90);
+  private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
   @TempDir Path root;
   private final ManualClock clock = new ManualClock();
@@ -35,7 +35,7 @@ class RetentionTest {
   private Replica open(List<Member> members) throws IOException {
     var storage = Drafts.config(root, members, "n0", Flush.SYNC, 8192).storage();
     var replica = Replicas.open(Drafts.config(root, members, "n0", storage, clock));
-    await().atMost(PATIENCE).until(() -> replica.role().leads());
+    await().atMost(TIMEOUT).until(() -> replica.role().leads());
     return replica;
   }
 
@@ -80,7 +80,7 @@ class RetentionTest {
         append(replica, draft("T", 0, "x".repeat(200)));
       }
       awaitDeletionBeyond(replica, 0);
-      await().atMost(PATIENCE).until(() -> replica.minOffset("quiet", 0) == 1);
+      await().atMost(TIMEOUT).until(() -> replica.minOffset("quiet", 0) == 1);
       append(replica, draft("T", 0, "needs a new checkpoint"));
     }
     try (var replica = open(members)) {
@@ -104,7 +104,7 @@ class RetentionTest {
       Files.setLastModifiedTime(
           config.commitLogDirectory().resolve(segments.getFirst()), FileTime.from(old));
       await()
-          .atMost(PATIENCE)
+          .atMost(TIMEOUT)
           .until(
               () -> {
                 replica.tidy();
@@ -140,7 +140,7 @@ class RetentionTest {
   private void awaitDeletionBeyond(Replica replica, long offset) {
     clock.advance(Drafts.RETENTION.plusMillis(1));
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(
             () -> {
               replica.tidy();

@@ -42,7 +42,7 @@ final class StoreBenchmark {
     System.exit(0);
   }
 
-  private static void say(String line) {
+  private static void log(String line) {
     System.out.println(line.toLowerCase(Locale.ROOT));
   }
 
@@ -72,7 +72,7 @@ final class StoreBenchmark {
     }
     Files.delete(plain);
     Files.delete(mapped);
-    say(
+    log(
         "forced write of %d bytes: channel %d us, mapped %d us"
             .formatted(size, channelNanos / FORCES / 1000, mappedNanos / FORCES / 1000));
   }
@@ -129,7 +129,7 @@ final class StoreBenchmark {
         read += fetch.count();
       }
     }
-    say(
+    log(
         "members %d %s in flight %d size %d: %.0f appends/s, %.1f appends/force, %.0f reads/s"
             .formatted(
                 members,

@@ -1,6 +1,6 @@
 package org.ordeal.faults.toxiproxy;
 
-/** A request that cannot be carried out: the sentence and the HTTP status that the client gets. */
+/** A request that cannot be carried out: the message and the HTTP status that the client gets. */
 final class ApiException extends Exception {
 
   private final int status;

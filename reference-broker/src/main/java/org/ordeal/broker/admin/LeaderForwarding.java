@@ -17,7 +17,7 @@ record LeaderForwarding(BrokerContext node, NameServerQueries nameServers) {
   /** Field of a request that was passed on: it is not passed on again. */
   private static final String FORWARDED = "ordealForwarded";
 
-  private static final Duration ANSWER_TIME = Duration.ofSeconds(10);
+  private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(10);
 
   /** Answers with the leader's answer; refuses where the NameServers know no leader. */
   void forward(Exchange exchange) {
@@ -43,7 +43,7 @@ record LeaderForwarding(BrokerContext node, NameServerQueries nameServers) {
         Command.request(exchange.request().code(), exchange.request().fields())
             .withField(FORWARDED, "true")
             .withBody(exchange.request().body());
-    var answer = nameServers.client().ask(address, request, ANSWER_TIME);
+    var answer = nameServers.client().ask(address, request, ANSWER_TIMEOUT);
     AppendResponses.relay(exchange, answer, AppendResponses.UNKNOWN + "The leader " + address);
   }
 

@@ -19,10 +19,10 @@ record MessageHandler(BrokerContext node) {
   Command byKey(Fields fields) throws BadRequestException {
     var topic = fields.required("topic");
     var key = fields.required("key");
-    int most = Math.clamp(fields.number("maxNum", 32), 1, MAX_FOUND);
+    int max = Math.clamp(fields.number("maxNum", 32), 1, MAX_FOUND);
     long begin = fields.large("beginTimestamp", 0);
     long end = fields.large("endTimestamp", Long.MAX_VALUE);
-    var found = node.replica().messagesByKey(topic, key, most, begin, end);
+    var found = node.replica().messagesByKey(topic, key, max, begin, end);
     if (found.isEmpty()) {
       return Command.success(
               Map.of("indexLastUpdateTimestamp", "0", "indexLastUpdatePhyoffset", "0"))

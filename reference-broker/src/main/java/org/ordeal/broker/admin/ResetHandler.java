@@ -27,7 +27,7 @@ import org.ordeal.replication.api.ConsumerOffset;
 
 /** Moves a group's offsets at an operator's wish: 222 by time, 314 from another group. */
 record ResetHandler(BrokerContext node) {
-  private static final Duration CLIENT_TIME = Duration.ofSeconds(5);
+  private static final Duration CLIENT_TIMEOUT = Duration.ofSeconds(5);
 
   /**
    * Commits the new offsets, then tells the group's clients, and answers with a ResetOffsetBody.
@@ -180,7 +180,7 @@ record ResetHandler(BrokerContext node) {
     var asked = new LinkedHashMap<String, CompletableFuture<Command>>();
     for (var each : members) {
       if (only.isEmpty() || each.id().equals(only)) {
-        asked.put(each.id(), each.peer().ask(request, CLIENT_TIME));
+        asked.put(each.id(), each.peer().ask(request, CLIENT_TIMEOUT));
       }
     }
     var _ =

@@ -26,7 +26,7 @@ import org.ordeal.remoting.protocol.ResponseCode;
  * passed on to a client: 307 and 309.
  */
 record ClientHandler(BrokerContext node) {
-  private static final Duration FORWARD_TIME = Duration.ofSeconds(10);
+  private static final Duration FORWARD_TIMEOUT = Duration.ofSeconds(10);
 
   /** Longest time for which a heartbeat waits until what it creates is there. */
   private static final long CREATION_MILLIS = 1_000;
@@ -263,6 +263,6 @@ record ClientHandler(BrokerContext node) {
     }
     var passed = Command.request(request.code(), request.fields()).withBody(request.body());
     AppendResponses.relay(
-        exchange, target.get().peer().ask(passed, FORWARD_TIME), "The consumer " + id);
+        exchange, target.get().peer().ask(passed, FORWARD_TIMEOUT), "The consumer " + id);
   }
 }

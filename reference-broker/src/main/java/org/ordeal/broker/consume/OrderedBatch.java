@@ -111,7 +111,7 @@ record OrderedBatch(long popMillis, String attemptId, Map<Long, Delivery> messag
             text.append("0 qo" + queueId + "%" + offset + " " + each.repeats + ";");
           }
         });
-    int least = messages.values().stream().mapToInt(Delivery::repeats).min().orElse(0);
-    return text + "0 " + queueId + " " + least;
+    int min = messages.values().stream().mapToInt(Delivery::repeats).min().orElse(0);
+    return text + "0 " + queueId + " " + min;
   }
 }

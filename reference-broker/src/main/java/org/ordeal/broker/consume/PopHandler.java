@@ -82,7 +82,7 @@ final class PopHandler {
     try {
       begin(exchange);
     } catch (BadRequestException e) {
-      exchange.reply(Command.answer(e.code(), e.sentence()).withFields(place(0, 0, 0)));
+      exchange.reply(Command.answer(e.code(), e.message()).withFields(place(0, 0, 0)));
     }
   }
 
@@ -105,13 +105,13 @@ final class PopHandler {
     var group = fields.required("consumerGroup");
     var topic = fields.required("topic");
     int queueId = fields.number("queueId", -1);
-    int most = fields.number("maxMsgNums");
+    int max = fields.number("maxMsgNums");
     long poll = fields.large("pollTime", 0);
     long born = fields.large("bornTime", 0);
     if (born > 0 && node.clock().millis() - born - poll > LATE_MILLIS) {
       throw node.forbidden(ResponseCode.POLLING_TIMEOUT, "pop message is timeout too much");
     }
-    if (most > MAX_MESSAGES) {
+    if (max > MAX_MESSAGES) {
       throw node.forbidden(ResponseCode.INVALID_PARAMETER, "pop message's num is greater than 32");
     }
     if (!node.settings().timers().enabled()) {
@@ -131,7 +131,7 @@ final class PopHandler {
             group,
             topic,
             queueId,
-            Math.max(1, most),
+            Math.max(1, max),
             Math.max(1, fields.large("invisibleTime")),
             fields.number("initMode", FROM_FIRST),
             MessageFilter.parse(

@@ -171,7 +171,7 @@ public final class DelayedDelivery implements AutoCloseable {
       try {
         message = StoredMessage.decode(bytes);
       } catch (BadRequestException e) {
-        log.error("A delayed message of level {} cannot be read: {}", queue + 1, e.sentence());
+        log.error("A delayed message of level {} cannot be read: {}", queue + 1, e.message());
         return;
       }
       if (message.storeTimestamp() > due) {

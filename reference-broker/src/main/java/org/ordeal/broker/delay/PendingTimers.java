@@ -87,14 +87,14 @@ final class PendingTimers {
   }
 
   /** Returns the lowest offsets that wait. */
-  List<Long> oldest(int most) {
-    return waiting.stream().limit(most).mapToObj(index -> base + index).toList();
+  List<Long> oldest(int max) {
+    return waiting.stream().limit(max).mapToObj(index -> base + index).toList();
   }
 
   /** Takes messages whose time has come, the earliest first; they wait until removed. */
-  List<Timer> takeDue(long nowMillis, int most) {
+  List<Timer> takeDue(long nowMillis, int max) {
     var due = new ArrayList<Timer>();
-    while (due.size() < most && !byTime.isEmpty() && byTime.element().dueMillis <= nowMillis) {
+    while (due.size() < max && !byTime.isEmpty() && byTime.element().dueMillis <= nowMillis) {
       var timer = byTime.remove();
       if (waits(timer.offset)) {
         due.add(timer);

@@ -40,8 +40,8 @@ public final class TimedDelivery implements AutoCloseable {
   private static final long PRECISION_MILLIS = 1000;
 
   private static final Duration TICK = Duration.ofMillis(50);
-  private static final int MOST_WAITING = 1_000_000;
-  private static final int MAX_ENDINGS = 1000;
+  private static final int MAX_WAITING = 1_000_000;
+  private static final int MAX_CANCELLATIONS = 1000;
 
   /**
    * Bytes of bodies that complete a batch, counted after pop pointers are resolved. With one more
@@ -58,7 +58,7 @@ public final class TimedDelivery implements AutoCloseable {
   private final int manyEnded;
   private final Worker worker;
 
-  private final BlockingQueue<Ending> endings = new LinkedBlockingQueue<>();
+  private final BlockingQueue<Cancellation> cancellations = new LinkedBlockingQueue<>();
   private @Nullable TimerQueue queue;
   private volatile int waiting;
 
@@ -98,7 +98,7 @@ public final class TimedDelivery implements AutoCloseable {
     if (time - now > settings.maxDelay().toMillis()) {
       throw illegal();
     }
-    if (waiting > MOST_WAITING) {
+    if (waiting > MAX_WAITING) {
       throw new BadRequestException(
           ResponseCode.SYSTEM_BUSY,
           "timer message is under flow control: " + waiting + " messages wait for their time");
@@ -229,7 +229,7 @@ public final class TimedDelivery implements AutoCloseable {
   }
 
   /** A message that somebody wants to wait no more. */
-  private record Ending(
+  private record Cancellation(
       String topic,
       String id,
       Predicate<StoredMessage> meant,
@@ -265,30 +265,32 @@ public final class TimedDelivery implements AutoCloseable {
 
   private CompletableFuture<AppendOutcome> submit(
       String topic, String id, Predicate<StoredMessage> meant, Successor successor) {
-    var ending = new Ending(topic, id, meant, successor, new CompletableFuture<>());
-    endings.add(ending);
-    if (!worker.offer(() -> endUpTo(ending))) {
-      ending.outcome.complete(
+    var cancellation = new Cancellation(topic, id, meant, successor, new CompletableFuture<>());
+    cancellations.add(cancellation);
+    if (!worker.offer(() -> endUpTo(cancellation))) {
+      cancellation.outcome.complete(
           new AppendOutcome.NotStored(Cause.UNAVAILABLE, "This member is shutting down."));
     }
-    return ending.outcome;
+    return cancellation.outcome;
   }
 
-  /** Does nothing for an ending of an earlier batch, or later batches would starve the tick. */
-  private void endUpTo(Ending ending) {
-    while (!ending.outcome.isDone() && !endings.isEmpty()) {
+  /**
+   * Does nothing for a cancellation of an earlier batch, or later batches would starve the tick.
+   */
+  private void endUpTo(Cancellation cancellation) {
+    while (!cancellation.outcome.isDone() && !cancellations.isEmpty()) {
       endAll();
     }
   }
 
   private void endAll() {
-    var taken = new ArrayList<Ending>();
-    endings.drainTo(taken, MAX_ENDINGS);
+    var taken = new ArrayList<Cancellation>();
+    cancellations.drainTo(taken, MAX_CANCELLATIONS);
     AppendOutcome outcome;
     try {
       outcome = end(taken);
     } catch (BadRequestException e) {
-      outcome = new AppendOutcome.Unknown(e.sentence());
+      outcome = new AppendOutcome.Unknown(e.message());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       outcome = new AppendOutcome.Unknown("This member is shutting down.");
@@ -301,23 +303,24 @@ public final class TimedDelivery implements AutoCloseable {
     }
   }
 
-  private AppendOutcome end(List<Ending> endings) throws BadRequestException, InterruptedException {
+  private AppendOutcome end(List<Cancellation> cancellations)
+      throws BadRequestException, InterruptedException {
     var now = current();
     if (now == null) {
       return new AppendOutcome.NotStored(Cause.NOT_LEADER, "This member does not lead.");
     }
     var offsets = new LinkedHashSet<Long>();
     var drafts = new ArrayList<MessageDraft>();
-    for (var ending : endings) {
+    for (var cancellation : cancellations) {
       for (var each :
-          replica.messagesByKey(Replica.TIMER_TOPIC, ending.id, 64, 0, Long.MAX_VALUE)) {
+          replica.messagesByKey(Replica.TIMER_TOPIC, cancellation.id, 64, 0, Long.MAX_VALUE)) {
         var message = StoredMessage.decode(each);
         if (now.waits(message.queueOffset())
-            && ending.id.equals(message.properties().get(MessageProperties.UNIQ_KEY))
-            && ending.topic.equals(message.realTopic())
-            && ending.meant.test(message)
+            && cancellation.id.equals(message.properties().get(MessageProperties.UNIQ_KEY))
+            && cancellation.topic.equals(message.realTopic())
+            && cancellation.meant.test(message)
             && offsets.add(message.queueOffset())) {
-          var draft = ending.successor.of(message);
+          var draft = cancellation.successor.of(message);
           if (draft != null) {
             drafts.add(draft);
           }

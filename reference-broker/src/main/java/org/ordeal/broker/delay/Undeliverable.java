@@ -39,7 +39,7 @@ final class Undeliverable {
           "The message {} cannot be delivered and goes to {}: {}",
           message.messageId(),
           TOPIC,
-          e.sentence());
+          e.message());
       var _ = topics.ensure(TOPIC, 1);
       return message.movedTo(TOPIC, 0, message.properties());
     }

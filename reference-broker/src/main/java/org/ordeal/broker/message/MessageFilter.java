@@ -27,7 +27,7 @@ public record MessageFilter(TagFilter tags, @Nullable Selector selector) {
   private static final String SQL = "SQL92";
 
   /** Reads that one fetch may take to find a message that matches. */
-  private static final int MOST_READS = 32;
+  private static final int MAX_READS = 32;
 
   /**
    * Reads a subscription.
@@ -84,7 +84,7 @@ public record MessageFilter(TagFilter tags, @Nullable Selector selector) {
       throws BadRequestException {
     var found = selected(replica.fetch(topic, queueId, offset, maxMessages, maxBytes, tags));
     for (int read = 1;
-        read < MOST_READS
+        read < MAX_READS
             && selector != null
             && found.status() == Fetch.Status.NO_MATCHED_MESSAGE
             && found.nextOffset() < found.maxOffset();

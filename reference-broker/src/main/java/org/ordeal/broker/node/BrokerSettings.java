@@ -31,7 +31,7 @@ import org.ordeal.timing.ServerClock;
  * @param members the group; one member without enableDLegerCommitLog
  * @param permission brokerPermission, RocketMQ's bits
  * @param registerInterval at least so often does the broker register
- * @param unserved one sentence for each key that has no effect
+ * @param unserved one message for each key that has no effect
  * @param effective the effective values, by key
  */
 public record BrokerSettings(

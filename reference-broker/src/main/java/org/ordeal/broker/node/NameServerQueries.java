@@ -13,7 +13,7 @@ import org.ordeal.remoting.protocol.Command;
 
 /** Asks the NameServers in turn until one knows the answer. Thread-safe. */
 public record NameServerQueries(RemotingClient client, List<String> addresses) {
-  private static final Duration ANSWER_TIME = Duration.ofSeconds(1);
+  private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(1);
 
   /**
    * Returns a part of the first answer that has it, or a missing node; never fails.
@@ -29,7 +29,7 @@ public record NameServerQueries(RemotingClient client, List<String> addresses) {
               known ->
                   known.isMissingNode()
                       ? client
-                          .ask(address, request, ANSWER_TIME)
+                          .ask(address, request, ANSWER_TIMEOUT)
                           .thenApply(answer -> part.apply(body(answer)))
                           .exceptionally(_ -> known)
                       : CompletableFuture.completedFuture(known));

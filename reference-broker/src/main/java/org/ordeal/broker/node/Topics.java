@@ -138,9 +138,9 @@ public final class Topics {
       return "The specified topic contains illegal characters, allowing only ^[%|a-zA-Z0-9_-]+$";
     }
     boolean ofGroup = name.startsWith(RETRY_PREFIX) || name.startsWith(DEAD_LETTER_PREFIX);
-    int most = ofGroup ? MAX_GROUP_NAME : MAX_NAME;
-    if (name.length() > most) {
-      return "The specified topic is longer than topic max length " + most + ".";
+    int max = ofGroup ? MAX_GROUP_NAME : MAX_NAME;
+    if (name.length() > max) {
+      return "The specified topic is longer than topic max length " + max + ".";
     }
     return null;
   }
@@ -196,8 +196,8 @@ public final class Topics {
         || (pattern.equals(AUTO_CREATE_KEY) && !autoCreate)) {
       throw missing(name);
     }
-    int most = Math.max(1, Math.min(queues, copied.writeQueueNums()));
-    return simple(name, most, copied.perm() & ~PERM_INHERIT);
+    int max = Math.max(1, Math.min(queues, copied.writeQueueNums()));
+    return simple(name, max, copied.perm() & ~PERM_INHERIT);
   }
 
   /** Creates a readable and writable topic, unless it exists. */

@@ -22,7 +22,7 @@ import org.ordeal.replication.api.MessageDraft;
  * the cluster's reply topic.
  */
 record ReplyHandler(BrokerContext node) {
-  private static final Duration PUSH_TIME = Duration.ofSeconds(10);
+  private static final Duration PUSH_TIMEOUT = Duration.ofSeconds(10);
   private static final String REPLY_TO = "REPLY_TO_CLIENT";
   private static final String PUSH_TIME_PROPERTY = "PUSH_REPLY_TIME";
 
@@ -79,7 +79,7 @@ record ReplyHandler(BrokerContext node) {
             .ask(
                 Command.request(RequestCode.PUSH_REPLY_MESSAGE_TO_CLIENT, header)
                     .withBody(request.body()),
-                PUSH_TIME)
+                PUSH_TIMEOUT)
             .whenComplete(
                 (answer, failure) ->
                     store(

@@ -72,7 +72,7 @@ record SendHandler(BrokerContext node, DelayedDelivery delayed) {
     } catch (BadRequestException e) {
       // Like Apache's broker: no region in the answer to a header that cannot be read.
       node.counters().putRefused.increment();
-      exchange.reply(AppendResponses.refused(e.code(), e.sentence()));
+      exchange.reply(AppendResponses.refused(e.code(), e.message()));
       return;
     }
     try {
@@ -91,7 +91,7 @@ record SendHandler(BrokerContext node, DelayedDelivery delayed) {
         create(exchange, header);
       }
     } catch (BadRequestException e) {
-      refuse(exchange, AppendResponses.refused(e.code(), e.sentence()));
+      refuse(exchange, AppendResponses.refused(e.code(), e.message()));
     }
   }
 
@@ -121,7 +121,7 @@ record SendHandler(BrokerContext node, DelayedDelivery delayed) {
                     var topic = node.topics().find(header.topic());
                     append(exchange, header, topic == null ? config : topic);
                   } catch (BadRequestException e) {
-                    refuse(exchange, AppendResponses.refused(e.code(), e.sentence()));
+                    refuse(exchange, AppendResponses.refused(e.code(), e.message()));
                   }
                 });
   }
@@ -183,11 +183,10 @@ record SendHandler(BrokerContext node, DelayedDelivery delayed) {
         throw new BadRequestException(
             ResponseCode.SUBSCRIPTION_GROUP_NOT_EXIST, "subscription group not exist, " + group);
       }
-      int most =
+      int max =
           header.maxReconsumeTimes() >= 0 ? header.maxReconsumeTimes() : settings.retryMaxTimes();
       // Orderly consumers up to 5.1.0 count one attempt less (rocketmq#6163).
-      if (header.reconsumeTimes() > most
-          || (header.reconsumeTimes() == most && locksQueues(group))) {
+      if (header.reconsumeTimes() > max || (header.reconsumeTimes() == max && locksQueues(group))) {
         target = Topics.DEAD_LETTER_PREFIX + group;
         targetQueue = 0;
         properties.remove(MessageProperties.DELAY);
@@ -260,14 +259,14 @@ record SendHandler(BrokerContext node, DelayedDelivery delayed) {
           ResponseCode.MESSAGE_ILLEGAL, "the message is illegal: it has no body");
     }
     // The client checks the size before it compresses, which makes random bytes a little larger.
-    int most =
+    int max =
         node.settings().maxMessageBytes()
             + ((sysFlag & COMPRESSED) == 0 ? 0 : BrokerSettings.COMPRESSION_SLACK_BYTES);
-    if (body.length > most) {
+    if (body.length > max) {
       throw new BadRequestException(
           ResponseCode.MESSAGE_ILLEGAL,
           "the message is illegal: its body has %d bytes, at most %d are taken (maxMessageSize)"
-              .formatted(body.length, most));
+              .formatted(body.length, max));
     }
   }
 

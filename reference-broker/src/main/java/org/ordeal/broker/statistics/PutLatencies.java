@@ -30,12 +30,12 @@ public final class PutLatencies {
     "[10s~]"
   };
 
-  private static final long MOST_MICROS = TimeUnit.HOURS.toMicros(1);
+  private static final long MAX_MICROS = TimeUnit.HOURS.toMicros(1);
 
-  private final Histogram micros = new ConcurrentHistogram(MOST_MICROS, 2);
+  private final Histogram micros = new ConcurrentHistogram(MAX_MICROS, 2);
 
   public void record(long nanos) {
-    micros.recordValue(Math.clamp(nanos / 1_000, 0, MOST_MICROS));
+    micros.recordValue(Math.clamp(nanos / 1_000, 0, MAX_MICROS));
   }
 
   /**
@@ -52,7 +52,7 @@ public final class PutLatencies {
     var text = new StringBuilder();
     var from = 0L;
     for (var i = 0; i < NAMES.length; i++) {
-      var next = i < LAST_MILLIS.length ? (LAST_MILLIS[i] + 1) * 1_000L : MOST_MICROS + 1;
+      var next = i < LAST_MILLIS.length ? (LAST_MILLIS[i] + 1) * 1_000L : MAX_MICROS + 1;
       text.append(NAMES[i])
           .append(':')
           .append(micros.getCountBetweenValues(from, next - 1))

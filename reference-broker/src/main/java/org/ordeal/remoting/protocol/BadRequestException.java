@@ -3,24 +3,24 @@ package org.ordeal.remoting.protocol;
 /** A request that lacks a field, or has one that cannot be read: it had no effect. */
 public final class BadRequestException extends Exception {
   private final int code;
-  private final String sentence;
+  private final String message;
 
-  public BadRequestException(String sentence) {
-    this(ResponseCode.INVALID_PARAMETER, sentence);
+  public BadRequestException(String message) {
+    this(ResponseCode.INVALID_PARAMETER, message);
   }
 
   /**
    * @param code the {@link ResponseCode} to answer with
    */
-  public BadRequestException(int code, String sentence) {
-    super(sentence, null, false, false);
+  public BadRequestException(int code, String message) {
+    super(message, null, false, false);
     this.code = code;
-    this.sentence = sentence;
+    this.message = message;
   }
 
-  /** The sentence, never null. */
-  public String sentence() {
-    return sentence;
+  /** The message, never null. */
+  public String message() {
+    return message;
   }
 
   public int code() {

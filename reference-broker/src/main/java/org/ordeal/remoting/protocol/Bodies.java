@@ -59,7 +59,7 @@ public final class Bodies {
   /**
    * Reads a body that must be an object.
    *
-   * @throws BadRequestException with a sentence where it is absent or something else
+   * @throws BadRequestException with a message where it is absent or something else
    */
   public static ObjectNode read(byte @Nullable [] body) throws BadRequestException {
     if (body == null || body.length == 0) {

@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Reads a request's header fields, with a sentence for each that is missing or malformed. */
+/** Reads a request's header fields, with a message for each that is missing or malformed. */
 public record Fields(Map<String, String> values) {
 
   public static Fields of(Command request) {

@@ -21,14 +21,14 @@ public sealed interface AppendOutcome {
   /**
    * Certainly in no log, now and for ever: a retry cannot make a duplicate.
    *
-   * @param reason a sentence
+   * @param reason text for the client
    */
   record NotStored(Cause cause, String reason) implements AppendOutcome {}
 
   /**
    * May be stored, now or later, or never. No client must be able to take it for "not stored".
    *
-   * @param reason a sentence
+   * @param reason text for the client
    */
   record Unknown(String reason) implements AppendOutcome {}
 

@@ -13,14 +13,14 @@ public sealed interface CommandOutcome {
   /**
    * Certainly without effect, now and for ever.
    *
-   * @param reason a sentence
+   * @param reason text for the client
    */
   record Refused(AppendOutcome.Cause cause, String reason) implements CommandOutcome {}
 
   /**
    * May take effect, now or later, or never.
    *
-   * @param reason a sentence
+   * @param reason text for the client
    */
   record Unknown(String reason) implements CommandOutcome {}
 

@@ -19,7 +19,7 @@ public sealed interface ReadBarrier {
   /**
    * Leadership could not be confirmed in time: nothing may be served.
    *
-   * @param reason a sentence
+   * @param reason text for the client
    */
   record Failed(String reason) implements ReadBarrier {}
 }

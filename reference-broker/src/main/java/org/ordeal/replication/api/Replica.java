@@ -111,9 +111,9 @@ public interface Replica extends AutoCloseable {
    * Reads the tag hashes of a queue from an offset on, without its messages.
    *
    * @param offset from {@link #minOffset} to before {@link #maxOffset}
-   * @return 1 to {@code most}
+   * @return 1 to {@code max}
    */
-  long[] tags(String topic, int queueId, long offset, int most);
+  long[] tags(String topic, int queueId, long offset, int max);
 
   /**
    * The message whose encoding begins at this offset of the commit log, encoded; null where none

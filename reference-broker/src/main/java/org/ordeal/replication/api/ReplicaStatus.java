@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param fsyncs, fsyncNanos number and total time of forced writes
  * @param appendedBytes written to the commit log since start
  * @param diskUsedRatio 0 to 1, of the file store that holds the commit log; -1 where unknown
- * @param writeRefusal why appends are refused though this member may lead (a sentence), or null
+ * @param writeRefusal why appends are refused though this member may lead, or null
  * @param liveFollowers for a leader: ids of the members that have answered it within an election
  *     timeout
  */

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * @param term the Raft term
  * @param leader the leader's id, null while none is known
  * @param self this member's id
- * @param failure why this member takes part no more (a sentence), null while it is well
+ * @param failure why this member takes part no more, null while it is well
  */
 public record RoleView(
     Role role, long term, @Nullable String leader, String self, @Nullable String failure) {

@@ -23,7 +23,7 @@ public final class Housekeeping implements AutoCloseable {
   private static final Duration CHECKPOINT_INTERVAL = Duration.ofSeconds(10);
   private static final Duration RETENTION_INTERVAL = Duration.ofSeconds(10);
   private static final Duration FLUSH_AT_LATEST = Duration.ofSeconds(10);
-  private static final Duration CLOSE_TIME = Duration.ofSeconds(20);
+  private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(20);
   private static final Duration WATCHDOG_INTERVAL = Duration.ofMillis(200);
 
   /** A write that waits for longer than this makes a leader look for a successor. */
@@ -40,7 +40,7 @@ public final class Housekeeping implements AutoCloseable {
   private volatile Runnable tidying = () -> {};
   private long toldHeldBack = -1;
   private long lastFlushNanos;
-  private long lastHandoverNanos;
+  private long lastTransferNanos;
 
   public Housekeeping(ReplicaConfig config, ReplicaStore store) {
     this.config = config;
@@ -51,7 +51,7 @@ public final class Housekeeping implements AutoCloseable {
     this.flusher = new Worker("store-flusher", clock);
     this.watchdog = new Worker("store-watchdog", clock);
     this.lastFlushNanos = clock.nanos();
-    this.lastHandoverNanos = clock.nanos() - STALL.toNanos();
+    this.lastTransferNanos = clock.nanos() - STALL.toNanos();
   }
 
   /** Returns the housekeeper's thread, which runs tasks in order and drops them once closed. */
@@ -69,9 +69,9 @@ public final class Housekeeping implements AutoCloseable {
    *
    * @param wantCheckpoint asks the applying thread for an image
    * @param snapshot has JRaft take a snapshot, which lets its log begin later
-   * @param handOver looks for another leader, if this member leads
+   * @param transferLeadership looks for another leader, if this member leads
    */
-  public void start(Runnable wantCheckpoint, Runnable snapshot, Runnable handOver) {
+  public void start(Runnable wantCheckpoint, Runnable snapshot, Runnable transferLeadership) {
     tidying =
         () -> {
           deleteOld(snapshot);
@@ -84,7 +84,7 @@ public final class Housekeeping implements AutoCloseable {
     if (storage.flush() == ReplicaConfig.Flush.ASYNC) {
       flusher.repeat(storage.flushInterval(), this::flush);
     }
-    watchdog.repeat(WATCHDOG_INTERVAL, () -> lookForStall(handOver));
+    watchdog.repeat(WATCHDOG_INTERVAL, () -> lookForStall(transferLeadership));
   }
 
   /** See {@link Replica#tidy}. */
@@ -117,13 +117,13 @@ public final class Housekeeping implements AutoCloseable {
     }
   }
 
-  private void lookForStall(Runnable handOver) {
+  private void lookForStall(Runnable transferLeadership) {
     var waited = store.log().meter().stalledNanos();
     var now = clock.nanos();
-    if (waited > STALL.toNanos() && now - lastHandoverNanos > STALL.toNanos()) {
-      lastHandoverNanos = now;
+    if (waited > STALL.toNanos() && now - lastTransferNanos > STALL.toNanos()) {
+      lastTransferNanos = now;
       LOG.warn("The disk has not answered a write for {} ms.", waited / 1_000_000);
-      handOver.run();
+      transferLeadership.run();
     }
   }
 
@@ -203,9 +203,10 @@ public final class Housekeeping implements AutoCloseable {
   public void close() {
     watchdog.close();
     // Never interrupted: that would close the files under whoever waits for the disk.
-    boolean flushed = flusher.finish(CLOSE_TIME);
-    if (!housekeeper.finish(flushed ? CLOSE_TIME : Duration.ZERO) || !flushed) {
-      LOG.warn("The disk has not answered for {} s; closing nevertheless.", CLOSE_TIME.toSeconds());
+    boolean flushed = flusher.finish(CLOSE_TIMEOUT);
+    if (!housekeeper.finish(flushed ? CLOSE_TIMEOUT : Duration.ZERO) || !flushed) {
+      LOG.warn(
+          "The disk has not answered for {} s; closing nevertheless.", CLOSE_TIMEOUT.toSeconds());
     }
   }
 }

@@ -54,7 +54,7 @@ public final class MessageCodec {
    */
   private static final int FIXED_BYTES = BORN_HOST_AT + 8 + 4 + 8 + 4 + 2;
 
-  /** Thrown for drafts that the format cannot hold; the message is a sentence. */
+  /** Thrown for drafts that the format cannot hold; the message says why. */
   public static final class IllegalDraftException extends Exception {
     IllegalDraftException(String message) {
       super(message);
