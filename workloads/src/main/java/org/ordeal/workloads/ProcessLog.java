@@ -6,7 +6,6 @@ import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
 import ch.qos.logback.classic.spi.Configurator;
 import ch.qos.logback.classic.spi.ConfiguratorRank;
 import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.Appender;
 import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.FileAppender;
 import ch.qos.logback.core.OutputStreamAppender;
@@ -68,12 +67,10 @@ public final class ProcessLog extends ContextAwareBase implements Configurator {
     appender.setFile(file.toString());
     appender.setName(file.toString());
     add(context, appender);
-    return () -> close(context, appender);
-  }
-
-  private static void close(LoggerContext context, Appender<ILoggingEvent> appender) {
-    context.getLogger(Logger.ROOT_LOGGER_NAME).detachAppender(appender);
-    appender.stop();
+    return () -> {
+      context.getLogger(Logger.ROOT_LOGGER_NAME).detachAppender(appender);
+      appender.stop();
+    };
   }
 
   /** Ends without a checked exception. */

@@ -6,7 +6,6 @@ import org.ordeal.workloads.client.ClientEnvironment;
 import org.ordeal.workloads.client.ClientProgram;
 import org.ordeal.workloads.client.Operations;
 import org.ordeal.workloads.client.QueueFollower;
-import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Request;
 
 /**
@@ -27,12 +26,7 @@ class SendTraffic extends QueueTraffic {
   @Override
   public ClientProgram.Draw next() {
     int lane = random.nextInt(queues.size());
-    return new ClientProgram.Draw(lane, step(queues.get(lane)));
-  }
-
-  /** Generates what is sent to a queue. */
-  ClientProgram.Step step(Layout.Queue queue) {
-    return process -> operations.send(process, queue);
+    return new ClientProgram.Draw(lane, process -> operations.send(process, queues.get(lane)));
   }
 
   @Override

@@ -58,15 +58,11 @@ final class AnswerRecorder {
       answers.forEach(answer -> paths.addAll(answer.keySet()));
       Map<String, String> merged = new TreeMap<>();
       for (String path : paths) {
-        List<String> values = new ArrayList<>();
-        for (Map<String, String> answer : answers) {
-          String value = answer.get(path);
-          if (value == null) {
-            throw new IllegalStateException(
-                "answer %d has %s in some passes only".formatted(step + 1, path));
-          }
-          values.add(value);
+        if (!answers.stream().allMatch(answer -> answer.containsKey(path))) {
+          throw new IllegalStateException(
+              "answer %d has %s in some passes only".formatted(step + 1, path));
         }
+        List<String> values = answers.stream().map(answer -> answer.get(path)).toList();
         merged.put(path, expected(passes, step, path, values));
       }
       expected.add(merged);

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -63,25 +64,15 @@ final class AnswerView {
     if (answer.binary()) {
       values.put("header", "binary");
     }
-    answer
-        .fields()
-        .forEach(
-            (name, value) -> {
-              if (name.equals("properties")) {
-                StoredMessages.properties(value)
-                    .forEach((property, text) -> put("fields.properties." + property, text));
-              } else {
-                put("fields." + name, value);
-              }
-            });
+    Map<String, String> fields = new TreeMap<>(answer.fields());
+    StoredMessages.properties(Objects.requireNonNullElse(fields.remove("properties"), ""))
+        .forEach((name, value) -> fields.put("properties." + name, value));
+    fields.forEach((name, value) -> put("fields." + name, value));
     String ids = answer.fields().get("msgId");
     if (ids != null && answer.fields().containsKey("queueOffset")) {
       stored(ids.split(",", -1));
     }
-    if (kind == BodyKind.NONE) {
-      return;
-    }
-    if (answer.body().length == 0) {
+    if (kind != BodyKind.NONE && answer.body().length == 0) {
       values.put("body", "none");
       return;
     }
@@ -89,7 +80,7 @@ final class AnswerView {
       case JSON -> json(new String(answer.body(), StandardCharsets.UTF_8), about);
       case MESSAGES -> messages(answer.body());
       case TEXT -> text(new String(answer.body(), StandardCharsets.UTF_8), about);
-      case NONE -> throw new AssertionError("left before");
+      case NONE -> {}
     }
   }
 

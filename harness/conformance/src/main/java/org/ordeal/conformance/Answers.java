@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiPredicate;
 import org.ordeal.reports.ConformanceReport.Difference;
 
 /**
@@ -27,8 +28,13 @@ public record Answers(List<Map<String, String>> steps) {
           new Difference(
               1, "answers", Integer.toString(steps.size()), Integer.toString(actual.steps.size())));
     }
+    return differences(actual, (wanted, got) -> matches(wanted, got, actual));
+  }
+
+  /** Returns the values that one side lacks or that do not match, in the steps that both have. */
+  List<Difference> differences(Answers actual, BiPredicate<String, String> match) {
     List<Difference> differences = new ArrayList<>();
-    for (int step = 0; step < steps.size(); step++) {
+    for (int step = 0; step < Math.min(steps.size(), actual.steps.size()); step++) {
       Map<String, String> expected = steps.get(step);
       Map<String, String> answer = actual.steps.get(step);
       Set<String> paths = new TreeSet<>(expected.keySet());
@@ -36,7 +42,7 @@ public record Answers(List<Map<String, String>> steps) {
       for (String path : paths) {
         String wanted = expected.get(path);
         String got = answer.get(path);
-        if (wanted == null || got == null || !matches(wanted, got, actual)) {
+        if (wanted == null || got == null || !match.test(wanted, got)) {
           differences.add(
               new Difference(
                   step + 1,

@@ -5,13 +5,13 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.ordeal.conformance.CaseFiles.Area;
 import org.ordeal.conformance.CaseFiles.Entry;
+import org.ordeal.reports.ConformanceReport.Difference;
 
 /**
  * The pages of {@code docs/developers/protocol}, as Markdown: for each area what the protocol
@@ -22,7 +22,6 @@ final class AreaPages {
   private static final String INDEX = "README.md";
   private static final String OLD = "5.1.0";
   private static final String NEW = "5.5.0";
-  private static final String ABSENT = "absent";
   private static final int MOST_LETTERS = 60;
 
   private AreaPages() {}
@@ -167,23 +166,14 @@ final class AreaPages {
   }
 
   private static List<Change> changes(Answers old, Answers young) {
-    List<Change> changes = new ArrayList<>();
-    for (int step = 0; step < Math.min(old.steps().size(), young.steps().size()); step++) {
-      Map<String, String> before = old.steps().get(step);
-      Map<String, String> after = young.steps().get(step);
-      Set<String> paths = new TreeSet<>(before.keySet());
-      paths.addAll(after.keySet());
-      for (String path : paths) {
-        Change change =
-            new Change(path, before.getOrDefault(path, ABSENT), after.getOrDefault(path, ABSENT));
-        // What an answer says besides its code follows from the code.
-        if (!change.before().equals(change.after())
-            && (path.equals("code") || Objects.equals(before.get("code"), after.get("code")))) {
-          changes.add(change);
-        }
-      }
-    }
-    return changes;
+    List<Difference> all = old.differences(young, String::equals);
+    List<Integer> otherCode =
+        all.stream().filter(each -> each.value().equals("code")).map(Difference::answer).toList();
+    // What an answer says besides its code follows from the code.
+    return all.stream()
+        .filter(each -> each.value().equals("code") || !otherCode.contains(each.answer()))
+        .map(each -> new Change(each.value(), each.expected(), each.actual()))
+        .toList();
   }
 
   private static void reference(

@@ -1,14 +1,12 @@
 package org.ordeal.conformance;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.model.store.Documents;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
@@ -31,6 +29,18 @@ public final class CaseFiles {
           (name, value) -> map.put(String.valueOf(name), value == null ? Absent.VALUE : value));
     }
     return map;
+  }
+
+  /** Returns a {@link #map} with its values as text too. */
+  static Map<String, String> textMap(@Nullable Object source) {
+    Map<String, String> texts = new LinkedHashMap<>();
+    map(source).forEach((name, value) -> texts.put(name, value.toString()));
+    return texts;
+  }
+
+  /** Reads each item of a list; nothing of anything that is no list. */
+  static <T> List<T> list(@Nullable Object source, Function<Object, T> reader) {
+    return source instanceof List<?> items ? items.stream().map(reader).toList() : List.of();
   }
 
   /** Marks a value that a case removes: {@code null} in its file. */
@@ -73,20 +83,8 @@ public final class CaseFiles {
 
     /** Returns the area with only the given cases. */
     Area only(List<String> ids) {
-      return new Area(
-          name,
-          title,
-          demands,
-          entries.stream()
-              .map(
-                  entry ->
-                      new Entry(
-                          entry.name(),
-                          entry.shows(),
-                          entry.cases().stream().filter(each -> ids.contains(each.id())).toList()))
-              .toList(),
-          properties,
-          restarts);
+      List<Entry> kept = entries.stream().map(entry -> entry.only(ids)).toList();
+      return new Area(name, title, demands, kept, properties, restarts);
     }
   }
 
@@ -103,6 +101,10 @@ public final class CaseFiles {
     String row(ConformanceCase of) {
       return of.name().equals(name) ? "" : of.name().substring(name.length() + 1);
     }
+
+    private Entry only(List<String> ids) {
+      return new Entry(name, shows, cases.stream().filter(one -> ids.contains(one.id())).toList());
+    }
   }
 
   /**
@@ -113,19 +115,8 @@ public final class CaseFiles {
   static Map<String, Object> document(String name) {
     LoaderOptions options = new LoaderOptions();
     options.setMaxAliasesForCollections(Integer.MAX_VALUE); // the files are our own
-    return map(new Yaml(new SafeConstructor(options)).load(resource(name)));
-  }
-
-  /** Returns the text of a file of this package. */
-  static String resource(String name) {
-    try (InputStream in = CaseFiles.class.getResourceAsStream(name)) {
-      if (in == null) {
-        throw new IllegalStateException(name + " is missing from the class path.");
-      }
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new IllegalStateException(name + " cannot be read.", e);
-    }
+    return map(
+        new Yaml(new SafeConstructor(options)).load(Documents.resource(CaseFiles.class, name)));
   }
 
   /** Reads an area: its title, what the protocol demands, and its cases in order. */
@@ -133,17 +124,14 @@ public final class CaseFiles {
     Map<String, Object> document = document("cases/" + name + ".yaml");
     List<Entry> entries = new ArrayList<>();
     map(document.get("cases")).forEach((title, body) -> entries.add(entry(name, title, map(body))));
-    Map<String, String> properties = new TreeMap<>();
-    map(document.get("properties")).forEach((key, value) -> properties.put(key, value.toString()));
+
     return new Area(
         name,
         String.valueOf(document.get("title")),
         String.valueOf(document.get("demands")).strip(),
         List.copyOf(entries),
-        properties,
-        document.get("restarts") instanceof List<?> ways
-            ? ways.stream().map(Restart::named).toList()
-            : List.of());
+        textMap(document.get("properties")),
+        list(document.get("restarts"), Restart::named));
   }
 
   private static Entry entry(String area, String title, Map<String, Object> source) {
@@ -166,15 +154,11 @@ public final class CaseFiles {
           area,
           name,
           String.valueOf(source.get("shows")),
-          steps(source.get("given")),
-          steps(source.get("steps")));
+          list(source.get("given"), Step::read),
+          list(source.get("steps"), Step::read));
     } catch (RuntimeException e) {
       throw new IllegalStateException("The case %s/%s: %s".formatted(area, name, e), e);
     }
-  }
-
-  private static List<Step> steps(@Nullable Object source) {
-    return source instanceof List<?> list ? list.stream().map(Step::read).toList() : List.of();
   }
 
   private static Object replace(Object source, Map<String, Object> values) {

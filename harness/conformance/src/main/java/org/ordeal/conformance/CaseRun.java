@@ -50,10 +50,7 @@ import org.ordeal.faults.FaultException;
  */
 final class CaseRun implements AutoCloseable {
 
-  private static final Seen DONE =
-      new Seen(
-          new Observation(Observation.Outcome.ANSWERED, WireAnswer.success(new byte[0])),
-          BodyKind.NONE);
+  private static final Seen DONE = Seen.success("", BodyKind.NONE);
 
   /** Time for which a slow client reads nothing. */
   private static final Duration UNREAD = Duration.ofSeconds(8);
@@ -89,7 +86,6 @@ final class CaseRun implements AutoCloseable {
   private static final long HOLD_MILLIS = 250;
 
   private final ConformanceCase conformanceCase;
-  private final RequestTemplates templates;
   private final Brokers brokers;
   private final PassNames names;
   private final Tools tools;
@@ -102,9 +98,20 @@ final class CaseRun implements AutoCloseable {
   private final Map<String, Seen> arrived = new HashMap<>();
   private boolean racing;
 
-  private record Pending(WireConnection connection, int opaque, BodyKind kind) {}
+  /** A request whose answer has not been taken yet. */
+  private record Pending(WireConnection connection, int opaque, BodyKind kind) {
+    Seen await(Duration atMost) throws InterruptedException {
+      return new Seen(Observation.of(connection.answer(opaque, atMost)), kind);
+    }
+  }
 
   private record Seen(Observation observation, BodyKind kind) {
+    /** Returns the result of a step that is no request, and has printed a text. */
+    static Seen success(String printed, BodyKind kind) {
+      WireAnswer answer = WireAnswer.success(printed.getBytes(StandardCharsets.UTF_8));
+      return new Seen(new Observation(Observation.Outcome.ANSWERED, answer), kind);
+    }
+
     int bodyBytes() {
       return observation.command().map(answer -> answer.body().length).orElse(-1);
     }
@@ -123,13 +130,12 @@ final class CaseRun implements AutoCloseable {
    */
   CaseRun(
       ConformanceCase conformanceCase,
-      RequestTemplates templates,
       Brokers brokers,
       PassNames names,
       Tools tools,
       Duration patience) {
     this.conformanceCase = conformanceCase;
-    this.templates = templates;
+
     this.brokers = brokers;
     this.names = names;
     this.tools = tools;
@@ -323,32 +329,20 @@ final class CaseRun implements AutoCloseable {
         yield DONE;
       }
       case "sequence" -> {
-        new SequenceRun((AreaCluster) brokers, templates, names, patience)
+        new SequenceRun((AreaCluster) brokers, names, patience)
             .run(Long.parseLong(names.resolve(text(arguments, "seed"))));
         yield DONE;
       }
       case "request" -> pushed(step);
       case "disconnect" -> {
-        connection(step, receiver(step)).close();
-        connections.remove(step.options().client() + "/" + receiver(step));
+        connection(step, Receiver.in(arguments)).close();
+        connections.remove(step.options().client() + "/" + Receiver.in(arguments));
         yield DONE;
       }
       case "frame" -> frame(step);
-      case "mqadmin" -> {
-        String printed = tools.run(names.resolve(text(arguments, "text")));
-        yield new Seen(
-            new Observation(
-                Observation.Outcome.ANSWERED,
-                WireAnswer.success(printed.getBytes(StandardCharsets.UTF_8))),
-            BodyKind.TEXT);
-      }
-      default ->
-          ask(
-              step,
-              templates
-                  .find(step.call())
-                  .orElseThrow(
-                      () -> new IllegalArgumentException("There is no request " + step.call())));
+      case "mqadmin" ->
+          Seen.success(tools.run(names.resolve(text(arguments, "text"))), BodyKind.TEXT);
+      default -> ask(step, RequestTemplates.named(step.call()));
     };
   }
 
@@ -357,10 +351,7 @@ final class CaseRun implements AutoCloseable {
     for (Object label : labels) {
       Pending begun = pending.remove(label.toString());
       if (begun != null) {
-        arrived.put(
-            label.toString(),
-            new Seen(
-                Observation.of(begun.connection().answer(begun.opaque(), patience)), begun.kind()));
+        arrived.put(label.toString(), begun.await(patience));
       }
     }
     var longest =
@@ -383,16 +374,13 @@ final class CaseRun implements AutoCloseable {
       return new Seen(fenced(connection, number), template.answer());
     }
     if (step.options().begin()) {
+      long headStart = ThreadLocalRandom.current().nextLong(-HEAD_START_NANOS, HEAD_START_NANOS);
       Thread.sleep(
-          racing
-              ? Duration.ofNanos(
-                  Math.max(
-                      0, ThreadLocalRandom.current().nextLong(-HEAD_START_NANOS, HEAD_START_NANOS)))
-              : Duration.ofMillis(HOLD_MILLIS));
+          racing ? Duration.ofNanos(Math.max(0, headStart)) : Duration.ofMillis(HOLD_MILLIS));
       pending.put(step.options().label(), new Pending(connection, number, template.answer()));
       return new Seen(new Observation(Observation.Outcome.BEGUN, null), template.answer());
     }
-    return new Seen(Observation.of(connection.answer(number, patience)), template.answer());
+    return new Pending(connection, number, template.answer()).await(patience);
   }
 
   private Seen askUnread(Step step, Template template) throws IOException {
@@ -449,17 +437,13 @@ final class CaseRun implements AutoCloseable {
     int length = (Integer) arguments.getOrDefault("length", 4 + header.length + body.length);
     int format = (Integer) arguments.getOrDefault("format", 0);
     int headerLength = (Integer) arguments.getOrDefault("headerLength", header.length);
-    WireConnection connection = connection(step, receiver(step));
+    WireConnection connection = connection(step, Receiver.in(arguments));
     connection.send(WireFormat.frame(length, format << 24 | headerLength, header, body));
     if (step.options().begin()) {
       Thread.sleep(HOLD_MILLIS);
       return DONE;
     }
     return new Seen(fenced(connection, number), BodyKind.NONE);
-  }
-
-  private static Receiver receiver(Step step) {
-    return "nameserver".equals(step.arguments().get("to")) ? Receiver.NAMESERVER : Receiver.BROKER;
   }
 
   private WireConnection connection(Step step, Receiver to) throws IOException {

@@ -48,7 +48,6 @@ public final class ConformanceSuite {
   /** Timeout for cases that are run again, so that a silent case costs less than 3 minutes. */
   private static final Duration RETRY_TIMEOUT = Duration.ofSeconds(30);
 
-  private final RequestTemplates templates = new RequestTemplates();
   private final List<Area> areas;
 
   private final int seed;
@@ -65,9 +64,7 @@ public final class ConformanceSuite {
 
   /** Returns the names of all areas, in order of importance. */
   public static List<String> areaNames() {
-    return CaseFiles.document("areas.yaml").get("areas") instanceof List<?> names
-        ? names.stream().map(String::valueOf).toList()
-        : List.of();
+    return CaseFiles.list(CaseFiles.document("areas.yaml").get("areas"), String::valueOf);
   }
 
   /**
@@ -207,7 +204,7 @@ public final class ConformanceSuite {
           (each, brokers) -> {
             PassNames names = new PassNames(brokers.target(), pass, cases.indexOf(each));
             names.set("seed", Long.toString(seed * 100L));
-            try (CaseRun run = new CaseRun(each, templates, brokers, names, tool, patience)) {
+            try (CaseRun run = new CaseRun(each, brokers, names, tool, patience)) {
               return run.run();
             }
           };

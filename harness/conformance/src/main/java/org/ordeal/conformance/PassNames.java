@@ -2,7 +2,9 @@ package org.ordeal.conformance;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -92,19 +94,15 @@ final class PassNames {
 
   /** Returns the text with every variable replaced; {@code $now-5000} is a difference. */
   String resolve(String text) {
-    Matcher matcher = VARIABLE.matcher(text);
-    StringBuilder resolved = new StringBuilder();
-    while (matcher.find()) {
-      String value = value(matcher.group(1));
-      String sum = matcher.group(2);
-      if (sum != null && value.matches("-?\\d+")) {
-        value = Long.toString(Long.parseLong(value) + Long.parseLong(sum));
-      } else if (sum != null) {
-        value += sum;
-      }
-      matcher.appendReplacement(resolved, Matcher.quoteReplacement(value));
-    }
-    return matcher.appendTail(resolved).toString();
+    return VARIABLE.matcher(text).replaceAll(found -> Matcher.quoteReplacement(sum(found)));
+  }
+
+  private String sum(MatchResult variable) {
+    String value = value(variable.group(1));
+    String addend = Objects.requireNonNullElse(variable.group(2), "");
+    return !addend.isEmpty() && value.matches("-?\\d+")
+        ? Long.toString(Long.parseLong(value) + Long.parseLong(addend))
+        : value + addend;
   }
 
   private String value(String name) {

@@ -1,9 +1,7 @@
 package org.ordeal.conformance;
 
-import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * The requests that cases are written with: {@code requests.yaml}.
@@ -13,12 +11,17 @@ import java.util.Optional;
  */
 final class RequestTemplates {
 
-  private final Map<String, Template> templates = new LinkedHashMap<>();
+  private static final Map<String, Object> SOURCES = CaseFiles.document("requests.yaml");
 
   /** Receiver of a request. */
   enum Receiver {
     BROKER,
-    NAMESERVER
+    NAMESERVER;
+
+    /** Returns the receiver that a template or the arguments of a step name. */
+    static Receiver in(Map<String, Object> source) {
+      return "nameserver".equals(source.get("to")) ? NAMESERVER : BROKER;
+    }
   }
 
   /** Content of an answer's body. */
@@ -56,24 +59,24 @@ final class RequestTemplates {
       Object body,
       BodyKind answer) {}
 
-  RequestTemplates() {
-    CaseFiles.document("requests.yaml")
-        .forEach(
-            (name, body) -> {
-              Map<String, Object> source = CaseFiles.map(body);
-              templates.put(
-                  name,
-                  new Template(
-                      (Integer) source.getOrDefault("code", 0),
-                      "nameserver".equals(source.get("to")) ? Receiver.NAMESERVER : Receiver.BROKER,
-                      CaseFiles.map(source.get("fields")),
-                      CaseFiles.map(source.get("names")),
-                      source.getOrDefault("body", ""),
-                      BodyKind.named(source.getOrDefault("answer", BodyKind.JSON))));
-            });
-  }
+  private RequestTemplates() {}
 
-  Optional<Template> find(String name) {
-    return Optional.ofNullable(templates.get(name));
+  /**
+   * Returns a request.
+   *
+   * @throws IllegalArgumentException if there is none of that name
+   */
+  static Template named(String name) {
+    if (!SOURCES.containsKey(name)) {
+      throw new IllegalArgumentException("There is no request " + name);
+    }
+    Map<String, Object> source = CaseFiles.map(SOURCES.get(name));
+    return new Template(
+        (Integer) source.getOrDefault("code", 0),
+        Receiver.in(source),
+        CaseFiles.map(source.get("fields")),
+        CaseFiles.map(source.get("names")),
+        source.getOrDefault("body", ""),
+        BodyKind.named(source.getOrDefault("answer", BodyKind.JSON)));
   }
 }

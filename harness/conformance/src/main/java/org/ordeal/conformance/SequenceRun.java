@@ -37,16 +37,15 @@ final class SequenceRun implements Transport {
   private static final int CHECK_TRANSACTION_STATE = 39;
 
   private final AreaCluster cluster;
-  private final RequestTemplates templates;
   private final PassNames names;
   private final Duration patience;
   private final Map<String, WireConnection> connections = new HashMap<>();
   private Target target;
   private int opaque;
 
-  SequenceRun(AreaCluster cluster, RequestTemplates templates, PassNames names, Duration patience) {
+  SequenceRun(AreaCluster cluster, PassNames names, Duration patience) {
     this.cluster = cluster;
-    this.templates = templates;
+
     this.names = names;
     this.patience = patience;
     this.target = cluster.target();
@@ -77,7 +76,7 @@ final class SequenceRun implements Transport {
 
   @Override
   public Pending send(String client, String call, Map<String, Object> arguments) {
-    Template template = templates.find(call).orElseThrow();
+    Template template = RequestTemplates.named(call);
     int number = ++opaque;
     names.begin(0);
     try {

@@ -1,10 +1,10 @@
 package org.ordeal.conformance;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.Objects;
 
 /**
  * One step of a case: a request and what is compared of its answer.
@@ -15,24 +15,8 @@ import java.util.stream.Collectors;
  */
 record Step(String call, Map<String, Object> arguments, Options options) {
 
-  private static final List<String> OPTIONS =
-      List.of(
-          "as",
-          "client",
-          "until",
-          "begin",
-          "about",
-          "ignore",
-          "only",
-          "repeatFor",
-          "times",
-          "unread",
-          "notBefore",
-          "within",
-          "raceCode");
-
   Step {
-    arguments = Map.copyOf(new LinkedHashMap<>(arguments));
+    arguments = Map.copyOf(arguments);
   }
 
   /**
@@ -78,10 +62,11 @@ record Step(String call, Map<String, Object> arguments, Options options) {
   /** Reads a step: a name, or a map of a name to arguments beside options. */
   static Step read(Object source) {
     if (source instanceof String name) {
-      return new Step(name, Map.of(), options(Map.of()));
+      return new Step(name, Map.of(), takeOptions(new HashMap<>()));
     }
     Map<String, Object> given = CaseFiles.map(source);
-    List<String> calls = given.keySet().stream().filter(key -> !OPTIONS.contains(key)).toList();
+    Options options = takeOptions(given);
+    List<String> calls = List.copyOf(given.keySet());
     if (calls.size() != 1) {
       throw new IllegalArgumentException("A step has one call, this one has " + calls + ".");
     }
@@ -89,27 +74,29 @@ record Step(String call, Map<String, Object> arguments, Options options) {
     return new Step(
         calls.getFirst(),
         arguments instanceof String text ? Map.of("text", text) : CaseFiles.map(arguments),
-        options(given));
+        options);
   }
 
-  private static Options options(Map<String, Object> given) {
-    Map<String, String> until = new LinkedHashMap<>();
-    CaseFiles.map(given.get("until"))
-        .forEach((name, value) -> until.put(name, String.valueOf(value)));
+  /** Removes the options from a step, which leaves its call. */
+  private static Options takeOptions(Map<String, Object> given) {
     return new Options(
-        String.valueOf(given.getOrDefault("as", "")),
-        String.valueOf(given.getOrDefault("client", "main")),
-        until,
-        Boolean.TRUE.equals(given.get("begin")),
-        String.valueOf(given.getOrDefault("about", "")),
-        ignored(given),
+        take(given, "as", "").toString(),
+        take(given, "client", "main").toString(),
+        CaseFiles.textMap(given.remove("until")),
+        Boolean.TRUE.equals(given.remove("begin")),
+        take(given, "about", "").toString(),
+        takeIgnored(given),
         new Window(
-            (Integer) given.getOrDefault("notBefore", 0),
-            (Integer) given.getOrDefault("within", Integer.MAX_VALUE),
-            (Integer) given.getOrDefault("repeatFor", 0),
-            (Integer) given.getOrDefault("times", 1),
-            (Integer) given.getOrDefault("unread", 0)),
-        String.valueOf(given.getOrDefault("raceCode", "")));
+            (Integer) take(given, "notBefore", 0),
+            (Integer) take(given, "within", Integer.MAX_VALUE),
+            (Integer) take(given, "repeatFor", 0),
+            (Integer) take(given, "times", 1),
+            (Integer) take(given, "unread", 0)),
+        take(given, "raceCode", "").toString());
+  }
+
+  private static Object take(Map<String, Object> given, String name, Object otherwise) {
+    return Objects.requireNonNullElse(given.remove(name), otherwise);
   }
 
   /**
@@ -117,13 +104,11 @@ record Step(String call, Map<String, Object> arguments, Options options) {
    * {@code only} lists the last parts of names; code, timing and the number of messages always
    * count.
    */
-  private static List<String> ignored(Map<String, Object> given) {
-    List<String> patterns = new ArrayList<>();
-    if (given.get("ignore") instanceof List<?> names) {
-      names.forEach(name -> patterns.add(String.valueOf(name)));
-    }
-    if (given.get("only") instanceof List<?> names) {
-      String kept = names.stream().map(String::valueOf).collect(Collectors.joining("|"));
+  private static List<String> takeIgnored(Map<String, Object> given) {
+    List<String> patterns =
+        new ArrayList<>(CaseFiles.list(given.remove("ignore"), String::valueOf));
+    if (given.remove("only") instanceof List<?> names) {
+      String kept = String.join("|", CaseFiles.list(names, String::valueOf));
       patterns.add("(?!(code|outcome|awaited|messages|.*\\.(%s))$).*".formatted(kept));
     }
     return patterns;

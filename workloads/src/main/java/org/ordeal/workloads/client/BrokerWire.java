@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import org.apache.rocketmq.client.exception.MQBrokerException;
 import org.apache.rocketmq.common.MixAll;
@@ -117,6 +118,11 @@ public final class BrokerWire implements AutoCloseable {
     /** Returns whether the broker found messages. */
     public boolean found() {
       return code == ResponseCode.SUCCESS;
+    }
+
+    /** Returns the message at an offset, if it is among those found. */
+    Optional<MessageExt> at(long offset) {
+      return messages.stream().filter(message -> message.getQueueOffset() == offset).findFirst();
     }
   }
 
@@ -427,6 +433,11 @@ public final class BrokerWire implements AutoCloseable {
       throw refused(address, response);
     }
     return response;
+  }
+
+  /** Returns whether a request failed because the node answered with this {@link ResponseCode}. */
+  public static boolean isRefusal(Throwable failure, int code) {
+    return failure instanceof MQBrokerException refusal && refusal.getResponseCode() == code;
   }
 
   private static MQBrokerException refused(String address, RemotingCommand response) {

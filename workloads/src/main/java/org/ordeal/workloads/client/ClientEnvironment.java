@@ -55,6 +55,7 @@ public record ClientEnvironment(
 
   /** Name of the node at an address: every node registers under its name. */
   public static String nodeAt(String address) {
-    return Leaders.nodeOf(address);
+    int colon = address.lastIndexOf(':');
+    return colon < 0 ? address : address.substring(0, colon);
   }
 }

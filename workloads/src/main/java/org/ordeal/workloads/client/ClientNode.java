@@ -83,10 +83,7 @@ public final class ClientNode implements AutoCloseable {
     Path fresh = directory.resolve(ClientControl.CONTROL_FILE + ".new");
     Files.writeString(fresh, node.server.address() + "\n");
     Files.move(
-        fresh,
-        directory.resolve(ClientControl.CONTROL_FILE),
-        StandardCopyOption.ATOMIC_MOVE,
-        StandardCopyOption.REPLACE_EXISTING);
+        fresh, directory.resolve(ClientControl.CONTROL_FILE), StandardCopyOption.ATOMIC_MOVE);
     return node;
   }
 
@@ -127,10 +124,10 @@ public final class ClientNode implements AutoCloseable {
                 MQVersion.getVersionDesc(MQVersion.CURRENT_VERSION));
         case Request.Setup setup -> {
           ClientProgram program = program(setup.workload());
-          Reply.SetUp created =
-              topics.create(setup.layout(), program.consumerGroups(), setup.timeoutMillis());
+
+          topics.create(setup.layout(), program.consumerGroups(), setup.timeoutMillis());
           program.setUp(setup);
-          yield created;
+          yield new Reply.Done();
         }
         case Request.Probe probe ->
             topics.probe(probe.groups(), Duration.ofMillis(probe.timeoutMillis()));
@@ -148,7 +145,7 @@ public final class ClientNode implements AutoCloseable {
         case Request.Drain drain -> {
           endFollowing();
           program(drain.workload()).settle(drain);
-          yield new Drainer(wire, recorder, topics).drain(drain);
+          yield new Drainer(wire, recorder, topics, null).drain(drain);
         }
         case Request.Inspect inspect -> inspect(inspect);
         case Request.End() -> {

@@ -48,10 +48,7 @@ public record ClusterAccess(
     if (account == null) {
       return null;
     }
-    String token = account.securityToken();
     return new AclClientRPCHook(
-        token == null
-            ? new SessionCredentials(account.accessKey(), account.secretKey())
-            : new SessionCredentials(account.accessKey(), account.secretKey(), token));
+        new SessionCredentials(account.accessKey(), account.secretKey(), account.securityToken()));
   }
 }

@@ -1,5 +1,8 @@
 package org.ordeal.workloads.client;
 
+import static org.ordeal.workloads.client.BrokerCalls.inParallel;
+import static org.ordeal.workloads.client.BrokerCalls.retrying;
+
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -42,8 +45,8 @@ final class Drainer {
   private static final Logger log = LoggerFactory.getLogger(Drainer.class);
   private static final long REQUEST_MILLIS = 3_000;
   private static final long LOOK_MILLIS = 250;
-  private static final long RETRY_MILLIS = 100;
   private static final int PAIRS_PER_OPERATION = 512;
+  private static final String INTERRUPTED = "The final read was interrupted.";
 
   private final BrokerWire wire;
   private final Recorder recorder;
@@ -53,10 +56,6 @@ final class Drainer {
   private final @Nullable ReviewMarks marks;
   private final String readName;
   private final String endName;
-
-  Drainer(BrokerWire wire, Recorder recorder, TopicSetup topics) {
-    this(wire, recorder, topics, null);
-  }
 
   /** With marks it makes a per-round read of what is new, under other names of operations. */
   Drainer(BrokerWire wire, Recorder recorder, TopicSetup topics, @Nullable ReviewMarks marks) {
@@ -79,27 +78,11 @@ final class Drainer {
         request.nodes().stream()
             .collect(Collectors.groupingBy(ServingNode::group, TreeMap::new, Collectors.toList()));
     Map<String, Reply.NodeDrain> drained = new ConcurrentHashMap<>();
-    List<Thread> threads = new ArrayList<>();
-    groups.forEach(
-        (group, nodes) ->
-            threads.add(
-                Thread.ofVirtual()
-                    .name("drain-" + group)
-                    .start(() -> drainGroup(request, group, nodes, drained))));
-    for (Thread thread : threads) {
-      thread.join();
-    }
+    inParallel(
+        groups.entrySet(), group -> drainGroup(request, group.getKey(), group.getValue(), drained));
     return new Reply.Drained(
         request.nodes().stream()
-            .map(
-                node ->
-                    drained.getOrDefault(
-                        node.node(),
-                        new Reply.NodeDrain(
-                            node.node(),
-                            Reply.Outcome.ABORTED,
-                            0,
-                            "The final read was interrupted.")))
+            .map(node -> drained.getOrDefault(node.node(), aborted(node, 0, INTERRUPTED)))
             .toList());
   }
 
@@ -116,23 +99,12 @@ final class Drainer {
       if (marks != null) {
         marks.begin(wire, queues, nodes);
       }
-      List<Thread> threads = new ArrayList<>();
-      for (ServingNode node : nodes) {
-        threads.add(
-            Thread.ofVirtual()
-                .name("drain-" + node.node())
-                .start(() -> drained.put(node.node(), drainNode(node, queues, doubts, deadline))));
-      }
-      for (Thread thread : threads) {
-        thread.join();
-      }
+      inParallel(
+          nodes, node -> drained.put(node.node(), drainNode(node, queues, doubts, deadline)));
     } catch (InterruptedException | RuntimeException | Error e) {
       log.error("The final read of group {} failed", group, e);
       String reason = "The final read of group %s failed: %s".formatted(group, Outcomes.text(e));
-      for (ServingNode node : nodes) {
-        drained.putIfAbsent(
-            node.node(), new Reply.NodeDrain(node.node(), Reply.Outcome.ABORTED, 0, reason));
-      }
+      nodes.forEach(node -> drained.putIfAbsent(node.node(), aborted(node, 0, reason)));
     }
   }
 
@@ -226,9 +198,8 @@ final class Drainer {
       if (process.isOpen()) {
         process.fail(node.node(), null, Outcomes.text(e));
       }
-      return new Reply.NodeDrain(
-          node.node(),
-          Reply.Outcome.ABORTED,
+      return aborted(
+          node,
           messages,
           "The final read of %s failed: %s".formatted(node.node(), Outcomes.text(e)));
     }
@@ -311,7 +282,8 @@ final class Drainer {
     }
   }
 
-  private static List<Object> pairs(List<MessageExt> messages, Layout.Queue queue) {
+  /** Returns messages as a history has them: {@code [offset, value]} each. */
+  static List<Object> pairs(List<MessageExt> messages, Layout.Queue queue) {
     List<Object> pairs = new ArrayList<>();
     for (MessageExt message : messages) {
       pairs.add(List.of(message.getQueueOffset(), WholeMessage.read(message, queue)));
@@ -319,21 +291,7 @@ final class Drainer {
     return pairs;
   }
 
-  private interface Attempt<T> {
-    T run() throws RemotingException, MQBrokerException, InterruptedException;
-  }
-
-  private static <T> T retrying(long deadline, Attempt<T> attempt)
-      throws RemotingException, MQBrokerException, InterruptedException {
-    while (true) {
-      try {
-        return attempt.run();
-      } catch (RemotingException | MQBrokerException e) {
-        if (System.nanoTime() > deadline) {
-          throw e;
-        }
-        Thread.sleep(RETRY_MILLIS);
-      }
-    }
+  private static Reply.NodeDrain aborted(ServingNode node, long messages, String reason) {
+    return new Reply.NodeDrain(node.node(), Reply.Outcome.ABORTED, messages, reason);
   }
 }

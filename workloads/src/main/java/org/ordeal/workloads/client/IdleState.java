@@ -41,8 +41,7 @@ record IdleState(BrokerWire wire, RecordedProcess process, Request.Drain cluster
           ask(node, state);
           process.ok(node.node(), state);
         } catch (RemotingException | MQBrokerException failure) {
-          if (failure instanceof MQBrokerException refusal
-              && refusal.getResponseCode() == ResponseCode.REQUEST_CODE_NOT_SUPPORTED) {
+          if (BrokerWire.isRefusal(failure, ResponseCode.REQUEST_CODE_NOT_SUPPORTED)) {
             process.ok(node.node(), state);
           } else if (tries == TRIES) {
             process.fail(node.node(), null, LogOperations.UNANSWERED + Outcomes.text(failure));

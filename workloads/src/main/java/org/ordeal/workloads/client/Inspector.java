@@ -76,7 +76,7 @@ final class Inspector {
     long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(cluster.timeoutMillis());
     List<Reply.NodeDrain> answers = new ArrayList<>();
     for (String address : nameServers) {
-      String node = Leaders.nodeOf(address);
+      String node = ClientEnvironment.nodeAt(address);
       process.invoke(LogOperations.ROUTES, null, node, null);
       String amiss = null;
       while (process.isOpen()) {
@@ -148,7 +148,7 @@ final class Inspector {
         .filter(brokers -> group.equals(brokers.getBrokerName()))
         .map(brokers -> brokers.getBrokerAddrs().get(MixAll.MASTER_ID))
         .filter(Objects::nonNull)
-        .map(Leaders::nodeOf)
+        .map(ClientEnvironment::nodeAt)
         .findFirst();
   }
 
@@ -383,8 +383,6 @@ final class Inspector {
       throws RemotingException, MQBrokerException, InterruptedException {
     return offset < 0
         ? Optional.empty()
-        : wire.pull(node.address(), queue, offset, 1, REQUEST_MILLIS).messages().stream()
-            .filter(message -> message.getQueueOffset() == offset)
-            .findFirst();
+        : wire.pull(node.address(), queue, offset, 1, REQUEST_MILLIS).at(offset);
   }
 }

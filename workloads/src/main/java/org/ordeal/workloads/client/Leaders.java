@@ -73,35 +73,25 @@ final class Leaders implements ClientEnvironment.Masters, AutoCloseable {
     masters = now;
   }
 
-  /** Host name in an address: the name of the node, since every node registers under its name. */
-  static String nodeOf(String address) {
-    int colon = address.lastIndexOf(':');
-    return colon < 0 ? address : address.substring(0, colon);
-  }
-
   private void refresh() {
-    int at = 0;
-    while (!Thread.currentThread().isInterrupted()) {
-      try {
-        replace(ask(nameServers.get(at % nameServers.size())));
-        Thread.sleep(REFRESH_MILLIS);
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-      } catch (RemotingException | MQBrokerException | RuntimeException e) {
-        log.debug("NameServer {} did not report the masters", at % nameServers.size(), e);
-        at++;
-        if (at % nameServers.size() == 0) {
-          pause();
-        }
+    try {
+      for (int at = 0; ; ) {
+        boolean answered = refreshFrom(nameServers.get(at));
+        at = answered ? at : (at + 1) % nameServers.size();
+        Thread.sleep(answered || at == 0 ? REFRESH_MILLIS : 0);
       }
+    } catch (InterruptedException closed) {
+      // The routes are no longer needed.
     }
   }
 
-  private static void pause() {
+  private boolean refreshFrom(String nameServer) throws InterruptedException {
     try {
-      Thread.sleep(REFRESH_MILLIS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+      replace(ask(nameServer));
+      return true;
+    } catch (RemotingException | MQBrokerException | RuntimeException e) {
+      log.debug("NameServer {} did not report the masters", nameServer, e);
+      return false;
     }
   }
 

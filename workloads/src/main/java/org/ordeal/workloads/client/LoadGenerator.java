@@ -223,18 +223,8 @@ public final class LoadGenerator implements RunningLoad {
 
   @Override
   public Reply.Progress progress() {
-    long ended = tally.ok() + tally.failed() + tally.indeterminate();
-    long attempted = tally.attempted();
-    return new Reply.Progress(
-        pacing,
-        attempted,
-        tally.ok(),
-        tally.acknowledged(),
-        tally.failed(),
-        tally.indeterminate(),
-        Math.max(0, attempted - ended),
-        lanes.stream().mapToLong(BlockingQueue::size).sum(),
-        skipped.sum());
+    long waiting = lanes.stream().mapToLong(BlockingQueue::size).sum();
+    return tally.progress(pacing, waiting, skipped.sum());
   }
 
   @Override

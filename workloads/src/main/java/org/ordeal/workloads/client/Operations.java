@@ -1,6 +1,5 @@
 package org.ordeal.workloads.client;
 
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -214,14 +213,14 @@ public final class Operations {
     try {
       BrokerWire.Pulled pulled =
           environment.wire().pull(address, queue, offset, BrokerWire.PULL_MESSAGES, atMostMillis);
-      List<Object> pairs = new ArrayList<>();
+      List<Object> pairs = Drainer.pairs(pulled.messages(), queue);
       // A new reader begins behind what has expired. A later jump could hide messages.
       long next =
           offset == 0 && pulled.code() == ResponseCode.PULL_OFFSET_MOVED
               ? Math.max(offset, pulled.min())
               : offset;
       for (MessageExt message : pulled.messages()) {
-        pairs.add(List.of(message.getQueueOffset(), WholeMessage.read(message, queue)));
+
         next = Math.max(next, message.getQueueOffset() + 1);
       }
       if (note.isEmpty()) {
@@ -244,19 +243,15 @@ public final class Operations {
   public boolean commit(RecordedProcess process, Layout.Queue queue, String group, long offset)
       throws InterruptedException {
     String master = environment.leaders().of(queue.group());
-    if (master == null) {
-      return false;
-    }
-    String node = ClientEnvironment.nodeAt(master);
-    process.invoke(LogOperations.COMMIT, queue.key(), node, offset);
-    try {
-      environment.wire().updateConsumerOffset(master, group, queue, offset, timeoutMillis);
-      process.ok(node, offset);
-      return true;
-    } catch (MQBrokerException | RemotingException e) {
-      Outcomes.complete(process, node, offset, e);
-      return false;
-    }
+    Exchange commit =
+        address -> {
+          environment.wire().updateConsumerOffset(address, group, queue, offset, timeoutMillis);
+          return offset;
+        };
+    return master != null
+        && new MasterRoute(master, timeoutMillis)
+            .record(
+                process, LogOperations.COMMIT, queue.key(), offset, OnFailure.BY_OUTCOME, commit);
   }
 
   /**

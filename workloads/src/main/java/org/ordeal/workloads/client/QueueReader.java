@@ -98,8 +98,7 @@ public final class QueueReader {
 
   private boolean serves(long offset)
       throws RemotingException, MQBrokerException, InterruptedException {
-    return source.pull(offset, 1).messages().stream()
-        .anyMatch(message -> message.getQueueOffset() == offset);
+    return source.pull(offset, 1).at(offset).isPresent();
   }
 
   /** The first offset from here on at which the node serves a message; the end if there is none. */

@@ -106,7 +106,7 @@ public final class Sender implements AutoCloseable {
     @Nullable String takeNode() {
       String address = ADDRESS.get();
       ADDRESS.remove();
-      return address == null ? null : Leaders.nodeOf(address);
+      return address == null ? null : ClientEnvironment.nodeAt(address);
     }
 
     @Override

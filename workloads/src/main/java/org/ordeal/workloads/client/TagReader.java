@@ -57,7 +57,6 @@ record TagReader(Source source) {
 
   private boolean serves(String subscription, long offset)
       throws RemotingException, MQBrokerException, InterruptedException {
-    return source.pull(subscription, offset, 1).messages().stream()
-        .anyMatch(message -> message.getQueueOffset() == offset);
+    return source.pull(subscription, offset, 1).at(offset).isPresent();
   }
 }

@@ -2,11 +2,11 @@ package org.ordeal.workloads.client;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.apache.rocketmq.client.exception.MQBrokerException;
 import org.apache.rocketmq.common.message.Message;
@@ -43,7 +43,7 @@ record TopicSetup(
    * @param consumers names of the consumer groups
    * @throws IOException if they do not exist in time; the message says which step failed last
    */
-  Reply.SetUp create(Layout layout, List<String> consumers, long timeoutMillis)
+  void create(Layout layout, List<String> consumers, long timeoutMillis)
       throws IOException, InterruptedException {
     long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
     Map<String, Integer> topics = new LinkedHashMap<>();
@@ -73,7 +73,6 @@ record TopicSetup(
       throw new IOException(
           "The topics exist, but no message was acknowledged: " + probed.refused());
     }
-    return new Reply.SetUp(layout.queues().stream().map(Layout.Queue::key).toList());
   }
 
   private void create(String group, String topic, int queues)
@@ -140,31 +139,24 @@ record TopicSetup(
 
   private static void retry(long deadline, Attempt attempt)
       throws IOException, InterruptedException {
-    while (true) {
-      try {
-        attempt.run();
-        return;
-      } catch (RemotingException | MQBrokerException e) {
-        if (System.nanoTime() > deadline) {
-          throw new IOException(
-              "The topics could not be created in time: " + Outcomes.text(e) + ".", e);
-        }
-      }
-      Thread.sleep(PAUSE_MILLIS);
+    try {
+      BrokerCalls.retrying(
+          deadline,
+          () -> {
+            attempt.run();
+            return true;
+          });
+    } catch (RemotingException | MQBrokerException e) {
+      throw new IOException(
+          "The topics could not be created in time: " + Outcomes.text(e) + ".", e);
     }
   }
 
   /** Sends to the probe topic of each group until it has acknowledged one message. */
   Reply.Probed probe(List<String> groups, Duration timeout) throws InterruptedException {
-    Map<String, Long> acknowledged = new java.util.concurrent.ConcurrentHashMap<>();
-    Map<String, String> refused = new java.util.concurrent.ConcurrentHashMap<>();
-    List<Thread> threads = new ArrayList<>();
-    for (String group : groups) {
-      threads.add(Thread.ofVirtual().start(() -> probe(group, timeout, acknowledged, refused)));
-    }
-    for (Thread thread : threads) {
-      thread.join();
-    }
+    Map<String, Long> acknowledged = new ConcurrentHashMap<>();
+    Map<String, String> refused = new ConcurrentHashMap<>();
+    BrokerCalls.inParallel(groups, group -> probe(group, timeout, acknowledged, refused));
     return new Reply.Probed(acknowledged, refused);
   }
 

@@ -2,6 +2,7 @@ package org.ordeal.workloads.control;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * The topics of a run, and where they live.
@@ -24,10 +25,7 @@ public record Layout(List<String> topics, List<String> groups, int queuesPerGrou
 
   /** Topics named by the prefix and a number from 0. */
   public static Layout of(String prefix, int topics, List<String> groups, int queuesPerGroup) {
-    List<String> names = new ArrayList<>();
-    for (int i = 0; i < topics; i++) {
-      names.add(prefix + i);
-    }
+    List<String> names = IntStream.range(0, topics).mapToObj(number -> prefix + number).toList();
     return new Layout(names, groups, queuesPerGroup);
   }
 

@@ -22,18 +22,6 @@ public sealed interface Reply {
   record Done() implements Reply {}
 
   /**
-   * The topics exist.
-   *
-   * @param queues keys of the queues, as they will stand in the history
-   */
-  record SetUp(List<String> queues) implements Reply {
-
-    public SetUp {
-      queues = List.copyOf(queues);
-    }
-  }
-
-  /**
    * Which groups took a message.
    *
    * @param acknowledgedMillis by group: milliseconds until its first acknowledgement

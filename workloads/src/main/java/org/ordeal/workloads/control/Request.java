@@ -16,7 +16,7 @@ public sealed interface Request {
   /**
    * Create the topics and verify that every NameServer routes them and a first message to each
    * group was acknowledged. Idempotent; one client node of a run is enough. Answered by {@link
-   * Reply.SetUp}.
+   * Reply.Done}.
    *
    * @param workload name of the workload
    * @param layout topics, groups and queues

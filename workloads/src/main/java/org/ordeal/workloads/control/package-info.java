@@ -7,7 +7,7 @@
  *
  * <pre>{@code
  * -> {"id":1,"request":{"do":"Setup","workload":"durability","layout":{...},"timeoutMillis":30000}}
- * <- {"id":1,"reply":{"is":"SetUp","queues":["t0-broker0-0", ...]}}
+ * <- {"id":1,"reply":{"is":"Done"}}
  * -> {"id":2,"request":{"do":"Load", ...}}
  * <- {"id":2,"reply":{"is":"Done"}}
  * -> {"id":3,"request":{"do":"Progress"}}

@@ -1,54 +1,33 @@
 package org.ordeal.workloads.recorder;
 
-import java.util.concurrent.atomic.LongAdder;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.OperationType;
+import org.ordeal.workloads.control.Reply;
 
 /** Counts operations by how they ended. Thread-safe. */
 public final class Tally {
+  private long attempted;
+  private long ok;
+  private long acknowledged;
+  private long failed;
+  private long indeterminate;
 
-  private final LongAdder attempted = new LongAdder();
-  private final LongAdder ok = new LongAdder();
-  private final LongAdder acknowledged = new LongAdder();
-  private final LongAdder failed = new LongAdder();
-  private final LongAdder indeterminate = new LongAdder();
-
-  void count(OperationType type, String f) {
+  synchronized void count(OperationType type, String f) {
     switch (type) {
-      case INVOKE -> attempted.increment();
-      case OK -> {
-        ok.increment();
-        if (LogOperations.writes(f)) {
-          acknowledged.increment();
-        }
-      }
-      case FAIL -> failed.increment();
-      case INFO -> indeterminate.increment();
+      case INVOKE -> attempted++;
+      case OK -> ok++;
+      case FAIL -> failed++;
+      case INFO -> indeterminate++;
+    }
+    if (type == OperationType.OK && LogOperations.writes(f)) {
+      acknowledged++;
     }
   }
 
-  /** Operations begun. */
-  public long attempted() {
-    return attempted.sum();
-  }
-
-  /** Operations that certainly took effect. */
-  public long ok() {
-    return ok.sum();
-  }
-
-  /** Sends and writes among them. */
-  public long acknowledged() {
-    return acknowledged.sum();
-  }
-
-  /** Operations that certainly did not. */
-  public long failed() {
-    return failed.sum();
-  }
-
-  /** Operations of which nobody knows. */
-  public long indeterminate() {
-    return indeterminate.sum();
+  /** Returns the counts of one moment, with those parts of a progress that only the load knows. */
+  public synchronized Reply.Progress progress(boolean running, long waiting, long skipped) {
+    long outstanding = attempted - ok - failed - indeterminate;
+    return new Reply.Progress(
+        running, attempted, ok, acknowledged, failed, indeterminate, outstanding, waiting, skipped);
   }
 }

@@ -59,7 +59,6 @@ class ControlTest {
     return Stream.of(
         new Reply.Ready("c0", 12, "V5_5_0"),
         new Reply.Done(),
-        new Reply.SetUp(List.of("t0-b0-0")),
         new Reply.Probed(Map.of("b0", 12L), Map.of("b1", "no answer")),
         new Reply.Progress(true, 1, 2, 3, 4, 5, 6, 7, 8),
         new Reply.Drained(

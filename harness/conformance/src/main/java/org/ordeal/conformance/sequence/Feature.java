@@ -3,10 +3,25 @@ package org.ordeal.conformance.sequence;
 import java.util.List;
 
 /** A part of the model. */
-interface Feature {
-  /** Returns the operations to choose from. */
-  List<Operation> operations();
+abstract class Feature {
+  final Session session;
+  final Dice dice;
 
-  /** Ends what is open, and compares all its state with the broker's. */
-  void finish() throws InterruptedException;
+  Feature(Session session, Dice dice) {
+    this.session = session;
+    this.dice = dice;
+  }
+
+  /** Returns the operations to choose from. */
+  abstract List<Operation> operations();
+
+  /**
+   * Ends what is open, and compares all its state with the broker's. Unless a feature knows better,
+   * each of its operations runs once more.
+   */
+  void finish() throws InterruptedException {
+    for (Operation each : operations()) {
+      each.run();
+    }
+  }
 }

@@ -12,15 +12,13 @@ import java.util.Set;
  * Consumers that join and leave groups, and lock queues. Locks may end with a restart, or with
  * their topic.
  */
-final class Members implements Feature {
+final class Members extends Feature {
 
   private static final List<String> CLIENTS = List.of("c@1", "c@10", "c@2");
 
   /** Time for which a lock or a membership is certain; the broker's leases are longer. */
   private static final long LEASE_MILLIS = 45_000;
 
-  private final Session session;
-  private final Dice dice;
   private final Topics topics;
   private final Set<Member> members = new HashSet<>();
   private final Map<Lock, String> owners = new HashMap<>();
@@ -33,13 +31,12 @@ final class Members implements Feature {
   private record Lock(String group, MessageQueue queue) {}
 
   Members(Session session, Dice dice, Topics topics) {
-    this.session = session;
-    this.dice = dice;
+    super(session, dice);
     this.topics = topics;
   }
 
   @Override
-  public List<Operation> operations() {
+  List<Operation> operations() {
     return List.of(() -> several(this::joinOrLeave), () -> several(this::lockOrUnlock));
   }
 
@@ -155,13 +152,6 @@ final class Members implements Feature {
             .toList();
     if (certain()) {
       requireEqual("Queues locked by " + body, free, granted);
-    }
-  }
-
-  @Override
-  public void finish() throws InterruptedException {
-    for (Operation each : operations()) {
-      each.run();
     }
   }
 }

@@ -7,22 +7,19 @@ import java.util.List;
 import java.util.Map;
 
 /** Offsets of groups that pull: committed, reset, copied, and deleted with their group. */
-final class Offsets implements Feature {
+final class Offsets extends Feature {
 
   private static final int OFFSET_MOVED = 21;
 
   /** Flags of a pull that names its subscription and commits. */
   private static final int COMMITTING = 5;
 
-  private final Session session;
-  private final Dice dice;
   private final Topics topics;
   private final List<String> groups;
   private final Map<String, Integer> retryLimits = new HashMap<>();
 
   Offsets(Session session, Dice dice, Topics topics) throws InterruptedException {
-    this.session = session;
-    this.dice = dice;
+    super(session, dice);
     this.topics = topics;
     String name = session.transport().resolve("$group") + "-1";
     groups = List.of(name, name + "0", "x" + name);
@@ -32,7 +29,7 @@ final class Offsets implements Feature {
   }
 
   @Override
-  public List<Operation> operations() {
+  List<Operation> operations() {
     return List.of(
         this::commit,
         this::commitByPull,
@@ -207,7 +204,7 @@ final class Offsets implements Feature {
   }
 
   @Override
-  public void finish() throws InterruptedException {
+  void finish() throws InterruptedException {
     for (MessageQueue queue : topics.queues()) {
       compare(queue);
     }

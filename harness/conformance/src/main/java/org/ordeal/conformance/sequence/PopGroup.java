@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * while it is invisible. No message overtakes one that was never popped; in an ordered group, none
  * overtakes one that is not acknowledged.
  */
-final class PopGroup implements Feature {
+final class PopGroup extends Feature {
 
   private static final int NOTHING = 210;
   private static final long SHORT_MILLIS = 4_000;
@@ -24,8 +24,6 @@ final class PopGroup implements Feature {
   /** Apache's broker sets its timer a second early, and timers fire early too. */
   private static final long EARLY_MILLIS = 2 * Sends.TIMER_PRECISION_MILLIS;
 
-  private final Session session;
-  private final Dice dice;
   private final Topics.Topic topic;
   private final boolean ordered;
   private final Filter filter;
@@ -56,15 +54,14 @@ final class PopGroup implements Feature {
   }
 
   PopGroup(Session session, Dice dice, Topics.Topic topic, Filter filter, boolean ordered) {
-    this.session = session;
-    this.dice = dice;
+    super(session, dice);
     this.topic = topic;
     this.ordered = ordered;
     this.filter = filter;
   }
 
   @Override
-  public List<Operation> operations() {
+  List<Operation> operations() {
     return List.of(this::consume, this::consume, this::reset);
   }
 
@@ -284,7 +281,7 @@ final class PopGroup implements Feature {
   }
 
   @Override
-  public void finish() throws InterruptedException {
+  void finish() throws InterruptedException {
     followTopic();
     for (Delivery each : held()) {
       hide(each, SHORT_MILLIS);

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Every way to read a message must agree with its first read. */
-final class Reads implements Feature {
+final class Reads extends Feature {
 
   static final int NOT_FOUND = 22;
 
@@ -17,20 +17,17 @@ final class Reads implements Feature {
   private static final long HOLD_MILLIS = 25_000;
   private static final int MOST_BY_KEY = 32;
 
-  private final Session session;
-  private final Dice dice;
   private final Topics topics;
   private final Sends sends;
 
   Reads(Session session, Dice dice, Topics topics, Sends sends) {
-    this.session = session;
-    this.dice = dice;
+    super(session, dice);
     this.topics = topics;
     this.sends = sends;
   }
 
   @Override
-  public List<Operation> operations() {
+  List<Operation> operations() {
     return List.of(
         () -> pull(topics.drawQueue(), Filter.drawTags(dice)),
         () -> pull(topics.drawWritable(), Filter.drawSelector(dice, 2)),
@@ -177,7 +174,7 @@ final class Reads implements Feature {
   }
 
   @Override
-  public void finish() throws InterruptedException {
+  void finish() throws InterruptedException {
     for (MessageQueue queue : topics.queues()) {
       bounds(queue);
       lookUp(queue);

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Sends: single, in batches, delayed and recalled, and given back by a consumer. */
-final class Sends implements Feature {
+final class Sends extends Feature {
 
   /** Apache's timers fire at the beginning of their second. */
   static final long TIMER_PRECISION_MILLIS = 1_000;
@@ -22,8 +22,6 @@ final class Sends implements Feature {
   /** Flags of a body that the client has compressed with zlib or LZ4. */
   private static final List<Integer> SYSTEM_FLAGS = List.of(0, 0, 0x301, 0x101);
 
-  private final Session session;
-  private final Dice dice;
   private final Topics topics;
   private final List<Timer> timers = new ArrayList<>();
   private final Set<String> givenBack = new HashSet<>();
@@ -34,13 +32,12 @@ final class Sends implements Feature {
   record Sent(Reply reply, MessageQueue.Arrival arrival) {}
 
   Sends(Session session, Dice dice, Topics topics) {
-    this.session = session;
-    this.dice = dice;
+    super(session, dice);
     this.topics = topics;
   }
 
   @Override
-  public List<Operation> operations() {
+  List<Operation> operations() {
     return List.of(
         () -> single(topics.drawWritable()),
         () -> batch(topics.drawWritable()),
@@ -202,12 +199,5 @@ final class Sends implements Feature {
     }
     topics.queue((dead ? "%DLQ%" : "%RETRY%") + group, 0).expect(again, due, request).heldBack =
         true;
-  }
-
-  @Override
-  public void finish() throws InterruptedException {
-    for (Operation each : operations()) {
-      each.run();
-    }
   }
 }

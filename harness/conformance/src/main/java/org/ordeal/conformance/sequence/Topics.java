@@ -7,15 +7,13 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Topics: their creation, changes, routes and deletion. */
-final class Topics implements Feature {
+final class Topics extends Feature {
 
   private static final int READ = 4;
   private static final int WRITE = 2;
   private static final int NO_PERMISSION = 16;
   private static final int NO_TOPIC = 17;
 
-  private final Session session;
-  private final Dice dice;
   private final List<Topic> topics = new ArrayList<>();
   private final List<MessageQueue> queues = new ArrayList<>();
 
@@ -45,8 +43,7 @@ final class Topics implements Feature {
 
   /** Creates two topics, whose names are alike. */
   Topics(Session session, Dice dice) throws InterruptedException {
-    this.session = session;
-    this.dice = dice;
+    super(session, dice);
     String name = session.transport().resolve("$topic");
     for (String end :
         dice.of(
@@ -63,7 +60,7 @@ final class Topics implements Feature {
   }
 
   @Override
-  public List<Operation> operations() {
+  List<Operation> operations() {
     return List.of(() -> resize(draw()), this::forbid, this::createAgain);
   }
 
@@ -174,7 +171,7 @@ final class Topics implements Feature {
   }
 
   @Override
-  public void finish() throws InterruptedException {
+  void finish() throws InterruptedException {
     for (Topic topic : topics) {
       compare(topic);
       session.await(

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Transactions that their producer ends by itself, or when the broker asks. */
-final class Transactions implements Feature {
+final class Transactions extends Feature {
 
   private static final int UNKNOWN = 0;
   private static final int COMMIT = 8;
@@ -17,8 +17,6 @@ final class Transactions implements Feature {
   private static final int MOST_OPEN = 3;
   private static final String PRODUCER = "producer";
 
-  private final Session session;
-  private final Dice dice;
   private final Topics topics;
   private final Sends sends;
   private final List<Half> open = new ArrayList<>();
@@ -27,14 +25,13 @@ final class Transactions implements Feature {
   private record Half(String topic, String group, Sends.Sent sent) {}
 
   Transactions(Session session, Dice dice, Topics topics, Sends sends) {
-    this.session = session;
-    this.dice = dice;
+    super(session, dice);
     this.topics = topics;
     this.sends = sends;
   }
 
   @Override
-  public List<Operation> operations() {
+  List<Operation> operations() {
     return List.of(this::begin, this::end);
   }
 
@@ -115,7 +112,7 @@ final class Transactions implements Feature {
   }
 
   @Override
-  public void finish() throws InterruptedException {
+  void finish() throws InterruptedException {
     while (!open.isEmpty()) {
       end();
     }

@@ -1,5 +1,7 @@
 package org.ordeal.kubernetes.audit;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.EphemeralContainer;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -10,6 +12,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -35,6 +38,7 @@ import org.ordeal.live.audit.Injector;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.FaultRequest;
+import org.ordeal.runner.clock.RunClock;
 import org.ordeal.runner.plan.Timetable;
 
 /**
@@ -197,7 +201,7 @@ public final class PodInjector implements Injector {
     List<Pod> now = client.pods().list().getItems();
     return now.stream()
         .filter(_ -> now.stream().noneMatch(pod -> uid(pod).equals(uid(server.pod()))))
-        .filter(pod -> !known.contains(uid(pod)) && ready(pod))
+        .filter(pod -> !known.contains(uid(pod)) && Readiness.isPodReady(pod))
         .filter(pod -> Installation.ownerOf(pod).equals(server.owner()))
         .filter(
             pod ->
@@ -238,19 +242,12 @@ public final class PodInjector implements Injector {
   }
 
   private void kill(List<Server> victims, Hit hit) throws InterruptedException {
+    OwnerReference job =
+        new OwnerReference(
+            "batch/v1", null, null, "Job", System.getenv("POD_JOB"), System.getenv("POD_JOB_UID"));
     for (Server server : victims) {
       Pod killer = killer(server);
-      killer
-          .getMetadata()
-          .setOwnerReferences(
-              List.of(
-                  new OwnerReference(
-                      "batch/v1",
-                      null,
-                      null,
-                      "Job",
-                      System.getenv("POD_JOB"),
-                      System.getenv("POD_JOB_UID"))));
+      killer.getMetadata().setOwnerReferences(List.of(job));
       client.resource(killer).create();
     }
     for (Server server : victims) {
@@ -405,21 +402,14 @@ public final class PodInjector implements Injector {
   }
 
   private void patchTemplate(Kind kind, Server server, boolean dryRun) {
-    Map<String, ?> template =
-        kind == Kind.UPGRADE
-            ? Map.of(
-                "spec",
-                Map.of(
-                    "containers",
-                    List.of(
-                        Map.of(
-                            "name", server.container().getName(),
-                            "image", Objects.requireNonNull(plan.upgradeImage())))))
-            : Map.of(
-                "metadata",
-                Map.of(
-                    "annotations",
-                    Map.of("kubectl.kubernetes.io/restartedAt", Instant.now().toString())));
+    ObjectNode template = JsonNodeFactory.instance.objectNode();
+    if (kind == Kind.UPGRADE) {
+      ObjectNode container = template.withArray("/spec/containers").addObject();
+      container.put("name", server.container().getName()).put("image", plan.upgradeImage());
+    } else {
+      ObjectNode annotations = template.withObject("/metadata/annotations");
+      annotations.put("kubectl.kubernetes.io/restartedAt", Instant.now().toString());
+    }
     client
         .apps()
         .statefulSets()
@@ -444,24 +434,14 @@ public final class PodInjector implements Injector {
         .orElseThrow(() -> new EnvironmentException(server.name() + " has not started."));
   }
 
-  private static boolean ready(Pod pod) {
-    return pod.getStatus().getConditions().stream()
-        .anyMatch(one -> one.getType().equals("Ready") && one.getStatus().equals("True"));
-  }
-
   private static String uid(HasMetadata object) {
     return object.getMetadata().getUid();
   }
 
   private <T> T await(String what, Supplier<Optional<T>> probe) throws InterruptedException {
-    long deadline = System.nanoTime() + plan.recovery().plus(plan.partition()).toNanos();
-    while (System.nanoTime() < deadline) {
-      Optional<T> found = probe.get();
-      if (found.isPresent()) {
-        return found.get();
-      }
-      Thread.sleep(LOOK_MILLIS);
-    }
-    throw new EnvironmentException("Kubernetes did not show %s in time.".formatted(what));
+    String late = "Kubernetes did not show %s in time.".formatted(what);
+    return RunClock.startingNow()
+        .poll(plan.recovery().plus(plan.partition()), probe::get, Optional::isPresent)
+        .orElseThrow(() -> new EnvironmentException(late));
   }
 }

@@ -12,10 +12,6 @@ import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -27,9 +23,11 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apache.commons.lang3.exception.ExceptionUtils;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.UsageException;
+import org.ordeal.model.store.Documents;
 
 /**
  * The one namespace that a command touches. Thread-safe.
@@ -96,15 +94,12 @@ public record Namespace(KubernetesClient client, List<String> pullSecrets)
   }
 
   EnvironmentException failure(KubernetesClientException failed) {
-    Throwable cause = failed;
-    while (cause.getCause() != null) {
-      cause = cause.getCause();
-    }
+
     return new EnvironmentException(
         failed.getStatus() != null
             ? "Kubernetes refuses, in %s: %s".formatted(words(), failed.getStatus().getMessage())
             : "Kubernetes does not answer for %s: %s. Check KUBECONFIG and --context."
-                .formatted(words(), cause),
+                .formatted(words(), ExceptionUtils.getRootCause(failed)),
         failed);
   }
 
@@ -114,18 +109,11 @@ public record Namespace(KubernetesClient client, List<String> pullSecrets)
     values.put("labels", LABELS);
     values.put("namespace", name());
     values.put("pullSecrets", pullSecrets.stream().map(LocalObjectReference::new).toList());
-    ObjectMapper json = new ObjectMapper();
-    try (InputStream in = Namespace.class.getResourceAsStream(template + ".yaml")) {
-      return PLACEHOLDER
-          .matcher(new String(in.readAllBytes(), StandardCharsets.UTF_8))
-          .replaceAll(
-              found ->
-                  Matcher.quoteReplacement(
-                      json.valueToTree(Objects.requireNonNull(values.get(found.group(1))))
-                          .toString()));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+
+    JsonNode json = new ObjectMapper().valueToTree(values);
+    return PLACEHOLDER
+        .matcher(Documents.resource(Namespace.class, template + ".yaml"))
+        .replaceAll(found -> Matcher.quoteReplacement(json.required(found.group(1)).toString()));
   }
 
   /** Returns the one object of a template. */

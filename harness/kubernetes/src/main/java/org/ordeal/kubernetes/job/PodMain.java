@@ -22,6 +22,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.cluster.runtime.Machine;
 import org.ordeal.cluster.runtime.Polling;
 import org.ordeal.cluster.systems.CarriedSystem;
 import org.ordeal.model.failure.EnvironmentException;
@@ -252,7 +253,7 @@ public final class PodMain {
     List<String> command =
         new ArrayList<>(
             List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                Machine.java(),
                 "--enable-native-access=ALL-UNNAMED",
                 "--sun-misc-unsafe-memory-access=allow",
                 "-XX:+UseSerialGC",

@@ -3,35 +3,22 @@ package org.ordeal.lint.container;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The outcome of the command that starts a broker, as far as it is known. */
-public sealed interface BrokerCommand {
+/** Finds mistakes in the arguments of {@code mqbroker}. */
+final class BrokerCommand {
+  private BrokerCommand() {}
 
-  /** No problem is known. */
-  record Plausible() implements BrokerCommand {}
-
-  /** The shell does not find {@code mqbroker}. */
-  record NotOnPath() implements BrokerCommand {}
-
-  /** There is no command, and the image starts nothing by itself. */
-  record Missing() implements BrokerCommand {}
-
-  /** The broker prints its help and ends. */
-  record UnknownOption(String option) implements BrokerCommand {}
-
-  /** The broker ignores an argument of the form {@code KEY=VALUE}. */
-  record IgnoredSetting(String key) implements BrokerCommand {}
-
-  /** Judges the arguments of {@code mqbroker} as {@code BrokerStartup} parses them. */
-  static BrokerCommand of(Image image, String arguments) {
+  /** Parses arguments as {@code BrokerStartup} does, and returns a {@link Launch#problem}. */
+  static String problem(Image image, String arguments) {
     // A fork may have further options, and a command substitution has its own.
     if (!image.isApaches() || arguments.contains("$(") || arguments.contains("`")) {
-      return new Plausible();
+      return "";
     }
     List<String> words =
         CommandWords.of(arguments).stream().filter(w -> !PropertyValues.isPlaceholder(w)).toList();
     for (String word : words) {
       if (word.startsWith("-") && !isOption(word.split("=", 2)[0], image)) {
-        return new UnknownOption(word.split("=", 2)[0]);
+        return "has the option %s, which this mqbroker does not know: it ends at once"
+            .formatted(word.split("=", 2)[0]);
       }
     }
     return words.stream()
@@ -39,8 +26,9 @@ public sealed interface BrokerCommand {
         // Many tutorials have this one, which is the default anyway.
         .filter(word -> !word.equals("autoCreateTopicEnable=true"))
         .findFirst()
-        .<BrokerCommand>map(word -> new IgnoredSetting(word.split("=", 2)[0]))
-        .orElseGet(Plausible::new);
+        .map(word -> word.split("=", 2)[0])
+        .map("sets %s, but mqbroker takes settings only from its file"::formatted)
+        .orElse("");
   }
 
   /** Apache Commons CLI also accepts the beginning of a long option. */

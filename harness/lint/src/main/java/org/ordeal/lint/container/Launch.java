@@ -18,7 +18,7 @@ public record Launch(
     String file,
     String nameServers,
     String home,
-    BrokerCommand command,
+    String problem,
     boolean isGuess) {
 
   /** Ways in which a container starts its broker. */
@@ -52,8 +52,8 @@ public record Launch(
         && container.command().findAny().isEmpty()
         && !container.hasMoreVariables()
         && !container.environment().containsKey("NODE_ROLE")) {
-      return new Launch(
-          Start.SCRIPT, container.image(), "", "", "", new BrokerCommand.Missing(), false);
+      String missing = "is missing, and Apache's image starts no broker by itself";
+      return new Launch(Start.SCRIPT, container.image(), "", "", "", missing, false);
     }
     // Arguments without an entry point go to that of the image, which may be a script.
     if (container.entryPoint().isEmpty() && !apaches && hasSettings) {
@@ -86,8 +86,8 @@ public record Launch(
         last(NAME_SERVERS, options),
         home(container),
         mayBeOnPath || !words.getFirst().equals("mqbroker")
-            ? BrokerCommand.of(container.image(), options)
-            : new BrokerCommand.NotOnPath(),
+            ? BrokerCommand.problem(container.image(), options)
+            : "looks for mqbroker on the PATH, where Apache's image does not have it",
         false);
   }
 
@@ -101,17 +101,17 @@ public record Launch(
   }
 
   public static Launch byScript(Image image) {
-    return new Launch(Start.SCRIPT, image, "", "", "", new BrokerCommand.Plausible(), false);
+    return new Launch(Start.SCRIPT, image, "", "", "", "", false);
   }
 
   /** Returns this launch for a file that matches the broker's file by name only. */
   public Launch guessed() {
-    return new Launch(start, image, file, nameServers, home, command, true);
+    return new Launch(start, image, file, nameServers, home, problem, true);
   }
 
   /** Returns this launch for a file that the broker does not read. */
   public Launch ofOtherFile() {
-    return new Launch(Start.OTHER_FILE, image, file, nameServers, home, command, false);
+    return new Launch(Start.OTHER_FILE, image, file, nameServers, home, problem, false);
   }
 
   /** Returns whether the broker ignores the checked file. */

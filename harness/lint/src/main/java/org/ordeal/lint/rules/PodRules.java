@@ -2,7 +2,6 @@ package org.ordeal.lint.rules;
 
 import java.util.List;
 import java.util.Optional;
-import org.ordeal.lint.container.BrokerCommand;
 import org.ordeal.lint.container.Launch.Start;
 import org.ordeal.lint.deployment.BrokerPods;
 import org.ordeal.lint.deployment.PropertyLines;
@@ -91,19 +90,7 @@ final class PodRules implements Rule {
   }
 
   private static void command(PropertyLines file, BrokerPods pods, Reporter report) {
-    String problem =
-        switch (pods.launch().command()) {
-          case BrokerCommand.Plausible _ -> "";
-          case BrokerCommand.NotOnPath _ ->
-              "looks for mqbroker on the PATH, where Apache's image does not have it";
-          case BrokerCommand.Missing _ ->
-              "is missing, and Apache's image starts no broker by itself";
-          case BrokerCommand.UnknownOption(String option) ->
-              "has the option %s, which this mqbroker does not know: it ends at once"
-                  .formatted(option);
-          case BrokerCommand.IgnoredSetting(String key) ->
-              "sets %s, but mqbroker takes settings only from its file".formatted(key);
-        };
+    String problem = pods.launch().problem();
     if (!problem.isEmpty()) {
       report.warning(
           file.at("command"),

@@ -291,8 +291,7 @@ final class ApacheCluster implements LiveCluster {
           queues.merge(data.getBrokerName(), data.getWriteQueueNums(), Math::max);
         }
       } catch (RemotingException | MQBrokerException e) {
-        if (!(e instanceof MQBrokerException no
-            && no.getResponseCode() == ResponseCode.TOPIC_NOT_EXIST)) {
+        if (!BrokerWire.isRefusal(e, ResponseCode.TOPIC_NOT_EXIST)) {
           throw refusal(server, "tell where the topic %s is".formatted(topic), e);
         }
       }
@@ -319,8 +318,7 @@ final class ApacheCluster implements LiveCluster {
       }
     } catch (RemotingException | MQBrokerException e) {
       // An account with the least rights may not list groups. If its own is missing, reads fail.
-      if (!(e instanceof MQBrokerException no
-          && no.getResponseCode() == ResponseCode.NO_PERMISSION)) {
+      if (!BrokerWire.isRefusal(e, ResponseCode.NO_PERMISSION)) {
         throw refusal(master.name(), "create the consumer group " + consumers, e);
       }
     }
@@ -383,7 +381,7 @@ final class ApacheCluster implements LiveCluster {
 
   /** ACL 2.0 answers NO_PERMISSION, ACL 1.0 a system error that names its exception. */
   static boolean deniesAccess(Throwable e) {
-    return (e instanceof MQBrokerException no && no.getResponseCode() == ResponseCode.NO_PERMISSION)
+    return BrokerWire.isRefusal(e, ResponseCode.NO_PERMISSION)
         || String.valueOf(e.getMessage()).contains("AclException");
   }
 

@@ -4,11 +4,11 @@ import com.sun.net.httpserver.HttpServer;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.util.EnumMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.live.audit.Canary.Outcome;
+import org.ordeal.live.pages.LoopbackServer;
 import org.ordeal.runner.clock.RunClock;
 import org.ordeal.runner.run.Progress;
 
@@ -116,10 +116,7 @@ final class CanaryMetrics {
         "/metrics",
         exchange -> {
           try (exchange) {
-            byte[] body = text().getBytes(StandardCharsets.UTF_8);
-            exchange.getResponseHeaders().set("Content-Type", "text/plain; version=0.0.4");
-            exchange.sendResponseHeaders(200, body.length);
-            exchange.getResponseBody().write(body);
+            LoopbackServer.send(exchange, 200, "text/plain; version=0.0.4", text());
           }
         });
     server.start();

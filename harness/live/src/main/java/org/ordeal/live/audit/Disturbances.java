@@ -80,6 +80,9 @@ final class Disturbances {
   /** Brokers that restarted in a group with the topic, and have not shown the topic since. */
   private final Set<String> reborn = new HashSet<>();
 
+  /** Groups in which the present look has shown something. */
+  private final Set<String> disturbed = new HashSet<>();
+
   private ClusterSnapshot last;
 
   /**
@@ -133,31 +136,21 @@ final class Disturbances {
 
   /** Processes the next look at the cluster. */
   void take(ClusterSnapshot look) {
-    Set<String> disturbed = new HashSet<>();
-    Observer observer =
-        (group, kind, node, observation) -> {
-          disturbed.add(group);
-          note(group, kind, new FaultRecord.Evidence(look.nanos(), node, observation));
-        };
-    look.nameServers().entrySet().stream()
-        .filter(server -> !server.getValue().isEmpty())
+    disturbed.clear();
+    look.nameServers()
         .forEach(
-            server ->
-                observer.saw(
-                    NAMESERVERS,
-                    Kind.OUTAGE,
-                    server.getKey(),
-                    "did not answer: " + server.getValue()));
+            (server, silence) -> {
+              if (!silence.isEmpty()) {
+                note(look, NAMESERVERS, Kind.OUTAGE, server, "did not answer: " + silence);
+              }
+            });
     for (String group : look.groups()) {
-      look.of(group).forEach(broker -> watch(broker, look, observer));
+      look.of(group).forEach(broker -> watch(broker, look));
       String leader = look.leader(group).map(Broker::name).orElse(null);
       String former = leader == null ? leaders.get(group) : leaders.put(group, leader);
       if (former != null && !former.equals(leader)) {
-        observer.saw(
-            group,
-            Kind.FAIL_OVER,
-            former,
-            "no longer leads; %s does".formatted(leader == null ? "nobody" : leader));
+        String successor = leader == null ? "nobody" : leader;
+        note(look, group, Kind.FAIL_OVER, former, "no longer leads; %s does".formatted(successor));
       }
     }
     for (String group : List.copyOf(open.keySet())) {
@@ -168,11 +161,7 @@ final class Disturbances {
     last = look;
   }
 
-  private interface Observer {
-    void saw(String group, Kind kind, String node, String observation);
-  }
-
-  private void watch(Broker broker, ClusterSnapshot look, Observer observer) {
+  private void watch(Broker broker, ClusterSnapshot look) {
     long nanos = look.nanos();
     String group = broker.group();
     String name = broker.name();
@@ -186,7 +175,7 @@ final class Disturbances {
         .forEach(change -> events.add(change.at(0, nanos)));
     ClusterSnapshot.Answer answer = broker.answer();
     if (answer == null) {
-      observer.saw(group, Kind.OUTAGE, name, "did not answer: " + broker.silence());
+      note(look, group, Kind.OUTAGE, name, "did not answer: " + broker.silence());
       return;
     }
     String boot = boots.put(name, answer.boot());
@@ -196,7 +185,7 @@ final class Disturbances {
             && leaders.containsKey(group)
             && (open.containsKey(group) || last.of(group).size() >= look.of(group).size());
     if (replaces || (boot != null && !boot.equals(answer.boot()))) {
-      observer.saw(group, Kind.RESTART, name, replaces ? REPLACES : NEW_PROCESS);
+      note(look, group, Kind.RESTART, name, replaces ? REPLACES : NEW_PROCESS);
       if (Objects.requireNonNull(open.get(group))
           .before
           .leader(group)
@@ -210,7 +199,9 @@ final class Disturbances {
     }
   }
 
-  private void note(String group, Kind kind, FaultRecord.Evidence seen) {
+  private void note(
+      ClusterSnapshot look, String group, Kind kind, String node, String observation) {
+    disturbed.add(group);
     Disturbance present = open.get(group);
     if (present == null) {
       present = new Disturbance(group, last);
@@ -218,8 +209,9 @@ final class Disturbances {
       all.add(present);
     }
     present.kind = kind.compareTo(present.kind) > 0 ? kind : present.kind;
-    present.nodes.add(seen.node());
-    String sentence = seen.node() + " " + seen.observation();
+    present.nodes.add(node);
+    String sentence = node + " " + observation;
+    FaultRecord.Evidence seen = new FaultRecord.Evidence(look.nanos(), node, observation);
     if (present.evidence.putIfAbsent(sentence, seen) == null) {
       said.accept(sentence);
     }

@@ -1,24 +1,16 @@
 package org.ordeal.live.audit;
 
-import static java.util.stream.Collectors.groupingBy;
-import static java.util.stream.Collectors.toList;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultRecord.Evidence;
-import org.ordeal.history.FaultTarget;
-import org.ordeal.history.FaultTraits;
 import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.Schedule;
 import org.ordeal.live.audit.ClusterSnapshot.Broker;
@@ -81,13 +73,7 @@ final class Injections implements AutoCloseable {
           thread = Thread.currentThread();
           try {
             if (!closed) {
-              injector.inject(
-                  step,
-                  members(healthy),
-                  (name, traits, target, nodes) -> {
-                    hits.add(new Injected(healthy, name, traits, target, nodes));
-                    return hits.getLast();
-                  });
+              injector.inject(step, members(healthy), log(healthy));
               healed.incrementAndGet();
             }
           } catch (RuntimeException failed) {
@@ -97,6 +83,16 @@ final class Injections implements AutoCloseable {
             injecting = false;
           }
         });
+  }
+
+  private Injector.HitLog log(ClusterSnapshot before) {
+    return (name, traits, target, nodes) -> {
+      long now = clock.nanos();
+      FaultRecord start =
+          new FaultRecord(name, traits, target, nodes, Map.of(), now, null, false, List.of());
+      hits.add(new Injected(before, start));
+      return hits.getLast();
+    };
   }
 
   private static String describe(Schedule.Entry step) {
@@ -179,19 +175,8 @@ final class Injections implements AutoCloseable {
         !told.traits().has(Trait.ENDS_PROCESS)
             || fault.group().equals(Disturbances.NAMESERVERS)
             || restarted.size() >= told.nodes().size();
-    return new ObservedFault(
-        fault.group(),
-        fault.before(),
-        new FaultRecord(
-            told.fault(),
-            told.traits(),
-            told.target(),
-            told.nodes(),
-            Map.of(),
-            told.startNanos(),
-            end == Long.MAX_VALUE ? null : end,
-            told.took() && shown,
-            evidence));
+    return fault.ended(
+        told.nodes(), end == Long.MAX_VALUE ? null : end, told.took() && shown, evidence);
   }
 
   private static boolean overlap(ObservedFault one, ObservedFault other) {
@@ -201,7 +186,7 @@ final class Injections implements AutoCloseable {
   }
 
   private static long end(ObservedFault fault) {
-    return Objects.requireNonNullElse(fault.record().endNanos(), Long.MAX_VALUE);
+    return fault.record().lastNanos();
   }
 
   /** Stops waiting for the fault that is active; the platform ends it by itself. */
@@ -216,25 +201,16 @@ final class Injections implements AutoCloseable {
 
   private final class Injected implements Injector.Hit {
     private final ClusterSnapshot before;
-    private final String name;
-    private final FaultTraits traits;
-    private final FaultTarget target;
-    private final List<String> nodes;
-    private final long startNanos = clock.nanos();
+
+    /** The fault at its beginning. */
+    private final FaultRecord start;
+
     private final List<Evidence> evidence = new CopyOnWriteArrayList<>();
     private volatile @Nullable Long endNanos;
 
-    Injected(
-        ClusterSnapshot before,
-        String name,
-        FaultTraits traits,
-        FaultTarget target,
-        List<String> nodes) {
+    Injected(ClusterSnapshot before, FaultRecord start) {
       this.before = before;
-      this.name = name;
-      this.traits = traits;
-      this.target = target;
-      this.nodes = List.copyOf(nodes);
+      this.start = start;
     }
 
     @Override
@@ -252,18 +228,12 @@ final class Injections implements AutoCloseable {
     List<ObservedFault> parts() {
       Long end = endNanos;
       List<ObservedFault> parts = new ArrayList<>();
-      nodes.stream()
-          .collect(groupingBy(this::groupOf, TreeMap::new, toList()))
-          .forEach(
-              (group, hit) -> {
-                Set<String> own = Set.copyOf(hit);
-                List<Evidence> seen =
-                    evidence.stream().filter(one -> own.contains(one.node())).toList();
-                FaultRecord record =
-                    new FaultRecord(
-                        name, traits, target, hit, Map.of(), startNanos, end, end != null, seen);
-                parts.add(new ObservedFault(group, before, record));
-              });
+      for (String group : start.nodes().stream().map(this::groupOf).distinct().sorted().toList()) {
+        List<String> hit =
+            start.nodes().stream().filter(node -> groupOf(node).equals(group)).toList();
+        List<Evidence> seen = evidence.stream().filter(one -> hit.contains(one.node())).toList();
+        parts.add(new ObservedFault(group, before, start).ended(hit, end, end != null, seen));
+      }
       return parts;
     }
 

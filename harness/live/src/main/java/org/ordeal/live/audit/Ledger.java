@@ -1,19 +1,17 @@
 package org.ordeal.live.audit;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.time.Instant;
 import java.util.Collections;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.Spliterator;
-import java.util.Spliterators;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
+import org.apache.commons.lang3.function.Failable;
+import org.apache.commons.lang3.stream.Streams;
+import org.jspecify.annotations.Nullable;
 import org.ordeal.history.Doubt;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.Operation;
@@ -65,35 +63,26 @@ record Ledger(
           "%s went through an endpoint, where a group gets each message once: it cannot be resumed."
               .formatted(run.path()));
     }
-    return new Ledger(run, info, audit, lost(run), atRiskBefore(run, info, audit));
-  }
-
-  /** Returns until when the last fault may have cost messages, unless the audit has passed. */
-  private static long atRiskBefore(RunDirectory run, RunInfo info, AuditInfo audit) {
     Results results = Files.isRegularFile(run.results()) ? run.readResults() : null;
     if (results != null && results.verdict() == Verdict.PASS) {
-      return 0;
+      // Its losses were waived, and all other messages were read after the last fault.
+      Set<String> lost =
+          results.messages().lost() > 0
+              ? MissingMessages.in(HistorySource.of(run.history())).values()
+              : Set.of();
+      return new Ledger(run, info, audit, lost, 0);
     }
+    return new Ledger(run, info, audit, Set.of(), atRiskBefore(info, audit, results));
+  }
+
+  /** Returns until when the last fault may have cost messages. */
+  private static long atRiskBefore(RunInfo info, AuditInfo audit, @Nullable Results results) {
     if (audit.atRiskBeforeNanos() != null) {
       return audit.atRiskBeforeNanos();
     }
     return results == null
         ? 0
         : LivePromise.atRiskBefore(info.criteria().promise(), results.faults());
-  }
-
-  /**
-   * Returns the waived losses of an audit that passed. After any other verdict all messages are
-   * searched for, since they may have been restored.
-   */
-  private static Set<String> lost(RunDirectory run) throws IOException {
-    if (!Files.isRegularFile(run.results())) {
-      return Set.of();
-    }
-    Results results = run.readResults();
-    return results.verdict() == Verdict.PASS && results.messages().lost() > 0
-        ? MissingMessages.in(HistorySource.of(run.history())).values()
-        : Set.of();
   }
 
   /** Returns the start of the audit, in milliseconds since 1970. */
@@ -124,24 +113,11 @@ record Ledger(
 
   private Stream<Operation> operations() throws IOException {
     if (!finished()) {
-      return stream(
+      return Streams.of(
           HistoryMerge.open(List.of(run.node(MarkedSends.NODE)), Collections.emptyIterator()));
     }
     OperationStream history = HistorySource.of(run.history()).open();
-    return stream(history)
-        .onClose(
-            () -> {
-              try {
-                history.close();
-              } catch (IOException e) {
-                throw new UncheckedIOException(e);
-              }
-            });
-  }
-
-  private static Stream<Operation> stream(Iterator<Operation> operations) {
-    return StreamSupport.stream(
-        Spliterators.spliteratorUnknownSize(operations, Spliterator.ORDERED), false);
+    return Streams.of(history).onClose(() -> Failable.run(history::close));
   }
 
   private static String valueOf(Operation send) {

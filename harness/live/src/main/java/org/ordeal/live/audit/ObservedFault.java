@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.ordeal.history.ClusterEvent;
 import org.ordeal.history.ClusterEvent.FaultChanged;
 import org.ordeal.history.ClusterEvent.Stage;
@@ -44,8 +45,7 @@ record ObservedFault(String group, ClusterSnapshot before, FaultRecord record) {
       return this;
     }
     long from = Objects.requireNonNullElse(acknowledged.floor(start), start);
-    long until =
-        Math.min(shownNanos(), Objects.requireNonNullElse(record.endNanos(), Long.MAX_VALUE));
+    long until = Math.min(shownNanos(), record.lastNanos());
     long longest = 0;
     for (long nanos : acknowledged.subSet(from, until)) {
       long silence = Objects.requireNonNullElse(acknowledged.higher(nanos), Long.MAX_VALUE) - nanos;
@@ -55,6 +55,24 @@ record ObservedFault(String group, ClusterSnapshot before, FaultRecord record) {
       }
     }
     return as(record.fault(), record.traits(), record.target(), record.nodes(), start);
+  }
+
+  /** Returns the fault with what became of it on some nodes; its end is null while it lasts. */
+  ObservedFault ended(
+      List<String> nodes, @Nullable Long end, boolean took, List<FaultRecord.Evidence> seen) {
+    long start = record.startNanos();
+    FaultRecord ended =
+        new FaultRecord(
+            record.fault(),
+            record.traits(),
+            record.target(),
+            nodes,
+            Map.of(),
+            start,
+            end,
+            took,
+            seen);
+    return new ObservedFault(group, before, ended);
   }
 
   /** Returns the same observations as those of another fault. */

@@ -12,7 +12,6 @@ import org.ordeal.runner.nemesis.FaultStatus;
  *
  * @param system what runs
  * @param configuration topology and flush mode, in words
- * @param phase the phase of a run; empty for a cluster for manual tests
  * @param now the moment
  * @param nameServer where clients outside find the cluster; empty where none can
  * @param nodes every node, brokers first
@@ -27,7 +26,6 @@ import org.ordeal.runner.nemesis.FaultStatus;
 public record ClusterState(
     String system,
     String configuration,
-    String phase,
     long now,
     String nameServer,
     List<Node> nodes,
@@ -47,24 +45,6 @@ public record ClusterState(
     samples = List.copyOf(samples);
     topics = List.copyOf(topics);
     consumers = List.copyOf(consumers);
-  }
-
-  /** Returns the same state in another phase. */
-  ClusterState in(String other) {
-    return new ClusterState(
-        system,
-        configuration,
-        other,
-        now,
-        nameServer,
-        nodes,
-        links,
-        leaders,
-        faults,
-        samples,
-        topics,
-        consumers,
-        messages);
   }
 
   /**

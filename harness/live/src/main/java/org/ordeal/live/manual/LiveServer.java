@@ -8,6 +8,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -100,7 +101,8 @@ public final class LiveServer implements AutoCloseable {
     exchange.sendResponseHeaders(200, 0);
     try (OutputStream out = exchange.getResponseBody()) {
       do {
-        String event = "data: " + json.writeValueAsString(view.state()) + "\n\n";
+        ObjectNode state = json.valueToTree(view.state());
+        String event = "data: " + state.put("phase", view.phase()) + "\n\n";
         out.write(event.getBytes(StandardCharsets.UTF_8));
         out.flush();
       } while (!stop.await(EVENT_MILLIS, TimeUnit.MILLISECONDS));

@@ -11,6 +11,11 @@ public interface LiveView {
   /** Returns the state of this moment; never waits for the cluster. */
   ClusterState state();
 
+  /** Returns the phase of a run in words; empty for a cluster without a run. */
+  default String phase() {
+    return "";
+  }
+
   /** Returns the commands to the cluster; empty where people may only watch. */
   default Optional<Control> control() {
     return Optional.empty();

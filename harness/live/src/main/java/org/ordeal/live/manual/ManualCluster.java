@@ -64,7 +64,7 @@ public final class ManualCluster implements LiveView, LiveView.Control, AutoClos
 
   @Override
   public ClusterState state() {
-    return sampler.state("", nameServer);
+    return sampler.state(nameServer);
   }
 
   @Override

@@ -89,7 +89,7 @@ final class PageClient implements Closeable {
   /** Creates the topic, which a broker may also have lost; returns whether it can be used. */
   private boolean createTopic() {
     return node.handle(new Request.Setup(MarkedSends.WORKLOAD, layout, SETUP_MILLIS))
-        instanceof Reply.SetUp;
+        instanceof Reply.Done;
   }
 
   /** Restarts the steady traffic at the rate that the statistics have. */

@@ -15,7 +15,7 @@ public final class RunWatch implements Progress, LiveView {
 
   private static final ClusterState NOTHING =
       new ClusterState(
-          "", "", "", 0, "", List.of(), List.of(), List.of(), List.of(), List.of(), List.of(),
+          "", "", 0, "", List.of(), List.of(), List.of(), List.of(), List.of(), List.of(),
           List.of(), null);
 
   private final Progress next;
@@ -33,7 +33,12 @@ public final class RunWatch implements Progress, LiveView {
   @Override
   public ClusterState state() {
     StateSampler present = sampler;
-    return present == null ? last.in(phase) : present.state(phase, "");
+    return present == null ? last : present.state("");
+  }
+
+  @Override
+  public String phase() {
+    return phase;
   }
 
   @Override
@@ -46,7 +51,7 @@ public final class RunWatch implements Progress, LiveView {
   public void stopping() {
     StateSampler present = sampler;
     if (present != null) {
-      last = present.state(phase, "");
+      last = present.state("");
       sampler = null;
       present.close();
     }

@@ -10,9 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.ClusterNode;
@@ -20,6 +18,7 @@ import org.ordeal.cluster.RoleReport;
 import org.ordeal.cluster.RunningCluster;
 import org.ordeal.faults.Link;
 import org.ordeal.faults.NodeState;
+import org.ordeal.live.manual.ClusterState.Connection;
 import org.ordeal.runner.clock.RunClock;
 import org.ordeal.runner.nemesis.FaultStatus;
 import org.ordeal.runner.nemesis.RoleWatch;
@@ -45,14 +44,11 @@ final class StateSampler implements AutoCloseable {
   private final RoleWatch roles;
   private final StoredQueues queues = new StoredQueues(wire);
   private final Deque<ClusterState.Sample> samples = new ArrayDeque<>();
-  private final List<Pair> pairs;
   private final RunClock clock = RunClock.startingNow();
   private volatile boolean closed;
   private long sampledMillis;
-  private volatile Map<Pair, String> harms = Map.of();
+  private volatile List<Connection> connections;
   private final @Nullable SendStatistics sent;
-
-  private record Pair(String from, String to) {}
 
   /**
    * Starts to sample.
@@ -65,7 +61,7 @@ final class StateSampler implements AutoCloseable {
     this.sent = sent;
     this.cluster = cluster;
     this.faults = faults;
-    this.pairs = pairs(cluster);
+    this.connections = connections();
     this.sampledMillis = now();
     this.history = new RoleHistory(node -> cluster.node(node).state() == NodeState.RUNNING);
     this.roles =
@@ -78,20 +74,19 @@ final class StateSampler implements AutoCloseable {
     repeat("sample-links", this::sampleLinks);
   }
 
-  private static List<Pair> pairs(RunningCluster cluster) {
-    List<Pair> pairs = new ArrayList<>();
+  /** Returns each pair of nodes that has links. */
+  private List<Connection> connections() {
+    List<Connection> pairs = new ArrayList<>();
     List<String> names = cluster.nodes().stream().map(ClusterNode::name).toList();
     for (int i = 0; i < names.size(); i++) {
       for (int j = i + 1; j < names.size(); j++) {
-        if (!links(cluster, new Pair(names.get(i), names.get(j))).isEmpty()) {
-          pairs.add(new Pair(names.get(i), names.get(j)));
-        }
+        pairs.add(new Connection(names.get(i), names.get(j), ""));
       }
     }
-    return List.copyOf(pairs);
+    return pairs.stream().filter(pair -> !links(pair).isEmpty()).toList();
   }
 
-  private static List<Link> links(RunningCluster cluster, Pair pair) {
+  private List<Link> links(Connection pair) {
     List<Link> both = new ArrayList<>(cluster.links(pair.from(), pair.to()));
     both.addAll(cluster.links(pair.to(), pair.from()));
     return both;
@@ -133,24 +128,16 @@ final class StateSampler implements AutoCloseable {
 
   /** Polls the proxies, but only during faults: toxics do not change at other times. */
   private void sampleLinks() {
-    if (harms.isEmpty() && faults.get().stream().allMatch(fault -> fault.stage().over())) {
-      return;
+    if (connections.stream().anyMatch(pair -> !pair.harm().isEmpty())
+        || faults.get().stream().anyMatch(fault -> !fault.stage().over())) {
+      connections = connections.parallelStream().map(this::withToxics).toList();
     }
-    Map<Pair, String> found = new ConcurrentHashMap<>();
-    pairs.parallelStream()
-        .forEach(
-            pair -> {
-              String toxics =
-                  links(cluster, pair).stream()
-                      .flatMap(StateSampler::toxics)
-                      .distinct()
-                      .sorted()
-                      .collect(Collectors.joining(", "));
-              if (!toxics.isEmpty()) {
-                found.put(pair, toxics);
-              }
-            });
-    harms = found;
+  }
+
+  private Connection withToxics(Connection pair) {
+    List<String> toxics =
+        links(pair).stream().flatMap(StateSampler::toxics).distinct().sorted().toList();
+    return new Connection(pair.from(), pair.to(), String.join(", ", toxics));
   }
 
   private static Stream<String> toxics(Link link) {
@@ -182,26 +169,19 @@ final class StateSampler implements AutoCloseable {
    * @param phase the phase of a run; empty for none
    * @param nameServer where clients outside find the cluster; empty where none can
    */
-  ClusterState state(String phase, String nameServer) {
+  ClusterState state(String nameServer) {
     List<ClusterState.Sample> taken;
     synchronized (samples) {
       taken = List.copyOf(samples);
     }
-    Map<Pair, String> harmed = harms;
 
     return new ClusterState(
         cluster.system().name(),
         "%s, %s".formatted(cluster.spec().topology().label(), cluster.spec().flush().property()),
-        phase,
         now(),
         nameServer,
         cluster.nodes().stream().map(this::node).toList(),
-        pairs.stream()
-            .map(
-                pair ->
-                    new ClusterState.Connection(
-                        pair.from(), pair.to(), harmed.getOrDefault(pair, "")))
-            .toList(),
+        connections,
         history.periods(),
         faults.get(),
         taken,

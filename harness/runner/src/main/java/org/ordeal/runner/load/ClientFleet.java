@@ -110,7 +110,7 @@ public final class ClientFleet implements Fleet {
     any()
         .ask(
             new Request.Setup(workload, layout, bound.toMillis()),
-            Reply.SetUp.class,
+            Reply.Done.class,
             bound.plus(ANSWER));
   }
 
