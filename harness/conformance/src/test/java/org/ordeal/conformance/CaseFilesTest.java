@@ -37,7 +37,7 @@ class CaseFilesTest {
 
   @Test
   void shouldUseOnlyRequestsAndValuesThatThereAre() {
-    RequestTemplates templates = new RequestTemplates();
+
     for (ConformanceCase each : cases) {
       PassNames names =
           new PassNames(new Target("", NOWHERE, NOWHERE, "none:1", "b", "c", null), "abcdef", 0);
@@ -46,12 +46,10 @@ class CaseFilesTest {
         names.begin(0);
         names.set("round", "0");
         if (!CALLS.contains(step.call())) {
-          assertThat(templates.find(step.call()))
+          assertThat(
+                  writer.request(RequestTemplates.named(step.call()), step.arguments(), 1).frame())
               .as("request %s of %s", step.call(), each.id())
-              .hasValueSatisfying(
-                  template ->
-                      assertThat(writer.request(template, step.arguments(), 1).frame())
-                          .isNotEmpty());
+              .isNotEmpty();
         }
         names.remember(step.options().label(), Map.of());
       }

@@ -8,13 +8,15 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.ordeal.model.store.Documents;
 
 class RecordingTest {
 
   @Test
   void shouldWriteRecordedAnswersAsTheyWereRead(@TempDir Path copy) throws IOException {
     RecordedAnswers.of("sending").write(copy, "sending");
-    assertThat(copy.resolve("sending.json")).hasContent(CaseFiles.resource("answers/sending.json"));
+    assertThat(copy.resolve("sending.json"))
+        .hasContent(Documents.resource(CaseFiles.class, "answers/sending.json"));
   }
 
   @Test

@@ -1,5 +1,25 @@
 package org.ordeal.workloads.client;
 
+import static org.apache.rocketmq.remoting.protocol.RequestCode.DELETE_SUBSCRIPTIONGROUP;
+import static org.apache.rocketmq.remoting.protocol.RequestCode.DELETE_TOPIC_IN_BROKER;
+import static org.apache.rocketmq.remoting.protocol.RequestCode.DELETE_TOPIC_IN_NAMESRV;
+import static org.apache.rocketmq.remoting.protocol.RequestCode.GET_ALL_SUBSCRIPTIONGROUP_CONFIG;
+import static org.apache.rocketmq.remoting.protocol.RequestCode.GET_ALL_TOPIC_CONFIG;
+import static org.apache.rocketmq.remoting.protocol.RequestCode.GET_BROKER_CLUSTER_INFO;
+import static org.apache.rocketmq.remoting.protocol.RequestCode.GET_BROKER_CONFIG;
+import static org.apache.rocketmq.remoting.protocol.RequestCode.GET_BROKER_RUNTIME_INFO;
+import static org.apache.rocketmq.remoting.protocol.RequestCode.GET_CONSUME_STATS;
+import static org.apache.rocketmq.remoting.protocol.RequestCode.GET_CONTROLLER_CONFIG;
+import static org.apache.rocketmq.remoting.protocol.RequestCode.GET_MAX_OFFSET;
+import static org.apache.rocketmq.remoting.protocol.RequestCode.GET_MIN_OFFSET;
+import static org.apache.rocketmq.remoting.protocol.RequestCode.GET_ROUTEINFO_BY_TOPIC;
+import static org.apache.rocketmq.remoting.protocol.RequestCode.GET_TOPIC_STATS_INFO;
+import static org.apache.rocketmq.remoting.protocol.RequestCode.PULL_MESSAGE;
+import static org.apache.rocketmq.remoting.protocol.RequestCode.QUERY_CONSUMER_OFFSET;
+import static org.apache.rocketmq.remoting.protocol.RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP;
+import static org.apache.rocketmq.remoting.protocol.RequestCode.UPDATE_AND_CREATE_TOPIC;
+import static org.apache.rocketmq.remoting.protocol.RequestCode.UPDATE_CONSUMER_OFFSET;
+
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -21,7 +41,6 @@ import org.apache.rocketmq.remoting.netty.NettyClientConfig;
 import org.apache.rocketmq.remoting.netty.NettyRemotingClient;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RemotingSerializable;
-import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
 import org.apache.rocketmq.remoting.protocol.admin.ConsumeStats;
 import org.apache.rocketmq.remoting.protocol.admin.OffsetWrapper;
@@ -139,9 +158,7 @@ public final class BrokerWire implements AutoCloseable {
   /** All clusters and brokers that a NameServer knows. */
   public ClusterInfo cluster(String nameServer, long timeoutMillis)
       throws RemotingException, MQBrokerException, InterruptedException {
-    RemotingCommand response =
-        invoke(nameServer, RequestCode.GET_BROKER_CLUSTER_INFO, null, timeoutMillis);
-    return RemotingSerializable.decode(response.getBody(), ClusterInfo.class);
+    return query(nameServer, GET_BROKER_CLUSTER_INFO, null, ClusterInfo.class, timeoutMillis);
   }
 
   /** A NameServer's route of a topic. */
@@ -149,9 +166,7 @@ public final class BrokerWire implements AutoCloseable {
       throws RemotingException, MQBrokerException, InterruptedException {
     GetRouteInfoRequestHeader header = new GetRouteInfoRequestHeader();
     header.setTopic(topic);
-    RemotingCommand response =
-        invoke(nameServer, RequestCode.GET_ROUTEINFO_BY_TOPIC, header, timeoutMillis);
-    return RemotingSerializable.decode(response.getBody(), TopicRouteData.class);
+    return query(nameServer, GET_ROUTEINFO_BY_TOPIC, header, TopicRouteData.class, timeoutMillis);
   }
 
   /** Creates a topic without attributes, or changes it, on one broker. */
@@ -178,7 +193,7 @@ public final class BrokerWire implements AutoCloseable {
     header.setTopicFilterType("SINGLE_TAG");
     header.setTopicSysFlag(0);
     header.setOrder(false);
-    invoke(address, RequestCode.UPDATE_AND_CREATE_TOPIC, header, timeoutMillis);
+    invoke(address, UPDATE_AND_CREATE_TOPIC, header, timeoutMillis);
   }
 
   /** Creates a consumer group, or changes it, on one broker. */
@@ -193,7 +208,7 @@ public final class BrokerWire implements AutoCloseable {
   public void createGroup(String address, SubscriptionGroupConfig config, long timeoutMillis)
       throws RemotingException, MQBrokerException, InterruptedException {
     RemotingCommand request =
-        RemotingCommand.createRequestCommand(RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP, null);
+        RemotingCommand.createRequestCommand(UPDATE_AND_CREATE_SUBSCRIPTIONGROUP, null);
     request.setBody(RemotingSerializable.encode(config));
     invoke(address, request, timeoutMillis);
   }
@@ -203,7 +218,7 @@ public final class BrokerWire implements AutoCloseable {
       throws RemotingException, MQBrokerException, InterruptedException {
     DeleteTopicRequestHeader header = new DeleteTopicRequestHeader();
     header.setTopic(topic);
-    invoke(address, RequestCode.DELETE_TOPIC_IN_BROKER, header, timeoutMillis);
+    invoke(address, DELETE_TOPIC_IN_BROKER, header, timeoutMillis);
   }
 
   /** Deletes the route of a topic on one NameServer. */
@@ -211,7 +226,7 @@ public final class BrokerWire implements AutoCloseable {
       throws RemotingException, MQBrokerException, InterruptedException {
     DeleteTopicFromNamesrvRequestHeader header = new DeleteTopicFromNamesrvRequestHeader();
     header.setTopic(topic);
-    invoke(nameServer, RequestCode.DELETE_TOPIC_IN_NAMESRV, header, timeoutMillis);
+    invoke(nameServer, DELETE_TOPIC_IN_NAMESRV, header, timeoutMillis);
   }
 
   /** Deletes a consumer group on one broker. */
@@ -219,7 +234,7 @@ public final class BrokerWire implements AutoCloseable {
       throws RemotingException, MQBrokerException, InterruptedException {
     DeleteSubscriptionGroupRequestHeader header = new DeleteSubscriptionGroupRequestHeader();
     header.setGroupName(group);
-    invoke(address, RequestCode.DELETE_SUBSCRIPTIONGROUP, header, timeoutMillis);
+    invoke(address, DELETE_SUBSCRIPTIONGROUP, header, timeoutMillis);
   }
 
   /** Names of all topics that a broker knows. */
@@ -231,8 +246,8 @@ public final class BrokerWire implements AutoCloseable {
   /** Returns all topics that a broker knows, by name. */
   public Map<String, TopicConfig> topicSettings(String address, long timeoutMillis)
       throws RemotingException, MQBrokerException, InterruptedException {
-    RemotingCommand answer = invoke(address, RequestCode.GET_ALL_TOPIC_CONFIG, null, timeoutMillis);
-    return RemotingSerializable.decode(answer.getBody(), TopicConfigSerializeWrapper.class)
+    return query(
+            address, GET_ALL_TOPIC_CONFIG, null, TopicConfigSerializeWrapper.class, timeoutMillis)
         .getTopicConfigTable();
   }
 
@@ -245,9 +260,12 @@ public final class BrokerWire implements AutoCloseable {
   /** Returns all consumer groups that a broker knows, by name. */
   public Map<String, SubscriptionGroupConfig> groupSettings(String address, long timeoutMillis)
       throws RemotingException, MQBrokerException, InterruptedException {
-    RemotingCommand answer =
-        invoke(address, RequestCode.GET_ALL_SUBSCRIPTIONGROUP_CONFIG, null, timeoutMillis);
-    return RemotingSerializable.decode(answer.getBody(), SubscriptionGroupWrapper.class)
+    return query(
+            address,
+            GET_ALL_SUBSCRIPTIONGROUP_CONFIG,
+            null,
+            SubscriptionGroupWrapper.class,
+            timeoutMillis)
         .getSubscriptionGroupTable();
   }
 
@@ -256,9 +274,8 @@ public final class BrokerWire implements AutoCloseable {
       throws RemotingException, MQBrokerException, InterruptedException {
     GetTopicStatsInfoRequestHeader header = new GetTopicStatsInfoRequestHeader();
     header.setTopic(topic);
-    RemotingCommand answer =
-        invoke(address, RequestCode.GET_TOPIC_STATS_INFO, header, timeoutMillis);
-    return RemotingSerializable.decode(answer.getBody(), TopicStatsTable.class).getOffsetTable();
+    return query(address, GET_TOPIC_STATS_INFO, header, TopicStatsTable.class, timeoutMillis)
+        .getOffsetTable();
   }
 
   /** A consumer group's offset and the end of each queue that it has consumed on one node. */
@@ -266,8 +283,8 @@ public final class BrokerWire implements AutoCloseable {
       throws RemotingException, MQBrokerException, InterruptedException {
     GetConsumeStatsRequestHeader header = new GetConsumeStatsRequestHeader();
     header.setConsumerGroup(group);
-    RemotingCommand answer = invoke(address, RequestCode.GET_CONSUME_STATS, header, timeoutMillis);
-    return RemotingSerializable.decode(answer.getBody(), ConsumeStats.class).getOffsetTable();
+    return query(address, GET_CONSUME_STATS, header, ConsumeStats.class, timeoutMillis)
+        .getOffsetTable();
   }
 
   /** One past the last offset of a queue on one node. */
@@ -282,8 +299,7 @@ public final class BrokerWire implements AutoCloseable {
     GetMaxOffsetRequestHeader header = new GetMaxOffsetRequestHeader();
     header.setTopic(queue.topic());
     header.setQueueId(queue.id());
-    RemotingCommand request =
-        RemotingCommand.createRequestCommand(RequestCode.GET_MAX_OFFSET, header);
+    RemotingCommand request = RemotingCommand.createRequestCommand(GET_MAX_OFFSET, header);
     request.addExtField(LINEARIZABLE, "?");
     RemotingCommand response = invoke(address, request, timeoutMillis);
     return new End(
@@ -303,7 +319,7 @@ public final class BrokerWire implements AutoCloseable {
     GetMinOffsetRequestHeader header = new GetMinOffsetRequestHeader();
     header.setTopic(queue.topic());
     header.setQueueId(queue.id());
-    RemotingCommand response = invoke(address, RequestCode.GET_MIN_OFFSET, header, timeoutMillis);
+    RemotingCommand response = invoke(address, GET_MIN_OFFSET, header, timeoutMillis);
     return header(address, response, GetMinOffsetResponseHeader.class).getOffset();
   }
 
@@ -330,8 +346,7 @@ public final class BrokerWire implements AutoCloseable {
     header.setSubscription(tag);
     header.setSubVersion(0L);
     header.setExpressionType("TAG");
-    RemotingCommand request =
-        RemotingCommand.createRequestCommand(RequestCode.PULL_MESSAGE, header);
+    RemotingCommand request = RemotingCommand.createRequestCommand(PULL_MESSAGE, header);
     request.addExtField(LINEARIZABLE, "?");
     RemotingCommand response = remoting.invokeSync(address, request, timeoutMillis);
     switch (response.getCode()) {
@@ -359,21 +374,20 @@ public final class BrokerWire implements AutoCloseable {
   /** Figures of a broker that change while it runs, such as {@code bootTimestamp}. */
   public Map<String, String> runtimeInfo(String address, long timeoutMillis)
       throws RemotingException, MQBrokerException, InterruptedException {
-    RemotingCommand response =
-        invoke(address, RequestCode.GET_BROKER_RUNTIME_INFO, null, timeoutMillis);
-    return Map.copyOf(RemotingSerializable.decode(response.getBody(), KVTable.class).getTable());
+    return Map.copyOf(
+        query(address, GET_BROKER_RUNTIME_INFO, null, KVTable.class, timeoutMillis).getTable());
   }
 
   /** A controller's configuration. */
   public Properties controllerConfig(String address, long timeoutMillis)
       throws RemotingException, MQBrokerException, InterruptedException {
-    return config(address, RequestCode.GET_CONTROLLER_CONFIG, timeoutMillis);
+    return config(address, GET_CONTROLLER_CONFIG, timeoutMillis);
   }
 
   /** A broker's configuration as it is at this moment, role included. */
   public Properties brokerConfig(String address, long timeoutMillis)
       throws RemotingException, MQBrokerException, InterruptedException {
-    return config(address, RequestCode.GET_BROKER_CONFIG, timeoutMillis);
+    return config(address, GET_BROKER_CONFIG, timeoutMillis);
   }
 
   private Properties config(String address, int code, long timeoutMillis)
@@ -396,8 +410,7 @@ public final class BrokerWire implements AutoCloseable {
     header.setTopic(queue.topic());
     header.setQueueId(queue.id());
     header.setSetZeroIfNotFound(false);
-    RemotingCommand request =
-        RemotingCommand.createRequestCommand(RequestCode.QUERY_CONSUMER_OFFSET, header);
+    RemotingCommand request = RemotingCommand.createRequestCommand(QUERY_CONSUMER_OFFSET, header);
     RemotingCommand response = remoting.invokeSync(address, request, timeoutMillis);
     return switch (response.getCode()) {
       case ResponseCode.QUERY_NOT_FOUND -> -1;
@@ -416,7 +429,14 @@ public final class BrokerWire implements AutoCloseable {
     header.setTopic(queue.topic());
     header.setQueueId(queue.id());
     header.setCommitOffset(offset);
-    invoke(address, RequestCode.UPDATE_CONSUMER_OFFSET, header, timeoutMillis);
+    invoke(address, UPDATE_CONSUMER_OFFSET, header, timeoutMillis);
+  }
+
+  /** Sends a request, and decodes the JSON body of its answer. */
+  private <T> T query(
+      String address, int code, @Nullable CommandCustomHeader header, Class<T> type, long millis)
+      throws RemotingException, MQBrokerException, InterruptedException {
+    return RemotingSerializable.decode(invoke(address, code, header, millis).getBody(), type);
   }
 
   private RemotingCommand invoke(

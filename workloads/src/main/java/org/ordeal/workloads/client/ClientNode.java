@@ -16,6 +16,7 @@ import org.apache.rocketmq.common.MQVersion;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.messaging.DeliveryOperations;
 import org.ordeal.workloads.control.ClientControl;
+import org.ordeal.workloads.control.ControlServer;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Reply;
 import org.ordeal.workloads.control.Request;

@@ -21,16 +21,7 @@ public final class Sender implements AutoCloseable {
   private final DefaultMQProducer producer;
   private final AddressHook addressed = new AddressHook();
 
-  /**
-   * Starts a producer.
-   *
-   * @param clientName unique among the clients of the cluster
-   * @param nameServers {@code host:port} of each NameServer
-   */
-  public Sender(String clientName, List<String> nameServers) throws MQClientException {
-    this(clientName, nameServers, ClusterAccess.OWN);
-  }
-
+  /** Starts a producer. */
   Sender(String clientName, List<String> nameServers, ClusterAccess access)
       throws MQClientException {
     producer = new DefaultMQProducer("ordeal-producer", access.signer());

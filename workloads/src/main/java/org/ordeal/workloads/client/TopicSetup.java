@@ -154,14 +154,13 @@ record TopicSetup(
 
   /** Sends to the probe topic of each group until it has acknowledged one message. */
   Reply.Probed probe(List<String> groups, Duration timeout) throws InterruptedException {
-    Map<String, Long> acknowledged = new ConcurrentHashMap<>();
+
     Map<String, String> refused = new ConcurrentHashMap<>();
-    BrokerCalls.inParallel(groups, group -> probe(group, timeout, acknowledged, refused));
-    return new Reply.Probed(acknowledged, refused);
+    BrokerCalls.inParallel(groups, group -> probe(group, timeout, refused));
+    return new Reply.Probed(refused);
   }
 
-  private void probe(
-      String group, Duration timeout, Map<String, Long> acknowledged, Map<String, String> refused) {
+  private void probe(String group, Duration timeout, Map<String, String> refused) {
     long start = System.nanoTime();
     while (true) {
       Sender.Sent sent =
@@ -169,12 +168,12 @@ record TopicSetup(
               new Layout.Queue(access.probeTopic(), group, access.probeQueue()),
               new Message(access.probeTopic(), MessageBody.of(Request.Probe.VALUE, 0)),
               REQUEST_MILLIS);
-      long took = System.nanoTime() - start;
+
       if (sent.outcome().kind() == Outcome.Kind.ACKNOWLEDGED) {
-        acknowledged.put(group, TimeUnit.NANOSECONDS.toMillis(took));
+
         return;
       }
-      if (took > timeout.toNanos()) {
+      if (System.nanoTime() - start > timeout.toNanos()) {
         refused.put(
             group,
             "Group %s acknowledged no message within %d s; the last answer was: %s"

@@ -126,11 +126,7 @@ public final class ClientControl implements AutoCloseable {
       if (gone != null) {
         throw gone;
       }
-      String line = wire.write(new ControlCodec.NumberedRequest(id, request)) + "\n";
-      synchronized (out) {
-        out.write(line);
-        out.flush();
-      }
+      wire.send(new ControlCodec.NumberedRequest(id, request), out);
     } catch (IOException e) {
       open.remove(id);
       answer.completeExceptionally(e);

@@ -3,6 +3,8 @@ package org.ordeal.workloads.control;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.io.IOException;
+import java.io.Writer;
 
 /** Turns control messages into lines and back. Thread-safe. */
 public final class ControlCodec {
@@ -29,13 +31,12 @@ public final class ControlCodec {
    */
   public record NumberedReply(long id, Reply reply) {}
 
-  /** One line, without its line break. */
-  public String write(Object message) {
-    try {
-      return json.writeValueAsString(message);
-    } catch (JsonProcessingException e) {
-      throw new IllegalArgumentException(
-          "Could not write the control message " + message + " as JSON.", e);
+  /** Writes a message as one line, and flushes it. Several threads may share the writer. */
+  public void send(Object message, Writer out) throws IOException {
+    String line = json.writeValueAsString(message) + "\n";
+    synchronized (out) {
+      out.write(line);
+      out.flush();
     }
   }
 

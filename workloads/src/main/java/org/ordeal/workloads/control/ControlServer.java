@@ -1,4 +1,4 @@
-package org.ordeal.workloads.client;
+package org.ordeal.workloads.control;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -9,10 +9,6 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Function;
-import org.ordeal.workloads.control.ControlCodec;
-import org.ordeal.workloads.control.HostPort;
-import org.ordeal.workloads.control.Reply;
-import org.ordeal.workloads.control.Request;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,7 +16,7 @@ import org.slf4j.LoggerFactory;
  * The client node's end of the control connection: reads requests, answers each on a thread of its
  * own, so that a final read does not hold up a question about progress.
  */
-final class ControlServer implements AutoCloseable {
+public final class ControlServer implements AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger(ControlServer.class);
 
@@ -39,7 +35,8 @@ final class ControlServer implements AutoCloseable {
    * @param address {@code host:port}; port 0 picks a free one
    * @param handler answers a request; what it throws becomes {@link Reply.Failed}
    */
-  static ControlServer listen(String address, Function<Request, Reply> handler) throws IOException {
+  public static ControlServer listen(String address, Function<Request, Reply> handler)
+      throws IOException {
 
     ServerSocket socket = new ServerSocket();
     try {
@@ -55,7 +52,7 @@ final class ControlServer implements AutoCloseable {
   }
 
   /** Returns where it listens, {@code host:port}. */
-  String address() {
+  public String address() {
     return server.getInetAddress().getHostAddress() + ":" + server.getLocalPort();
   }
 
@@ -98,12 +95,8 @@ final class ControlServer implements AutoCloseable {
       log.error("Could not carry out {}", request, e);
       reply = new Reply.Failed("%s failed: %s".formatted(request.request(), e));
     }
-    String line = wire.write(new ControlCodec.NumberedReply(request.id(), reply)) + "\n";
     try {
-      synchronized (out) {
-        out.write(line);
-        out.flush();
-      }
+      wire.send(new ControlCodec.NumberedReply(request.id(), reply), out);
     } catch (IOException e) {
       log.info("The answer to request {} found no reader: {}", request.id(), e.getMessage());
     }

@@ -24,14 +24,12 @@ public sealed interface Reply {
   /**
    * Which groups took a message.
    *
-   * @param acknowledgedMillis by group: milliseconds until its first acknowledgement
    * @param refused by group that acknowledged nothing in time: why, one sentence
    */
-  record Probed(Map<String, Long> acknowledgedMillis, Map<String, String> refused)
-      implements Reply {
+  record Probed(Map<String, String> refused) implements Reply {
 
     public Probed {
-      acknowledgedMillis = Map.copyOf(acknowledgedMillis);
+
       refused = Map.copyOf(refused);
     }
   }

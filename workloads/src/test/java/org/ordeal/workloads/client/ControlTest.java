@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,6 +24,7 @@ import org.ordeal.workloads.Workload;
 import org.ordeal.workloads.Workloads;
 import org.ordeal.workloads.control.ClientControl;
 import org.ordeal.workloads.control.ControlCodec;
+import org.ordeal.workloads.control.ControlServer;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Reply;
 import org.ordeal.workloads.control.Request;
@@ -51,7 +54,7 @@ class ControlTest {
   void shouldReadBackEveryRequest(Request request) {
     ControlCodec wire = new ControlCodec();
 
-    assertThat(wire.readRequest(wire.write(new ControlCodec.NumberedRequest(3, request))))
+    assertThat(wire.readRequest(line(new ControlCodec.NumberedRequest(3, request))))
         .isEqualTo(new ControlCodec.NumberedRequest(3, request));
   }
 
@@ -59,7 +62,7 @@ class ControlTest {
     return Stream.of(
         new Reply.Ready("c0", 12, "V5_5_0"),
         new Reply.Done(),
-        new Reply.Probed(Map.of("b0", 12L), Map.of("b1", "no answer")),
+        new Reply.Probed(Map.of("b1", "no answer")),
         new Reply.Progress(true, 1, 2, 3, 4, 5, 6, 7, 8),
         new Reply.Drained(
             List.of(new Reply.NodeDrain("n0", Reply.Outcome.UNRECOVERED, 7, "no answer"))),
@@ -71,7 +74,7 @@ class ControlTest {
   void shouldReadBackEveryReply(Reply reply) {
     ControlCodec wire = new ControlCodec();
 
-    assertThat(wire.readReply(wire.write(new ControlCodec.NumberedReply(3, reply))))
+    assertThat(wire.readReply(line(new ControlCodec.NumberedReply(3, reply))))
         .isEqualTo(new ControlCodec.NumberedReply(3, reply));
   }
 
@@ -162,5 +165,15 @@ class ControlTest {
     assertThatThrownBy(() -> Workloads.named("durabilty"))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("durability");
+  }
+
+  private static String line(Object message) {
+    StringWriter line = new StringWriter();
+    try {
+      new ControlCodec().send(message, line);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return line.toString();
   }
 }

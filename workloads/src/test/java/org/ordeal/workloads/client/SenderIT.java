@@ -68,7 +68,7 @@ class SenderIT {
 
   @Test
   void shouldNameTheNodeThatTheProducerAddressedAndNoneWithoutARoute() throws Exception {
-    try (Sender sender = new Sender("c0", List.of(address()))) {
+    try (Sender sender = new Sender("c0", List.of(address()), ClusterAccess.OWN)) {
       Layout.Queue queue = new Layout.Queue("t0", "g0", 0);
       Message body = new WholeMessage("a", 128).to("t0");
       assertThat(sender.send(queue, body, PATIENCE_MILLIS).node()).isEqualTo("127.0.0.1");

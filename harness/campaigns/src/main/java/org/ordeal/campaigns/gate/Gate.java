@@ -1,10 +1,6 @@
 package org.ordeal.campaigns.gate;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -36,6 +32,7 @@ import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.RunInfo;
+import org.ordeal.model.store.Documents;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.runner.run.Invocation;
 import org.ordeal.verdict.Judge;
@@ -111,12 +108,8 @@ public final class Gate {
   /** Returns the text of a first policy for a system. */
   public static String firstPolicy(String system) {
     boolean reference = Systems.traits(system).lineage() == SystemTraits.Lineage.REFERENCE;
-    try (InputStream text = Objects.requireNonNull(Gate.class.getResourceAsStream("policy.yaml"))) {
-      return new String(text.readAllBytes(), StandardCharsets.UTF_8)
-          .replace("TOPOLOGY", (reference ? Topology.DLEDGER : Topology.CONTROLLER).label());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return Documents.resource(Gate.class, "policy.yaml")
+        .replace("TOPOLOGY", (reference ? Topology.DLEDGER : Topology.CONTROLLER).label());
   }
 
   /** Returns whether a value of {@code --baseline} names a system, and not stored results. */

@@ -10,6 +10,8 @@ import java.util.stream.Collectors;
  * @param file absolute path that {@code -c} names; empty where it is not known
  * @param nameServers what {@code -n} names; empty where there is no such option
  * @param home the directory below which the broker has its default store; empty where not known
+ * @param problem what is wrong with the command, as the rest of a sentence; empty if nothing is
+ *     known
  * @param isGuess whether the checked file was matched by its name alone
  */
 public record Launch(

@@ -3,6 +3,7 @@ package org.ordeal.lint.container;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The volumes of a broker's container that can hold data. Immutable.
@@ -65,19 +66,15 @@ public record Volumes(List<Mount> mounts) {
 
   /** Finds a persistent volume whose name says that it is meant for the store. */
   public Optional<String> meantForStore() {
-    return mounts.stream()
-        .filter(Mount::persistent)
-        .map(Mount::path)
-        .filter(path -> path.matches(DEFAULT_LOG))
-        .findFirst();
+    return persistentPaths().filter(path -> path.matches(DEFAULT_LOG)).findFirst();
   }
 
   /** Finds a persistent volume that may be a home directory: an image may have it anywhere. */
   public Optional<String> mayBeHome() {
-    return mounts.stream()
-        .filter(Mount::persistent)
-        .map(Mount::path)
-        .filter(path -> !path.matches(NO_STORE))
-        .findFirst();
+    return persistentPaths().filter(path -> !path.matches(NO_STORE)).findFirst();
+  }
+
+  private Stream<String> persistentPaths() {
+    return mounts.stream().filter(Mount::persistent).map(Mount::path);
   }
 }

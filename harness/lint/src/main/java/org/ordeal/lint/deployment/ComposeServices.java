@@ -164,7 +164,7 @@ final class ComposeServices {
             .collect(Collectors.toSet());
     manifest.mention(container);
     manifest.add(
-        new Reader(pods, sources, mounts, Set.of(), container.command().toList()),
+        new Reader(manifest, pods, sources, mounts, Set.of(), container.command().toList()),
         List.of(service.at("entrypoint"), service.at("command")),
         service.at("environment").fields());
   }

@@ -61,7 +61,8 @@ final class FileLocator {
   }
 
   /** Returns the brokers' files that pods may read; prefers the nearest, then the named files. */
-  List<LocatedFile> read(Manifest manifest, Reader reader) {
+  List<LocatedFile> read(Reader reader) {
+    Manifest manifest = reader.manifest();
     List<LocatedFile> brokers = known.stream().filter(p -> p.file.kind() == Kind.BROKER).toList();
     List<LocatedFile> read =
         brokers.stream().filter(located -> located.isMountedBy(reader)).toList();

@@ -197,11 +197,12 @@ final class KubernetesObjects {
         || container(container, pod).runsBroker();
   }
 
-  private static Reader reader(BrokerPods pods, YamlValue container, YamlValue volumes) {
+  private Reader reader(BrokerPods pods, YamlValue container, YamlValue volumes) {
     Stream<String> projected =
         volumes.items().stream()
             .flatMap(volume -> volume.at("projected", "sources").each("configMap", "name"));
     return new Reader(
+        manifest,
         pods,
         names(Stream.concat(volumes.each("configMap", "name"), projected))
             .map(FileMount::inMap)

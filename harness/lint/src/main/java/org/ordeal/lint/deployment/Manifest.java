@@ -77,6 +77,7 @@ final class Manifest {
    * @param hints the texts by which they may choose a file of these, such as their command
    */
   record Reader(
+      Manifest manifest,
       BrokerPods pods,
       Set<String> sources,
       List<FileMount> mounts,
@@ -177,7 +178,8 @@ final class Manifest {
     Set<String> sources = new HashSet<>(reader.sources());
     written.forEach(text -> sources.add(text.source()));
     readers.add(
-        new Reader(reader.pods(), sources, reader.mounts(), reader.variableMaps(), reader.hints()));
+        new Reader(
+            this, reader.pods(), sources, reader.mounts(), reader.variableMaps(), reader.hints()));
   }
 
   /**

@@ -117,9 +117,9 @@ final class Manifests {
     for (Manifest manifest : manifests) {
       Map<String, PropertyLines> sets = new LinkedHashMap<>();
       for (Reader reader : manifest.readers()) {
-        BrokerPods pods = completed(reader, manifest);
+        BrokerPods pods = completed(reader);
         boolean needsNone = needsNoFile(reader, pods);
-        if (locator.read(manifest, reader).isEmpty()
+        if (locator.read(reader).isEmpty()
             && isOfRocketmq(pods)
             && hasKnownNeighbour(manifest, pods, noFiles)) {
           PropertyLines file =
@@ -147,19 +147,14 @@ final class Manifests {
 
   /** Returns whether the configuration of these brokers, or of a nearby broker, is known. */
   private boolean hasKnownNeighbour(Manifest own, BrokerPods pods, boolean noFiles) {
-    for (Manifest other : manifests) {
-      for (Reader reader : other.readers()) {
-        BrokerPods neighbour = completed(reader, other);
-        if (neighbour.inCompose() == pods.inCompose()
-            && (pods.inCompose() ? other.equals(own) : other.isBeside(own))
-            && (noFiles
-                ? isOfRocketmq(neighbour) && needsNoFile(reader, neighbour)
-                : !locator.read(other, reader).isEmpty())) {
-          return true;
-        }
-      }
-    }
-    return false;
+    return readers()
+        .filter(one -> one.pods().inCompose() == pods.inCompose())
+        .filter(one -> pods.inCompose() ? own.equals(one.manifest()) : own.isBeside(one.manifest()))
+        .anyMatch(
+            one ->
+                noFiles
+                    ? isOfRocketmq(one.pods()) && needsNoFile(one, completed(one))
+                    : !locator.read(one).isEmpty());
   }
 
   /** Returns whether neither a mount nor the image has the file that {@code -c} names. */
@@ -247,36 +242,34 @@ final class Manifests {
 
   private List<BrokerPods> pods(LocatedFile located) {
     List<BrokerPods> pods = new ArrayList<>();
-    for (Manifest manifest : manifests) {
-      for (Reader reader : manifest.readers()) {
-        List<LocatedFile> read = locator.read(manifest, reader);
-        if (read.contains(located)) {
-          BrokerPods readers =
-              completed(reader, manifest).launched(locator.launch(reader, located));
-          if (readers.launch().ignoresFile() && isOverridden(reader, manifest)) {
-            readers = readers.launched(Launch.byScript(readers.launch().image()));
-          }
-          // A folder may have several Compose files for the same brokers.
-          boolean again =
-              readers.inCompose()
-                  && !readers.launch().ignoresFile()
-                  && pods.stream().anyMatch(other -> !other.manifest().equals(manifest.name()));
-          pods.add(read.size() == 1 && !again ? readers : readers.uncounted());
+    for (Reader reader : readers().toList()) {
+      List<LocatedFile> read = locator.read(reader);
+      if (read.contains(located)) {
+        BrokerPods readers = completed(reader).launched(locator.launch(reader, located));
+        if (readers.launch().ignoresFile() && isOverridden(reader)) {
+          readers = readers.launched(Launch.byScript(readers.launch().image()));
         }
+        // A folder may have several Compose files for the same brokers.
+        boolean again =
+            readers.inCompose()
+                && !readers.launch().ignoresFile()
+                && pods.stream()
+                    .anyMatch(other -> !other.manifest().equals(reader.pods().manifest()));
+        pods.add(read.size() == 1 && !again ? readers : readers.uncounted());
       }
     }
     return pods;
   }
 
-  private boolean isOverridden(Reader reader, Manifest own) {
+  private boolean isOverridden(Reader reader) {
     return manifests.stream()
-        .anyMatch(
-            other -> other.isBeside(own) && other.partialServices().contains(reader.pods().name()));
+        .filter(reader.manifest()::isBeside)
+        .anyMatch(other -> other.partialServices().contains(reader.pods().name()));
   }
 
   /** Returns pods with the variables and the Services that other manifests declare. */
-  private BrokerPods completed(Reader reader, Manifest own) {
-    BrokerPods pods = reader.pods().withDefaults(mapped(reader, own));
+  private BrokerPods completed(Reader reader) {
+    BrokerPods pods = reader.pods().withDefaults(mapped(reader));
     if (!(pods.hosts() instanceof KubernetesHosts alone)) {
       return pods;
     }
@@ -292,12 +285,11 @@ final class Manifests {
   }
 
   /** Returns the variables that pods get from whole ConfigMaps; the nearest one counts. */
-  private Map<String, String> mapped(Reader reader, Manifest own) {
+  private Map<String, String> mapped(Reader reader) {
+    Manifest own = reader.manifest();
     Map<String, String> variables = new TreeMap<>();
     manifests.stream()
-        .sorted(
-            Comparator.comparing((Manifest other) -> other.equals(own))
-                .thenComparing(other -> other.isBeside(own)))
+        .sorted(Comparator.<Manifest, Boolean>comparing(own::equals).thenComparing(own::isBeside))
         .forEach(other -> variables.putAll(other.variablesIn(reader.variableMaps())));
     return variables;
   }

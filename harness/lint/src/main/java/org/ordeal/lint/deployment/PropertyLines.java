@@ -46,6 +46,9 @@ public record PropertyLines(
   /** Keys of a broker that people copy into the files of other processes. */
   private static final Pattern STRAY = Pattern.compile("brokerIP[12]|storePath.*|namesrvAddr");
 
+  /** An odd number of backslashes at the end of a line. */
+  private static final Pattern CONTINUED = Pattern.compile("(?<!\\\\)\\\\(\\\\{2})*+\\z");
+
   private static final Pattern NUMBER = Pattern.compile("[+-]?\\d+(\\.\\d+)?");
 
   public PropertyLines {
@@ -93,21 +96,13 @@ public record PropertyLines(
         continue;
       }
       StringBuilder logical = new StringBuilder(line);
-      while (continues(logical) && i + 1 < lines.size()) {
+      while (CONTINUED.matcher(logical).find() && i + 1 < lines.size()) {
         logical.setLength(logical.length() - 1);
         logical.append(lines.get(++i).stripLeading());
       }
       entry(name, first + start, logical.toString()).ifPresent(entries::add);
     }
     return new PropertyLines(name, kind(entries), entries, comments);
-  }
-
-  private static boolean continues(CharSequence line) {
-    int backslashes = 0;
-    for (int i = line.length() - 1; i >= 0 && line.charAt(i) == '\\'; i--) {
-      backslashes++;
-    }
-    return backslashes % 2 == 1;
   }
 
   /** Leaves separators and escapes of one logical line to {@link Properties} itself. */

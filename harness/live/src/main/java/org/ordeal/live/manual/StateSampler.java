@@ -166,7 +166,6 @@ final class StateSampler implements AutoCloseable {
   /**
    * Returns the state of this moment.
    *
-   * @param phase the phase of a run; empty for none
    * @param nameServer where clients outside find the cluster; empty where none can
    */
   ClusterState state(String nameServer) {

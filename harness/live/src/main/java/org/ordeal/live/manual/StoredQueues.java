@@ -6,6 +6,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import org.apache.rocketmq.client.exception.MQBrokerException;
 import org.apache.rocketmq.common.message.MessageQueue;
 import org.apache.rocketmq.common.topic.TopicValidator;
@@ -26,11 +28,10 @@ final class StoredQueues {
 
   private final BrokerWire wire;
   private final Map<String, Names> names = new HashMap<>();
-  private final Map<String, Map<String, List<ClusterState.Queue>>> queuesByGroup = new TreeMap<>();
+  private final Map<String, Map<String, List<ClusterState.Queue>>> queuesByGroup =
+      new ConcurrentSkipListMap<>();
   private final Map<String, Long> ends = new HashMap<>();
-  private final Map<String, List<ClusterState.Consumer>> consumers = new TreeMap<>();
-  private volatile List<ClusterState.Topic> topics = List.of();
-  private volatile List<ClusterState.Consumer> lags = List.of();
+  private final Map<String, List<ClusterState.Consumer>> consumers = new ConcurrentHashMap<>();
 
   /** Topics and consumer groups of a leader, and when they were asked for. */
   private record Names(String address, long at, List<String> topics, List<String> groups) {}
@@ -40,11 +41,23 @@ final class StoredQueues {
   }
 
   List<ClusterState.Topic> topics() {
-    return topics;
+    Map<String, List<ClusterState.Queue>> byTopic = new TreeMap<>();
+    for (Map<String, List<ClusterState.Queue>> ofGroup : queuesByGroup.values()) {
+      ofGroup.forEach(
+          (topic, some) -> byTopic.computeIfAbsent(topic, _ -> new ArrayList<>()).addAll(some));
+    }
+    return byTopic.entrySet().stream()
+        .map(topic -> new ClusterState.Topic(topic.getKey(), List.copyOf(topic.getValue())))
+        .toList();
   }
 
   List<ClusterState.Consumer> consumers() {
-    return lags;
+    Map<String, ClusterState.Consumer> together = new TreeMap<>();
+    for (List<ClusterState.Consumer> ofGroup : consumers.values()) {
+      ofGroup.forEach(
+          one -> together.merge(one.name() + "\n" + one.topic(), one, StoredQueues::sum));
+    }
+    return List.copyOf(together.values());
   }
 
   /**
@@ -63,21 +76,7 @@ final class StoredQueues {
         // Deposed or unreachable, probably because of a fault: keep its last numbers.
       }
     }
-    Map<String, List<ClusterState.Queue>> byTopic = new TreeMap<>();
-    for (Map<String, List<ClusterState.Queue>> ofGroup : queuesByGroup.values()) {
-      ofGroup.forEach(
-          (topic, some) -> byTopic.computeIfAbsent(topic, _ -> new ArrayList<>()).addAll(some));
-    }
-    topics =
-        byTopic.entrySet().stream()
-            .map(topic -> new ClusterState.Topic(topic.getKey(), List.copyOf(topic.getValue())))
-            .toList();
-    Map<String, ClusterState.Consumer> together = new TreeMap<>();
-    for (List<ClusterState.Consumer> ofGroup : consumers.values()) {
-      ofGroup.forEach(
-          one -> together.merge(one.name() + "\n" + one.topic(), one, StoredQueues::sum));
-    }
-    lags = List.copyOf(together.values());
+
     return more;
   }
 

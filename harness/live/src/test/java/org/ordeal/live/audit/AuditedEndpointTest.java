@@ -163,16 +163,7 @@ class AuditedEndpointTest {
 
         @Override
         public Reply.Progress stop(long graceMillis) {
-          return new Reply.Progress(
-              true,
-              tally.attempted(),
-              tally.ok(),
-              tally.acknowledged(),
-              tally.failed(),
-              0,
-              0,
-              0,
-              0);
+          return tally.progress(true, 0, 0);
         }
       };
     }

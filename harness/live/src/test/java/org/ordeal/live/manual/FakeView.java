@@ -26,7 +26,6 @@ final class FakeView implements LiveView, LiveView.Control {
     return new ClusterState(
         "<script>alert(1)</script>",
         "single, SYNC_FLUSH",
-        "",
         1_000,
         "",
         List.of(

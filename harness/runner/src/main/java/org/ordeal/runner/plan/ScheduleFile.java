@@ -1,14 +1,9 @@
 package org.ordeal.runner.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import org.ordeal.history.Schedule;
 import org.ordeal.model.run.FaultScript;
 import org.ordeal.model.run.RunSpec;
@@ -58,10 +53,6 @@ public final class ScheduleFile {
   }
 
   static String resource(String name) {
-    try (InputStream in = ScheduleFile.class.getResourceAsStream(name)) {
-      return new String(Objects.requireNonNull(in, name).readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException unreadable) {
-      throw new UncheckedIOException(unreadable);
-    }
+    return Documents.resource(ScheduleFile.class, name);
   }
 }

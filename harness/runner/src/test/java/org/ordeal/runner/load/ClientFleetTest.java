@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.io.OutputStreamWriter;
 import java.lang.reflect.Proxy;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -79,8 +80,9 @@ class ClientFleetTest {
               case Request.Progress _ -> new Reply.Progress(true, 1, 0, 0, 0, 0, 1, 0, 0);
               default -> new Reply.Done();
             };
-        String line = codec.write(new ControlCodec.NumberedReply(next.id(), reply)) + "\n";
-        socket.getOutputStream().write(line.getBytes(UTF_8));
+        codec.send(
+            new ControlCodec.NumberedReply(next.id(), reply),
+            new OutputStreamWriter(socket.getOutputStream(), UTF_8));
       }
     } catch (IOException ended) {
       // The test is over.

@@ -127,8 +127,8 @@ final class FakeFleet implements Fleet {
     return world.flaw == FakeWorld.Flaw.NEVER_COMES_BACK
             || world.flaw == FakeWorld.Flaw.NEVER_COMES_BACK_BEHIND_A_DEAD_PROXY
             || world.flaw == FakeWorld.Flaw.NEVER_COMES_BACK_WITH_DEAD_DISKS
-        ? new Reply.Probed(Map.of(), Map.of("g0", "No route info of this topic."))
-        : new Reply.Probed(Map.of("g0", 1L), Map.of());
+        ? new Reply.Probed(Map.of("g0", "No route info of this topic."))
+        : new Reply.Probed(Map.of());
   }
 
   @Override

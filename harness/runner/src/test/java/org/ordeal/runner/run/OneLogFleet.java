@@ -117,8 +117,8 @@ final class OneLogFleet implements Fleet {
   public Reply.Probed probe(List<String> groups, Duration bound) {
     atProbe.run();
     return comesBack
-        ? new Reply.Probed(Map.of("g0", 1L), Map.of())
-        : new Reply.Probed(Map.of(), Map.of("g0", "No route info of this topic."));
+        ? new Reply.Probed(Map.of())
+        : new Reply.Probed(Map.of("g0", "No route info of this topic."));
   }
 
   @Override

@@ -2,9 +2,6 @@ package org.ordeal.verdict.findings;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,11 +39,8 @@ public final class KnownFindings {
   private KnownFindings() {}
 
   private static List<Object> documents() {
-    try (InputStream yaml = KnownFindings.class.getResourceAsStream(FILE)) {
-      return StreamSupport.stream(new Yaml().loadAll(yaml).spliterator(), false).toList();
-    } catch (IOException unreadable) {
-      throw new UncheckedIOException(unreadable);
-    }
+    String yaml = Documents.resource(KnownFindings.class, FILE);
+    return StreamSupport.stream(new Yaml().loadAll(yaml).spliterator(), false).toList();
   }
 
   /** Converts one document of the file, in which each {@code run} may omit some defaults. */
