@@ -229,7 +229,7 @@ class AuditTest extends AuditFixture {
             Map.of(),
             seen.startNanos(),
             seen.endNanos(),
-            true,
+            false,
             List.of(new FaultRecord.Evidence(seen.startNanos(), "", "told by the log of faults")));
     run.write(RunEvidence.of(List.of(told), List.of()));
     assertThat(Judge.of(run).judge(CheckBudget.standard()).verdict()).isNotEqualTo(Verdict.PASS);
