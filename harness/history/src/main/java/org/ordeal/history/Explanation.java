@@ -87,10 +87,7 @@ public record Explanation(
      * @return the one at this position, else the first of this name; empty where the run had none
      */
     public Optional<FaultRecord> among(List<FaultRecord> faults) {
-      if (number >= 0 && number < faults.size() && faults.get(number).fault().equals(fault)) {
-        return Optional.of(faults.get(number));
-      }
-      return faults.stream().filter(record -> record.fault().equals(fault)).findFirst();
+      return FaultRecord.find(faults, fault, number);
     }
   }
 }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.FaultTraits.Trait;
 
@@ -43,6 +44,14 @@ public record FaultRecord(
   /** Returns the observations of a fact, in order of time. */
   public List<Evidence> seen(Fact fact) {
     return evidence.stream().filter(one -> one.fact == fact).toList();
+  }
+
+  /** Finds the record of a fault of a history: at its number, or else the first of its name. */
+  public static Optional<FaultRecord> find(List<FaultRecord> faults, String fault, int number) {
+    if (number >= 0 && number < faults.size() && faults.get(number).fault().equals(fault)) {
+      return Optional.of(faults.get(number));
+    }
+    return faults.stream().filter(record -> record.fault().equals(fault)).findFirst();
   }
 
   /** Returns the end of the fault; {@link Long#MAX_VALUE} if it was never healed. */

@@ -93,12 +93,12 @@ public final class Judge {
    */
   public Results judge(CheckBudget budget) {
     try {
-      Rounds rounds = read();
-      return rounds.sum(results(rounds, budget), budget);
-    } catch (IOException | HistoryFormatException unreadable) {
+      return sum(read(), budget); // No local variable keeps the history while the heap is full.
+    } catch (IOException | HistoryFormatException | OutOfMemoryError unreadable) {
       List<Doubt> doubts = new ArrayList<>(evidence.doubts());
-      String why = "The history cannot be read: %s".formatted(unreadable.getMessage());
-      doubts.add(new Doubt(Doubt.Kind.HARNESS, why));
+      String why =
+          unreadable instanceof OutOfMemoryError ? History.TOO_LARGE : unreadable.getMessage();
+      doubts.add(new Doubt(Doubt.Kind.HARNESS, "The history cannot be read: " + why));
       Judgement judgement =
           Judgement.of(
               Waivers.of(info, evidence.faults()),
@@ -132,7 +132,7 @@ public final class Judge {
     try {
       Rounds rounds = evidence.rounds().isEmpty() ? null : read();
       return rounds == null ? List.of() : rounds.each(results(rounds, budget), budget);
-    } catch (IOException | HistoryFormatException unreadable) {
+    } catch (IOException | HistoryFormatException | OutOfMemoryError unreadable) {
       return List.of();
     }
   }
@@ -152,6 +152,10 @@ public final class Judge {
         == Verdict.PASS;
   }
 
+  private Results sum(Rounds rounds, CheckBudget budget) throws IOException {
+    return rounds.sum(results(rounds, budget), budget);
+  }
+
   /** Reads and decodes the history. Everything else in a verdict works on the result. */
   private Rounds read() throws IOException {
     return new Rounds(info, evidence, History.of(source), checks.known());
@@ -166,7 +170,7 @@ public final class Judge {
       History history, CheckBudget budget, Supplier<Map<String, CheckResult>> checking)
       throws IOException {
     FaultTimeline timeline = FaultTimeline.of(history);
-    WaiverTally ofLiveness = new WaiverTally(timeline);
+    WaiverTally ofLiveness = new WaiverTally(timeline.effective(evidence.faults()));
     LivenessCheck liveness = new LivenessCheck(history, evidence.faults(), ofLiveness);
     // If the load never began, the harness's doubts explain more than the checks could.
     Map<String, CheckResult> found =

@@ -32,12 +32,12 @@ public record WorkloadChecks(List<String> names, Map<String, HistoryCheck> known
     return withTags(results, history, budget);
   }
 
-  /** Adds the result of {@link TagCheck}, which belongs to every workload, where that fails. */
+  /** Adds the result of {@link TagCheck}, which belongs to every workload, unless it passes. */
   static Map<String, CheckResult> withTags(
       Map<String, CheckResult> results, HistorySource history, CheckBudget budget) {
     try {
       CheckResult tags = new TagCheck().check(history, budget);
-      if (tags.verdict() == Verdict.FAIL) {
+      if (tags.verdict() != Verdict.PASS) {
         results.put(tags.check(), tags);
       }
     } catch (IOException | HistoryFormatException unreadable) {

@@ -141,6 +141,17 @@ public final class FaultTimeline {
     recorded.computeIfAbsent(new Track(Set.of(kind), group), any -> new TimeSpans()).add(from, to);
   }
 
+  /** Returns a timeline of nothing but the faults that were seen to take effect. */
+  public FaultTimeline effective(List<FaultRecord> records) {
+    FaultTimeline effective = new FaultTimeline();
+    for (FaultWindow window : windows) {
+      FaultRecord.find(records, window.fault.name(), window.fault.number())
+          .filter(FaultRecord::took)
+          .ifPresent(any -> effective.windows.add(window));
+    }
+    return effective;
+  }
+
   /** Returns the roles of the brokers over time. */
   public RoleTimeline roles() {
     return roles;
@@ -236,7 +247,10 @@ public final class FaultTimeline {
       FaultWindow begun = new FaultWindow(fault, position, nanos, reach(fault, nanos, position));
       windows.add(begun);
       groups.values().forEach(Replicas::faultBegins);
-      open.put(fault.id(), begun);
+      FaultWindow repeated = open.put(fault.id(), begun);
+      if (repeated != null) {
+        repeated.healedNanos = nanos; // The new window continues it; no later event would end it.
+      }
     }
     FaultWindow window = open.get(fault.id());
     if (window != null && stage == Stage.IN_FORCE) {

@@ -37,6 +37,10 @@ import org.ordeal.history.typed.Op.SendOp;
  * and takes one bit for each event. Equal texts and tuples are stored once. Thread-safe.
  */
 public final class History implements HistorySource {
+  /** The problem of a history that exhausts the heap, as the end of a sentence. */
+  public static final String TOO_LARGE =
+      "it does not fit in the heap; give the harness more, such as ORDEAL_JAVA_OPTIONS=-Xmx4g.";
+
   private final String name;
 
   /** By position; an operation stands at those of both of its events. */
@@ -75,9 +79,7 @@ public final class History implements HistorySource {
     } catch (UncheckedIOException unreadable) {
       throw unreadable.getCause();
     } catch (OutOfMemoryError tooLarge) {
-      throw new IOException(
-          "it does not fit in the heap; give the harness more, such as ORDEAL_JAVA_OPTIONS=-Xmx4g.",
-          tooLarge);
+      throw new IOException(TOO_LARGE, tooLarge);
     }
   }
 

@@ -1,0 +1,98 @@
+package org.ordeal.verdict;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.ordeal.history.OperationType.INFO;
+import static org.ordeal.history.OperationType.INVOKE;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.AbstractMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.ordeal.checks.CheckBudget;
+import org.ordeal.checks.HistoryCheck;
+import org.ordeal.checks.delivery.Script;
+import org.ordeal.checks.explanation.FaultTimeline;
+import org.ordeal.checks.explanation.Risk;
+import org.ordeal.history.FaultRecord;
+import org.ordeal.history.FaultTarget;
+import org.ordeal.history.OlderFaults;
+import org.ordeal.history.Results;
+import org.ordeal.history.Verdict;
+import org.ordeal.history.typed.History;
+import org.ordeal.model.run.RunEvidence;
+import org.ordeal.model.store.RunDirectory;
+import org.ordeal.verdict.promise.WaiverTally;
+
+/** Tests the judge with faults that must waive nothing, and with too little memory. */
+class JudgeLimitsTest {
+  private static final String FAULT = "disk-full";
+
+  private static Map<String, Object> stage(String stage) {
+    return Map.of("stage", stage, "nodes", List.of("n0"));
+  }
+
+  private static Results judge(
+      Script script, List<FaultRecord> faults, Map<String, HistoryCheck> known) {
+    Path run = Path.of(System.getProperty("ordeal.home"), "harness/verdict/src/test/runs/log");
+    return new Judge(
+            new RunDirectory(run).info(),
+            RunEvidence.of(faults, List.of()),
+            script.source(),
+            new WorkloadChecks(List.of("log"), known))
+        .judge(CheckBudget.standard());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, PASS", "false, FAIL"})
+  void shouldWaiveAnExitOnlyAfterAFaultThatTookEffect(boolean took, Verdict verdict) {
+    Script script = new Script().sent("a", 0);
+    script.nemesis(INVOKE, FAULT, stage("inject")).nemesis(INFO, FAULT, stage("healed"));
+    script.nemesis(INFO, "start");
+    FaultRecord fault =
+        new FaultRecord(
+            FAULT,
+            OlderFaults.traits(FAULT, Map.of()),
+            FaultTarget.ONE,
+            List.of("n0"),
+            Map.of(),
+            2_000_000,
+            3_000_000L,
+            took,
+            List.of());
+
+    assertThat(judge(script, List.of(fault), Map.of()).checks())
+        .hasEntrySatisfying("serving", check -> assertThat(check.verdict()).isEqualTo(verdict));
+  }
+
+  @Test
+  void shouldEndTheWaiversOfAFaultThatBeganTwice() throws IOException {
+    Script script = new Script();
+    script.nemesis(INVOKE, FAULT, stage("inject")).nemesis(INVOKE, FAULT, stage("inject"));
+    script.at(1_000).nemesis(INFO, FAULT, stage("healed"));
+    WaiverTally tally = new WaiverTally(FaultTimeline.of(History.of(script.source())));
+
+    assertThat(tally.wouldWaive(Risk.TRANSACTION_COMMIT.at(500_000_000))).isTrue();
+    assertThat(tally.wouldWaive(Risk.TRANSACTION_COMMIT.at(2_000_000_000))).isFalse();
+  }
+
+  @Test
+  void shouldBeUnknownWhenTheHeapRunsOutAfterDecoding() {
+    Map<String, HistoryCheck> exhausted =
+        new AbstractMap<>() {
+          @Override
+          public Set<Entry<String, HistoryCheck>> entrySet() {
+            throw new OutOfMemoryError();
+          }
+        };
+
+    Results results = judge(new Script().sent("a", 0), List.of(), exhausted);
+
+    assertThat(results.verdict()).isEqualTo(Verdict.UNKNOWN);
+    assertThat(results.reason()).contains("-Xmx");
+  }
+}
