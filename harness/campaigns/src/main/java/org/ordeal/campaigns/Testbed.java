@@ -128,6 +128,13 @@ public class Testbed {
     return systems.computeIfAbsent(spec.system(), name -> Systems.resolve(name, output::say));
   }
 
+  /**
+   * Makes the next run look at the files of its system again, and so record their present digest.
+   */
+  public void forgetSystems() {
+    systems.clear();
+  }
+
   /** Returns the notes that the results of a plan will have. */
   public List<Note> notes(RunPlan plan) {
     Map<String, String> settings = new TreeMap<>(plan.spec().nameServerProperties());

@@ -199,4 +199,33 @@ class SpecFileTest {
                 .size())
         .isEqualTo(4);
   }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      {"faults": {"requests": ["kill"]}, "faults": {}}    | Duplicate field
+      {"faults": {"recoveryMillis": 9000000000000000000}} | at most 168 h
+      {"cluster": {"properties": {"secretKey": hunter2}}} | mine.json:1
+      {"faults": {"schedule": {"seed": null}}}            | schedule.seed must be a whole number
+      """)
+  void shouldRefuseAMistakeWithoutPrintingASecret(String text, String message) throws IOException {
+    Path file = Files.writeString(directory.resolve("mine.json"), text);
+
+    assertThatThrownBy(() -> Testbed.plan(SpecFile.read(file)))
+        .isInstanceOf(UsageException.class)
+        .hasMessageContaining(message)
+        .hasMessageNotContaining("hunter2");
+  }
+
+  @Test
+  void shouldUpgradeToABareVersion() {
+    RunSpec spec =
+        RunSpec.of("durability")
+            .withSystem("rocketmq:5.5.0")
+            .withFaults(FaultRequest.parse(List.of("upgrade@to=5.5.1")), Duration.ofSeconds(30));
+
+    assertThat(Testbed.plan(spec).needs().upgradeTo()).contains("rocketmq:5.5.1");
+  }
 }

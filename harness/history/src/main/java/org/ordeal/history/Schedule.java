@@ -3,6 +3,8 @@ package org.ordeal.history;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.databind.EnumNamingStrategies.KebabCaseStrategy;
 import com.fasterxml.jackson.databind.annotation.EnumNaming;
 import java.util.ArrayList;
@@ -20,7 +22,9 @@ import org.jspecify.annotations.Nullable;
  * @param faults in order of start
  */
 public record Schedule(
-    @JsonProperty(required = true) long seed, long durationMillis, List<Entry> faults) {
+    @JsonProperty(required = true) @JsonSetter(nulls = Nulls.FAIL) long seed,
+    long durationMillis,
+    List<Entry> faults) {
 
   public Schedule {
     faults = List.copyOf(faults);
@@ -85,8 +89,8 @@ public record Schedule(
    * @param traits what the fault can do. A plan asks the fault for them, whatever a file says
    */
   public record Entry(
-      @JsonProperty(required = true) long atMillis,
-      @JsonProperty(required = true) long durationMillis,
+      @JsonProperty(required = true) @JsonSetter(nulls = Nulls.FAIL) long atMillis,
+      @JsonProperty(required = true) @JsonSetter(nulls = Nulls.FAIL) long durationMillis,
       String fault,
       FaultTarget target,
       List<String> nodes,

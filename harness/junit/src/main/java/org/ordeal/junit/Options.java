@@ -37,6 +37,7 @@ final class Options {
     ObjectMapper json = new ObjectMapper();
     Properties properties = new Properties();
     properties.load(new StringReader(String.join("\n", cluster.properties())));
+    properties.replaceAll((name, value) -> value.toString().strip()); // as --conf reads them
     ObjectNode spec =
         json.createObjectNode()
             .put("system", cluster.system())

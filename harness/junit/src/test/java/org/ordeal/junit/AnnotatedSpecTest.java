@@ -16,7 +16,7 @@ class AnnotatedSpecTest {
         topology = "SYNC_MASTER",
         flush = "async",
         nodes = 3,
-        properties = "inSyncReplicas=2")
+        properties = "inSyncReplicas = 2 ")
     @Faults(
         value = "kill:leader,pause",
         workload = "log",

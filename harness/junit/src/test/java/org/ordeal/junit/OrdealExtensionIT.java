@@ -87,7 +87,7 @@ class OrdealExtensionIT {
         .startsWith("cluster keep --attached")
         .contains("--topology=single", "--nodes=1", "--conf=");
     assertThat(release.commands)
-        .anyMatch(command -> command.matches("inject .*\"words\":\\[\"leader\"].*"))
+        .anyMatch(command -> command.equals("inject {\"fault\":\"kill:leader\"}"))
         .contains("messages {\"topic\":\"orders\"}")
         .filteredOn("heal {}"::equals)
         .hasSize(2);

@@ -217,10 +217,13 @@ public final class Gate {
         .retrying()
         .sharded(share)
         .run(
-            _ ->
-                decision.get().lacking().stream()
-                    .map(work -> work.job(testbed, invocation))
-                    .toList());
+            _ -> {
+              // If the system is rebuilt meanwhile, its runs must not count for the earlier build.
+              testbed.forgetSystems();
+              return decision.get().lacking().stream()
+                  .map(work -> work.job(testbed, invocation))
+                  .toList();
+            });
     testbed.stopIfAsked();
   }
 

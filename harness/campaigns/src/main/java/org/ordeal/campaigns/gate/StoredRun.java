@@ -15,12 +15,16 @@ record StoredRun(Path path, RunInfo info) {
 
   /** Returns the specification that was asked for; the run's own if it belongs to no single job. */
   RunInfo.JobLink job() {
+    RunInfo.JobLink job = info.origin().job();
+    return job != null ? job : new RunInfo.JobLink(ownDigest(), false);
+  }
+
+  private String ownDigest() {
     RunSpec own = info.spec();
     // Where a schedule decides, the stored length is a measurement; so is the rate of a full load.
     own = own.faults().schedule() == null ? own : own.withTime(Duration.ZERO);
     own = info.setup().carriedPerSecond() == null ? own : own.withRate(null);
-    RunInfo.JobLink job = info.origin().job();
-    return job != null ? job : new RunInfo.JobLink(SpecFile.digest(own), false);
+    return SpecFile.digest(own);
   }
 
   /**
@@ -29,7 +33,8 @@ record StoredRun(Path path, RunInfo info) {
    */
   boolean repeats(StoredRun other) {
     return info.systemDigest().equals(other.info.systemDigest())
-        && job().equals(new RunInfo.JobLink(other.job().digest(), false))
+        && !job().continuation()
+        && List.of(job().digest(), ownDigest()).contains(other.job().digest())
         && info.origin().startedAt().compareTo(other.info.origin().startedAt()) > 0;
   }
 

@@ -83,7 +83,8 @@ public record MatrixSession(
         .run(
             wanted.runs().stream()
                 .sorted(Comparator.comparingInt(run -> cells.indexOf(run.cell())))
-                .map(run -> jobs.apply(run).numbered(plan.runs().indexOf(run)))
+                // Two cells may spell one specification differently, and each needs its entry.
+                .map(run -> jobs.apply(run).keyed(run).numbered(plan.runs().indexOf(run)))
                 .toList());
   }
 

@@ -17,15 +17,19 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.ordeal.campaigns.Lines;
 import org.ordeal.campaigns.Shard;
+import org.ordeal.campaigns.Testbed;
 import org.ordeal.conformance.ConformanceSuite;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Verdict;
+import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.store.Documents;
 import org.ordeal.model.store.Pruning;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.reports.ConformanceReport;
 import org.ordeal.reports.ConformanceReport.Case;
+import org.ordeal.runner.run.Invocation;
 
 /** The results that a gate asks for, and what it makes of a baseline. */
 class LackingWorkTest {
@@ -296,5 +300,33 @@ class LackingWorkTest {
 
     assertThat(lacking(KILLS)).contains(work);
     assertThat(decide("promises: [{}]", null).open()).isFalse();
+  }
+
+  @Test
+  void shouldNotRecordARebuiltSystemUnderItsEarlierDigest(@TempDir Path release) throws Exception {
+    Path lib = Files.createDirectory(release.resolve("lib"));
+    Path jar = Files.writeString(lib.resolve("namesrv-and-broker.jar"), "one build");
+    RunSpec spec = RunSpec.of("durability").withSystem("dist:" + release);
+    Testbed testbed = new Lines().testbed();
+    String before = testbed.system(spec).digest();
+    new FakeRun().writeTo(store);
+    Gate.Decision done = decide("promises: [{}]", null);
+    assertThat(done.lacking()).isEmpty();
+
+    Files.writeString(jar, "the next build");
+    Gate.complete(() -> done, new Shard(1, 1), testbed, new Invocation(List.of(), store));
+
+    assertThat(testbed.system(spec).digest()).isNotEqualTo(before);
+  }
+
+  @Test
+  void shouldLetAJobRepeatAnInconclusiveRunThatNamesNoJob() throws IOException {
+    Work work = lacking(KILLS).getFirst();
+    new FakeRun().seed(1).verdict(Verdict.UNKNOWN, 0).writeTo(store);
+    new FakeRun().of(work).seed(2).system("reference", "aa11", LATER).writeTo(store);
+    assertThat(decide("promises: [{}]", null).open()).isFalse();
+
+    new FakeRun().of(work).system("reference", "aa11", LATER).writeTo(store);
+    assertThat(decide("promises: [{}]", null).open()).isTrue();
   }
 }

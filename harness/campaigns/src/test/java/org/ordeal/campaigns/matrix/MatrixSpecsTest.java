@@ -8,6 +8,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -339,6 +340,21 @@ class MatrixSpecsTest {
     @Override
     public NodeProgram program(ClusterSpec spec, PlannedNode node, Addresses addresses) {
       throw new UnsupportedOperationException();
+    }
+  }
+
+  @Test
+  void shouldGiveEachSpellingOfAFaultItsOwnEntry() throws Exception {
+    MatrixDirectory matrix = new MatrixDirectory(directory);
+    for (String fault : List.of("kill:master", "kill:leader")) {
+      MatrixCell cell = new MatrixCell(Topology.SINGLE, Flush.SYNC, fault);
+      MatrixPlan plan =
+          new MatrixPlan("reference", "one build", List.of(new MatrixRun(cell, 1)), 1, 1);
+      RunSpec spec = trials().plan(cell, 1).request();
+      new MatrixSession(new Lines().testbed(), matrix, false, Instant.EPOCH)
+          .execute(_ -> Job.of("", spec, () -> entry(plan, cell, 1)), plan, 1);
+
+      assertThat(matrix.entries(plan)).hasSize(1);
     }
   }
 }

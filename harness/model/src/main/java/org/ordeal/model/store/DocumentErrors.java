@@ -62,7 +62,8 @@ final class DocumentErrors {
   static String describe(Exception wrong) {
     if (!(wrong instanceof JsonMappingException mapping)) {
       return wrong instanceof JsonProcessingException syntax
-          ? syntax.getOriginalMessage()
+          // The token may be a secret whose quotes were forgotten.
+          ? syntax.getOriginalMessage().replaceFirst("(?<=^Unrecognized token) '[^']*'", "")
           : String.valueOf(wrong.getMessage());
     }
     String field =

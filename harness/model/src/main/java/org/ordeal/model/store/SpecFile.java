@@ -49,7 +49,12 @@ public final class SpecFile {
   public static RunSpec parse(String source, ObjectNode document, RunSpec defaults) {
 
     RunSpec spec = Documents.strict(source, withDefaults(document, defaults), RunSpec.class);
-    return spec.withSystem(spec.system().replaceFirst("^\\d+\\.[.\\d]+$", "rocketmq:$0"));
+    return spec.withSystem(systemName(spec.system()));
+  }
+
+  /** Returns the full name of a system; a bare version means that release of Apache RocketMQ. */
+  public static String systemName(String given) {
+    return given.replaceFirst("^\\d+\\.[.\\d]+$", "rocketmq:$0");
   }
 
   /** Returns a document with the fields that it omits; see {@link #parse}. */

@@ -15,6 +15,7 @@ import org.ordeal.faults.disk.WriteBackPolicy;
 import org.ordeal.faults.process.UpgradeFault;
 import org.ordeal.history.Schedule;
 import org.ordeal.model.failure.UsageException;
+import org.ordeal.model.store.SpecFile;
 
 /**
  * The requirements of a schedule's faults on the cluster, as the faults declare them.
@@ -44,7 +45,7 @@ public record FaultNeeds(
       fault.needs(entry.attributes()).forEach(need -> requirements.putIfAbsent(need, fault.name()));
       fault.diskSetup(entry.attributes()).ifPresent(setups::add);
       if (fault.needs().contains(FaultRequirement.UPGRADE)) {
-        systems.add(String.valueOf(entry.attributes().get(UpgradeFault.TO)));
+        systems.add(SpecFile.systemName(String.valueOf(entry.attributes().get(UpgradeFault.TO))));
       }
     }
     WriteBackPolicy writeBack =

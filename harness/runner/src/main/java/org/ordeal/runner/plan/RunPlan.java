@@ -117,6 +117,9 @@ public record RunPlan(
           "A load of %d h is longer than a run can be; give at most %d h."
               .formatted(request.load().time().toHours(), LONGEST.toHours()));
     }
+    if (request.faults().recovery().compareTo(LONGEST) > 0) {
+      throw new UsageException("--recovery must be at most %d h.".formatted(LONGEST.toHours()));
+    }
     if (request.faults().recovery().compareTo(LEAST_RECOVERY) < 0) {
       throw new UsageException(
           "--recovery must be at least %d s, or a healthy cluster would count as one that never recovers."
