@@ -6,6 +6,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.faults.disk.FuseSupport.Mechanism;
 
@@ -71,14 +73,16 @@ public final class FuseProbe {
 
   private static boolean mayMount() {
     try {
-      for (String line : Files.readAllLines(Path.of("/proc/self/status"))) {
-        if (line.startsWith("CapEff:")) {
-          return (Long.parseUnsignedLong(line.substring(7).trim(), 16) >>> CAP_SYS_ADMIN & 1) == 1;
-        }
-      }
+      return (capabilities() >>> CAP_SYS_ADMIN & 1) == 1;
     } catch (IOException e) {
       return false;
     }
-    return false;
+  }
+
+  /** Returns the effective capabilities of this thread, one bit each. */
+  public static long capabilities() throws IOException {
+    String status = Files.readString(Path.of("/proc/thread-self/status"));
+    Matcher line = Pattern.compile("(?m)^CapEff:\\s*(\\w+)").matcher(status);
+    return line.find() ? Long.parseUnsignedLong(line.group(1), 16) : 0;
   }
 }

@@ -31,9 +31,4 @@ public record PowerLoss(
   public static PowerLoss of(List<String> disks) {
     return new PowerLoss(disks, 0, 0, 0, 0);
   }
-
-  /** A random part of what was not synced is kept; some of its pages are torn. */
-  public static PowerLoss keeping(List<String> disks, double keep, long seed) {
-    return new PowerLoss(disks, keep, 0.25, keep, seed);
-  }
 }

@@ -2,8 +2,6 @@ package org.ordeal.faults.disk;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.ordeal.faults.disk.libc.Errno;
 import org.ordeal.faults.disk.libc.MountCalls;
@@ -24,7 +22,7 @@ public final class Unmounting {
   public static boolean gently(Path mountPoint) {
     int result = MountCalls.umount2(PathBytes.bytesOf(mountPoint.toString()), UMOUNT_NOFOLLOW);
     boolean noMount = result == -Errno.EINVAL;
-    return result == 0 || noMount || helper(List.of("-u"), mountPoint);
+    return result == 0 || noMount || helper("-u", mountPoint);
   }
 
   /**
@@ -34,7 +32,7 @@ public final class Unmounting {
     return MountCalls.umount2(
                 PathBytes.bytesOf(mountPoint.toString()), MNT_DETACH | UMOUNT_NOFOLLOW)
             == 0
-        || helper(List.of("-u", "-z"), mountPoint);
+        || helper("-uz", mountPoint);
   }
 
   /**
@@ -47,19 +45,15 @@ public final class Unmounting {
     return forced == 0 || lazily(mountPoint);
   }
 
-  private static boolean helper(List<String> options, Path mountPoint) {
+  private static boolean helper(String options, Path mountPoint) {
     Path helper = FuseProbe.helper();
     if (helper == null) {
       return false;
     }
-    List<String> command = new ArrayList<>();
-    command.add(helper.toString());
-    command.addAll(options);
-    command.add("--");
-    command.add(mountPoint.toString());
+
     try {
       Process process =
-          new ProcessBuilder(command)
+          new ProcessBuilder(helper.toString(), options, "--", mountPoint.toString())
               .redirectErrorStream(true)
               .redirectOutput(ProcessBuilder.Redirect.DISCARD)
               .start();

@@ -259,7 +259,7 @@ class FaultDiskIT {
       Arrays.fill(data, (byte) 'x');
       Files.write(file, data, StandardOpenOption.WRITE);
       PowerLossReport report =
-          control.powerLoss(PowerLoss.keeping(List.of(options.name()), 0.5, seed));
+          control.powerLoss(new PowerLoss(List.of(options.name()), 0.5, 0.25, 0.5, seed));
       assertThat(report.disks().getFirst().pagesKept()).isPositive();
       assertThat(report.disks().getFirst().pagesLost()).isPositive();
       survivors.add(Files.readString(file, StandardCharsets.ISO_8859_1));
@@ -652,7 +652,8 @@ class FaultDiskIT {
     assertThat(other.process().destroyForcibly()).isTrue();
     await().until(() -> !other.process().isAlive());
     assertThat(StaleMounts.list()).anyMatch(mount -> mount.daemon() == pid);
-    assertThat(StaleMounts.sweep()).anyMatch(sentence -> sentence.contains("left"));
+    assertThat(StaleMounts.removeStale().stream().map(StaleMounts.Removal::sentence).toList())
+        .anyMatch(sentence -> sentence.contains("left"));
     assertThat(StaleMounts.list()).noneMatch(mount -> mount.daemon() == pid);
     other.close();
     assertThat(directory.resolve("other/durable/f")).hasContent("x");

@@ -39,18 +39,16 @@ public interface ClusterRuntime {
    * @throws EnvironmentException where the machine lacks what the runtime needs
    */
   default void check(Launch launch) {
-    missing()
-        .ifPresent(
-            sentence -> {
-              throw new EnvironmentException(sentence);
-            });
-    launch
-        .system()
-        .refusal(launch.spec())
-        .ifPresent(
-            sentence -> {
-              throw new UsageException(sentence);
-            });
+    requireAvailable();
+    launch.system().requireSupport(launch.spec());
+  }
+
+  /** Throws an {@link EnvironmentException} if this machine lacks something. */
+  default void requireAvailable() {
+    Optional<String> missing = missing();
+    if (missing.isPresent()) {
+      throw new EnvironmentException(missing.get());
+    }
   }
 
   /**

@@ -1,5 +1,7 @@
 package org.ordeal.cluster;
 
+import com.google.common.collect.Sets;
+import java.util.Collection;
 import java.util.Set;
 import org.ordeal.history.NodeKind;
 
@@ -50,5 +52,10 @@ public record Port(
 
     /** A protocol without a harmless request, such as the master's stream to its slaves. */
     OPAQUE
+  }
+
+  /** Returns this port, dialled by these kinds of nodes too. */
+  public Port alsoFor(Collection<NodeKind> kinds) {
+    return new Port(name, number, protocol, Sets.union(dialledBy, Set.copyOf(kinds)), binding);
   }
 }

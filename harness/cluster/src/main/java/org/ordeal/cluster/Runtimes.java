@@ -1,8 +1,8 @@
 package org.ordeal.cluster;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.ServiceLoader;
+import java.util.ServiceLoader.Provider;
 import org.ordeal.model.failure.UsageException;
 
 /** The runtimes that this class path offers. */
@@ -11,9 +11,7 @@ public final class Runtimes {
   private Runtimes() {}
 
   public static List<ClusterRuntime> all() {
-    List<ClusterRuntime> runtimes = new ArrayList<>();
-    ServiceLoader.load(ClusterRuntime.class).forEach(runtimes::add);
-    return List.copyOf(runtimes);
+    return ServiceLoader.load(ClusterRuntime.class).stream().map(Provider::get).toList();
   }
 
   /**

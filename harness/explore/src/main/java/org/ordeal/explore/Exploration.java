@@ -57,6 +57,7 @@ import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.ShellWords;
 import org.ordeal.model.store.Documents;
+import org.ordeal.model.store.FileTree;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.runner.plan.GivenProperties;
 import org.ordeal.runner.run.Progress;
@@ -110,12 +111,7 @@ public final class Exploration {
     this.spec = spec;
     this.progress = progress;
     this.traits = Systems.traits(spec.system());
-    new ProcessRuntime()
-        .missing()
-        .ifPresent(
-            sentence -> {
-              throw new EnvironmentException(sentence);
-            });
+    new ProcessRuntime().requireAvailable();
     FuseSupport fuse = FuseSupport.probe();
     if (recording && !fuse.available()) {
       throw new EnvironmentException(
@@ -124,12 +120,7 @@ public final class Exploration {
     }
     this.system = Systems.resolve(spec.system(), progress::say);
     this.cluster = Member.cluster(group);
-    system
-        .refusal(cluster)
-        .ifPresent(
-            sentence -> {
-              throw new UsageException(sentence);
-            });
+    system.requireSupport(cluster);
     this.waivers = WaiverTally.ofCrash(group, traits, spec.require());
     this.directory = RunDirectory.create(store, recording ? "explore" : "explore-again").path();
     if (waivers.wouldWaive(Risk.UNSYNCED_WRITE.at(0))) {
@@ -367,15 +358,8 @@ public final class Exploration {
     Moment crash = Documents.read(image.resolve(MOMENT), Moment.class);
     try (Bench bench = new Bench(system, cluster, spec.metadata(), directory)) {
       return process(bench.launch(null), ledger, bench)
-          .recover(to -> copy(image.resolve("store"), to), crash);
-    }
-  }
-
-  private static void copy(Path from, Path to) throws IOException {
-    try (Stream<Path> files = Files.walk(from)) {
-      for (Path file : files.skip(1).toList()) {
-        Files.copy(file, to.resolve(from.relativize(file)), LinkOption.NOFOLLOW_LINKS);
-      }
+          .recover(
+              to -> FileTree.copy(image.resolve("store"), to, LinkOption.NOFOLLOW_LINKS), crash);
     }
   }
 }

@@ -29,19 +29,11 @@ import org.ordeal.faults.disk.PowerLossReport;
 import org.ordeal.faults.disk.ToxicEvidence;
 
 /** {@link DiskControl} over HTTP. Thread-safe; each call waits at most 60 s for its answer. */
-public final class HttpDiskControl implements DiskControl {
+public record HttpDiskControl(URI address, ControlSecret secret, HttpClient client)
+    implements DiskControl {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-  private final URI base;
-  private final ControlSecret secret;
-  private final HttpClient client;
-  private final ObjectMapper json = new ObjectMapper();
-
-  private HttpDiskControl(URI base, ControlSecret secret, HttpClient client) {
-    this.base = base;
-    this.secret = secret;
-    this.client = client;
-  }
+  private static final ObjectMapper JSON = new ObjectMapper();
 
   /**
    * A control for the daemon at an address such as {@code http://127.0.0.1:7777}; does not connect
@@ -49,19 +41,14 @@ public final class HttpDiskControl implements DiskControl {
    *
    * @param secret that the daemon at this address has made
    */
-  public static HttpDiskControl connect(URI base, ControlSecret secret) {
+  public static HttpDiskControl connect(URI address, ControlSecret secret) {
     return new HttpDiskControl(
-        base,
+        address,
         secret,
         HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
             .connectTimeout(Duration.ofSeconds(5))
             .build());
-  }
-
-  /** Returns where the daemon listens. */
-  public URI address() {
-    return base;
   }
 
   @Override
@@ -177,14 +164,14 @@ public final class HttpDiskControl implements DiskControl {
   private String call(String method, String path, @Nullable Object body) throws DiskException {
     try {
       HttpRequest.Builder request =
-          HttpRequest.newBuilder(base.resolve(path))
+          HttpRequest.newBuilder(address.resolve(path))
               .timeout(TIMEOUT)
               .header(ControlSecret.HEADER, secret.headerValue());
       if (body == null) {
         request.method(method, BodyPublishers.noBody());
       } else {
         request.header("Content-Type", "application/json");
-        request.method(method, BodyPublishers.ofString(json.writeValueAsString(body)));
+        request.method(method, BodyPublishers.ofString(JSON.writeValueAsString(body)));
       }
       HttpResponse<String> response =
           client.send(request.build(), HttpResponse.BodyHandlers.ofString(StandardCharsets.UTF_8));
@@ -196,7 +183,7 @@ public final class HttpDiskControl implements DiskControl {
       throw e;
     } catch (IOException e) {
       throw new DiskException(
-          "The disk daemon at " + base + " did not answer " + method + " " + path + ": " + e, e);
+          "The disk daemon at " + address + " did not answer " + method + " " + path + ": " + e, e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new DiskException(
@@ -206,7 +193,7 @@ public final class HttpDiskControl implements DiskControl {
 
   private String reason(String method, String path, HttpResponse<String> response) {
     try {
-      String error = json.readTree(response.body()).path("error").asText();
+      String error = JSON.readTree(response.body()).path("error").asText();
       if (!error.isEmpty()) {
         return error;
       }
@@ -219,7 +206,7 @@ public final class HttpDiskControl implements DiskControl {
 
   private <T> T read(String body, Class<T> type) throws DiskException {
     try {
-      return json.readValue(body, type);
+      return JSON.readValue(body, type);
     } catch (JsonProcessingException e) {
       throw new DiskException("The disk daemon's answer could not be read: " + body, e);
     }

@@ -60,9 +60,9 @@ public final class DiskMain {
       throws InterruptedException {
     try (DiskServer server = new DiskServer(port, helper)) {
       Runtime.getRuntime().addShutdownHook(new Thread(server::close, "unmount"));
-      watchInput(server);
+      Thread.ofPlatform().daemon().name("input").start(() -> watchInput(server));
       if (parent > 0) {
-        watchParent(server, parent);
+        Thread.ofPlatform().daemon().name("parent").start(() -> watchParent(server, parent));
       }
       System.out.println(READY + server.address());
       System.out.println(server.secret().headerLine());
@@ -76,35 +76,25 @@ public final class DiskMain {
   }
 
   private static void watchInput(DiskServer server) {
-    Thread.ofPlatform()
-        .daemon()
-        .name("input")
-        .start(
-            () -> {
-              try {
-                // What is written to it does not matter; that it ends does.
-                System.in.transferTo(OutputStream.nullOutputStream());
-              } catch (IOException e) {
-                // As good as its end.
-              }
-              server.requestStop();
-            });
+
+    try {
+      // What is written to it does not matter; that it ends does.
+      System.in.transferTo(OutputStream.nullOutputStream());
+    } catch (IOException e) {
+      // As good as its end.
+    }
+    server.requestStop();
   }
 
   private static void watchParent(DiskServer server, long parent) {
-    Thread.ofPlatform()
-        .daemon()
-        .name("parent")
-        .start(
-            () -> {
-              try {
-                while (ProcessHandle.of(parent).filter(ProcessHandle::isAlive).isPresent()) {
-                  Thread.sleep(PARENT_CHECK_MILLIS);
-                }
-              } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-              }
-              server.requestStop();
-            });
+
+    try {
+      while (ProcessHandle.of(parent).filter(ProcessHandle::isAlive).isPresent()) {
+        Thread.sleep(PARENT_CHECK_MILLIS);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    server.requestStop();
   }
 }

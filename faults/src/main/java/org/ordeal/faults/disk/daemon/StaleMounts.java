@@ -22,7 +22,7 @@ import org.ordeal.faults.disk.libc.PathCalls;
  *
  * <p>A mount's source says who serves it: {@code ordeal-disk:PID:NAME}. Where that process is gone,
  * every access fails with ENOTCONN until somebody unmounts it; the next start calls {@link
- * #sweep()}.
+ * #removeStale()}.
  *
  * <p>The number is the one that the daemon knows itself by. A daemon in a container may be process
  * 1 there, while its mounts are seen by the host as well; so a number that is no daemon here says
@@ -88,13 +88,8 @@ public final class StaleMounts {
    * Unmounts, lazily, each mount that nobody serves: its process is no daemon on this machine, and
    * the kernel says that there is no server. A mount that answers, or takes too long to, is left.
    *
-   * @return one sentence for each mount that was removed or could not be
+   * @return one entry for each mount that was removed or could not be
    */
-  public static List<String> sweep() {
-    return removeStale().stream().map(Removal::sentence).toList();
-  }
-
-  /** The same, with the mounts that were found. */
   public static List<Removal> removeStale() {
     return remove(mount -> !isDaemon(mount.daemon()) && isDeserted(mount.mountPoint()));
   }

@@ -17,6 +17,7 @@ public final class FuseMount {
   private static final int MS_NOSUID = 2;
   private static final int MS_NODEV = 4;
   private static final String TYPE = "ordeal";
+  private static final String OPTIONS = ",default_permissions,max_read=" + FuseRequest.MAX_DATA;
 
   private FuseMount() {}
 
@@ -39,11 +40,7 @@ public final class FuseMount {
     if (fd < 0) {
       throw new IOException(DEVICE + " can not be opened: " + Errno.name(-fd));
     }
-    String options =
-        "fd="
-            + fd
-            + ",rootmode=40000,user_id=0,group_id=0,allow_other,default_permissions,max_read="
-            + FuseRequest.MAX_DATA;
+    String options = "fd=" + fd + ",rootmode=40000,user_id=0,group_id=0,allow_other" + OPTIONS;
     int mounted =
         MountCalls.mount(
             PathBytes.bytesOf(source),
@@ -64,13 +61,7 @@ public final class FuseMount {
   }
 
   private static int through(Path helper, String source, Path mountPoint) throws IOException {
-    String options =
-        "fsname="
-            + source
-            + ",subtype="
-            + TYPE
-            + ",default_permissions,max_read="
-            + FuseRequest.MAX_DATA;
+    String options = "fsname=" + source + ",subtype=" + TYPE + OPTIONS;
     Handover handover =
         MountCalls.receiveDescriptor(
             List.of(

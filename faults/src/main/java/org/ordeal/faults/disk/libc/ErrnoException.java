@@ -22,4 +22,15 @@ public final class ErrnoException extends IOException {
   public int errno() {
     return errno;
   }
+
+  /**
+   * Returns the result of a call on a path ({@link PathBytes}), or throws it if it is a negated
+   * errno.
+   */
+  public static long check(long result, String action, String path) throws ErrnoException {
+    if (result < 0) {
+      throw new ErrnoException((int) -result, action + " " + PathBytes.display(path));
+    }
+    return result;
+  }
 }

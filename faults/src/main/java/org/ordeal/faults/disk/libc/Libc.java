@@ -108,9 +108,7 @@ public final class Libc {
     try (Arena arena = Arena.ofConfined()) {
       MemorySegment buffer = arena.allocate(FileStat.SIZE, 8);
       int r = Native.call("statx", directory, path, flags, STATX_BASIC, buffer);
-      if (r < 0) {
-        throw new ErrnoException(-r, "stat " + PathBytes.display(path));
-      }
+      ErrnoException.check(r, "stat", path);
       return FileStat.of(buffer);
     }
   }

@@ -124,9 +124,7 @@ public final class PathCalls {
     try (Arena arena = Arena.ofConfined()) {
       MemorySegment buffer = arena.allocate(4096);
       long r = Native.callLong("readlink", path, buffer, 4096L);
-      if (r < 0) {
-        throw new ErrnoException((int) -r, "readlink " + PathBytes.display(path));
-      }
+      ErrnoException.check(r, "readlink", path);
       return PathBytes.latin1(buffer.asSlice(0, r).toArray(ValueLayout.JAVA_BYTE));
     }
   }
@@ -140,9 +138,7 @@ public final class PathCalls {
     try (Arena arena = Arena.ofConfined()) {
       MemorySegment buffer = arena.allocate(65536);
       long r = Native.callLong("lgetxattr", path, name, buffer, 65536L);
-      if (r < 0) {
-        throw new ErrnoException((int) -r, "getxattr " + PathBytes.display(path));
-      }
+      ErrnoException.check(r, "getxattr", path);
       return buffer.asSlice(0, r).toArray(ValueLayout.JAVA_BYTE);
     }
   }
@@ -167,17 +163,13 @@ public final class PathCalls {
    */
   public static List<String> list(String path) throws ErrnoException {
     int fd = Libc.open(path, Libc.O_RDONLY | Libc.O_CLOEXEC, 0);
-    if (fd < 0) {
-      throw new ErrnoException(-fd, "open directory " + PathBytes.display(path));
-    }
+    ErrnoException.check(fd, "open directory", path);
     List<String> names = new ArrayList<>();
     try (Arena arena = Arena.ofConfined()) {
       MemorySegment buffer = arena.allocate(65536, 8);
       while (true) {
         long r = Native.callLong("getdents64", fd, buffer, 65536L);
-        if (r < 0) {
-          throw new ErrnoException((int) -r, "read directory " + PathBytes.display(path));
-        }
+        ErrnoException.check(r, "read directory", path);
         if (r == 0) {
           return names;
         }

@@ -10,7 +10,7 @@ import org.ordeal.faults.disk.volume.Volume;
 /** The data path within this process. */
 record DirectPath(Volume volume) implements DataPath {
   private static final int WRITE_HEADER = 40;
-  private static final int WRITE_CACHE = 1;
+
   private static final int WRITE_KILL_SUIDGID = 1 << 2;
 
   @Override
@@ -31,7 +31,7 @@ record DirectPath(Volume volume) implements DataPath {
       }
       boolean dropSetId = (request.u32(20) & WRITE_KILL_SUIDGID) != 0;
       MemorySegment data = request.data(WRITE_HEADER, length);
-      if ((request.u32(20) & WRITE_CACHE) == 0) {
+      if (!request.writesMappedPages()) {
         length = volume.contents().writeWhatFits(inode, offset, length, data, dropSetId);
       } else { // The kernel ignores the count for the pages of a memory map.
         volume.contents().write(inode, offset, length, data, dropSetId);

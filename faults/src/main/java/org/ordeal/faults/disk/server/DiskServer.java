@@ -96,19 +96,7 @@ public final class DiskServer implements AutoCloseable {
     Object answer;
     String[] path = exchange.getRequestURI().getPath().substring(1).split("/");
     try {
-      Object found = route(exchange.getRequestMethod(), path, exchange);
-      if (found == null) {
-        status = 404;
-        found =
-            error(
-                404,
-                "There is no "
-                    + exchange.getRequestMethod()
-                    + " "
-                    + exchange.getRequestURI()
-                    + ".");
-      }
-      answer = found;
+      answer = route(exchange.getRequestMethod(), path, exchange);
     } catch (NoSuchElementException e) {
       status = 404;
       answer = error(status, String.valueOf(e.getMessage()));
@@ -145,8 +133,7 @@ public final class DiskServer implements AutoCloseable {
     return Map.of("error", sentence, "status", status);
   }
 
-  private @Nullable Object route(String method, String[] path, HttpExchange exchange)
-      throws IOException {
+  private Object route(String method, String[] path, HttpExchange exchange) throws IOException {
     String call = method + " " + path[0] + (path.length > 1 ? "/" + path.length : "");
     return switch (call) {
       case "GET version" -> Map.of("service", "ordeal-disk", "pid", ProcessHandle.current().pid());
@@ -167,18 +154,18 @@ public final class DiskServer implements AutoCloseable {
           ofDisk(method, path[1], path[2], exchange);
       case "GET disks/4", "DELETE disks/4" -> {
         if (!path[2].equals("toxics")) {
-          yield null;
+          throw noRoute(exchange);
         }
         MountedDisk disk = service.disk(path[1]);
         yield method.equals("GET")
             ? disk.toxics().evidence(path[3])
             : disk.toxics().remove(path[3]);
       }
-      default -> null;
+      default -> throw noRoute(exchange);
     };
   }
 
-  private @Nullable Object ofDisk(String method, String name, String what, HttpExchange exchange)
+  private Object ofDisk(String method, String name, String what, HttpExchange exchange)
       throws IOException {
     MountedDisk disk = service.disk(name);
     return switch (method + " " + what) {
@@ -216,7 +203,7 @@ public final class DiskServer implements AutoCloseable {
           Map.of("snapshot", disk.damage().snapshot(body(exchange).path("path").asText("**")));
       case "POST corruptions" ->
           service.corrupt(name, json.treeToValue(body(exchange), Corruption.class));
-      default -> null;
+      default -> throw noRoute(exchange);
     };
   }
 
@@ -251,5 +238,10 @@ public final class DiskServer implements AutoCloseable {
     all.putObject("attributes");
     all.setAll(body);
     return json.treeToValue(all, DiskToxic.class);
+  }
+
+  private static NoSuchElementException noRoute(HttpExchange exchange) {
+    return new NoSuchElementException(
+        "There is no " + exchange.getRequestMethod() + " " + exchange.getRequestURI() + ".");
   }
 }

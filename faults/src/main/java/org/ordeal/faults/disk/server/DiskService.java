@@ -2,7 +2,6 @@ package org.ordeal.faults.disk.server;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.SortedMap;
@@ -69,9 +68,7 @@ final class DiskService {
   }
 
   synchronized List<ToxicEvidence> healAll() {
-    List<ToxicEvidence> evidence = new ArrayList<>();
-    disks.values().forEach(disk -> evidence.addAll(disk.toxics().heal()));
-    return evidence;
+    return disks.values().stream().flatMap(disk -> disk.toxics().heal().stream()).toList();
   }
 
   synchronized PowerLossReport cut(PowerLoss spec) throws IOException {

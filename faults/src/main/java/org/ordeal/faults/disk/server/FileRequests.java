@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.faults.disk.fuse.FuseRequest;
 import org.ordeal.faults.disk.libc.Errno;
+import org.ordeal.faults.disk.libc.ErrnoException;
 import org.ordeal.faults.disk.toxic.Toxics;
 import org.ordeal.faults.disk.volume.AttributeChange;
 import org.ordeal.faults.disk.volume.Inode;
@@ -53,10 +54,6 @@ record FileRequests(Volume volume, Toxics toxics) {
   int release(Inode inode) {
     volume.contents().released(inode);
     return 0;
-  }
-
-  int getattr(FuseRequest request, Inode inode) {
-    return InodeReplies.attributes(request, volume, inode);
   }
 
   int setattr(FuseRequest request, Inode inode) throws IOException {
@@ -115,10 +112,7 @@ record FileRequests(Volume volume, Toxics toxics) {
   }
 
   int getxattr(FuseRequest request, Inode inode) throws IOException {
-    String name = request.string(8);
-    if (!supported(name)) {
-      return -Errno.EOPNOTSUPP;
-    }
+    String name = supported(request.string(8));
     byte[] value = volume.extendedAttributes().get(inode, name);
     return value == null ? -Errno.ENODATA : sized(request, value);
   }
@@ -147,20 +141,14 @@ record FileRequests(Volume volume, Toxics toxics) {
   }
 
   int setxattr(FuseRequest request, Inode inode) throws IOException {
-    String name = request.string(8);
-    if (!supported(name)) {
-      return -Errno.EOPNOTSUPP;
-    }
+    String name = supported(request.string(8));
     byte[] value = request.data(8 + name.length() + 1, request.u32(0)).toArray(JAVA_BYTE);
     volume.extendedAttributes().set(inode, name, value, request.u32(4));
     return 0;
   }
 
   int removexattr(FuseRequest request, Inode inode) throws IOException {
-    String name = request.string(0);
-    if (!supported(name)) {
-      return -Errno.EOPNOTSUPP;
-    }
+    String name = supported(request.string(0));
     volume.extendedAttributes().set(inode, name, null, 0);
     return 0;
   }
@@ -169,7 +157,10 @@ record FileRequests(Volume volume, Toxics toxics) {
    * Access control lists would have to be kept in step with the mode; the kernel then goes by the
    * mode alone.
    */
-  private static boolean supported(String name) {
-    return !name.startsWith("system.");
+  private static String supported(String name) throws ErrnoException {
+    if (name.startsWith("system.")) {
+      throw new ErrnoException(Errno.EOPNOTSUPP, name);
+    }
+    return name;
   }
 }

@@ -5,6 +5,7 @@ import static org.ordeal.faults.disk.fuse.Opcode.*;
 import java.io.IOException;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
@@ -84,7 +85,7 @@ final class FileSystemRequests implements FuseHandler {
     Kind kind = kind(request, opcode);
     long epoch = volume.epoch();
     if (kind != null) {
-      count(kind);
+      Objects.requireNonNull(counts.get(kind)).increment();
       if (toxics.any()) {
         request.mayTakeLong();
         Outcome outcome =
@@ -151,13 +152,6 @@ final class FileSystemRequests implements FuseHandler {
       case FSYNCDIR, SYNCFS, FALLOCATE -> true;
       default -> bytes(request, opcode) > LARGE;
     };
-  }
-
-  private void count(Kind kind) {
-    LongAdder count = counts.get(kind);
-    if (count != null) {
-      count.increment();
-    }
   }
 
   private int stale(int opcode, ErrnoException e) {
@@ -260,7 +254,7 @@ final class FileSystemRequests implements FuseHandler {
       case READLINK -> names.readlink(request, inode);
       case OPENDIR -> names.openDirectory(request, inode);
       case READDIR -> names.readDirectory(request, inode);
-      case GETATTR -> files.getattr(request, inode);
+      case GETATTR -> InodeReplies.attributes(request, volume, inode);
       case SETATTR -> files.setattr(request, inode);
       case OPEN -> files.open(request, inode);
       case RELEASE -> files.release(inode);

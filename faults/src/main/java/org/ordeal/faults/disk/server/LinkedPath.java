@@ -265,16 +265,15 @@ final class LinkedPath implements DataPath, AutoCloseable {
       return false;
     }
     call.dying = true;
-    Socket socket = call.socket;
-    if (socket != null) {
-      close(socket);
-    }
+    close(call.socket);
     return true;
   }
 
-  private static void close(Socket socket) {
+  private static void close(@Nullable Socket socket) {
     try {
-      socket.close();
+      if (socket != null) {
+        socket.close();
+      }
     } catch (IOException e) {
       // It is of no more use either way.
     }
@@ -283,15 +282,7 @@ final class LinkedPath implements DataPath, AutoCloseable {
   @Override
   public void close() throws IOException {
     storage.close();
-    calls
-        .values()
-        .forEach(
-            call -> {
-              Socket socket = call.socket;
-              if (socket != null) {
-                close(socket);
-              }
-            });
+    calls.values().forEach(call -> close(call.socket));
     pool.forEach(LinkedPath::close);
   }
 }

@@ -21,10 +21,7 @@ import org.ordeal.faults.disk.toxic.Toxics;
 import org.ordeal.faults.disk.trace.Operation;
 import org.ordeal.faults.disk.volume.Counters;
 import org.ordeal.faults.disk.volume.Damage;
-import org.ordeal.faults.disk.volume.Inode;
-import org.ordeal.faults.disk.volume.SpaceCheck;
 import org.ordeal.faults.disk.volume.Volume;
-import org.ordeal.faults.disk.volume.WriteBackPause;
 
 /** One disk: its volume, its faults, its mount. Thread-safe. */
 final class MountedDisk {
@@ -59,8 +56,7 @@ final class MountedDisk {
     this.toxics = new Toxics(options.name());
     this.damage = new Damage(volume, PathBytes.bytesOf(sibling(backing, "snapshots")));
     this.kernel = new KernelPages(volume, options.mountPoint());
-    volume.setSpace(new ToxicSpace());
-    volume.setStandstill(new ToxicStandstill());
+    volume.setToxics(toxics);
     try {
       this.link =
           options.link() == null ? null : new LinkedPath(volume, options.name(), options.link());
@@ -115,37 +111,6 @@ final class MountedDisk {
   /** Mounts a disk; {@code helper} as of {@link FuseMount#mount}. */
   static MountedDisk mount(DiskOptions options, @Nullable Path helper) throws IOException {
     return new MountedDisk(options, helper);
-  }
-
-  /** Asks the faults whether the disk is full. */
-  private final class ToxicSpace implements SpaceCheck {
-    @Override
-    public boolean limited() {
-      return toxics.any();
-    }
-
-    @Override
-    public boolean allocate(Inode inode, long bytes) {
-      return toxics.allocate(() -> volume.path(inode), bytes);
-    }
-
-    @Override
-    public void free(long bytes) {
-      toxics.free(bytes);
-    }
-  }
-
-  /** Asks the faults whether the disk takes anything. */
-  private final class ToxicStandstill implements WriteBackPause {
-    @Override
-    public boolean ofDisk() {
-      return toxics.standstill();
-    }
-
-    @Override
-    public boolean of(Inode file) {
-      return toxics.standstill(() -> volume.path(file));
-    }
   }
 
   DiskOptions options() {
@@ -269,10 +234,8 @@ final class MountedDisk {
       System.err.println(e.getMessage());
     }
     drawFromKernel();
-    boolean gone = Unmounting.gently(options.mountPoint());
-    if (!gone) {
-      gone = Unmounting.byForce(options.mountPoint());
-    }
+    boolean gone =
+        Unmounting.gently(options.mountPoint()) || Unmounting.byForce(options.mountPoint());
     session.awaitEnd(TimeUnit.SECONDS.toMillis(3));
     session.close();
     if (link != null) {
@@ -282,12 +245,8 @@ final class MountedDisk {
     damage.close();
     if (!gone) {
       throw new IOException(
-          "Disk "
-              + options.name()
-              + " could not be unmounted from "
-              + options.mountPoint()
-              + "; try: umount -l "
-              + options.mountPoint());
+          "Disk %s could not be unmounted from %s; try: umount -l %2$s"
+              .formatted(options.name(), options.mountPoint()));
     }
   }
 }

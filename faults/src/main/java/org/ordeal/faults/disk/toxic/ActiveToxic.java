@@ -145,12 +145,11 @@ final class ActiveToxic {
     Object operations = spec.attributes().get("operations");
     if (operations instanceof List<?> labels && !labels.isEmpty()) {
       for (Object label : labels) {
-        Set<Kind> named = EnumSet.noneOf(Kind.class);
-        for (Kind kind : Kind.values()) {
-          if (kind.label().equals(label) || kind.name().equalsIgnoreCase(String.valueOf(label))) {
-            named.add(kind);
-          }
-        }
+        Set<Kind> named = EnumSet.allOf(Kind.class);
+        named.removeIf(
+            kind ->
+                !kind.label().equals(label)
+                    && !kind.name().equalsIgnoreCase(String.valueOf(label)));
         if (named.isEmpty()) {
           throw new IllegalArgumentException(
               "There is no operation \""

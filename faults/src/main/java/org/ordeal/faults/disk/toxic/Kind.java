@@ -4,35 +4,29 @@ import java.util.Locale;
 
 /** Kind of an operation, for the selection by faults. */
 public enum Kind {
-  READ(false),
-  WRITE(true),
+  READ,
+  WRITE,
   /**
    * The kernel hands pages of a memory map over. No caller waits who could be told that he is
    * killed, and whoever waits for such a page in {@code msync}, in a store to it or at its exit can
    * not be: it is never held back, its sync is.
    */
-  WRITE_MAPPED(true),
-  FSYNC(true),
+  WRITE_MAPPED,
+  FSYNC,
   /** Of a directory, or of the whole file system. */
-  FSYNC_DIRECTORY(true),
-  OPEN(false),
+  FSYNC_DIRECTORY,
+  OPEN,
   /** Of a file. */
-  CREATE(true),
-  RENAME(true),
+  CREATE,
+  RENAME,
   /** Changes names, sizes or attributes otherwise. */
-  METADATA(true),
+  METADATA,
   /** Looks names or attributes up. */
-  LOOKUP(false);
-
-  private final boolean upstream;
-
-  Kind(boolean upstream) {
-    this.upstream = upstream;
-  }
+  LOOKUP;
 
   /** Returns whether it goes to the disk (upstream) rather than comes from it. */
   public boolean upstream() {
-    return upstream;
+    return this != READ && this != OPEN && this != LOOKUP;
   }
 
   /** Its name in a toxic's {@code operations}; looking up counts as metadata. */

@@ -78,11 +78,7 @@ public final class Toxics {
 
   /** Removes all faults. */
   public synchronized List<ToxicEvidence> heal() {
-    List<ToxicEvidence> evidence = new ArrayList<>();
-    for (ActiveToxic one : active) {
-      evidence.add(remove(one.spec.name()));
-    }
-    return evidence;
+    return list().stream().map(toxic -> remove(toxic.name())).toList();
   }
 
   /** Returns the evidence of an active fault; see {@link #remove} for errors. */
@@ -203,12 +199,7 @@ public final class Toxics {
 
   /** Of the faults in force at this moment, one that an operation has yet to pass. */
   private @Nullable ActiveToxic next(Set<ActiveToxic> passed) {
-    for (ActiveToxic toxic : active) {
-      if (!passed.contains(toxic)) {
-        return toxic;
-      }
-    }
-    return null;
+    return active.stream().filter(toxic -> !passed.contains(toxic)).findFirst().orElse(null);
   }
 
   private static boolean roll(ActiveToxic toxic) {
@@ -244,7 +235,7 @@ public final class Toxics {
     Waiter waiter = new Waiter(caller);
     waiters.put(unique, waiter);
     toxic.waiting.add(waiter);
-    Waiter.End end;
+    boolean interrupted;
     try {
       if (toxic.removed()) {
         waiter.release();
@@ -252,12 +243,12 @@ public final class Toxics {
       if (early.remove(unique) != null) {
         waiter.signalled();
       }
-      end = waiter.await(until, hang);
+      interrupted = !waiter.await(until, hang);
     } finally {
       toxic.waiting.remove(waiter);
       waiters.remove(unique, waiter);
     }
-    boolean interrupted = end == Waiter.End.INTERRUPTED;
+
     toxic.countDelay(kind, path, bytes, System.nanoTime() - began, interrupted);
     return interrupted ? new Outcome(Errno.EINTR) : Outcome.PASSED;
   }
@@ -297,12 +288,7 @@ public final class Toxics {
 
   /** Returns whether a fault on all of the disk keeps it from taking names, sizes and content. */
   public boolean standstill() {
-    for (ActiveToxic toxic : active) {
-      if (!toxic.hasPath() && toxic.refusesEverything()) {
-        return true;
-      }
-    }
-    return false;
+    return active.stream().anyMatch(toxic -> !toxic.hasPath() && toxic.refusesEverything());
   }
 
   /**
@@ -310,12 +296,7 @@ public final class Toxics {
    * hang until healed, or fail. A disk that is only slow takes it in the end.
    */
   public boolean standstill(Supplier<String> path) {
-    for (ActiveToxic toxic : active) {
-      if (toxic.refusesContent() && toxic.matches(path.get())) {
-        return true;
-      }
-    }
-    return false;
+    return active.stream().anyMatch(toxic -> toxic.refusesContent() && toxic.matches(path.get()));
   }
 
   /** Returns whether so many bytes may be allocated for a file. */

@@ -11,42 +11,32 @@ final class Waiter {
   private boolean signalled;
   private boolean released;
 
-  /** Reason for the end of a wait. */
-  enum End {
-    TIME,
-    RELEASED,
-    INTERRUPTED
-  }
-
   /** An operation that this thread waits for. */
   Waiter(int caller) {
     this.caller = caller;
   }
 
-  /** Waits until a time by {@link System#nanoTime()}, or for ever if {@code hang}. */
-  synchronized End await(long untilNanos, boolean hang) {
+  /**
+   * Waits until a time by {@link System#nanoTime()}, or for ever if {@code hang}, or until it is
+   * released.
+   *
+   * @return false if its caller gave up
+   */
+  synchronized boolean await(long untilNanos, boolean hang) {
     while (true) {
       if (signalled && CallerState.dying(caller)) {
-        return End.INTERRUPTED;
+        return false;
       }
-      if (released) {
-        return End.RELEASED;
-      }
+
       long left = hang ? Long.MAX_VALUE : untilNanos - System.nanoTime();
-      if (left <= 0) {
-        return End.TIME;
+      if (released || left <= 0) {
+        return true;
       }
       try {
-        if (signalled) {
-          TimeUnit.NANOSECONDS.timedWait(this, Math.min(left, LOOK_NANOS));
-        } else if (hang) {
-          wait();
-        } else {
-          TimeUnit.NANOSECONDS.timedWait(this, left);
-        }
+        TimeUnit.NANOSECONDS.timedWait(this, signalled ? Math.min(left, LOOK_NANOS) : left);
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
-        return End.INTERRUPTED;
+        return false;
       }
     }
   }

@@ -1,17 +1,15 @@
 package org.ordeal.faults.disk.volume;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
+import org.ordeal.faults.disk.FuseProbe;
 import org.ordeal.faults.disk.libc.Errno;
 import org.ordeal.faults.disk.libc.ErrnoException;
 import org.ordeal.faults.disk.libc.Libc;
-import org.ordeal.faults.disk.libc.PathBytes;
 import org.ordeal.faults.disk.libc.PathCalls;
 import org.ordeal.faults.disk.volume.Inode.DurableName;
 
@@ -35,17 +33,7 @@ final class BackingPaths {
 
   BackingPaths(String root) throws IOException {
     this.root = root;
-    this.capabilities = capabilities();
-  }
-
-  /** Of the calling thread: system calls on files are judged by these. */
-  private static long capabilities() throws IOException {
-    for (String line : Files.readAllLines(Path.of("/proc/thread-self/status"))) {
-      if (line.startsWith("CapEff:")) {
-        return Long.parseUnsignedLong(line.substring("CapEff:".length()).strip(), 16);
-      }
-    }
-    return 0;
+    this.capabilities = FuseProbe.capabilities();
   }
 
   /** Returns whether this process may give files to others. */
@@ -80,9 +68,7 @@ final class BackingPaths {
         return path;
       }
       int fd = Libc.open(path, O_PATH | Libc.O_CLOEXEC, 0);
-      if (fd < 0) {
-        throw new ErrnoException(-fd, "open the directory " + PathBytes.display(path));
-      }
+      ErrnoException.check(fd, "open the directory", path);
       directory.descriptor = fd;
     }
     return "/proc/self/fd/" + directory.descriptor;

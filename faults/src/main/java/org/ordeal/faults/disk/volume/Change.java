@@ -9,11 +9,18 @@ import org.ordeal.faults.disk.volume.Inode.DurableName;
 sealed interface Change {
 
   /** Directories whose sync commits it. */
-  Set<Inode> directories();
+  default Set<Inode> directories() {
+    return Set.copyOf(names().stream().map(DurableName::directory).toList());
+  }
 
   /** Directories whose earlier changes must be committed before it. */
   default Set<Inode> dependsOn() {
-    return directories();
+    return switch (this) {
+      case Unlink u when u.inode.isDirectory() -> Set.of(u.directory, u.inode);
+      case Rename r when r.replaced != null && r.replaced.isDirectory() ->
+          Set.copyOf(List.of(r.from, r.to, r.replaced));
+      default -> directories();
+    };
   }
 
   /** The objects that it concerns: gives a name or takes one away. */
@@ -46,72 +53,25 @@ sealed interface Change {
    * moved into itself.
    */
   default boolean movesDirectory() {
-    return false;
+    return (this instanceof Rename r && r.inode.isDirectory())
+        || (this instanceof Exchange e && (e.inode.isDirectory() || e.other.isDirectory()));
   }
 
   /** A name for a new object. */
-  record Create(Inode directory, String name, Inode inode) implements Change {
-    @Override
-    public Set<Inode> directories() {
-      return Set.of(directory);
-    }
-  }
+  record Create(Inode directory, String name, Inode inode) implements Change {}
 
   /** A further name for an object. */
-  record Link(Inode directory, String name, Inode inode) implements Change {
-    @Override
-    public Set<Inode> directories() {
-      return Set.of(directory);
-    }
-  }
+  record Link(Inode directory, String name, Inode inode) implements Change {}
 
   /** A name is gone, and with the last one the object. */
-  record Unlink(Inode directory, String name, Inode inode) implements Change {
-    @Override
-    public Set<Inode> directories() {
-      return Set.of(directory);
-    }
-
-    @Override
-    public Set<Inode> dependsOn() {
-      return inode.isDirectory() ? Set.of(directory, inode) : Set.of(directory);
-    }
-  }
+  record Unlink(Inode directory, String name, Inode inode) implements Change {}
 
   /** A name moves, over another one if that exists. */
   record Rename(
       Inode from, String fromName, Inode to, String toName, Inode inode, @Nullable Inode replaced)
-      implements Change {
-    @Override
-    public Set<Inode> directories() {
-      return from == to ? Set.of(from) : Set.of(from, to);
-    }
-
-    @Override
-    public Set<Inode> dependsOn() {
-      if (replaced == null || !replaced.isDirectory()) {
-        return directories();
-      }
-      return from == to ? Set.of(from, replaced) : Set.of(from, to, replaced);
-    }
-
-    @Override
-    public boolean movesDirectory() {
-      return inode.isDirectory();
-    }
-  }
+      implements Change {}
 
   /** Two names trade places. */
   record Exchange(Inode from, String fromName, Inode to, String toName, Inode inode, Inode other)
-      implements Change {
-    @Override
-    public Set<Inode> directories() {
-      return from == to ? Set.of(from) : Set.of(from, to);
-    }
-
-    @Override
-    public boolean movesDirectory() {
-      return inode.isDirectory() || other.isDirectory();
-    }
-  }
+      implements Change {}
 }

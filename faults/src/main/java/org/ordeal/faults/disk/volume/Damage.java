@@ -165,10 +165,7 @@ public final class Damage {
 
   /** A byte of these extents that is none of those taken, or -1 if there is none. */
   private static long place(List<long[]> extents, Set<Long> taken, SplittableRandom random) {
-    long data = 0;
-    for (long[] extent : extents) {
-      data += extent[1] - extent[0];
-    }
+    long data = extents.stream().mapToLong(extent -> extent[1] - extent[0]).sum();
     if (data <= taken.size()) {
       return -1;
     }
@@ -270,13 +267,8 @@ public final class Damage {
               PathBytes.display(entry.getKey()),
               0,
               Math.max(before, after),
-              "rolled back to snapshot "
-                  + restore.snapshot()
-                  + ": "
-                  + before
-                  + " to "
-                  + after
-                  + " bytes"));
+              "rolled back to snapshot %s: %s to %s bytes"
+                  .formatted(restore.snapshot(), before, after)));
     }
   }
 
@@ -323,9 +315,6 @@ public final class Damage {
   }
 
   private static long check(long result, String path) throws ErrnoException {
-    if (result < 0) {
-      throw new ErrnoException((int) -result, "damage to " + PathBytes.display(path));
-    }
-    return result;
+    return ErrnoException.check(result, "damage to", path);
   }
 }

@@ -1,5 +1,7 @@
 package org.ordeal.faults.disk.volume;
 
+import static org.ordeal.faults.disk.libc.ErrnoException.check;
+
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
@@ -12,7 +14,6 @@ import org.ordeal.faults.disk.libc.Errno;
 import org.ordeal.faults.disk.libc.ErrnoException;
 import org.ordeal.faults.disk.libc.FileStat;
 import org.ordeal.faults.disk.libc.Libc;
-import org.ordeal.faults.disk.libc.PathBytes;
 import org.ordeal.faults.disk.libc.PathCalls;
 import org.ordeal.faults.disk.volume.Inode.DurableName;
 
@@ -64,11 +65,11 @@ final class DurableTree implements Journal.Commit {
       if (fd == -Errno.EACCES) {
         // Whoever serves the disk must reach files whose mode shuts their owner out.
         int mode = PathCalls.lstat(path).mode() & Inode.PERMISSIONS;
-        check(PathCalls.chmod(path, mode | 0600), "make the backing file accessible");
+        check(PathCalls.chmod(path, mode | 0600), "give access to", path);
         fd = Libc.open(path, Libc.O_RDWR | Libc.O_CLOEXEC, 0);
-        check(PathCalls.chmod(path, mode), "restore the backing file's mode");
+        check(PathCalls.chmod(path, mode), "restore the mode of", path);
       }
-      check(fd, "open " + PathBytes.display(path));
+      check(fd, "open", path);
       data.attach(fd);
     }
   }
@@ -125,12 +126,10 @@ final class DurableTree implements Journal.Commit {
   private void name(Inode directory, String name, Inode inode) throws IOException {
     String path = paths.of(new DurableName(directory, name));
     if (inode.orphanPath != null) {
-      check(
-          PathCalls.rename(inode.orphanPath, path, 0),
-          "name the orphan " + PathBytes.display(path));
+      check(PathCalls.rename(inode.orphanPath, path, 0), "name the orphan", path);
       inode.orphanPath = null;
     } else if (!inode.durableNames.isEmpty()) {
-      check(PathCalls.link(paths.of(inode), path), "link " + PathBytes.display(path));
+      check(PathCalls.link(paths.of(inode), path), "link", path);
     } else {
       make(inode, path);
     }
@@ -150,24 +149,20 @@ final class DurableTree implements Journal.Commit {
     synchronized (inode) {
       int permissions = inode.mode & Inode.PERMISSIONS;
       if (inode.isDirectory()) {
-        check(PathCalls.mkdir(path, permissions), "make the directory " + PathBytes.display(path));
+        check(PathCalls.mkdir(path, permissions), "make the directory", path);
       } else if (inode.target() != null) {
-        check(
-            PathCalls.symlink(inode.target(), path),
-            "make the symbolic link " + PathBytes.display(path));
+        check(PathCalls.symlink(inode.target(), path), "make the symbolic link", path);
       } else if (inode.isRegular()) {
         int fd =
             Libc.open(path, Libc.O_RDWR | Libc.O_CREAT | Libc.O_EXCL | Libc.O_CLOEXEC, permissions);
-        check(fd, "create " + PathBytes.display(path));
+        check(fd, "create", path);
         if (descriptors.reserved(fd)) {
           Libc.close(fd); // it is opened again when it is used
         } else {
           inode.file().attach(fd);
         }
       } else {
-        check(
-            PathCalls.mknod(path, inode.mode, inode.rdev),
-            "make the node " + PathBytes.display(path));
+        check(PathCalls.mknod(path, inode.mode, inode.rdev), "make the node", path);
       }
       inode.materialized = true;
       try {
@@ -204,21 +199,15 @@ final class DurableTree implements Journal.Commit {
 
   private void writeAttributes(Inode inode, String path) throws IOException {
     if (paths.mayChown()) {
-      check(
-          PathCalls.lchown(path, inode.uid, inode.gid),
-          "set the owner of " + PathBytes.display(path));
+      check(PathCalls.lchown(path, inode.uid, inode.gid), "set the owner of", path);
     }
     if (inode.target() == null) {
-      check(
-          PathCalls.chmod(path, inode.mode & Inode.PERMISSIONS),
-          "set the mode of " + PathBytes.display(path));
+      check(PathCalls.chmod(path, inode.mode & Inode.PERMISSIONS), "set the mode of", path);
     }
     if (inode.xattrsPending) {
       writeXattrs(inode, path);
     }
-    check(
-        PathCalls.setTimes(path, inode.atime, inode.mtime),
-        "set the times of " + PathBytes.display(path));
+    check(PathCalls.setTimes(path, inode.atime, inode.mtime), "set the times of", path);
     if (inode.data != null) {
       inode.data.dropTimes();
     }
@@ -243,7 +232,8 @@ final class DurableTree implements Journal.Commit {
         MemorySegment.copy(value, 0, bytes, ValueLayout.JAVA_BYTE, 0, value.length);
         check(
             PathCalls.lsetxattr(path, entry.getKey(), bytes, value.length, 0),
-            "set an extended attribute of " + PathBytes.display(path));
+            "set an extended attribute of",
+            path);
       }
     }
   }
@@ -272,9 +262,7 @@ final class DurableTree implements Journal.Commit {
       inode.durableNames.remove(durable);
       return;
     }
-    check(
-        inode.isDirectory() ? PathCalls.rmdir(path) : PathCalls.unlink(path),
-        "remove " + PathBytes.display(path));
+    check(inode.isDirectory() ? PathCalls.rmdir(path) : PathCalls.unlink(path), "remove", path);
     inode.durableNames.remove(durable);
     BackingPaths.release(inode);
   }
@@ -286,7 +274,7 @@ final class DurableTree implements Journal.Commit {
   private boolean rescue(Inode inode, String path) throws IOException {
     if (inode.links > 0 && !inode.isDirectory()) {
       String orphan = orphans + "/" + inode.id();
-      check(PathCalls.rename(path, orphan, 0), "orphan " + PathBytes.display(path));
+      check(PathCalls.rename(path, orphan, 0), "orphan", path);
       inode.orphanPath = orphan;
       return true;
     }
@@ -305,9 +293,7 @@ final class DurableTree implements Journal.Commit {
     if (replaced != null && replaced.durableNames.size() == 1) {
       rescue(replaced, to);
     }
-    check(
-        PathCalls.rename(from, to, 0),
-        "rename " + PathBytes.display(from) + " to " + PathBytes.display(to));
+    check(PathCalls.rename(from, to, 0), "rename", from + " to " + to);
     if (replaced != null) {
       replaced.durableNames.remove(target);
       BackingPaths.release(replaced);
@@ -321,9 +307,7 @@ final class DurableTree implements Journal.Commit {
     DurableName other = new DurableName(e.to(), e.toName());
     String from = paths.of(one);
     String to = paths.of(other);
-    check(
-        PathCalls.rename(from, to, PathCalls.RENAME_EXCHANGE),
-        "exchange " + PathBytes.display(from) + " and " + PathBytes.display(to));
+    check(PathCalls.rename(from, to, PathCalls.RENAME_EXCHANGE), "exchange", from + " and " + to);
     e.inode().durableNames.remove(one);
     e.other().durableNames.remove(other);
     e.inode().durableNames.add(other);
@@ -338,15 +322,14 @@ final class DurableTree implements Journal.Commit {
         remove(orphans + "/" + name);
       }
     } else {
-      check(made, "make the directory of orphans " + PathBytes.display(orphans));
+      check(made, "make the directory of orphans", orphans);
     }
   }
 
   /** Takes the orphans' directory away. */
   void removeOrphans() throws ErrnoException {
     emptyOrphans();
-    check(
-        PathCalls.rmdir(orphans), "remove the directory of orphans " + PathBytes.display(orphans));
+    check(PathCalls.rmdir(orphans), "remove the directory of orphans", orphans);
   }
 
   private static void remove(String path) throws ErrnoException {
@@ -355,15 +338,9 @@ final class DurableTree implements Journal.Commit {
       for (String name : PathCalls.list(path)) {
         remove(path + "/" + name);
       }
-      check(PathCalls.rmdir(path), "remove " + PathBytes.display(path));
+      check(PathCalls.rmdir(path), "remove", path);
     } else {
-      check(PathCalls.unlink(path), "remove " + PathBytes.display(path));
-    }
-  }
-
-  private static void check(int result, String what) throws ErrnoException {
-    if (result < 0) {
-      throw new ErrnoException(-result, what);
+      check(PathCalls.unlink(path), "remove", path);
     }
   }
 }

@@ -9,19 +9,13 @@ import org.ordeal.faults.disk.libc.ErrnoException;
 import org.ordeal.faults.disk.trace.Operation;
 
 /** Extended attributes of inodes. Thread-safe by the volume's name-space lock. */
-public final class ExtendedAttributes {
+public record ExtendedAttributes(Volume volume) {
 
   /** Of ext4: bytes for all extended attributes of an inode, and for each besides its content. */
   private static final int BLOCK = 4096;
 
   private static final int BLOCK_HEADER = 36;
   private static final int ENTRY = 16;
-
-  private final Volume volume;
-
-  ExtendedAttributes(Volume volume) {
-    this.volume = volume;
-  }
 
   /** The value of an extended attribute, or null. */
   public byte @Nullable [] get(Inode inode, String name) throws IOException {

@@ -13,33 +13,26 @@ import org.ordeal.faults.disk.trace.Recorder;
  * Contents and attributes of files as their users see them: nothing here is durable before {@link
  * Durability} makes it so. Thread-safe, between {@link Volume#enter} and {@link Volume#exit}.
  */
-public final class FileContents {
-  private final Volume volume;
-
-  FileContents(Volume volume) {
-    this.volume = volume;
-  }
+public record FileContents(Volume volume) {
 
   /** Accounts for an object that needs a block of its own; an empty file needs none. */
   void allocateBlock(Inode directory) throws ErrnoException {
     allocate(directory, PagePool.PAGE, 0);
   }
 
-  private static long pages(long bytes) {
-    return (bytes + PagePool.PAGE - 1) / PagePool.PAGE;
-  }
-
   /** Gives back the space that a file has beyond a size. */
   void free(Inode inode, long newSize) {
     FileData data = inode.data;
-    if (data != null && volume.space().limited()) {
-      long beyond = (pages(data.size()) - pages(newSize)) * PagePool.PAGE;
-      volume.space().free(Math.clamp(beyond, 0, data.blocks(inode.backingBlocks) * 512));
+    if (data != null && volume.toxics.any()) {
+      long beyond =
+          (Math.ceilDiv(data.size(), PagePool.PAGE) - Math.ceilDiv(newSize, PagePool.PAGE))
+              * PagePool.PAGE;
+      volume.toxics.free(Math.clamp(beyond, 0, data.blocks(inode.backingBlocks) * 512));
     }
   }
 
   private void allocate(Inode inode, long bytes, long growth) throws ErrnoException {
-    if (bytes > 0 && !volume.space().allocate(inode, bytes)) {
+    if (bytes > 0 && !volume.toxics.allocate(() -> volume.path(inode), bytes)) {
       throw new ErrnoException(Errno.ENOSPC, "the disk is full by a fault");
     }
     volume.used.addAndGet(growth);
@@ -120,7 +113,7 @@ public final class FileContents {
     try {
       while (done < length) {
         int part =
-            volume.space().limited()
+            volume.toxics.any()
                 ? (int) Math.min(length - done, PagePool.PAGE - (offset + done) % PagePool.PAGE)
                 : length - done;
         write(inode, offset + done, part, from.asSlice(done), dropSetId);
@@ -142,11 +135,7 @@ public final class FileContents {
     ensureOpen(inode);
     FileData data = regular(inode);
     long growth = Math.max(0, offset + length - data.size());
-    if (volume.space().limited()) {
-      allocate(inode, data.unallocated(offset, offset + length), growth);
-    } else {
-      volume.used.addAndGet(growth);
-    }
+    allocate(inode, volume.toxics.any() ? data.unallocated(offset, offset + length) : 0, growth);
     int slots = (int) ((offset + length - 1) / PagePool.PAGE - offset / PagePool.PAGE + 1);
     boolean journaled;
     try (PagePool.Reservation reserved = volume.writeBack().reserve(slots)) {
@@ -191,11 +180,7 @@ public final class FileContents {
     }
     if (!punch) {
       long growth = keepSize ? 0 : Math.max(0, end - data.size());
-      if (volume.space().limited()) {
-        allocate(inode, data.unallocated(offset, end), growth);
-      } else {
-        volume.used.addAndGet(growth);
-      }
+      allocate(inode, volume.toxics.any() ? data.unallocated(offset, end) : 0, growth);
       if (growth > 0) {
         data.resize(end);
       }

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -138,7 +137,7 @@ final class Journal {
     boolean moves = false;
     for (int i = changes.size() - 1; i >= 0; i--) {
       Change change = changes.get(i);
-      if ((moves && change.movesDirectory()) || touches(change, needed)) {
+      if ((moves && change.movesDirectory()) || !Collections.disjoint(needed, change.dependsOn())) {
         selected.add(change);
         needed.addAll(change.dependsOn());
         moves |= change.movesDirectory();
@@ -162,15 +161,6 @@ final class Journal {
     }
   }
 
-  private static boolean touches(Change change, Set<Inode> directories) {
-    for (Inode directory : change.dependsOn()) {
-      if (directories.contains(directory)) {
-        return true;
-      }
-    }
-    return false;
-  }
-
   private void committed(Change change) {
     for (Inode object : change.objects()) {
       object.journaled--;
@@ -186,11 +176,7 @@ final class Journal {
   }
 
   static List<Inode> directories(List<Change> changes) {
-    Set<Inode> all = new LinkedHashSet<>();
-    for (Change change : changes) {
-      all.addAll(change.directories());
-    }
-    return List.copyOf(all);
+    return changes.stream().flatMap(change -> change.directories().stream()).distinct().toList();
   }
 
   void clear() {

@@ -18,7 +18,7 @@ import org.ordeal.faults.disk.trace.Operation;
  *
  * <p>Permissions are the kernel's affair. Thread-safe by the volume's name-space lock.
  */
-public final class NameSpace {
+public record NameSpace(Volume volume) {
   public static final int RENAME_NOREPLACE = 1;
   public static final int RENAME_EXCHANGE = 2;
   private static final int NAME_MAX = 255;
@@ -26,12 +26,6 @@ public final class NameSpace {
 
   /** On ext4 the target of a shorter symbolic link is in the inode, and needs no block. */
   private static final int INLINE_SYMLINK = 60;
-
-  private final Volume volume;
-
-  NameSpace(Volume volume) {
-    this.volume = volume;
-  }
 
   /** One name in a directory. */
   public record Entry(String name, Inode inode) {}

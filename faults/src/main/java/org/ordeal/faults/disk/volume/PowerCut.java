@@ -79,12 +79,8 @@ public final class PowerCut {
       }
       long lostMetadata = volume.pendingMetadata();
       Tally tally = new Tally();
-      List<Inode> files = new ArrayList<>();
-      for (Inode inode : volume.inodes.values()) {
-        if (inode.isRegular()) {
-          files.add(inode);
-        }
-      }
+      List<Inode> files = new ArrayList<>(volume.inodes.values());
+      files.removeIf(inode -> !inode.isRegular());
       files.sort(Comparator.comparingLong(Inode::id));
       for (Inode inode : files) {
         file(volume, inode, growth, tally);

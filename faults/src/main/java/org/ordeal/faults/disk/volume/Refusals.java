@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.faults.disk.volume.Inode.DurableName;
 
@@ -37,22 +39,11 @@ final class Refusals {
     if (first == null) {
       return null;
     }
-    for (Inode object : later.objects()) {
-      if (reasons.containsKey(object)) {
-        return reasons.get(object);
-      }
-    }
-    for (Inode directory : later.dependsOn()) {
-      if (reasons.containsKey(directory)) {
-        return reasons.get(directory);
-      }
-    }
-    for (DurableName name : later.names()) {
-      if (names.containsKey(name)) {
-        return names.get(name);
-      }
-    }
-    return null;
+    Stream<Inode> inodes = Stream.concat(later.objects().stream(), later.dependsOn().stream());
+    return Stream.concat(inodes.map(reasons::get), later.names().stream().map(names::get))
+        .filter(Objects::nonNull)
+        .findFirst()
+        .orElse(null);
   }
 
   /** Returns the first reason, or null where nothing was refused. */

@@ -20,6 +20,7 @@ import org.ordeal.faults.disk.libc.ErrnoException;
 import org.ordeal.faults.disk.libc.FileStat;
 import org.ordeal.faults.disk.libc.PathBytes;
 import org.ordeal.faults.disk.libc.PathCalls;
+import org.ordeal.faults.disk.toxic.Toxics;
 import org.ordeal.faults.disk.trace.Content;
 import org.ordeal.faults.disk.trace.Operation;
 import org.ordeal.faults.disk.trace.Recorder;
@@ -79,8 +80,8 @@ public final class Volume implements AutoCloseable {
   private final AtomicLong epoch = new AtomicLong();
   private volatile Set<String> namesBeforeCut = Set.of();
   private volatile boolean closed;
-  private volatile SpaceCheck space = SpaceCheck.UNLIMITED;
-  private volatile WriteBackPause standstill = WriteBackPause.NEVER;
+  volatile Toxics toxics = new Toxics("");
+
   private final boolean replayed;
 
   /** Changed only under the exclusive epoch lock. */
@@ -135,14 +136,6 @@ public final class Volume implements AutoCloseable {
     return durability;
   }
 
-  SpaceCheck space() {
-    return space;
-  }
-
-  WriteBackPause standstill() {
-    return standstill;
-  }
-
   WriteBack writeBack() {
     return writeBack;
   }
@@ -161,14 +154,9 @@ public final class Volume implements AutoCloseable {
     return (long) journal.size() + durability.pendingInodes().size();
   }
 
-  /** Whom to ask before anything is allocated. */
-  public void setSpace(SpaceCheck space) {
-    this.space = space;
-  }
-
-  /** Whom to ask before anything is written back by age. */
-  public void setStandstill(WriteBackPause standstill) {
-    this.standstill = standstill;
+  /** Sets the faults that are asked before space is allocated and before a write-back by age. */
+  public void setToxics(Toxics toxics) {
+    this.toxics = toxics;
   }
 
   /**
@@ -178,19 +166,21 @@ public final class Volume implements AutoCloseable {
    * @throws ErrnoException ESTALE if the power has been cut since
    */
   public Held enter(long expected) throws ErrnoException {
-    enterAnyEpoch();
+    Held held = enterAnyEpoch();
     if (epoch.get() != expected || closed) {
       exit();
       throw new ErrnoException(Errno.ESTALE, "the disk lost power");
     }
-    return this::exit;
+    return held;
   }
 
-  void enterAnyEpoch() {
+  /** Like {@link #enter}, in whatever epoch the disk is. */
+  Held enterAnyEpoch() {
     epochLock.readLock().lock();
     if (recorder != null) {
       recordLock.lock();
     }
+    return this::exit;
   }
 
   /** Ends an operation. */

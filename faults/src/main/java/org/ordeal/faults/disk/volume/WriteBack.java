@@ -9,6 +9,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import org.ordeal.faults.disk.libc.Errno;
 import org.ordeal.faults.disk.libc.ErrnoException;
+import org.ordeal.faults.disk.toxic.Toxics;
 import org.ordeal.faults.disk.trace.Operation;
 
 /**
@@ -18,8 +19,8 @@ import org.ordeal.faults.disk.trace.Operation;
  * <p>Beyond half of the memory for dirty pages the oldest are written in the background; a writer
  * that finds none left writes the oldest itself before it goes on.
  *
- * <p>Age waits where the disk stands still ({@link WriteBackPause}): else a file whose sync has
- * failed would become durable behind its back. Pressure does not: its writers wait within the
+ * <p>Age waits where the disk stands still ({@link Toxics#standstill()}): else a file whose sync
+ * has failed would become durable behind its back. Pressure does not: its writers wait within the
  * epoch, and no power could be cut while they did.
  */
 final class WriteBack implements AutoCloseable {
@@ -67,11 +68,10 @@ final class WriteBack implements AutoCloseable {
 
   /** One look at what is to be written back; also made by tests. */
   void tick() throws IOException {
-    volume.enterAnyEpoch();
-    try {
+    try (var _ = volume.enterAnyEpoch()) {
       // Read first: what comes after the disk has come to a standstill is younger than that.
       long now = System.nanoTime();
-      if (!volume.standstill().ofDisk()) {
+      if (!volume.toxics.standstill()) {
         writeAged(now);
       }
       while (!closed.get()
@@ -79,8 +79,6 @@ final class WriteBack implements AutoCloseable {
           && writeOldest()) {
         Thread.onSpinWait();
       }
-    } finally {
-      volume.exit();
     }
   }
 
@@ -93,7 +91,7 @@ final class WriteBack implements AutoCloseable {
     long old = now - TimeUnit.MILLISECONDS.toNanos(dataAge);
     for (Candidate candidate : candidates()) {
       Inode inode = candidate.inode();
-      boolean goes = !volume.standstill().of(inode) && (committing || inode.materialized);
+      boolean goes = !standsStill(inode) && (committing || inode.materialized);
       if (goes && candidate.since() - old <= 0) {
         try {
           write(inode, candidate.chunk());
@@ -107,8 +105,7 @@ final class WriteBack implements AutoCloseable {
   /** Commits metadata that is old enough; false if a commit would have to wait. */
   private boolean commitAged(long now) {
     long age = volume.settings.metadataAgeMillis();
-    volume.names.lock();
-    try {
+    try (var _ = Volume.hold(volume.names)) {
       if (commitTakesContentOfAFileThatStandsStill()) {
         return false;
       }
@@ -120,19 +117,18 @@ final class WriteBack implements AutoCloseable {
     } catch (IOException e) {
       complain(e);
       return true;
-    } finally {
-      volume.names.unlock();
     }
   }
 
   /** A commit writes the content of files that were replaced, and is whole or is not made. */
   private boolean commitTakesContentOfAFileThatStandsStill() {
-    for (Inode inode : volume.durability().pendingInodes()) {
-      if (volume.durability().flushesWithMetadata(inode) && volume.standstill().of(inode)) {
-        return true;
-      }
-    }
-    return false;
+    Durability durability = volume.durability();
+    return durability.pendingInodes().stream()
+        .anyMatch(inode -> durability.flushesWithMetadata(inode) && standsStill(inode));
+  }
+
+  private boolean standsStill(Inode file) {
+    return volume.toxics.standstill(() -> volume.path(file));
   }
 
   /**

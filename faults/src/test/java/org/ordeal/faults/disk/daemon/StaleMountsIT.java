@@ -110,7 +110,11 @@ class StaleMountsIT {
     Path mountPoint = directory.resolve("served");
     try (FuseSession session = new FuseSession(mount(mountPoint), "served", new OnlyARoot(false))) {
       session.start();
-      assertThat(names(StaleMounts.sweep(), mountPoint)).isFalse();
+      assertThat(
+              names(
+                  StaleMounts.removeStale().stream().map(StaleMounts.Removal::sentence).toList(),
+                  mountPoint))
+          .isFalse();
       assertThat(isMounted(mountPoint)).isTrue();
       assertThat(Unmounting.byForce(mountPoint)).isTrue();
       assertThat(session.awaitEnd(TimeUnit.SECONDS.toMillis(60))).isTrue();
@@ -123,7 +127,11 @@ class StaleMountsIT {
     OnlyARoot handler = new OnlyARoot(true);
     try (FuseSession session = new FuseSession(mount(mountPoint), "stalled", handler)) {
       session.start();
-      assertThat(names(StaleMounts.sweep(), mountPoint)).isFalse();
+      assertThat(
+              names(
+                  StaleMounts.removeStale().stream().map(StaleMounts.Removal::sentence).toList(),
+                  mountPoint))
+          .isFalse();
       assertThat(isMounted(mountPoint)).isTrue();
       handler.mayAnswer.countDown();
       assertThat(Unmounting.byForce(mountPoint)).isTrue();
@@ -139,7 +147,8 @@ class StaleMountsIT {
     await()
         .untilAsserted(
             () -> {
-              List<String> said = StaleMounts.sweep();
+              List<String> said =
+                  StaleMounts.removeStale().stream().map(StaleMounts.Removal::sentence).toList();
               assertThat(isMounted(mountPoint)).as("%s", said).isFalse();
             });
   }
@@ -152,12 +161,17 @@ class StaleMountsIT {
     mounted.add(mountPoint);
     daemon.control().create(DiskOptions.of("left", directory.resolve("durable"), mountPoint));
     assertThat(Files.isDirectory(mountPoint)).isTrue();
-    assertThat(names(StaleMounts.sweep(), mountPoint)).isFalse();
+    assertThat(
+            names(
+                StaleMounts.removeStale().stream().map(StaleMounts.Removal::sentence).toList(),
+                mountPoint))
+        .isFalse();
     daemon.process().destroyForcibly();
     daemon.process().onExit().get();
     assertThat(Files.isDirectory(mountPoint)).as("still remembered").isTrue();
     // Whoever starts a disk daemon on this machine in the meantime sweeps as well.
-    List<String> said = StaleMounts.sweep();
+    List<String> said =
+        StaleMounts.removeStale().stream().map(StaleMounts.Removal::sentence).toList();
     assertThat(isMounted(mountPoint)).as("%s", said).isFalse();
     daemon.close();
   }

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.ordeal.faults.disk.DiskToxic;
+import org.ordeal.faults.disk.toxic.Toxics;
 
 /**
  * Everything is old enough to be written back at once, on a disk that takes nothing for a while.
@@ -19,26 +19,14 @@ class WriteBackPauseTest {
   private Path root;
   private SmallDisk disk;
   private Volume volume;
-  private final Set<Inode> files = ConcurrentHashMap.newKeySet();
-  private volatile boolean standsStill;
+  private final Toxics toxics = new Toxics("d");
 
   @BeforeEach
   void opens() throws IOException {
     root = directory.resolve("root");
     disk = new SmallDisk(directory, true, 0);
     volume = disk.volume;
-    volume.setStandstill(
-        new WriteBackPause() {
-          @Override
-          public boolean ofDisk() {
-            return standsStill;
-          }
-
-          @Override
-          public boolean of(Inode file) {
-            return files.contains(file);
-          }
-        });
+    volume.setToxics(toxics);
   }
 
   @AfterEach
@@ -48,7 +36,7 @@ class WriteBackPauseTest {
 
   @Test
   void shouldWriteNothingBackByAgeUntilTheDiskGoesOn() throws IOException {
-    standsStill = true;
+    toxics.add(DiskToxic.hang("disk"));
     Inode file = disk.create("a");
     disk.write(file, "late");
     volume.writeBack().tick();
@@ -56,7 +44,7 @@ class WriteBackPauseTest {
     assertThat(file.file().dirtyPages()).isEqualTo(1);
     assertThat(volume.pendingMetadata()).isPositive();
 
-    standsStill = false;
+    toxics.heal();
     volume.writeBack().tick();
     assertThat(root.resolve("a")).hasContent("late");
     assertThat(volume.pendingMetadata()).isZero();
@@ -65,14 +53,14 @@ class WriteBackPauseTest {
   @Test
   void shouldWriteBackTheOthersWhereOneFileStandsStill() throws IOException {
     Inode stuck = disk.create("stuck");
-    files.add(stuck);
+    toxics.add(DiskToxic.hang("file").onPath(volume.path(stuck)));
     disk.write(stuck, "late");
     disk.write(disk.create("other"), "soon");
     volume.writeBack().tick();
     assertThat(root.resolve("other")).hasContent("soon");
     assertThat(root.resolve("stuck")).isEmptyFile();
 
-    files.clear();
+    toxics.heal();
     volume.writeBack().tick();
     assertThat(root.resolve("stuck")).hasContent("late");
   }
@@ -84,13 +72,13 @@ class WriteBackPauseTest {
     disk.write(before, "before");
     disk.sync(before);
     Inode after = disk.create("topics.json.tmp");
-    files.add(after);
+    toxics.add(DiskToxic.hang("file").onPath("topics.json*"));
     disk.write(after, "after");
     disk.rename("topics.json.tmp", "topics.json");
     volume.writeBack().tick();
     assertThat(root.resolve("topics.json")).hasContent("before");
 
-    files.clear();
+    toxics.heal();
     volume.writeBack().tick();
     assertThat(root.resolve("topics.json")).hasContent("after");
   }

@@ -265,15 +265,10 @@ final class ContainerNode extends ServerNode {
           e);
     }
     // A program that ends at once counts as started: the wait for readiness reports the exit.
-    boolean reached =
-        Polling.until(
-            ACTION_BOUND,
-            () -> state() == wanted || (wanted == NodeState.RUNNING && exitCode().isPresent()));
-    if (!reached) {
-      throw new FaultException(
-          "%s should %s, but within %d s it did not: %s."
-              .formatted(member.name(), what, ACTION_BOUND.toSeconds(), stateEvidence()));
-    }
+    await(
+        what,
+        ACTION_BOUND,
+        () -> state() == wanted || (wanted == NodeState.RUNNING && exitCode().isPresent()));
   }
 
   /** Copies what the container prints from now on into the node's directory. */

@@ -25,16 +25,8 @@ import org.testcontainers.containers.GenericContainer;
  * <p>Everything carries {@code org.ordeal} (what it is) and {@code org.ordeal.owner} ({@link
  * Owner}): the next harness removes what a dead harness left.
  */
-final class Engine {
+record Engine(DockerClient client, String owner) {
   static final String OWNER_LABEL = ContainerImage.LABEL + ".owner";
-
-  private final DockerClient client;
-  private final String owner;
-
-  private Engine(DockerClient client) {
-    this.client = client;
-    this.owner = Owner.current().label();
-  }
 
   /**
    * Connects to the engine.
@@ -46,7 +38,7 @@ final class Engine {
     if (unreachable.isPresent()) {
       throw new EnvironmentException(unreachable.get());
     }
-    return new Engine(DockerClientFactory.lazyClient());
+    return new Engine(DockerClientFactory.lazyClient(), Owner.current().label());
   }
 
   /** Returns why no engine is reachable; empty where one answers. */
@@ -86,10 +78,6 @@ final class Engine {
   /** Returns why no cluster can be run in containers on this machine; empty where one can. */
   static Optional<String> missing() {
     return unreachable().or(() -> EngineLimits.firstBlocking(connect().client().infoCmd().exec()));
-  }
-
-  DockerClient client() {
-    return client;
   }
 
   /** Returns the labels for a container or network of this harness. */

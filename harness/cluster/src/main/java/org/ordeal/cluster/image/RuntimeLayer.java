@@ -138,11 +138,7 @@ final class RuntimeLayer {
   /** Copies the runtime of a release, which was linked already and has no {@code jlink}. */
   private static void copyOwnRuntime(Path output) throws IOException {
     Path home = Path.of(System.getProperty("java.home")).toRealPath();
-    try (Stream<Path> files = Files.walk(home)) {
-      for (Path file : files.toList()) {
-        Files.copy(file, output.resolve(home.relativize(file)));
-      }
-    }
+    FileTree.copy(home, Files.createDirectory(output));
   }
 
   private static Path program() {

@@ -12,8 +12,10 @@ import org.ordeal.faults.Throttle;
 /**
  * A control group of our own with a quota of processor time, versions 1 and 2. Needs the right to
  * make one, which root usually has.
+ *
+ * @param home the group that processes came from
  */
-final class CpuQuota implements Throttle {
+record CpuQuota(Path group, Path home) implements Throttle {
 
   private static final Path ROOT = Path.of("/sys/fs/cgroup");
   private static final String PREFIX = "ordeal-cpu-";
@@ -21,17 +23,6 @@ final class CpuQuota implements Throttle {
 
   /** The file to which a process id is written to move the process into a group. */
   private static final String MEMBERS = "cgroup.procs";
-
-  private final Path group;
-  private final Path home;
-
-  /**
-   * @param home the group that processes came from
-   */
-  private CpuQuota(Path group, Path home) {
-    this.group = group;
-    this.home = home;
-  }
 
   /**
    * Makes a group; empty where this user cannot.

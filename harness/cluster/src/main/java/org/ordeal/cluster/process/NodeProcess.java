@@ -97,7 +97,7 @@ final class NodeProcess extends ServerNode {
     }
     Optional<ProcStat> now = stat();
     if (now.isEmpty() || now.get().nodeState() == NodeState.GONE) {
-      awaitExitCode();
+      awaitExit(Duration.ofSeconds(1));
       OptionalInt code = exitCode();
       return "/proc/%d is gone%s"
           .formatted(known.pid(), code.isPresent() ? ", exit code " + code.getAsInt() : "");
@@ -106,11 +106,11 @@ final class NodeProcess extends ServerNode {
   }
 
   /** Waits for the exit code: the JVM reaps the child shortly after its exit. */
-  private void awaitExitCode() {
+  private void awaitExit(Duration bound) {
     Process last = process;
     if (last != null) {
       try {
-        last.waitFor(1, TimeUnit.SECONDS);
+        last.waitFor(bound);
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
       }
@@ -269,16 +269,9 @@ final class NodeProcess extends ServerNode {
 
   @Override
   public void destroy() {
-    Process last = process;
-    if (last != null) {
-      stat().ifPresent(now -> Signals.KILL.send(now.pid()));
-      try {
-        // What still waits for a disk then ends when the disk is unmounted.
-        boolean _ = last.waitFor(SIGNAL_BOUND.toMillis(), TimeUnit.MILLISECONDS);
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-      }
-    }
+    stat().ifPresent(now -> Signals.KILL.send(now.pid()));
+    // What still waits for a disk then ends when the disk is unmounted.
+    awaitExit(SIGNAL_BOUND);
   }
 
   private ProcessBuilder builder() {
@@ -317,11 +310,7 @@ final class NodeProcess extends ServerNode {
   }
 
   private void await(String what, NodeState wanted) throws FaultException, InterruptedException {
-    if (!Polling.until(SIGNAL_BOUND, () -> state() == wanted)) {
-      throw new FaultException(
-          "%s should %s, but within %d s it did not: %s."
-              .formatted(member.name(), what, SIGNAL_BOUND.toSeconds(), stateEvidence()));
-    }
+    await(what, SIGNAL_BOUND, () -> state() == wanted);
   }
 
   /**

@@ -19,15 +19,9 @@ import org.ordeal.cluster.runtime.Signals;
  * means that a harness was killed. Mounts name their servers themselves; see {@link
  * org.ordeal.faults.disk.daemon.StaleMounts}.
  */
-final class ProcessRegister {
+record ProcessRegister(Path file) {
 
   private static final Duration END_BOUND = Duration.ofSeconds(10);
-
-  private final Path file;
-
-  ProcessRegister(Path file) {
-    this.file = file;
-  }
 
   /** Records a started process. */
   synchronized void process(ProcStat process, String name) {

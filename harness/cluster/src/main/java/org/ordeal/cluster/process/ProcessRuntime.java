@@ -98,7 +98,7 @@ public final class ProcessRuntime implements ClusterRuntime {
       teardown.add(toxiproxy::close);
       Disks disks = Disks.mount(launch, addresses::store, teardown);
       if (disks != null) {
-        ProcStat.read(disks.daemon().pid())
+        ProcStat.read(disks.daemon().process().pid())
             .ifPresent(stat -> slot.register().process(stat, "the daemon of the fault disks"));
       }
       Spawner spawner = new Spawner();

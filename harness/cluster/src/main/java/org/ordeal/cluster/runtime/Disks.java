@@ -36,23 +36,10 @@ import org.ordeal.model.store.FileTree;
  *
  * <p>To be mounted before any broker starts: the canary cuts the power of each.
  */
-public final class Disks {
+public record Disks(DiskDaemon daemon, @Nullable DiskLinks links, List<DiskCanary> canaries) {
 
   /** The directory beside a store that holds what is durable. */
   static final String BACKING = "disk";
-
-  private final DiskDaemon daemon;
-
-  private final List<DiskCanary> canaries;
-  private final @Nullable DiskLinks links;
-
-  private Disks(DiskDaemon daemon, @Nullable DiskLinks links, List<DiskCanary> canaries) {
-
-    this.daemon = daemon;
-    this.links = links;
-
-    this.canaries = List.copyOf(canaries);
-  }
 
   /**
    * Unmounts the disks whose daemons were killed, and says so. What is durable stays where it is;
@@ -145,7 +132,7 @@ public final class Disks {
         }
       }
       List<String> names = brokers.stream().map(PlannedNode::name).toList();
-      return new Disks(daemon, links, DiskCanary.prove(daemon.control(), names));
+      return new Disks(daemon, links, List.copyOf(DiskCanary.prove(daemon.control(), names)));
     } catch (DiskException e) {
       throw new EnvironmentException(
           "The fault disks of this run could not be mounted: " + e.getMessage(), e);
@@ -154,11 +141,6 @@ public final class Disks {
 
   public DiskControl control() {
     return daemon.control();
-  }
-
-  /** Returns the process that serves the disks. */
-  public ProcessHandle daemon() {
-    return daemon.process();
   }
 
   /** Returns the requirements of faults that these disks meet. */
@@ -171,11 +153,6 @@ public final class Disks {
   /** Returns the proxy in front of the storage of a node's disk; empty if there is none. */
   public Optional<Proxy> link(String node) {
     return links == null ? Optional.empty() : links.proxy(node);
-  }
-
-  /** Returns the result of the canary on each disk. */
-  public List<DiskCanary> canaries() {
-    return canaries;
   }
 
   /**

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.ClusterNode;
 import org.ordeal.faults.FaultException;
@@ -125,5 +126,15 @@ public abstract class ServerNode implements ClusterNode {
   @Override
   public List<String> lastLogLines(int atMost) {
     return LogTail.of(directory(), atMost);
+  }
+
+  /** Waits for the effect of an action; {@code what} completes "n0 should" in the error. */
+  protected void await(String what, Duration bound, BooleanSupplier reached)
+      throws FaultException, InterruptedException {
+    if (!Polling.until(bound, reached)) {
+      throw new FaultException(
+          "%s should %s, but within %d s it did not: %s."
+              .formatted(member.name(), what, bound.toSeconds(), stateEvidence()));
+    }
   }
 }

@@ -68,7 +68,6 @@ public final class ServingCluster implements RunningCluster {
   private final List<ClusterNode> nodes;
   private final Teardown teardown;
   private final NodeHolds holds = new NodeHolds();
-  private final long originNanos;
 
   /**
    * Puts proxies between nodes that have not been started yet.
@@ -89,7 +88,6 @@ public final class ServingCluster implements RunningCluster {
     this.disks = disks;
     this.nodes = List.copyOf(nodes);
     this.teardown = teardown;
-    this.originNanos = launch.originNanos();
   }
 
   /** Starts every node and waits until the cluster serves; the caller closes it on failure. */
@@ -216,7 +214,7 @@ public final class ServingCluster implements RunningCluster {
 
   @Override
   public long nanos() {
-    return System.nanoTime() - originNanos;
+    return System.nanoTime() - launch.originNanos();
   }
 
   @Override
@@ -373,12 +371,8 @@ public final class ServingCluster implements RunningCluster {
       namedLeader(server, group).ifPresent(named -> votes.merge(named, 1, Integer::sum));
     }
     int most = votes.values().stream().mapToInt(Integer::intValue).max().orElse(0);
-    List<String> first =
-        votes.entrySet().stream()
-            .filter(vote -> vote.getValue() == most)
-            .map(Map.Entry::getKey)
-            .toList();
-    return first.size() == 1 ? Optional.of(first.getFirst()) : Optional.empty();
+    votes.values().removeIf(count -> count < most);
+    return votes.size() == 1 ? votes.keySet().stream().findFirst() : Optional.empty();
   }
 
   /** Returns the leader that one NameServer names. */

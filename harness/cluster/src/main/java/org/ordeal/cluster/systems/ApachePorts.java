@@ -1,7 +1,6 @@
 package org.ordeal.cluster.systems;
 
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import org.ordeal.cluster.ClusterSpec;
@@ -64,9 +63,7 @@ record ApachePorts(boolean wildcards, Protocol raftProtocol) {
 
   /** Controllers dial a broker to tell it its new role; else it learns that up to 5 s later. */
   private static Port alsoForControllers(Port port, ClusterSpec spec) {
-    Set<NodeKind> diallers = EnumSet.copyOf(port.dialledBy());
-    spec.controllers().forEach(controller -> diallers.add(controller.kind()));
-    return new Port(port.name(), port.number(), port.protocol(), diallers, port.binding());
+    return port.alsoFor(spec.controllers().stream().map(PlannedNode::kind).toList());
   }
 
   private Binding everywhere() {

@@ -162,11 +162,8 @@ record BrokerProperties(ApachePorts ports, boolean plain, boolean apache) {
       ClusterSpec spec, PlannedNode broker, Map<String, String> properties) {
     PlannedNode master = group(spec, broker).getFirst();
     boolean sync = spec.topology() == Topology.SYNC_MASTER;
-    if (broker.equals(master)) {
-      properties.put("brokerRole", sync ? "SYNC_MASTER" : "ASYNC_MASTER");
-    } else {
-      properties.put("brokerRole", "SLAVE");
-    }
+    String role = sync ? "SYNC_MASTER" : "ASYNC_MASTER";
+    properties.put("brokerRole", broker.equals(master) ? role : "SLAVE");
   }
 
   private void controlled(
@@ -192,11 +189,7 @@ record BrokerProperties(ApachePorts ports, boolean plain, boolean apache) {
 
   private String nameServers(ClusterSpec spec, PlannedNode from, Addresses addresses) {
     return spec.members(NodeKind.NAMESERVER).stream()
-        .map(
-            server ->
-                host(from, server, addresses)
-                    + ":"
-                    + addresses.seen(from, server, ports.nameServer()))
+        .map(server -> address(from, server, ports.nameServer(), addresses))
         .collect(Collectors.joining(";"));
   }
 
@@ -213,13 +206,8 @@ record BrokerProperties(ApachePorts ports, boolean plain, boolean apache) {
   }
 
   private String address(PlannedNode from, PlannedNode to, Port port, Addresses addresses) {
-    return host(from, to, addresses)
-        + ":"
-        + (from.equals(to) ? addresses.bound(to, port) : addresses.seen(from, to, port));
-  }
-
-  private String host(PlannedNode from, PlannedNode to, Addresses addresses) {
-    return plain ? addresses.host(from, to) : to.name();
+    int number = from.equals(to) ? addresses.bound(to, port) : addresses.seen(from, to, port);
+    return (plain ? addresses.host(from, to) : to.name()) + ":" + number;
   }
 
   private static List<PlannedNode> group(ClusterSpec spec, PlannedNode broker) {

@@ -3,7 +3,6 @@ package org.ordeal.cluster.systems;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -26,7 +25,6 @@ import org.eclipse.aether.graph.Dependency;
 import org.eclipse.aether.repository.Authentication;
 import org.eclipse.aether.repository.Proxy;
 import org.eclipse.aether.repository.RemoteRepository;
-import org.eclipse.aether.resolution.ArtifactResult;
 import org.eclipse.aether.resolution.DependencyRequest;
 import org.eclipse.aether.resolution.DependencyResolutionException;
 import org.eclipse.aether.resolution.VersionRangeRequest;
@@ -94,17 +92,11 @@ final class MavenCentral implements AutoCloseable {
       collect.addDependency(new Dependency(new DefaultArtifact(coordinate), "runtime"));
     }
     collect.setRepositories(repositories);
-    List<Path> jars = new ArrayList<>();
-    for (ArtifactResult result :
-        system
-            .resolveDependencies(session, new DependencyRequest(collect, null))
-            .getArtifactResults()) {
-      Path jar = result.getArtifact().getPath();
-      if (jar != null && jar.toString().endsWith(".jar")) {
-        jars.add(jar);
-      }
-    }
-    return jars;
+    var resolved = system.resolveDependencies(session, new DependencyRequest(collect, null));
+    return resolved.getArtifactResults().stream()
+        .map(result -> result.getArtifact().getPath())
+        .filter(jar -> jar != null && jar.toString().endsWith(".jar"))
+        .toList();
   }
 
   /** Returns the published and the locally installed versions of an artifact, oldest first. */

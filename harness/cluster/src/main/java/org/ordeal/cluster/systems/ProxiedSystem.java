@@ -2,7 +2,6 @@ package org.ordeal.cluster.systems;
 
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +23,7 @@ import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.store.Documents;
 
 /** Any system with Apache's proxy in front of it, in cluster mode. Immutable. */
-public final class ProxiedSystem implements SystemUnderTest {
+public record ProxiedSystem(SystemUnderTest system, List<Path> jars) implements SystemUnderTest {
 
   private static final Port GRPC =
       new Port("grpc", 8081, Port.Protocol.GRPC, Set.of(NodeKind.CLIENT), Port.Binding.ADDRESS);
@@ -53,14 +52,6 @@ public final class ProxiedSystem implements SystemUnderTest {
 
   /** The proxy makes three throw-away certificates at each start, which takes half of its time. */
   private static final String SHORT_KEYS = "io.netty.handler.ssl.util.selfSignedKeyStrength=1024";
-
-  private final SystemUnderTest system;
-  private final List<Path> jars;
-
-  ProxiedSystem(SystemUnderTest system, List<Path> jars) {
-    this.system = system;
-    this.jars = List.copyOf(jars);
-  }
 
   /**
    * Returns a system that can run the proxies of a cluster too. The proxy is that of the system's
@@ -91,12 +82,7 @@ public final class ProxiedSystem implements SystemUnderTest {
   }
 
   private static Port alsoForProxies(Port port) {
-    if (!port.dialledBy().contains(NodeKind.CLIENT)) {
-      return port;
-    }
-    Set<NodeKind> diallers = EnumSet.copyOf(port.dialledBy());
-    diallers.add(NodeKind.PROXY);
-    return new Port(port.name(), port.number(), port.protocol(), diallers, port.binding());
+    return port.dialledBy().contains(NodeKind.CLIENT) ? port.alsoFor(Set.of(NodeKind.PROXY)) : port;
   }
 
   @Override

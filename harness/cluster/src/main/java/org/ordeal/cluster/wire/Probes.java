@@ -2,7 +2,6 @@ package org.ordeal.cluster.wire;
 
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
-import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
@@ -69,8 +68,6 @@ public final class Probes {
       outcome = Outcome.SILENT;
     } catch (ConnectException e) {
       outcome = Outcome.REFUSED;
-    } catch (EOFException e) {
-      outcome = Outcome.CLOSED;
     } catch (SocketException e) {
       outcome = Outcome.RESET;
     } catch (IOException e) {

@@ -83,7 +83,7 @@ public final class RoleObserver {
 
   private static OptionalLong term(String text) {
     try {
-      return text.isEmpty() ? OptionalLong.empty() : OptionalLong.of(Long.parseLong(text));
+      return OptionalLong.of(Long.parseLong(text));
     } catch (NumberFormatException e) {
       return OptionalLong.empty();
     }

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.stream.Stream;
 
-/** Deletes directory trees. */
+/** Copies and deletes directory trees. */
 public final class FileTree {
 
   private FileTree() {}
@@ -46,6 +46,15 @@ public final class FileTree {
       all.toList().reversed().forEach(file -> file.toFile().delete());
     } catch (IOException | UncheckedIOException absentOrInUse) {
       // The rest stays.
+    }
+  }
+
+  /** Copies all that is in a directory into another, which exists and is empty. */
+  public static void copy(Path from, Path to, LinkOption... options) throws IOException {
+    try (Stream<Path> files = Files.walk(from)) {
+      for (Path file : files.skip(1).toList()) {
+        Files.copy(file, to.resolve(from.relativize(file)), options);
+      }
     }
   }
 }
