@@ -40,7 +40,7 @@ public interface ClusterRuntime {
    */
   default void check(Launch launch) {
     requireAvailable();
-    launch.system().requireSupport(launch.spec());
+    Systems.requireSupport(launch.system(), launch.spec());
   }
 
   /** Throws an {@link EnvironmentException} if this machine lacks something. */

@@ -9,7 +9,6 @@ import java.util.function.Consumer;
 import org.ordeal.faults.GroupCommands;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.disk.StoreLayout;
-import org.ordeal.model.failure.UsageException;
 
 /** One build of one piece of broker software, ready to be started. Immutable. */
 public interface SystemUnderTest {
@@ -57,13 +56,5 @@ public interface SystemUnderTest {
   default Optional<GroupCommands> commands(
       ClusterSpec spec, BiFunction<PlannedNode, Port, InetSocketAddress> addresses) {
     return Optional.empty();
-  }
-
-  /** Throws its {@link #refusal} of this cluster, if it has one, as a {@link UsageException}. */
-  default void requireSupport(ClusterSpec spec) {
-    Optional<String> refusal = refusal(spec);
-    if (refusal.isPresent()) {
-      throw new UsageException(refusal.get());
-    }
   }
 }

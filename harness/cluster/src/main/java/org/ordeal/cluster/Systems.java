@@ -77,4 +77,12 @@ public final class Systems {
     throw UsageException.unknownName(
         "system", name, providers().stream().map(SystemProvider::usage).toList());
   }
+
+  /** Throws a {@link UsageException} if the system cannot form this cluster. */
+  public static void requireSupport(SystemUnderTest system, ClusterSpec spec) {
+    Optional<String> refusal = system.refusal(spec);
+    if (refusal.isPresent()) {
+      throw new UsageException(refusal.get());
+    }
+  }
 }

@@ -120,7 +120,7 @@ public final class Exploration {
     }
     this.system = Systems.resolve(spec.system(), progress::say);
     this.cluster = Member.cluster(group);
-    system.requireSupport(cluster);
+    Systems.requireSupport(system, cluster);
     this.waivers = WaiverTally.ofCrash(group, traits, spec.require());
     this.directory = RunDirectory.create(store, recording ? "explore" : "explore-again").path();
     if (waivers.wouldWaive(Risk.UNSYNCED_WRITE.at(0))) {

@@ -76,7 +76,6 @@ public final class DiskMain {
   }
 
   private static void watchInput(DiskServer server) {
-
     try {
       // What is written to it does not matter; that it ends does.
       System.in.transferTo(OutputStream.nullOutputStream());
@@ -87,7 +86,6 @@ public final class DiskMain {
   }
 
   private static void watchParent(DiskServer server, long parent) {
-
     try {
       while (ProcessHandle.of(parent).filter(ProcessHandle::isAlive).isPresent()) {
         Thread.sleep(PARENT_CHECK_MILLIS);
