@@ -71,7 +71,7 @@ record AnomalyMoment(long nanos, String event) {
     Operation first = acknowledged.getFirst();
     Optional<FaultRecord> next =
         faults.stream()
-            .filter(fault -> end(fault) >= first.time())
+            .filter(fault -> fault.lastNanos() >= first.time())
             .filter(fault -> first.node() == null || fault.nodes().contains(first.node()))
             .min(Comparator.comparingLong(FaultRecord::startNanos));
     if (next.isPresent() && next.get().startNanos() >= first.time()) {
@@ -80,7 +80,7 @@ record AnomalyMoment(long nanos, String event) {
           "%s hit %s, after the first missing message was acknowledged"
               .formatted(next.get().fault(), String.join(", ", next.get().nodes())));
     }
-    long until = next.map(AnomalyMoment::end).orElse(first.time());
+    long until = next.map(FaultRecord::lastNanos).orElse(first.time());
     return new AnomalyMoment(
         acknowledged.stream()
             .mapToLong(Operation::time)
@@ -88,9 +88,5 @@ record AnomalyMoment(long nanos, String event) {
             .max()
             .orElseThrow(),
         "messages were acknowledged that are missing now");
-  }
-
-  private static long end(FaultRecord fault) {
-    return fault.endNanos() == null ? Long.MAX_VALUE : fault.endNanos();
   }
 }

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.ordeal.history.Results;
 
 /**
@@ -38,13 +39,10 @@ record RunFiles(Path directory, RunHeading info, Results results) {
 
   /** The history, packed or plain; empty where there is none. */
   Optional<Path> history() {
-    for (String name : new String[] {"history.jsonl", "history.jsonl.gz"}) {
-      Path file = directory.resolve(name);
-      if (Files.isRegularFile(file)) {
-        return Optional.of(file);
-      }
-    }
-    return Optional.empty();
+    return Stream.of("history.jsonl", "history.jsonl.gz")
+        .map(directory::resolve)
+        .filter(Files::isRegularFile)
+        .findFirst();
   }
 
   /** The latency log; empty where there is none. */

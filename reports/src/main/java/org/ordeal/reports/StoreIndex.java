@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
+import org.ordeal.history.text.Labeled;
 import org.ordeal.reports.html.Templates;
 
 /** The pages of a store: every run, newest first, and the files of a directory. Stateless. */
@@ -91,10 +92,7 @@ public final class StoreIndex {
     }
 
     public Verdict verdict() {
-      return Stream.of(Verdict.values())
-          .filter(one -> one.name().equalsIgnoreCase(text("/verdict")))
-          .findFirst()
-          .orElse(Verdict.UNKNOWN);
+      return Labeled.find(Verdict.values(), text("/verdict")).orElse(Verdict.UNKNOWN);
     }
   }
 

@@ -48,7 +48,9 @@ final class HeadlineTest {
 
   @Test
   void shouldTellAPermittedLossAfterTheFailure() {
-    Obligations waived = Obligations.of(Obligations.Kind.SEND, Obligations.State.WAIVED, 5);
+    Obligations waived =
+        new Obligations(
+            List.of(new Obligations.Count(Obligations.Kind.SEND, Obligations.State.WAIVED, "", 5)));
     Failure failure = new Failure("", Map.of(AnomalyKind.DIVERGENCE, 1L));
     assertThat(Headline.all(results(Verdict.FAIL, Map.of("lost", 5L), waived, failure)))
         .extracting(Headline::what)

@@ -174,7 +174,8 @@ record SampleRun(Verdict verdict, int ratePerSecond, int seconds, String text) {
                     or(reason),
                     Map.of(AnomalyKind.LOST, 3L),
                     List.of(),
-                    new Failure.Span(20_000_000_000L, 21_000_000_000L)))
+                    new Failure.Span(20_000_000_000L, 21_000_000_000L),
+                    null))
             : List.of(),
         List.of(),
         List.of());

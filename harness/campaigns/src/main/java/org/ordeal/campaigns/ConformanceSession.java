@@ -19,6 +19,7 @@ import org.ordeal.cluster.Systems;
 import org.ordeal.conformance.ConformanceSuite;
 import org.ordeal.conformance.Target;
 import org.ordeal.conformance.Targets;
+import org.ordeal.history.text.Plurals;
 import org.ordeal.model.configuration.Secrets;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.store.Documents;
@@ -108,8 +109,7 @@ public record ConformanceSession(
                       : suite.run(target, progress);
               int left = suite.cases().size() - results.size();
               if (failFast && left > 0) {
-                untested.add(
-                    "--fail-fast left out %d case%s.".formatted(left, left == 1 ? "" : "s"));
+                untested.add("--fail-fast left out %s.".formatted(Plurals.counted(left, "case")));
               }
               String name =
                   system.isEmpty()

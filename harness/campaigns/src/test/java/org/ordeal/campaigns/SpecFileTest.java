@@ -70,6 +70,7 @@ class SpecFileTest {
                 maybe(3),
                 any(1, 2),
                 any(1, 3),
+                0,
                 "process",
                 any(Map.of(), Map.of("maxMessageSize", "65536"))),
             new RunSpec.Load(

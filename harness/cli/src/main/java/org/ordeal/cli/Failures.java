@@ -75,10 +75,7 @@ final class Failures implements IParameterExceptionHandler, IExecutionExceptionH
   @Override
   public int handleExecutionException(
       Exception failure, CommandLine command, ParseResult parseResult) {
-    if (failure instanceof OrdealException known) {
-      return handle(known);
-    }
-    return internal(failure);
+    return failure instanceof OrdealException known ? handle(known) : internal(failure);
   }
 
   private int handle(OrdealException failure) {

@@ -5,7 +5,6 @@ import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.ServiceLoader;
@@ -30,6 +29,7 @@ import org.ordeal.cli.run.ReproduceCommand;
 import org.ordeal.cli.run.RunCommand;
 import org.ordeal.cli.run.TestCommand;
 import org.ordeal.faults.disk.MetadataMode;
+import org.ordeal.history.text.Labeled;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.configuration.Topology;
@@ -171,10 +171,13 @@ public final class Main implements Callable<Integer> {
     addCommands(line, List.of(arguments));
     Usage.layOut(line);
     line.registerConverter(
-        Topology.class, name -> UsageException.parse("topology", Topology.class, word(name)));
+        Topology.class,
+        name -> UsageException.parse("topology", Topology.class, Labeled.spelling(name)));
     line.registerConverter(
         Flush.class,
-        name -> UsageException.parse("flush mode", Flush.class, word(name).replace("-flush", "")));
+        name ->
+            UsageException.parse(
+                "flush mode", Flush.class, Labeled.spelling(name).replace("-flush", "")));
     line.registerConverter(
         Requirement.class, name -> UsageException.parse("requirement", Requirement.class, name));
     line.registerConverter(
@@ -198,11 +201,6 @@ public final class Main implements Callable<Integer> {
     sections.replaceAll((_, section) -> help -> TerminalFilter.trusted(section.render(help)));
     command.getCommandSpec().usageMessage().sectionMap(sections);
     command.getSubcommands().values().stream().distinct().forEach(Main::trustHelp);
-  }
-
-  /** Returns our spelling of a value of RocketMQ's, such as {@code SYNC_MASTER}. */
-  private static String word(String name) {
-    return name.toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
   /**

@@ -78,29 +78,6 @@ public record ClusterSpec(
     nameServerProperties = Map.copyOf(nameServerProperties);
   }
 
-  /** Specifies a cluster without proxies, for any load. */
-  public ClusterSpec(
-      Topology topology,
-      Flush flush,
-      int groups,
-      int nodes,
-      int nameServers,
-      int clients,
-      Map<String, String> brokerProperties,
-      Map<String, String> nameServerProperties) {
-    this(
-        topology,
-        flush,
-        groups,
-        nodes,
-        nameServers,
-        0,
-        clients,
-        brokerProperties,
-        nameServerProperties,
-        false);
-  }
-
   /** Returns all nodes by number: brokers, then NameServers, controllers, proxies and clients. */
   public List<PlannedNode> members() {
     List<PlannedNode> members = new ArrayList<>();

@@ -33,7 +33,10 @@ class ConclusionTest {
   private static final String HOSTILE = "<img src=x>";
 
   private static Effort effort(long images, long byProcess, long served) {
-    Obligations met = Obligations.of(Obligations.Kind.SEND, Obligations.State.MET, served);
+    Obligations met =
+        new Obligations(
+            List.of(
+                new Obligations.Count(Obligations.Kind.SEND, Obligations.State.MET, "", served)));
     return new Effort(images, byProcess, 1000, List.of(), met);
   }
 

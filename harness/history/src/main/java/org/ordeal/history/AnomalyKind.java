@@ -6,124 +6,92 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.ordeal.history.text.Labeled;
 
 /**
  * Every anomaly that a check can report: its name in documents, its meaning, and the causes that
  * may waive single occurrences of it where a configuration does not guarantee to survive them.
  *
- * <p>An anomaly without a cause is a failure in every configuration.
+ * <p>An anomaly without a cause is a failure in every configuration. The names of the constants are
+ * part of the stored formats.
  */
 public enum AnomalyKind {
   LOST(
-      "lost",
       "An acknowledged message that no replica serves and no live log entry holds.",
       LossCause.values()),
-  UNREADABLE(
-      "unreadable", "An acknowledged message that a live log entry holds and no replica serves."),
+  UNREADABLE("An acknowledged message that a live log entry holds and no replica serves."),
   TRUNCATED(
-      "truncated",
       "A run of offsets that were acknowledged or read and that no replica serves any more.",
       LossCause.values()),
   CONSUMED_THEN_LOST(
-      "consumed-then-lost",
       "A message that a consumer received and that is absent or different in the end.",
       LossCause.values()),
-  INCONSISTENT_OFFSET(
-      "inconsistent-offset", "Two values at one offset of one queue.", LossCause.values()),
+  INCONSISTENT_OFFSET("Two values at one offset of one queue.", LossCause.values()),
   NONMONOTONIC_OFFSET(
-      "nonmonotonic-offset",
-      "A message sent after another was acknowledged has the smaller offset.",
-      LossCause.values()),
+      "A message sent after another was acknowledged has the smaller offset.", LossCause.values()),
   STALE_READ(
-      "stale-read",
       "A read finds nothing at an offset that had been acknowledged or read before it began.",
       LossCause.values()),
   END_OFFSET_REGRESSION(
-      "end-offset-regression",
-      "The end of a queue is smaller than one that was named earlier.",
-      LossCause.values()),
-  OFFSET_GAP("offset-gap", "An offset below the end of a queue at which no replica has a message."),
-  DIVERGENCE(
-      "divergence", "Two replicas serve different values at one offset after the final read."),
-  DUPLICATE("duplicate", "One message at two offsets that the client sent once."),
+      "The end of a queue is smaller than one that was named earlier.", LossCause.values()),
+  OFFSET_GAP("An offset below the end of a queue at which no replica has a message."),
+  DIVERGENCE("Two replicas serve different values at one offset after the final read."),
+  DUPLICATE("One message at two offsets that the client sent once."),
   /** Reported, and no failure: the client itself sent the message more than once. */
-  DUPLICATE_BY_CLIENT("duplicate-by-client", "One message at two offsets that was sent twice."),
-  UNEXPECTED("unexpected", "A value that was read and never sent."),
-  ABORTED_READ("aborted-read", "A message that was read although its send certainly failed."),
-  POLL_SKIP("poll-skip", "A consumer skips messages of a queue."),
-  NONMONOTONIC_POLL("nonmonotonic-poll", "A consumer's position in a queue goes back."),
+  DUPLICATE_BY_CLIENT("One message at two offsets that was sent twice."),
+  UNEXPECTED("A value that was read and never sent."),
+  ABORTED_READ("A message that was read although its send certainly failed."),
+  POLL_SKIP("A consumer skips messages of a queue."),
+  NONMONOTONIC_POLL("A consumer's position in a queue goes back."),
   GROUP_OFFSET_REGRESSION(
-      "group-offset-regression",
       "The committed offset of a group went back, or is one that nobody committed.",
       LossCause.values()),
   NEVER_DELIVERED(
-      "never-delivered",
-      "An acknowledged message that no consumer of a settled group received.",
-      LossCause.values()),
+      "An acknowledged message that no consumer of a settled group received.", LossCause.values()),
   REDELIVERED(
-      "redelivered",
       "A message that a group got again although it was finished, or still hidden by a pop.",
       LossCause.values()),
-  ORDER_VIOLATION("order-violation", "Messages of one sharding key delivered out of order."),
-  DOUBLE_OWNERSHIP("double-ownership", "Two consumers hold one queue under orderly consumption."),
+  ORDER_VIOLATION("Messages of one sharding key delivered out of order."),
+  DOUBLE_OWNERSHIP("Two consumers hold one queue under orderly consumption."),
   COMMITTED_MISSING(
-      "committed-missing",
-      "A message of a committed transaction that is in no queue.",
-      LossCause.values()),
+      "A message of a committed transaction that is in no queue.", LossCause.values()),
   NEVER_ASKED(
-      "never-asked",
       "An acknowledged half message that nobody decided and the broker never asked about.",
       LossCause.values()),
-  UNCOMMITTED_VISIBLE(
-      "uncommitted-visible", "A message that was read before its transaction was committed."),
-  ROLLED_BACK_VISIBLE(
-      "rolled-back-visible", "A message that was read although its transaction was rolled back."),
-  EARLY_DELIVERY("early-delivery", "A delayed message or a retry delivered before its time."),
-  LATE_DELIVERY("late-delivery", "A message that came long after it was due, with no fault near."),
-  NOT_LINEARIZABLE(
-      "not-linearizable",
-      "No order of the operations explains what was returned.",
-      LossCause.values()),
+  UNCOMMITTED_VISIBLE("A message that was read before its transaction was committed."),
+  ROLLED_BACK_VISIBLE("A message that was read although its transaction was rolled back."),
+  EARLY_DELIVERY("A delayed message or a retry delivered before its time."),
+  LATE_DELIVERY("A message that came long after it was due, with no fault near."),
+  NOT_LINEARIZABLE("No order of the operations explains what was returned.", LossCause.values()),
   VANISHED(
-      "vanished",
       "A topic or consumer group that was created and never deleted, and that the leader does not"
           + " know.",
       LossCause.values()),
   RESURRECTED(
-      "resurrected",
       "A topic or consumer group that was deleted and that the leader knows again.",
       LossCause.values()),
   TORN_BATCH(
-      "torn-batch",
       "An acknowledged batch of which a queue has only a part, or not in one piece.",
       LossCause.values()),
-  UNSERVED_READS(
-      "unserved-reads", "No replica of a group served reads for long while its master was down."),
+  UNSERVED_READS("No replica of a group served reads for long while its master was down."),
   /** Looked for in every workload. */
   SKIPPED_BY_TAG(
-      "skipped-by-tag",
       "An acknowledged message that a replica serves, but not to the consumer of its tag."),
-  NOT_FOUND("not-found", "A message that a replica serves, but does not find by its id or time."),
-  NOT_FOUND_BY_KEY(
-      "not-found-by-key", "A message that a replica serves, but does not find by its key."),
+  NOT_FOUND("A message that a replica serves, but does not find by its id or time."),
+  NOT_FOUND_BY_KEY("A message that a replica serves, but does not find by its key."),
   GONE_AFTER_RESTART(
-      "gone-after-restart",
       "A message that a replica served in the final read, and not after the closing restart."),
   FORGOTTEN(
-      "forgotten",
       "A setting, an offset or the end of a queue that nobody changed is gone from a replica."),
   /** Found by the verdict itself, in every workload. */
-  NOT_SERVING(
-      "not-serving", "With no fault active, sends were refused for long, or a server ended."),
+  NOT_SERVING("With no fault active, sends were refused for long, or a server ended."),
   /** Found in crash images only, as are the next two. */
-  DOES_NOT_START("does-not-start", "A broker ends when it is started on a crash image."),
-  HANGS("hangs", "A broker that was started on a crash image does not answer."),
+  DOES_NOT_START("A broker ends when it is started on a crash image."),
+  HANGS("A broker that was started on a crash image does not answer."),
   /** No fault of the broker's recovery: the images are not its whole store. */
-  STORED_ELSEWHERE(
-      "stored-elsewhere",
-      "A broker on a crash image serves a message that was sent after the crash."),
+  STORED_ELSEWHERE("A broker on a crash image serves a message that was sent after the crash."),
   /** An anomaly of a check that is no part of Ordeal; its summary says what it is. */
-  OTHER("other", "An anomaly of a plug-in's own.");
+  OTHER("An anomaly of a plug-in's own.");
 
   private final String id;
   private final String meaning;
@@ -131,8 +99,8 @@ public enum AnomalyKind {
   @SuppressWarnings("ImmutableEnumChecker") // Set.of is immutable
   private final Set<LossCause> causes;
 
-  AnomalyKind(String id, String meaning, LossCause... causes) {
-    this.id = id;
+  AnomalyKind(String meaning, LossCause... causes) {
+    this.id = Labeled.spelling(name());
     this.meaning = meaning;
     this.causes = Set.of(causes);
   }

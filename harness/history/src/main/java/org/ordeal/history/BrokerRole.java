@@ -1,18 +1,13 @@
 package org.ordeal.history;
 
-import java.util.Locale;
+import org.ordeal.history.text.Labeled;
 
 /** Role of a broker in its group. */
-public enum BrokerRole {
+public enum BrokerRole implements Labeled {
   /** Takes writes. */
   LEADER,
   /** Copies another broker. */
   FOLLOWER,
   /** Did not answer. */
-  DOWN;
-
-  /** Returns its name in a history. */
-  public String label() {
-    return name().toLowerCase(Locale.ROOT);
-  }
+  DOWN
 }

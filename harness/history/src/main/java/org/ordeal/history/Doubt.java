@@ -1,7 +1,6 @@
 package org.ordeal.history;
 
-import com.fasterxml.jackson.databind.EnumNamingStrategies.KebabCaseStrategy;
-import com.fasterxml.jackson.databind.annotation.EnumNaming;
+import org.ordeal.history.text.Labeled;
 
 /**
  * A reason why a run proves nothing.
@@ -10,8 +9,7 @@ import com.fasterxml.jackson.databind.annotation.EnumNaming;
  */
 public record Doubt(Kind kind, String sentence) {
 
-  @EnumNaming(KebabCaseStrategy.class)
-  public enum Kind {
+  public enum Kind implements Labeled {
     /** A planned fault left no evidence that it was in force. */
     FAULT_WITHOUT_EVIDENCE,
     /** A check ran out of its budget or could not judge. */

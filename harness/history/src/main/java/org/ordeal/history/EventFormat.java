@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.ordeal.history.ClusterEvent.BrokersRestarted;
 import org.ordeal.history.ClusterEvent.Fault;
 import org.ordeal.history.ClusterEvent.FaultChanged;
@@ -28,6 +27,7 @@ import org.ordeal.history.ClusterEvent.RolesUnknown;
 import org.ordeal.history.ClusterEvent.Stage;
 import org.ordeal.history.ClusterEvent.ThreadsDumped;
 import org.ordeal.history.messages.MessageSet;
+import org.ordeal.history.text.Labeled;
 
 /**
  * The form of a {@link ClusterEvent} in a history. An optional field may be absent, but a field of
@@ -183,9 +183,7 @@ public record EventFormat(Operation operation, String source, long line) {
     return new RoleChanged(
         required("node", String.class),
         required("group", String.class),
-        Stream.of(BrokerRole.values())
-            .filter(role -> role.label().equals(label))
-            .findFirst()
+        Labeled.find(BrokerRole.values(), label)
             .orElseThrow(() -> malformed("the unknown role '" + label + "'")),
         number("term").map(OptionalLong::of).orElse(OptionalLong.empty()));
   }
@@ -212,7 +210,7 @@ public record EventFormat(Operation operation, String source, long line) {
   }
 
   private Stage stage() {
-    String stage = text("stage") + "/" + operation.type().name().toLowerCase(Locale.ROOT);
+    String stage = text("stage") + "/" + operation.type().label();
     return switch (stage) {
       case "inject/invoke" -> Stage.BEGINNING;
       case "in force/info", "inject/info" -> Stage.IN_FORCE;

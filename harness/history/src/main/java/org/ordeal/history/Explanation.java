@@ -30,11 +30,6 @@ public record Explanation(
     }
   }
 
-  /** Makes one for which a single fault suffices. */
-  public Explanation(AnomalyKind anomaly, long count, List<Candidate> faults) {
-    this(anomaly, count, faults, List.of());
-  }
-
   /**
    * The members of a group by whether their logs had what is gone, when a node began to lead. Of
    * the other members it is not known.

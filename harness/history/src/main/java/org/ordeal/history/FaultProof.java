@@ -1,8 +1,7 @@
 package org.ordeal.history;
 
-import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.List;
-import java.util.Locale;
+import org.ordeal.history.text.Labeled;
 
 /**
  * One fault as it happened, and what it proved. Immutable.
@@ -44,19 +43,13 @@ public record FaultProof(
   public record Hit(String node, String group, Role role) {}
 
   /** The part of a node in its cluster. */
-  public enum Role {
+  public enum Role implements Labeled {
     LEADER,
     FOLLOWER,
     /** A broker that did not answer, or whose role the history does not tell. */
     UNKNOWN,
     /** A NameServer, a controller, a proxy or a client. */
-    NO_BROKER;
-
-    /** Returns the spelling in documents, such as {@code no-broker}. */
-    @JsonValue
-    public String label() {
-      return name().toLowerCase(Locale.ROOT).replace('_', '-');
-    }
+    NO_BROKER
   }
 
   /** Returns the same proof at another position, or with another verdict. */

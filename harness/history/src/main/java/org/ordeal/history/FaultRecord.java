@@ -1,13 +1,13 @@
 package org.ordeal.history;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
-import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.FaultTraits.Trait;
+import org.ordeal.history.text.Labeled;
 
 /**
  * One fault that was injected, and the evidence that it took.
@@ -84,35 +84,28 @@ public record FaultRecord(
   }
 
   /** Facts on which a verdict rests. */
-  public enum Fact {
+  public enum Fact implements Labeled {
     /** The node's process was killed, and its end has been awaited. */
-    @JsonProperty("ended")
     ENDED,
     /** Links were cut; the observation is a clause, such as "separated n0 from n1 and n2". */
-    @JsonProperty("cut")
     CUT,
     /** The node's disk lost unsynced data or names. */
-    @JsonProperty("dropped-unsynced")
     DROPPED_UNSYNCED,
     /** The node's disk lost power, and nothing else. */
-    @JsonProperty("dropped-nothing")
     DROPPED_NOTHING,
     /**
      * Syncs failed, reported it once and dropped what they should have written. Later syncs succeed
      * without it: whoever acknowledges the data then has done so after a failed sync.
      */
-    @JsonProperty("dropped-by-failed-sync")
     DROPPED_BY_FAILED_SYNC,
     /**
      * A store to a memory map succeeded although the disk was full. A local disk answers it with
      * SIGBUS, so that what became of the data says nothing of the system.
      */
-    @JsonProperty("mapped-write-on-full-disk")
     MAPPED_WRITE_ON_FULL_DISK,
     /**
      * The harness's own machine refused what a broker's disk had taken, such as for want of room.
      */
-    @JsonProperty("host-refused")
     HOST_REFUSED
   }
 }

@@ -1,19 +1,17 @@
 package org.ordeal.history;
 
 import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
-import com.fasterxml.jackson.annotation.JsonValue;
-import java.util.Arrays;
 import java.util.EnumSet;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import org.ordeal.history.Schedule.Role;
+import org.ordeal.history.text.Labeled;
 
 /**
  * The nodes that a fault aims at, or the shape of a partition: the word behind the colon of {@code
  * kill:leader}. Each fault offers some of them, and describes them for {@code ordeal help faults}.
  */
-public enum FaultTarget {
+public enum FaultTarget implements Labeled {
   ONE,
   LEADER(Role.LEADER),
   MINORITY,
@@ -64,7 +62,7 @@ public enum FaultTarget {
    */
   public static Optional<FaultTarget> named(String label) {
     String ours = label.replace("master", "leader").replace("slave", "follower");
-    return Arrays.stream(values()).filter(target -> target.toString().equals(ours)).findAny();
+    return Labeled.find(values(), ours);
   }
 
   /** Returns the roles of the nodes that it can select. */
@@ -111,9 +109,8 @@ public enum FaultTarget {
   }
 
   /** Returns the spelling on the command line and in stored runs. */
-  @JsonValue
   @Override
   public String toString() {
-    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    return label();
   }
 }

@@ -2,16 +2,15 @@ package org.ordeal.history;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.history.text.Labeled;
 
 /**
  * The declared effects of a fault on data and on leadership. A run stores them with its schedule,
@@ -31,7 +30,7 @@ public record FaultTraits(
   public static final FaultTraits UNKNOWN = of(Trait.UNKNOWN);
 
   /** One effect, with the ways in which it can take acknowledged messages. */
-  public enum Trait {
+  public enum Trait implements Labeled {
     /** Ends a leadership or hides a leader; the next one may lack what was not replicated. */
     DEPOSES_LEADER(LossCause.UNREPLICATED),
     /** Silences nodes and closes no connection, so that peers notice it only by a time-out. */
@@ -88,15 +87,9 @@ public record FaultTraits(
       this.causes = Set.of(causes);
     }
 
-    /** Returns the spelling in stored runs, such as {@code ends-process}. */
-    @JsonValue
-    public String label() {
-      return name().toLowerCase(Locale.ROOT).replace('_', '-');
-    }
-
     @JsonCreator
     static Trait read(String label) {
-      return Arrays.stream(values()).filter(t -> t.label().equals(label)).findAny().orElse(UNKNOWN);
+      return Labeled.find(values(), label).orElse(UNKNOWN);
     }
   }
 

@@ -1,8 +1,6 @@
 package org.ordeal.history;
 
-import com.fasterxml.jackson.databind.EnumNamingStrategies.KebabCaseStrategy;
-import com.fasterxml.jackson.databind.annotation.EnumNaming;
-import java.util.Locale;
+import org.ordeal.history.text.Labeled;
 
 /**
  * An observation that decides no verdict. It closes a gate unless the policy accepts its kind.
@@ -12,8 +10,7 @@ import java.util.Locale;
 public record Note(Kind kind, String sentence) {
 
   /** The kinds of observation. */
-  @EnumNaming(KebabCaseStrategy.class)
-  public enum Kind {
+  public enum Kind implements Labeled {
     /** A node ended by itself and came back when it was started again. */
     NODE_ENDED,
     /** The load fell short of its rate. */
@@ -38,7 +35,7 @@ public record Note(Kind kind, String sentence) {
     /** Returns the spelling in documents, such as {@code node-ended}. */
     @Override
     public String toString() {
-      return name().toLowerCase(Locale.ROOT).replace('_', '-');
+      return label();
     }
   }
 }

@@ -4,9 +4,10 @@ import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.ordeal.history.text.Labeled;
+import org.ordeal.history.text.Plurals;
 
 /**
  * Numbers of obligations, by kind and by how they ended. Every acknowledgement in a history opens
@@ -20,7 +21,7 @@ public record Obligations(@JsonValue List<Count> counts) {
   public static final Obligations NONE = new Obligations(List.of());
 
   /** The thing that was acknowledged. */
-  public enum Kind {
+  public enum Kind implements Labeled {
     /** Must be whole at its offset on every replica. */
     SEND("message"),
     /** Must be delivered, not before its time and within a bound after it. */
@@ -51,18 +52,12 @@ public record Obligations(@JsonValue List<Count> counts) {
 
     /** Returns a number of them in words, such as {@code 3 half messages}. */
     public String words(long count) {
-      return count + " " + noun + (count == 1 ? "" : "s");
-    }
-
-    /** Returns the spelling in documents, such as {@code half-message}. */
-    @JsonValue
-    public String label() {
-      return name().toLowerCase(Locale.ROOT).replace('_', '-');
+      return Plurals.counted(count, noun);
     }
   }
 
   /** The end of an obligation, from best to worst. */
-  public enum State {
+  public enum State implements Labeled {
     /** It was seen to hold. */
     MET,
     /** It ended by the broker's own rule, or by a later request, before anybody looked. */
@@ -72,13 +67,7 @@ public record Obligations(@JsonValue List<Count> counts) {
     /** It did not hold, and a named fact permits that. */
     WAIVED,
     /** It was seen not to hold, and nothing permits that. */
-    BROKEN;
-
-    /** Returns the spelling in documents, such as {@code met}. */
-    @JsonValue
-    public String label() {
-      return name().toLowerCase(Locale.ROOT);
-    }
+    BROKEN
   }
 
   /**
@@ -113,11 +102,6 @@ public record Obligations(@JsonValue List<Count> counts) {
                     .thenComparing(Count::state)
                     .thenComparing(Count::reason))
             .toList();
-  }
-
-  /** Returns obligations of one kind that all ended alike. */
-  public static Obligations of(Kind kind, State state, long count) {
-    return new Obligations(List.of(new Count(kind, state, "", count)));
   }
 
   /** Returns the number of all obligations, which is that of the acknowledgements. */

@@ -201,16 +201,7 @@ public record Results(
 
     /** Makes one without times. */
     public Failure(String sentence, Map<AnomalyKind, Long> anomalies, List<String> unrecovered) {
-      this(sentence, anomalies, unrecovered, null);
-    }
-
-    /** Makes one that has not been recognised. */
-    public Failure(
-        String sentence,
-        Map<AnomalyKind, Long> anomalies,
-        List<String> unrecovered,
-        @Nullable Span acknowledged) {
-      this(sentence, anomalies, unrecovered, acknowledged, null);
+      this(sentence, anomalies, unrecovered, null, null);
     }
 
     /** Returns the same failure as a known defect or, for null, as a new one. */

@@ -5,13 +5,12 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
-import com.fasterxml.jackson.databind.EnumNamingStrategies.KebabCaseStrategy;
-import com.fasterxml.jackson.databind.annotation.EnumNaming;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.history.text.Labeled;
 
 /**
  * Which faults are to be injected and when: {@code schedule.json} is the plan, {@code
@@ -165,8 +164,7 @@ public record Schedule(
   }
 
   /** Events of a run that can start a fault. */
-  @EnumNaming(KebabCaseStrategy.class)
-  public enum Event {
+  public enum Event implements Labeled {
     /** The load began. */
     LOAD_STARTED,
     /** The entry of that number is in force. */
@@ -183,8 +181,7 @@ public record Schedule(
   }
 
   /** Roles of nodes. */
-  @EnumNaming(KebabCaseStrategy.class)
-  public enum Role {
+  public enum Role implements Labeled {
     /** A broker that leads its group. */
     LEADER,
     /** A broker that does not. */

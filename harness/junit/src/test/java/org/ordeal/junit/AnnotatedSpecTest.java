@@ -43,7 +43,7 @@ class AnnotatedSpecTest {
         .isEqualTo(
             "log on rocketmq:5.5.1, sync-master, async, {inSyncReplicas=2}, faults [kill:leader, pause], 60 s, seed 7");
     assertThat(spec.cluster().nodes()).isEqualTo(3);
-    assertThat(spec.load().shape()).isEqualTo(new LoadShape(null, 2, null));
+    assertThat(spec.load().shape()).isEqualTo(new LoadShape(null, 2, null, null));
     assertThat(spec.requirement()).isEqualTo(Requirement.KEEPS);
     assertThat(Options.overrides(faults)).contains("--recovery=9s");
   }

@@ -1,18 +1,11 @@
 package org.ordeal.detection;
 
-import com.fasterxml.jackson.annotation.JsonValue;
-import java.util.Locale;
+import org.ordeal.history.text.Labeled;
 
 /** Ways to look for the bug of a mutant. */
-public enum Mode {
+public enum Mode implements Labeled {
   /** The schedule that was written for the mutant. */
   DIRECTED,
   /** Default commands, the same for every mutant. */
-  BLIND;
-
-  /** Returns the name in documents. */
-  @JsonValue
-  public String label() {
-    return name().toLowerCase(Locale.ROOT);
-  }
+  BLIND
 }

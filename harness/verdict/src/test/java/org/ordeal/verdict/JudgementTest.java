@@ -214,7 +214,8 @@ class JudgementTest {
     explained.forEach(
         (name, count) ->
             explanations.add(
-                new Explanation(AnomalyKind.named(name).orElseThrow(), count, List.of(fault))));
+                new Explanation(
+                    AnomalyKind.named(name).orElseThrow(), count, List.of(fault), List.of())));
     return new CheckResult(
         "durability",
         Verdict.FAIL,

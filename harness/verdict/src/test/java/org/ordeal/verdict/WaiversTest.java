@@ -309,6 +309,7 @@ class WaiversTest {
             size,
             1,
             3,
+            0,
             "process",
             new ObjectMapper()
                 .readerForMapOf(String.class)

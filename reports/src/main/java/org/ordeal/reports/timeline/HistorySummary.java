@@ -84,14 +84,10 @@ public final class HistorySummary {
       operations++;
       return;
     }
-    Map<OperationType, Long> counts = totals.get(operation.f());
-    if (counts == null) {
-      if (totals.size() >= MOST_KINDS) {
-        return;
-      }
-      counts = new EnumMap<>(OperationType.class);
-      totals.put(operation.f(), counts);
+    if (!totals.containsKey(operation.f()) && totals.size() >= MOST_KINDS) {
+      return;
     }
+    var counts = totals.computeIfAbsent(operation.f(), _ -> new EnumMap<>(OperationType.class));
     counts.merge(operation.type(), 1L, Long::sum);
     bins.count(
         series(operation.f(), operation.type() == OperationType.OK), operation.time() - startNanos);

@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -89,7 +89,7 @@ public final class LatencySummary {
       return;
     }
     byPhase
-        .computeIfAbsent(kind, _ -> new TreeMap<>())
+        .computeIfAbsent(kind, _ -> new TreeMap<>(Comparator.comparingInt(PHASES::indexOf)))
         .computeIfAbsent(phase, _ -> new Histogram(3))
         .add(histogram);
     // The reader may or may not have added the log's start time to relative time stamps.
@@ -135,15 +135,7 @@ public final class LatencySummary {
 
   /** Histograms of an operation by phase, in the order of {@link #PHASES}. */
   public Map<String, Histogram> phases(String kind) {
-    Map<String, Histogram> found = byPhase.getOrDefault(kind, Map.of());
-    Map<String, Histogram> ordered = new LinkedHashMap<>();
-    for (String phase : PHASES) {
-      Histogram histogram = found.get(phase);
-      if (histogram != null) {
-        ordered.put(phase, histogram);
-      }
-    }
-    return ordered;
+    return Collections.unmodifiableMap(byPhase.getOrDefault(kind, Map.of()));
   }
 
   /** Returns the latency of an operation by percentile, with a curve for each phase. */

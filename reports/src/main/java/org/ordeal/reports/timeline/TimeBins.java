@@ -44,13 +44,7 @@ final class TimeBins {
   /** Rates per second of a series, for the bins up to the end; zeros where there is no series. */
   double[] rates(String name) {
     int used = (int) (endNanos / widthNanos) + 1;
-    double[] rates = new double[used];
-    long[] bins = series.get(name);
-    if (bins != null) {
-      for (int i = 0; i < used; i++) {
-        rates[i] = bins[i] * 1e9 / widthNanos;
-      }
-    }
-    return rates;
+    long[] bins = series.getOrDefault(name, new long[used]);
+    return Arrays.stream(bins, 0, used).mapToDouble(count -> count * 1e9 / widthNanos).toArray();
   }
 }

@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.campaigns.events.EventResult.Outcome;
 import org.ordeal.campaigns.events.EventSuite.Tested;
-import org.ordeal.campaigns.gate.Gate;
 import org.ordeal.history.Verdict;
+import org.ordeal.history.text.Plurals;
 import org.ordeal.model.store.RunCost;
 import org.ordeal.reports.html.Figures;
 import org.ordeal.reports.html.Templates;
@@ -72,8 +72,8 @@ public record TestReport(
     if (count > 0) {
       String events =
           parts.isEmpty()
-              ? count + " of " + Gate.counted(all, "event")
-              : Gate.counted(count, "event");
+              ? count + " of " + Plurals.counted(all, "event")
+              : Plurals.counted(count, "event");
       parts.add(events + " " + words);
     }
   }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.ordeal.cluster.systems.Digests;
+import org.ordeal.history.text.Plurals;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.RunInfo;
 
@@ -100,7 +101,7 @@ public record Build(String system, String digest, String from, String to, int ru
         .formatted(
             system,
             Digests.identifies(digest) ? "%.12s".formatted(digest) : "unknown",
-            Gate.counted(runs, "run"),
+            Plurals.counted(runs, "run"),
             runs == 0
                 ? ""
                 : from.equals(to) ? " of " + from : " from %s to %s".formatted(from, to));

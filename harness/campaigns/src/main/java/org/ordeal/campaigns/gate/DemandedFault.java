@@ -51,12 +51,7 @@ record DemandedFault(String name, @Nullable FaultTarget target, Map<String, Obje
             .findFirst()
             .orElseThrow(() -> new UsageException("For runs without faults, leave 'faults' out."));
     Fault fault = FaultCatalogue.ofClassPath().named(request.fault());
-    FaultTarget target = request.target();
-    if (target != null) {
-      var _ =
-          UsageException.named(
-              "target of " + fault.name(), target.toString(), fault.targets(), String::valueOf);
-    }
+    FaultTarget target = request.target() == null ? null : request.targetAmong(fault.targets());
     return new DemandedFault(fault.name(), target, request.attributes());
   }
 

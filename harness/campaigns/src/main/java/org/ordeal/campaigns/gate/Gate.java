@@ -273,9 +273,4 @@ public final class Gate {
   private Results judge(StoredRun run) {
     return judged.computeIfAbsent(run, _ -> judge.apply(new RunDirectory(run.path())));
   }
-
-  /** Returns a number with its noun, such as {@code 1 run} or {@code 2 runs}. */
-  public static String counted(long count, String thing) {
-    return count + " " + thing + (count == 1 ? "" : "s");
-  }
 }

@@ -1,6 +1,6 @@
 package org.ordeal.campaigns.gate;
 
-import static org.ordeal.campaigns.gate.Gate.counted;
+import static org.ordeal.history.text.Plurals.counted;
 
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,12 +1,11 @@
 package org.ordeal.campaigns.gate;
 
-import static org.ordeal.campaigns.gate.Gate.counted;
+import static org.ordeal.history.text.Plurals.counted;
 
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -199,8 +198,7 @@ record PromiseDemand(
     }
     Topology topology = run.info().topology();
     long size = nodes.orElse((long) topology.defaultNodes());
-    int had =
-        Objects.requireNonNullElse(run.info().spec().cluster().nodes(), topology.defaultNodes());
+    int had = run.info().spec().cluster().groupSize();
     if (had != size) {
       uncounted.accept("the group's size was %d, not %d".formatted(had, size));
       return 0;

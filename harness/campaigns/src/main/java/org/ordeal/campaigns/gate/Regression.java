@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.ordeal.history.Results.Failure;
 import org.ordeal.history.Verdict;
+import org.ordeal.history.text.Plurals;
 import org.ordeal.model.run.RunSpec;
 
 /** The rule that tells a new failure from one that a baseline has too. In doubt, it is new. */
@@ -25,7 +26,7 @@ final class Regression {
       return Optional.of(
           before.isEmpty()
               ? "the baseline has no such run"
-              : "new, the baseline passes " + Gate.counted(before.size(), "such run"));
+              : "new, the baseline passes " + Plurals.counted(before.size(), "such run"));
     }
     if (failed.results().failures().isEmpty()
         || failed.results().failures().stream()

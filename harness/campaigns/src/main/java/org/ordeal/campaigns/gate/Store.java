@@ -2,7 +2,6 @@ package org.ordeal.campaigns.gate;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,12 +10,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.ordeal.campaigns.matrix.MatrixDirectory;
 import org.ordeal.explore.results.ExplorationResults;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.AuditInfo;
 import org.ordeal.model.store.Documents;
+import org.ordeal.model.store.FileTree;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.reports.ConformanceReport;
 
@@ -99,11 +98,7 @@ record Store(
         found.add(chosen.toRealPath());
       }
     }
-    List<Path> below;
-    try (Stream<Path> files = Files.list(directory)) {
-      below = files.filter(file -> Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS)).toList();
-    }
-    for (Path next : below) {
+    for (Path next : FileTree.directories(directory)) {
       if (next.endsWith(BASELINE)) {
         baselines.add(next);
       } else if (!brokenOnPurpose(next)) {

@@ -23,7 +23,11 @@ final class CountedRuns {
   Result run(Candidate candidate) throws InterruptedException {
     Result result = Result.INCONCLUSIVE;
     for (int tries = 0; tries < Campaign.MAX_TRIES && result == Result.INCONCLUSIVE; tries++) {
-      result = counted(alone ? trial.alone(candidate) : trial.run(candidate)).result();
+      Attempt attempt = alone ? trial.alone(candidate) : trial.run(candidate);
+      runs++;
+      seconds += attempt.seconds();
+      inconclusive += attempt.proves() ? 0 : 1;
+      result = attempt.result();
     }
     return result;
   }
@@ -31,13 +35,6 @@ final class CountedRuns {
   /** Gives every later run a cluster of its own. */
   void shareNoMore() {
     alone = true;
-  }
-
-  private Attempt counted(Attempt attempt) {
-    runs++;
-    seconds += attempt.seconds();
-    inconclusive += attempt.proves() ? 0 : 1;
-    return attempt;
   }
 
   /**

@@ -204,7 +204,7 @@ final class FakeRun {
   FakeRun lost(long messages, long sinceMillis) {
     verdict(Verdict.FAIL, messages);
     Failure.Span span = new Failure.Span(FAULT_NANOS - sinceMillis * 1_000_000, FAULT_NANOS);
-    failures.add(new Failure("Gone.", Map.of(AnomalyKind.LOST, messages), List.of(), span));
+    failures.add(new Failure("Gone.", Map.of(AnomalyKind.LOST, messages), List.of(), span, null));
     return this;
   }
 

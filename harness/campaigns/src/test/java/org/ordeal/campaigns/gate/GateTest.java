@@ -437,7 +437,7 @@ class GateTest {
         Map.of("lost", count),
         List.of(new Anomaly(AnomalyKind.LOST, "t-0", "Gone.", List.of(), AnomalyDetails.NONE)),
         Map.of(),
-        List.of(new Explanation(AnomalyKind.LOST, explained, List.of(fault))),
+        List.of(new Explanation(AnomalyKind.LOST, explained, List.of(fault), List.of())),
         List.of(),
         null,
         Map.of(),

@@ -1,6 +1,7 @@
 package org.ordeal.cli.console;
 
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -16,6 +17,7 @@ import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.failure.OrdealException;
 import org.ordeal.model.store.Documents;
+import org.ordeal.model.store.RunDirectory;
 import org.ordeal.reports.Headline;
 import org.ordeal.reports.WritesAfterFault;
 import org.ordeal.runner.run.Interruption;
@@ -122,12 +124,9 @@ public final class Console implements Output {
         lines.println("  " + proof.sentence());
       }
     }
-    boolean report = java.nio.file.Files.exists(outcome.directory().report());
+    RunDirectory run = outcome.directory();
     lines.println(
-        "%s %s"
-            .formatted(
-                report ? "report" : "results",
-                report ? outcome.directory().report() : outcome.directory().results()));
+        Files.exists(run.report()) ? "report " + run.report() : "results " + run.results());
     if (json) {
       out.println(Documents.text(results));
     }

@@ -4,15 +4,9 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.history.Verdict;
 
 /** Colours the name of a verdict where people read it on a terminal. */
-public final class VerdictColour {
+public record VerdictColour(boolean coloured) {
 
   private static final String RESET = TerminalFilter.trusted("\u001b[0m");
-
-  private final boolean coloured;
-
-  private VerdictColour(boolean coloured) {
-    this.coloured = coloured;
-  }
 
   /**
    * Returns colours for a terminal whose user has not declined them.

@@ -11,7 +11,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -25,6 +24,7 @@ import org.ordeal.history.CheckResult;
 import org.ordeal.history.HistoryFormatException;
 import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
+import org.ordeal.history.text.Labeled;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.store.RunDirectory;
@@ -246,12 +246,8 @@ public final class CheckCommand extends Subcommand {
   }
 
   private Engine engine() {
-    for (Engine candidate : Engine.values()) {
-      if (candidate.label().equals(engine.toLowerCase(Locale.ROOT))) {
-        return candidate;
-      }
-    }
-    throw UsageException.unknownName("engine", engine, List.of("native", "knossos", "both"));
+    return UsageException.named(
+        "engine", Labeled.spelling(engine), List.of(Engine.values()), Engine::label);
   }
 
   /** Parses a value: a whole number becomes a number, everything else stays text. */

@@ -1,6 +1,6 @@
 package org.ordeal.cli.files;
 
-import static org.ordeal.campaigns.gate.Gate.counted;
+import static org.ordeal.history.text.Plurals.counted;
 
 import java.io.IOException;
 import java.nio.file.Files;

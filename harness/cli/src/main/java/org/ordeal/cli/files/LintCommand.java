@@ -1,16 +1,13 @@
 package org.ordeal.cli.files;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Collectors;
-import org.ordeal.campaigns.gate.Gate;
 import org.ordeal.cli.console.Subcommand;
 import org.ordeal.cluster.Systems;
 import org.ordeal.cluster.systems.RocketmqProvider;
+import org.ordeal.history.text.Plurals;
 import org.ordeal.lint.Lint;
 import org.ordeal.lint.rules.Finding;
 import org.ordeal.lint.rules.Finding.Severity;
@@ -18,6 +15,7 @@ import org.ordeal.model.configuration.KnownKeys;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.ShellWords;
+import org.ordeal.model.store.Documents;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -51,16 +49,15 @@ public final class LintCommand extends Subcommand {
   boolean json;
 
   @Override
-  public Integer call() throws JsonProcessingException {
+  public Integer call() {
     PrintWriter out = out();
-    ObjectMapper mapper = new ObjectMapper();
     boolean sound = true;
     List<Lint.Report> reports = new Lint(version()).check(files);
     for (Lint.Report report : reports) {
       List<String> named =
           reports.size() == 1 ? files.stream().map(Path::toString).toList() : report.sources();
       for (Finding finding : report.findings()) {
-        out.println(json ? mapper.writeValueAsString(finding) : finding.text());
+        out.println(json ? Documents.tree(finding).toString() : finding.text());
       }
       sound &= report.findings().stream().allMatch(f -> f.severity() == Severity.NOTE);
       boolean broken = report.findings().stream().anyMatch(f -> f.severity() == Severity.ERROR);
@@ -74,7 +71,7 @@ public final class LintCommand extends Subcommand {
                     count(report, Severity.ERROR),
                     count(report, Severity.WARNING),
                     count(report, Severity.NOTE),
-                    Gate.counted(report.files().size(), "file")));
+                    Plurals.counted(report.files().size(), "file")));
         report
             .cluster()
             .ifPresent(
@@ -112,8 +109,7 @@ public final class LintCommand extends Subcommand {
   }
 
   private static String count(Lint.Report report, Severity severity) {
-    return Gate.counted(
-        report.findings().stream().filter(f -> f.severity() == severity).count(),
-        severity.name().toLowerCase(Locale.ROOT));
+    return Plurals.counted(
+        report.findings().stream().filter(f -> f.severity() == severity).count(), severity.label());
   }
 }

@@ -1,10 +1,7 @@
 package org.ordeal.cli.run;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,6 +15,7 @@ import org.ordeal.cli.console.Subcommand;
 import org.ordeal.cli.options.StoreOption;
 import org.ordeal.conformance.ConformanceSuite;
 import org.ordeal.conformance.Targets;
+import org.ordeal.history.text.Plurals;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.failure.UsageException;
@@ -135,7 +133,7 @@ public sealed class ConformanceCommand extends Subcommand permits RecordCommand 
       (json ? err() : out())
           .printf(
               "New since %s: %s. Its own differences count as chosen.%n",
-              before.system(), Gate.counted(all, "differing case"));
+              before.system(), Plurals.counted(all, "differing case"));
     }
     return ExitCode.of(report.verdict()).number();
   }
@@ -196,16 +194,7 @@ public sealed class ConformanceCommand extends Subcommand permits RecordCommand 
   }
 
   private void print(Case result) {
-    PrintWriter out = out();
-    if (json) {
-      try {
-        out.println(new ObjectMapper().writeValueAsString(result));
-      } catch (JsonProcessingException e) {
-        throw new UncheckedIOException(e);
-      }
-      return;
-    }
-    out.println(result.text());
+    out().println(json ? Documents.tree(result).toString() : result.text());
   }
 
   private void write(ConformanceReport report, Path directory) {

@@ -116,11 +116,7 @@ public final class ReproduceCommand extends Subcommand {
   private int replay(RunDirectory stored, Console console) {
     Schedule executed = ScheduleFile.read(stored.executed());
     if (as == Binding.NODES) {
-      executed =
-          new Schedule(
-              executed.seed(),
-              executed.durationMillis(),
-              executed.faults().stream().map(Schedule.Entry::byName).toList());
+      executed = executed.with(executed.faults().stream().map(Schedule.Entry::byName).toList());
     }
 
     Invocation invocation = new Invocation(commandLine(), store.path());

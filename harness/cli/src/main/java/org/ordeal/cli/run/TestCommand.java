@@ -26,6 +26,7 @@ import org.ordeal.cli.options.StoreOption;
 import org.ordeal.cli.options.SystemOptions;
 import org.ordeal.cli.options.TrialOptions;
 import org.ordeal.cluster.systems.RocketmqProvider;
+import org.ordeal.history.text.Plurals;
 import org.ordeal.lint.deployment.Deployment;
 import org.ordeal.lint.rules.Finding;
 import org.ordeal.model.configuration.Secrets;
@@ -153,12 +154,11 @@ public final class TestCommand extends Subcommand {
         "Only plain messages are tested. For consumer groups, timers and transactions, use 'ordeal run' with --like.");
     int brokers = size.groups * RunPlan.groups(plan.spec()).getFirst().size();
     return new TestReport.Subject(
-        "%s, %s mode, %d broker%s%s, %s%s"
+        "%s, %s mode, %s%s, %s%s"
             .formatted(
                 plan.traits().title(),
                 tested.topology,
-                brokers,
-                brokers == 1 ? "" : "s",
+                Plurals.counted(brokers, "broker"),
                 size.groups == 1 ? "" : " in %d groups".formatted(size.groups),
                 tested.flush.property(),
                 like.files.isEmpty()

@@ -116,7 +116,7 @@ public final class BrokerSpeed {
 
   private void compare(Topology topology, Flush flush) throws Exception {
     int nodes = topology == Topology.SINGLE ? 1 : 3;
-    var spec = new ClusterSpec(topology, flush, 1, nodes, nodes, 0, Map.of(), Map.of());
+    var spec = new ClusterSpec(topology, flush, 1, nodes, nodes, 0, 0, Map.of(), Map.of(), false);
     List<Side> sides = new ArrayList<>();
     try {
       for (int i = 0; i < systems.size(); i++) {

@@ -127,9 +127,12 @@ public final class StartAndFailover {
                 1,
                 1,
                 0,
+                0,
                 Map.of(wheel.key(), wheel.value()),
-                Map.of())
-            : new ClusterSpec(Topology.DLEDGER, Flush.SYNC, 1, 3, 3, 0, Map.of(), Map.of());
+                Map.of(),
+                false)
+            : new ClusterSpec(
+                Topology.DLEDGER, Flush.SYNC, 1, 3, 3, 0, 0, Map.of(), Map.of(), false);
     system.trained(System.err::println); // so that no training is measured
     long launched = System.nanoTime();
     try (RunningCluster cluster =

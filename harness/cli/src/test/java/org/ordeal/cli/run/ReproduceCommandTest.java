@@ -66,7 +66,12 @@ class ReproduceCommandTest {
                       .withProperties(Map.of("maxMessageSize", "65536")))
               .withLoad(
                   new RunSpec.Load(
-                      "durability", Duration.ofSeconds(20), 300, 1, new LoadShape(null, 2, 4096)))
+                      "durability",
+                      Duration.ofSeconds(20),
+                      300,
+                      1,
+                      new LoadShape(null, 2, 4096, null),
+                      false))
               .withRequirement(Requirement.KEEPS)
               .withSeed(7)
               .withSchedule(schedule),
@@ -132,7 +137,8 @@ class ReproduceCommandTest {
                     Duration.ofSeconds(20),
                     null,
                     null,
-                    new LoadShape(null, 2, 4096, features)));
+                    new LoadShape(null, 2, 4096, features),
+                    false));
     Candidate second = new Candidate(new Schedule(2, 20_000, schedule.faults()), 3, 1, 50);
     Frequency always = new Frequency(3, 3);
     Path page =

@@ -1,5 +1,7 @@
 package org.ordeal.cluster.container;
 
+import static org.ordeal.history.text.Plurals.counted;
+
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.CreateNetworkResponse;
 import com.github.dockerjava.api.exception.ConflictException;
@@ -165,10 +167,6 @@ record Engine(DockerClient client, String owner) {
                   counted(containers, "container"),
                   counted(networks, "network"),
                   stuck.isEmpty() ? "" : " Could not remove " + String.join("; ", stuck) + "."));
-    }
-
-    private static String counted(int count, String what) {
-      return "%d %s%s".formatted(count, what, count == 1 ? "" : "s");
     }
   }
 

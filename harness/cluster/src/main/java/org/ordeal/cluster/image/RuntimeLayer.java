@@ -3,7 +3,6 @@ package org.ordeal.cluster.image;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -13,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.ordeal.model.store.Documents;
 import org.ordeal.model.store.FileTree;
 
 /** Makes the base layer of all images: a {@code jlink} runtime and its libraries. */
@@ -49,12 +49,8 @@ final class RuntimeLayer {
     }
 
     private static String[] listed(String resource) {
-      try (InputStream in = RuntimeLayer.class.getResourceAsStream(resource)) {
-        String text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        return text.lines().filter(line -> !line.startsWith("#")).toArray(String[]::new);
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
+      String text = Documents.resource(RuntimeLayer.class, resource);
+      return text.lines().filter(line -> !line.startsWith("#")).toArray(String[]::new);
     }
   }
 

@@ -55,7 +55,8 @@ class NodeFaultsIT {
             .launch(
                 new Launch(
                     new ToySystem(""),
-                    new ClusterSpec(Topology.DLEDGER, Flush.SYNC, 1, 3, 1, 1, Map.of(), Map.of()),
+                    new ClusterSpec(
+                        Topology.DLEDGER, Flush.SYNC, 1, 3, 1, 0, 1, Map.of(), Map.of(), false),
                     (client, addresses) -> ToySystem.idle(addresses, client),
                     directory,
                     System.nanoTime(),
@@ -122,7 +123,7 @@ class NodeFaultsIT {
     Launch launch =
         new Launch(
             new ToySystem(""),
-            new ClusterSpec(Topology.SINGLE, Flush.SYNC, 1, 1, 1, 1, Map.of(), Map.of()),
+            new ClusterSpec(Topology.SINGLE, Flush.SYNC, 1, 1, 1, 0, 1, Map.of(), Map.of(), false),
             (_, _) -> NodeProgram.foreign(List.of("tail", "-f", "/dev/null"), Map.of()),
             other,
             System.nanoTime(),

@@ -70,7 +70,8 @@ class ProcessClusterIT {
         .launch(
             new Launch(
                 new ToySystem(broken),
-                new ClusterSpec(topology, Flush.SYNC, 1, brokers, 1, 1, Map.of(), Map.of()),
+                new ClusterSpec(
+                    topology, Flush.SYNC, 1, brokers, 1, 0, 1, Map.of(), Map.of(), false),
                 (client, addresses) -> ToySystem.idle(addresses, client),
                 run,
                 System.nanoTime(),

@@ -44,7 +44,8 @@ class ProcessDisksIT {
         .launch(
             new Launch(
                 new ToySystem(""),
-                new ClusterSpec(Topology.DLEDGER, Flush.SYNC, 1, 3, 1, 1, Map.of(), Map.of()),
+                new ClusterSpec(
+                    Topology.DLEDGER, Flush.SYNC, 1, 3, 1, 0, 1, Map.of(), Map.of(), false),
                 (client, addresses) -> ToySystem.idle(addresses, client),
                 directory.resolve("run"),
                 System.nanoTime(),

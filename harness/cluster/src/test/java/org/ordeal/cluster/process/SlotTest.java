@@ -23,7 +23,7 @@ import org.ordeal.model.failure.EnvironmentException;
 class SlotTest {
 
   private static final ClusterSpec THREE =
-      new ClusterSpec(Topology.DLEDGER, Flush.SYNC, 1, 3, 1, 0, Map.of(), Map.of());
+      new ClusterSpec(Topology.DLEDGER, Flush.SYNC, 1, 3, 1, 0, 0, Map.of(), Map.of(), false);
 
   @Test
   void shouldGiveEachClusterASlotOfItsOwn(@TempDir Path directory) {

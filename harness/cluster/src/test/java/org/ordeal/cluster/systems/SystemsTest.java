@@ -33,7 +33,8 @@ class SystemsTest {
   private Properties broker(Topology topology, int number, Map<String, String> more)
       throws IOException {
     ClusterSpec spec =
-        new ClusterSpec(topology, Flush.SYNC, 1, topology.defaultNodes(), 2, 0, more, Map.of());
+        new ClusterSpec(
+            topology, Flush.SYNC, 1, topology.defaultNodes(), 2, 0, 0, more, Map.of(), false);
     PlannedNode node = spec.members(NodeKind.BROKER).get(number);
     NodeProgram program =
         new ApacheSystem("rocketmq:test", "0", List.of()).program(spec, node, new Here(directory));
@@ -45,7 +46,7 @@ class SystemsTest {
   @Test
   void shouldSpareANodeTheKeysThatNobodyUses() {
     ClusterSpec spec =
-        new ClusterSpec(Topology.DLEDGER, Flush.SYNC, 1, 3, 1, 0, Map.of(), Map.of());
+        new ClusterSpec(Topology.DLEDGER, Flush.SYNC, 1, 3, 1, 0, 0, Map.of(), Map.of(), false);
     for (NodeKind kind : new NodeKind[] {NodeKind.BROKER, NodeKind.NAMESERVER}) {
       NodeProgram program =
           new ApacheSystem("rocketmq:test", "0", List.of())
@@ -95,7 +96,16 @@ class SystemsTest {
     for (Topology topology : Topology.values()) {
       ClusterSpec spec =
           new ClusterSpec(
-              topology, Flush.ASYNC, 1, topology.defaultNodes(), 1, 0, Map.of("x", "1"), Map.of());
+              topology,
+              Flush.ASYNC,
+              1,
+              topology.defaultNodes(),
+              1,
+              0,
+              0,
+              Map.of("x", "1"),
+              Map.of(),
+              false);
       Map<String, String> settings =
           new ApacheSystem("rocketmq:test", "0", List.of()).settings(spec);
       assertThat(settings)
@@ -126,7 +136,8 @@ class SystemsTest {
     SystemUnderTest reference = new ReferenceSystem("reference", "0", List.of(), directory);
     for (int nodes : new int[] {1, 3}) {
       ClusterSpec spec =
-          new ClusterSpec(Topology.DLEDGER, Flush.SYNC, 1, nodes, 1, 0, Map.of(), Map.of());
+          new ClusterSpec(
+              Topology.DLEDGER, Flush.SYNC, 1, nodes, 1, 0, 0, Map.of(), Map.of(), false);
       assertThat(reference.ports(spec, spec.members(NodeKind.BROKER).getFirst()))
           .extracting(Port::name)
           .containsExactly(nodes == 1 ? new String[] {"listen"} : new String[] {"listen", "raft"});
@@ -136,7 +147,7 @@ class SystemsTest {
   @Test
   void shouldSayWhichTopologiesTheReferenceHas() {
     ClusterSpec controller =
-        new ClusterSpec(Topology.CONTROLLER, Flush.SYNC, 1, 3, 3, 0, Map.of(), Map.of());
+        new ClusterSpec(Topology.CONTROLLER, Flush.SYNC, 1, 3, 3, 0, 0, Map.of(), Map.of(), false);
     assertThat(
             new ReferenceSystem("reference", "0", List.of(), Path.of("none")).refusal(controller))
         .hasValueSatisfying(sentence -> assertThat(sentence).contains("no topology controller"));
@@ -268,7 +279,7 @@ class SystemsTest {
 
   private static ClusterSpec spec(Topology topology, Map<String, String> ofNameServers) {
     return new ClusterSpec(
-        topology, Flush.SYNC, 1, topology.defaultNodes(), 2, 0, Map.of(), ofNameServers);
+        topology, Flush.SYNC, 1, topology.defaultNodes(), 2, 0, 0, Map.of(), ofNameServers, false);
   }
 
   private SystemUnderTest release(String version) throws IOException {

@@ -5,10 +5,10 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.history.text.Labeled;
 
 /**
  * The fields of an anomaly. Each has an accessor, which returns null if the check did not set the
@@ -27,18 +27,8 @@ public record AnomalyDetails(@JsonValue Map<String, Object> data) {
   /** Separates the id from the damaged parts in the value that a client records for a message. */
   public static final String DIFFERS_IN = " differs in ";
 
-  /** A constant that documents spell in lower case with hyphens. */
-  public interface FieldValue {
-    String name();
-
-    @JsonValue
-    default String label() {
-      return spelling(name());
-    }
-  }
-
   /** The step in the life of a message at which the anomaly occurred. */
-  public enum DeliveryStage implements FieldValue {
+  public enum DeliveryStage implements Labeled {
     /** The broker holds the message until its delay is over. */
     TIMER,
     /** The message is in its queue, and the group has not received it yet. */
@@ -48,7 +38,7 @@ public record AnomalyDetails(@JsonValue Map<String, Object> data) {
   }
 
   /** The state that the check found, where one kind of anomaly has several. */
-  public enum ObservedState implements FieldValue {
+  public enum ObservedState implements Labeled {
     /** The node has nothing in the place of the message or setting. */
     ABSENT,
     /** The node has something else in that place. */
@@ -62,7 +52,7 @@ public record AnomalyDetails(@JsonValue Map<String, Object> data) {
   }
 
   /** The kind of broker metadata that the anomaly concerns. */
-  public enum MetadataKind implements FieldValue {
+  public enum MetadataKind implements Labeled {
     TOPIC("topic/", "the topic "),
     GROUP("group/", "the group "),
     GROUP_OFFSET("the offset of the group "),
@@ -153,7 +143,7 @@ public record AnomalyDetails(@JsonValue Map<String, Object> data) {
   }
 
   public @Nullable DeliveryStage stage() {
-    return constant("stage", DeliveryStage.values());
+    return Labeled.find(DeliveryStage.values(), text("stage")).orElse(null);
   }
 
   public AnomalyDetails stage(DeliveryStage stage) {
@@ -161,7 +151,7 @@ public record AnomalyDetails(@JsonValue Map<String, Object> data) {
   }
 
   public @Nullable ObservedState observed() {
-    return constant("observed", ObservedState.values());
+    return Labeled.find(ObservedState.values(), text("observed")).orElse(null);
   }
 
   public AnomalyDetails observed(ObservedState state) {
@@ -169,7 +159,7 @@ public record AnomalyDetails(@JsonValue Map<String, Object> data) {
   }
 
   public @Nullable MetadataKind metadata() {
-    return constant("metadata", MetadataKind.values());
+    return Labeled.find(MetadataKind.values(), text("metadata")).orElse(null);
   }
 
   public AnomalyDetails metadata(@Nullable MetadataKind kind) {
@@ -208,7 +198,9 @@ public record AnomalyDetails(@JsonValue Map<String, Object> data) {
   public AnomalyDetails with(String name, @Nullable Object value) {
     Map<String, Object> copy = new HashMap<>(data);
     copy.compute(
-        name, (key, old) -> value instanceof Enum<?> constant ? spelling(constant.name()) : value);
+        name,
+        (key, old) ->
+            value instanceof Enum<?> constant ? Labeled.spelling(constant.name()) : value);
     return new AnomalyDetails(copy);
   }
 
@@ -218,13 +210,5 @@ public record AnomalyDetails(@JsonValue Map<String, Object> data) {
 
   private @Nullable Long number(String name) {
     return data.get(name) instanceof Number number ? number.longValue() : null;
-  }
-
-  private <E extends FieldValue> @Nullable E constant(String name, E[] all) {
-    return Arrays.stream(all).filter(one -> one.label().equals(text(name))).findAny().orElse(null);
-  }
-
-  private static String spelling(String constant) {
-    return constant.toLowerCase(Locale.ROOT).replace('_', '-');
   }
 }

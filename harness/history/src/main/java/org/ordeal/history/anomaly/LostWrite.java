@@ -1,5 +1,7 @@
 package org.ordeal.history.anomaly;
 
+import org.ordeal.history.text.Labeled;
+
 /**
  * A write that a crash image lacks. Immutable.
  *
@@ -9,7 +11,7 @@ package org.ordeal.history.anomaly;
 public record LostWrite(String path, WriteDamage damage, String description) {
 
   /** The part of a write that is missing. */
-  public enum WriteDamage implements AnomalyDetails.FieldValue {
+  public enum WriteDamage implements Labeled {
     /** All of it. */
     LOST,
     /** All of a page, while an adjacent page was written in full. */

@@ -8,9 +8,11 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.function.ObjLongConsumer;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.HistoryFormatException;
 import org.ordeal.history.Operation;
@@ -32,6 +34,9 @@ import org.ordeal.history.OperationStream;
  * HistoryFormatException}.
  */
 public final class HistoryReader implements OperationStream {
+
+  /** A first brace, followed by what no JSON line has there. */
+  private static final Pattern EDN_MAP = Pattern.compile("[^{]*\\{[ \\t]*[:\\n\\r,;#^]");
 
   private final Decoder decoder;
   private final InputStream in;
@@ -110,9 +115,7 @@ public final class HistoryReader implements OperationStream {
   /** Reads a history that has at most {@code maxGap} characters without an operation. */
   static HistoryReader read(InputStream in, String name, int maxGap) throws IOException {
     PushbackInputStream raw = new PushbackInputStream(in, 2);
-    byte[] magic = raw.readNBytes(2);
-    raw.unread(magic);
-    boolean compressed = magic.length == 2 && magic[0] == (byte) 0x1f && magic[1] == (byte) 0x8b;
+    boolean compressed = Arrays.equals(peek(raw, 2), new byte[] {0x1f, (byte) 0x8b});
     InputStream unpacked = compressed ? new Unpacked(raw, name) : raw;
     PushbackInputStream plain = new PushbackInputStream(unpacked, 64);
     int first = firstSignificant(plain);
@@ -142,13 +145,8 @@ public final class HistoryReader implements OperationStream {
 
   /** The first byte that is no blank, left unread; a byte order mark is dropped. */
   private static int firstSignificant(PushbackInputStream in) throws IOException {
-    byte[] head = peek(in, 3);
-    if (head.length == 3
-        && head[0] == (byte) 0xef
-        && head[1] == (byte) 0xbb
-        && head[2] == (byte) 0xbf) {
-      in.skipNBytes(3);
-      head = peek(in, 1);
+    if (Arrays.equals(peek(in, 3), "\ufeff".getBytes(StandardCharsets.UTF_8))) {
+      in.skipNBytes(3); // a byte order mark
     }
     byte[] start = peek(in, 64);
     for (byte b : start) {
@@ -171,16 +169,7 @@ public final class HistoryReader implements OperationStream {
 
   /** A JSON object goes on with a quotation mark or its end, one in EDN with a keyword. */
   private static boolean startsLikeJson(PushbackInputStream in) throws IOException {
-    byte[] head = peek(in, 64);
-    boolean open = false;
-    for (byte b : head) {
-      if (b == '{' && !open) {
-        open = true;
-      } else if (open && b != ' ' && b != '\t') {
-        return b != ':' && b != '\n' && b != '\r' && b != ',' && b != ';' && b != '#' && b != '^';
-      }
-    }
-    return true;
+    return !EDN_MAP.matcher(head(in)).lookingAt();
   }
 
   /** Refuses an array of JSON objects, which would be told to be bad EDN. */

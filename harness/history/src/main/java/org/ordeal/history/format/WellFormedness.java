@@ -114,7 +114,7 @@ public final class WellFormedness {
   }
 
   private void complete(Operation operation, @Nullable Operation current, long line) {
-    String what = operation.type().name().toLowerCase(java.util.Locale.ROOT);
+    String what = operation.type().label();
     if (current == null || current.type() == OperationType.INFO) {
       throw broken(
           line,

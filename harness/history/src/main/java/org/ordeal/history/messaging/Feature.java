@@ -3,12 +3,12 @@ package org.ordeal.history.messaging;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import org.ordeal.history.CheckResult;
+import org.ordeal.history.text.Labeled;
 
 /** Something that applications use, and the check that judges it. */
-public enum Feature {
+public enum Feature implements Labeled {
   SENDS("durability"),
   BATCHES("batches"),
   DELAY_LEVELS("delay"),
@@ -38,11 +38,6 @@ public enum Feature {
 
   Feature(String check) {
     this.check = check;
-  }
-
-  /** Returns the name in documents and on the command line, such as {@code lite-pull}. */
-  public String label() {
-    return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
   /** Returns the name of its check. */

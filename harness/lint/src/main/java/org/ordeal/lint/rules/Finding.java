@@ -1,7 +1,6 @@
 package org.ordeal.lint.rules;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
-import java.util.Locale;
+import org.ordeal.history.text.Labeled;
 import org.ordeal.model.configuration.Secrets;
 
 /**
@@ -24,27 +23,18 @@ public record Finding(
     }
   }
 
-  public enum Severity {
+  public enum Severity implements Labeled {
     /** The setting does not do what it says, or the process will not start. */
-    @JsonProperty("error")
     ERROR,
     /** The setting does what it says, but probably not what was meant. */
-    @JsonProperty("warning")
     WARNING,
     /** The setting does what it says; for information only. */
-    @JsonProperty("note")
     NOTE
   }
 
   /** Returns the finding as one line, in the format of a compiler. */
   public String text() {
     return "%s%s: %s: %s: %s %s"
-        .formatted(
-            file,
-            line == 0 ? "" : ":" + line,
-            severity.name().toLowerCase(Locale.ROOT),
-            key,
-            what,
-            advice);
+        .formatted(file, line == 0 ? "" : ":" + line, severity.label(), key, what, advice);
   }
 }

@@ -122,9 +122,11 @@ record AuditDescription(
                 null,
                 audit.groups().size(),
                 audit.nameServers().size(),
+                0,
                 AuditInfo.RUNTIME,
                 Map.of()),
-            new RunSpec.Load("durability", load.time(), load.ratePerSecond(), 1, LoadShape.DEFAULT),
+            new RunSpec.Load(
+                "durability", load.time(), load.ratePerSecond(), 1, LoadShape.DEFAULT, false),
             new RunSpec.Faults(List.of(), null, load.recovery()),
             request.require(),
             0),

@@ -1,20 +1,13 @@
 package org.ordeal.model.configuration;
 
-import com.fasterxml.jackson.annotation.JsonValue;
-import java.util.Locale;
+import org.ordeal.history.text.Labeled;
 
 /** Time at which a broker forces a message to its disk. */
-public enum Flush {
+public enum Flush implements Labeled {
   /** Before the acknowledgement. */
   SYNC,
   /** Some time after it. */
   ASYNC;
-
-  /** Returns the name on the command line and in documents. */
-  @JsonValue
-  public String label() {
-    return name().toLowerCase(Locale.ROOT);
-  }
 
   /** Returns the value of the property {@code flushDiskType}. */
   public String property() {

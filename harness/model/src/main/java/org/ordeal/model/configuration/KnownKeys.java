@@ -1,8 +1,7 @@
 package org.ordeal.model.configuration;
 
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
@@ -87,12 +86,8 @@ public final class KnownKeys {
 
   /** Reads the table that is part of this package. */
   public static KnownKeys load() {
-    try (BufferedReader reader =
-        new BufferedReader(
-            new InputStreamReader(
-                Objects.requireNonNull(KnownKeys.class.getResourceAsStream("keys.tsv")),
-                StandardCharsets.UTF_8))) {
-      return new KnownKeys(reader.lines().toList());
+    try (InputStream in = Objects.requireNonNull(KnownKeys.class.getResourceAsStream("keys.tsv"))) {
+      return new KnownKeys(new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().toList());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -1,11 +1,10 @@
 package org.ordeal.model.configuration;
 
-import com.fasterxml.jackson.annotation.JsonValue;
-import java.util.Locale;
 import java.util.Map;
+import org.ordeal.history.text.Labeled;
 
 /** Way in which the brokers of a group copy messages to each other. */
-public enum Topology {
+public enum Topology implements Labeled {
   /** One broker a group, no copies. */
   SINGLE("one broker per group, no replication"),
   /**
@@ -23,12 +22,6 @@ public enum Topology {
 
   Topology(String description) {
     this.description = description;
-  }
-
-  /** Returns the name on the command line and in documents, such as {@code async-master}. */
-  @JsonValue
-  public String label() {
-    return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
   /** Returns a description of one clause. */

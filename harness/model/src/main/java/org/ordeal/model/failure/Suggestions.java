@@ -1,6 +1,7 @@
 package org.ordeal.model.failure;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -16,18 +17,16 @@ public final class Suggestions {
    * Returns one sentence to put behind "there is no such name": the nearest names, or all of them
    * where none is near.
    */
-  public static String sentence(String name, Iterable<String> known) {
+  public static String sentence(String name, Collection<String> known) {
     List<String> near = nearest(name, known);
     if (!near.isEmpty()) {
       return "Did you mean " + String.join(" or ", near) + "?";
     }
-    List<String> all = new ArrayList<>();
-    known.forEach(all::add);
-    return all.isEmpty() ? "None is known." : "Known: " + String.join(", ", all) + ".";
+    return known.isEmpty() ? "None is known." : "Known: " + String.join(", ", known) + ".";
   }
 
   /** Returns up to three known names within a third of the name's length in edits, best first. */
-  public static List<String> nearest(String name, Iterable<String> known) {
+  public static List<String> nearest(String name, Collection<String> known) {
     record Scored(String name, int distance) {}
     String wanted = name.toLowerCase(Locale.ROOT);
     List<Scored> scored = new ArrayList<>();

@@ -1,5 +1,6 @@
 package org.ordeal.model.failure;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.function.Function;
 
@@ -34,7 +35,7 @@ public sealed class UsageException extends OrdealException permits ImpossibleExc
    * @param name what was given
    * @param known all valid names
    */
-  public static UsageException unknownName(String kind, String name, Iterable<String> known) {
+  public static UsageException unknownName(String kind, String name, Collection<String> known) {
     return new UsageException(
         "There is no %s called '%s'. %s".formatted(kind, name, Suggestions.sentence(name, known)));
   }

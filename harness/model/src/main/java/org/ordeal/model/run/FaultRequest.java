@@ -40,13 +40,6 @@ public record FaultRequest(
         .orElseThrow(() -> new UsageException("For a run without faults, write an empty list."));
   }
 
-  /** Returns the same request with one more setting. */
-  public FaultRequest with(String attribute, Object value) {
-    Map<String, Object> more = new TreeMap<>(attributes);
-    more.put(attribute, value);
-    return new FaultRequest(fault, target, more);
-  }
-
   /**
    * Reads {@code name[:target][@attribute=value]...} words, such as {@code
    * power-loss:all@keep=0.5@torn=0.2}; {@code none} stands for no fault.

@@ -21,7 +21,7 @@ public record LoadShape(
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String features) {
 
   /** The workload's defaults. */
-  public static final LoadShape DEFAULT = new LoadShape(null, null, null);
+  public static final LoadShape DEFAULT = new LoadShape(null, null, null, null);
 
   private static final int MOST_QUEUES = 16;
   private static final int LEAST_BYTES = 64;
@@ -38,12 +38,6 @@ public record LoadShape(
     check("topics", topics, 1, MOST_QUEUES);
     check("--queues", queues, 1, MOST_QUEUES);
     check("--message-size", messageBytes, LEAST_BYTES, MOST_BYTES);
-  }
-
-  /** Makes a shape that leaves the features to the seed. */
-  public LoadShape(
-      @Nullable Integer topics, @Nullable Integer queues, @Nullable Integer messageBytes) {
-    this(topics, queues, messageBytes, null);
   }
 
   private static void check(String option, @Nullable Integer value, int least, int most) {

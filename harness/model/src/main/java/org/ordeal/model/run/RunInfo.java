@@ -112,16 +112,6 @@ public record RunInfo(
       Map<String, String> machine,
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable JobLink job) {
 
-    /** Creates the origin of a run that belongs to no single job. */
-    public Origin(
-        List<String> command,
-        String ordealVersion,
-        String javaVersion,
-        String startedAt,
-        Map<String, String> machine) {
-      this(command, ordealVersion, javaVersion, startedAt, machine, null);
-    }
-
     /** Returns the same origin with another job, or none. */
     public Origin forJob(@Nullable JobLink other) {
       return new Origin(command, ordealVersion, javaVersion, startedAt, machine, other);
@@ -154,7 +144,8 @@ public record RunInfo(
           Objects.requireNonNullElse(version, "development"),
           Runtime.version().toString(),
           startedAt.toString(),
-          machine);
+          machine,
+          null);
     }
   }
 

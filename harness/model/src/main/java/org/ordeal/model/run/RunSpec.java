@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.Schedule;
+import org.ordeal.history.text.Labeled;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.configuration.Secrets;
@@ -30,7 +31,7 @@ public record RunSpec(
     return new RunSpec(
         "reference",
         Cluster.of(Topology.DLEDGER, Flush.SYNC),
-        new Load(workload, Duration.ofMinutes(1), null, null, LoadShape.DEFAULT),
+        new Load(workload, Duration.ofMinutes(1), null, null, LoadShape.DEFAULT, false),
         new Faults(List.of(), null, Duration.ofMinutes(1)),
         Requirement.DOCUMENTED,
         1);
@@ -143,21 +144,9 @@ public record RunSpec(
       properties = Map.copyOf(properties);
     }
 
-    /** Creates a cluster without proxies. */
-    public Cluster(
-        Topology topology,
-        Flush flush,
-        @Nullable Integer nodes,
-        int groups,
-        int nameServers,
-        String runtime,
-        Map<String, String> properties) {
-      this(topology, flush, nodes, groups, nameServers, 0, runtime, properties);
-    }
-
     /** Returns one group and three NameServers, as processes, with the system's own settings. */
     public static Cluster of(Topology topology, Flush flush) {
-      return new Cluster(topology, flush, null, 1, 3, "process", Map.of());
+      return new Cluster(topology, flush, null, 1, 3, 0, "process", Map.of());
     }
 
     public Cluster withNodes(@Nullable Integer other) {
@@ -179,6 +168,11 @@ public record RunSpec(
     public Cluster withProperties(Map<String, String> other) {
       return new Cluster(topology, flush, nodes, groups, nameServers, proxies, runtime, other);
     }
+
+    /** Returns the brokers in each group: the given number, or else that of the topology. */
+    public int groupSize() {
+      return nodes == null ? topology.defaultNodes() : nodes;
+    }
   }
 
   /**
@@ -196,18 +190,7 @@ public record RunSpec(
       @Nullable Integer rate,
       @Nullable Integer clients,
       LoadShape shape,
-      boolean full) {
-
-    /** Creates a load without a warm-up. */
-    public Load(
-        String workload,
-        Duration time,
-        @Nullable Integer rate,
-        @Nullable Integer clients,
-        LoadShape shape) {
-      this(workload, time, rate, clients, shape, false);
-    }
-  }
+      boolean full) {}
 
   /**
    * The faults of a run.
@@ -279,15 +262,12 @@ public record RunSpec(
   }
 
   /** The way in which faults follow one another. */
-  public enum Pace {
+  public enum Pace implements Labeled {
     /** Each at its time, whatever the state of the cluster; verdicts come at the end. */
-    @JsonProperty("exact")
     EXACT,
     /** In rounds with a verdict each, none sooner or shorter than planned. */
-    @JsonProperty("planned")
     PLANNED,
     /** In rounds, each as soon as the cluster is ready, and over when its effect was seen. */
-    @JsonProperty("eager")
     EAGER
   }
 }

@@ -1,11 +1,11 @@
 package org.ordeal.model.run;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.Schedule;
+import org.ordeal.history.text.Labeled;
 
 /**
  * One fault of a round of a {@link FaultScript}. Immutable.
@@ -43,9 +43,8 @@ public record ScriptStep(
   }
 
   /** Effects for which a step can be held. */
-  public enum HoldCondition {
+  public enum HoldCondition implements Labeled {
     /** Another broker has had the time to replace the leader, in a cluster in which one can. */
-    @JsonProperty("fail-over")
     FAIL_OVER
   }
 }

@@ -6,9 +6,10 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.List;
 import java.util.stream.Stream;
 
-/** Copies and deletes directory trees. */
+/** Lists, copies and deletes directory trees. */
 public final class FileTree {
 
   private FileTree() {}
@@ -55,6 +56,13 @@ public final class FileTree {
       for (Path file : files.skip(1).toList()) {
         Files.copy(file, to.resolve(from.relativize(file)), options);
       }
+    }
+  }
+
+  /** Returns the directories in a directory, in any order, links not followed. */
+  public static List<Path> directories(Path directory) throws IOException {
+    try (Stream<Path> entries = Files.list(directory)) {
+      return entries.filter(each -> Files.isDirectory(each, LinkOption.NOFOLLOW_LINKS)).toList();
     }
   }
 }

@@ -3,7 +3,6 @@ package org.ordeal.model.store;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -11,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.ordeal.history.Verdict;
+import org.ordeal.history.text.Labeled;
 import org.ordeal.model.failure.UsageException;
 
 /**
@@ -54,11 +54,8 @@ public record Pruning(Path run, Verdict verdict, boolean indexed) {
           indexed
               || Stream.of("entries", "trials")
                   .anyMatch(name -> Files.isDirectory(directory.resolve(name)));
-      try (Stream<Path> files = Files.list(directory)) {
-        for (Path below :
-            files.filter(file -> Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS)).toList()) {
-          find(below, index, runs);
-        }
+      for (Path below : FileTree.directories(directory)) {
+        find(below, index, runs);
       }
     }
   }
@@ -70,10 +67,7 @@ public record Pruning(Path run, Verdict verdict, boolean indexed) {
   private static Verdict read(Path results) {
     try {
       String label = Documents.read(results, JsonNode.class).path("verdict").asText();
-      return Stream.of(Verdict.values())
-          .filter(each -> each.label().equals(label))
-          .findAny()
-          .orElse(Verdict.FAIL);
+      return Labeled.find(Verdict.values(), label).orElse(Verdict.FAIL);
     } catch (UsageException corrupt) {
       return Verdict.FAIL;
     }

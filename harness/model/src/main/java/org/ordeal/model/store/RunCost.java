@@ -1,9 +1,6 @@
 package org.ordeal.model.store;
 
 import java.io.FileNotFoundException;
-import java.nio.file.Path;
-import java.util.OptionalDouble;
-import org.HdrHistogram.EncodableHistogram;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.HistogramLogReader;
 import org.jspecify.annotations.Nullable;
@@ -33,12 +30,10 @@ public record RunCost(
 
   /** Reads the cost from the files of a finished run. */
   public static RunCost of(RunDirectory run, Results results) {
-    OptionalDouble p99 = sendP99Millis(run.path());
-    OptionalDouble quiet = p99Millis(run.path(), "send-before");
     return new RunCost(
         run.info().setup().carriedPerSecond(),
-        p99.isPresent() ? p99.getAsDouble() : null,
-        quiet.isPresent() ? quiet.getAsDouble() : null,
+        p99Millis(run, "send"),
+        p99Millis(run, "send-before"),
         results.longestOutageMillis(),
         sendsPerMessage(results.messages()));
   }
@@ -49,30 +44,19 @@ public record RunCost(
         : Math.max(1, (double) messages.attempted() / messages.acknowledged());
   }
 
-  /**
-   * Returns the 99th percentile of the latency of sends, in milliseconds; empty if none was
-   * recorded.
-   */
-  public static OptionalDouble sendP99Millis(Path run) {
-    return p99Millis(run, "send");
-  }
-
-  private static OptionalDouble p99Millis(Path run, String tagPrefix) {
+  private static @Nullable Double p99Millis(RunDirectory run, String tagPrefix) {
     Histogram all = new Histogram(3);
-    try (HistogramLogReader reader = new HistogramLogReader(run.resolve("latency.hlog").toFile())) {
+    try (HistogramLogReader reader = new HistogramLogReader(run.latency().toFile())) {
       while (reader.hasNext()) {
-        EncodableHistogram next = reader.nextIntervalHistogram();
-        if (next instanceof Histogram histogram
+        if (reader.nextIntervalHistogram() instanceof Histogram histogram
             && histogram.getTag() != null
             && histogram.getTag().startsWith(tagPrefix)) {
           all.add(histogram);
         }
       }
     } catch (FileNotFoundException absent) {
-      return OptionalDouble.empty();
+      return null;
     }
-    return all.getTotalCount() == 0
-        ? OptionalDouble.empty()
-        : OptionalDouble.of(all.getValueAtPercentile(99) / NANOS_PER_MILLI);
+    return all.getTotalCount() == 0 ? null : all.getValueAtPercentile(99) / NANOS_PER_MILLI;
   }
 }

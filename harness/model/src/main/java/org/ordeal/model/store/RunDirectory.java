@@ -6,6 +6,7 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
@@ -101,10 +102,7 @@ public record RunDirectory(Path path) {
       Files.deleteIfExists(beside);
       Files.createSymbolicLink(beside, store.relativize(path));
       Files.move(
-          beside,
-          latest,
-          java.nio.file.StandardCopyOption.ATOMIC_MOVE,
-          java.nio.file.StandardCopyOption.REPLACE_EXISTING);
+          beside, latest, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     } catch (IOException | UnsupportedOperationException noLinks) {
       // A file system without links loses the convenience and nothing else.
       try {
@@ -152,10 +150,6 @@ public record RunDirectory(Path path) {
 
   public Path report() {
     return file("report.html");
-  }
-
-  public Path junit() {
-    return file("junit.xml");
   }
 
   public Path node(String name) {

@@ -29,7 +29,8 @@ public final class SampleRuns {
   /** Returns {@code run.json} of a run in which one send in each phase is enough. */
   public static RunInfo info(RunSpec spec, Promise promise, String... checks) {
     return new RunInfo(
-        new RunInfo.Origin(List.of("ordeal", "run"), "1", "25", "2026-12-01T00:00:00Z", Map.of()),
+        new RunInfo.Origin(
+            List.of("ordeal", "run"), "1", "25", "2026-12-01T00:00:00Z", Map.of(), null),
         spec,
         "aa11",
         traits(spec.system()),

@@ -37,8 +37,9 @@ class RunDirectoryTest {
         new RunSpec(
             "rocketmq:5.5.0",
             new RunSpec.Cluster(
-                Topology.SYNC_MASTER, Flush.ASYNC, 2, 2, 1, "container", Map.of("a", "b")),
-            new RunSpec.Load("log", Duration.ofSeconds(20), 300, 2, new LoadShape(null, 2, 100)),
+                Topology.SYNC_MASTER, Flush.ASYNC, 2, 2, 1, 0, "container", Map.of("a", "b")),
+            new RunSpec.Load(
+                "log", Duration.ofSeconds(20), 300, 2, new LoadShape(null, 2, 100, null), false),
             new RunSpec.Faults(
                 FaultRequest.parse(List.of("power-loss:all@keep=0.5", "kill")),
                 schedule,

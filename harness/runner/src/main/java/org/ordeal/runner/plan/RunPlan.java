@@ -82,17 +82,9 @@ public record RunPlan(
    */
   public static RunPlan of(
       RunSpec request, List<Workload> workloads, FaultCatalogue catalogue, ClusterRuntime runtime) {
-    Workload workload =
-        workloads.stream()
-            .filter(w -> w.name().equals(request.load().workload()))
-            .findFirst()
-            .map(named -> Swarm.of(named, request))
-            .orElseThrow(
-                () ->
-                    UsageException.unknownName(
-                        "workload",
-                        request.load().workload(),
-                        workloads.stream().map(Workload::name).toList()));
+    Workload named =
+        UsageException.named("workload", request.load().workload(), workloads, Workload::name);
+    Workload workload = Swarm.of(named, request);
     ClusterSpec spec = spec(request, workload, Map.of());
     if (spec.proxies() > 0) {
       checkProxies(request, workload, workloads);
@@ -367,9 +359,7 @@ public record RunPlan(
           request.cluster().topology(),
           request.cluster().flush(),
           request.cluster().groups(),
-          request.cluster().nodes() == null
-              ? request.cluster().topology().defaultNodes()
-              : request.cluster().nodes(),
+          request.cluster().groupSize(),
           request.cluster().nameServers(),
           request.cluster().proxies(),
           clients,

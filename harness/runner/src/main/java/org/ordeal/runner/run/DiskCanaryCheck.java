@@ -40,16 +40,13 @@ final class DiskCanaryCheck {
       }
     }
     boolean trusted = unproven.isEmpty() && together && wrong.isEmpty() && !canaries.isEmpty();
-    String reason;
-    if (trusted) {
-      reason = "Disk self-test passed.";
-    } else {
-      reason =
-          "The disk self-test failed for %s, so a power loss there cannot be judged.%s"
-              .formatted(
-                  unproven.isEmpty() ? "all brokers together" : String.join(", ", unproven),
-                  wrong.isEmpty() ? "" : " " + String.join(" ", wrong));
-    }
+    String reason =
+        trusted
+            ? "Disk self-test passed."
+            : "The disk self-test failed for %s, so a power loss there cannot be judged.%s"
+                .formatted(
+                    unproven.isEmpty() ? "all brokers together" : String.join(", ", unproven),
+                    wrong.isEmpty() ? "" : " " + String.join(" ", wrong));
     return new CheckResult(
         NAME,
         trusted ? Verdict.PASS : Verdict.UNKNOWN,

@@ -134,11 +134,8 @@ record Recovery(RunningCluster cluster, Fleet fleet, NemesisJournal journal, Pro
     StringBuilder lines = new StringBuilder();
     for (ClusterNode node : cluster.brokerNodes()) {
       if (node.member().group().equals(group)) {
-        lines
-            .append("\nLast log lines of ")
-            .append(node.name())
-            .append(":\n")
-            .append(String.join("\n", node.lastLogLines(GROUP_LOG_LINES)));
+        String log = String.join("\n", node.lastLogLines(GROUP_LOG_LINES));
+        lines.append("\nLast log lines of %s:\n%s".formatted(node.name(), log));
       }
     }
     return lines.toString();

@@ -148,9 +148,8 @@ final class RunFindings {
 
   /** Ends the round after its review; returns false if a doubt must be weighed with it instead. */
   boolean roundEnds(long nanos) {
-    HostDisk disk = hostDisk;
     if (doubts.stream().anyMatch(doubt -> doubt.kind() != Doubt.Kind.NOT_DRAINED)
-        || (disk != null && disk.full().isPresent())) {
+        || (hostDisk != null && hostDisk.full().isPresent())) {
       return false;
     }
     RunEvidence.Round open = rounds.removeLast();
@@ -219,9 +218,8 @@ final class RunFindings {
   }
 
   void progress(Reply.Progress now) {
-    HostDisk disk = hostDisk;
-    if (disk != null) {
-      disk.look();
+    if (hostDisk != null) {
+      hostDisk.look();
     }
     skipped = now.skipped();
     acknowledged = Math.max(acknowledged, now.acknowledged());
@@ -282,24 +280,21 @@ final class RunFindings {
   }
 
   private List<FaultRecord> faults() {
-    Nemesis runner = nemesis;
-    return runner == null
+    return nemesis == null
         ? List.of()
-        : runner.records().stream().limit(faultsOfThisCluster).toList();
+        : nemesis.records().stream().limit(faultsOfThisCluster).toList();
   }
 
   /** Records missing messages that were found in a node's files. */
   void found(String key, String node, Set<String> values) {
-    NemesisJournal written = journal;
-    if (written != null) {
-      written.found(key, node, values);
+    if (journal != null) {
+      journal.found(key, node, values);
     }
   }
 
   /** Returns the history of what is known by now. */
   HistoryFile history(long startMillis) {
-    NemesisJournal written = journal;
-    List<Operation> events = written == null ? List.of() : written.operations();
+    List<Operation> events = journal == null ? List.of() : journal.operations();
     return new HistoryFile(
         clients, events, Phases.of(faults(), endNanos), loadEndNanos, startMillis);
   }

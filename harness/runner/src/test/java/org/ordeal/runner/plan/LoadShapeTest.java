@@ -19,7 +19,8 @@ class LoadShapeTest {
   private static Layout layout(LoadShape shape) {
     RunSpec spec =
         RunSpec.of("durability")
-            .withLoad(new RunSpec.Load("durability", Duration.ofSeconds(5), null, null, shape));
+            .withLoad(
+                new RunSpec.Load("durability", Duration.ofSeconds(5), null, null, shape, false));
     return RunPlan.of(
             spec,
             Workloads.all(),
@@ -30,13 +31,13 @@ class LoadShapeTest {
 
   @Test
   void shouldChangeWhatWasGivenOnly() {
-    LoadShape shape = new LoadShape(3, null, 4096);
+    LoadShape shape = new LoadShape(3, null, 4096, null);
 
     assertThat(layout(shape).topics()).hasSize(3);
     assertThat(layout(shape).queuesPerGroup())
         .isEqualTo(layout(LoadShape.DEFAULT).queuesPerGroup());
     assertThat(shape.workloadOptions(Map.of())).isEqualTo(Map.of("bodyBytes", 4096));
-    assertThat(layout(new LoadShape(2, 3, null)).queues()).hasSize(6);
+    assertThat(layout(new LoadShape(2, 3, null, null)).queues()).hasSize(6);
     assertThat(LoadShape.DEFAULT.workloadOptions(Map.of()))
         .isEqualTo(Map.of("mostBodyBytes", 3_932_160));
     assertThat(LoadShape.DEFAULT.workloadOptions(Map.of("maxMessageSize", "65536")))
@@ -47,10 +48,11 @@ class LoadShapeTest {
 
   @Test
   void shouldRefuseWhatNoLoadCanHave() {
-    assertThatThrownBy(() -> new LoadShape(null, null, 10))
+    assertThatThrownBy(() -> new LoadShape(null, null, 10, null))
         .isInstanceOf(UsageException.class)
         .hasMessage("--message-size 10 is out of range: give 64 to 4000000.");
-    assertThatThrownBy(() -> new LoadShape(0, null, null)).isInstanceOf(UsageException.class);
-    assertThatThrownBy(() -> new LoadShape(null, 17, null)).isInstanceOf(UsageException.class);
+    assertThatThrownBy(() -> new LoadShape(0, null, null, null)).isInstanceOf(UsageException.class);
+    assertThatThrownBy(() -> new LoadShape(null, 17, null, null))
+        .isInstanceOf(UsageException.class);
   }
 }

@@ -25,7 +25,8 @@ class SwarmTest {
 
   private static RunSpec wishing(String workload, String features) {
     LoadShape shape = new LoadShape(null, null, null, features);
-    return ALL.withLoad(new RunSpec.Load(workload, Duration.ofSeconds(5), null, null, shape));
+    return ALL.withLoad(
+        new RunSpec.Load(workload, Duration.ofSeconds(5), null, null, shape, false));
   }
 
   @Test

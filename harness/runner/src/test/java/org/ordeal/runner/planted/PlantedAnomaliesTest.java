@@ -140,7 +140,7 @@ class PlantedAnomaliesTest {
   /** An audit, since it has a promise as a given. */
   private static final RunInfo MAY_LOSE =
       new RunInfo(
-          new RunInfo.Origin(List.of(), "1", "25", "", Map.of()),
+          new RunInfo.Origin(List.of(), "1", "25", "", Map.of(), null),
           RunSpec.of("durability"),
           "",
           SystemTraits.reference("reference"),

@@ -124,7 +124,7 @@ class AddingDocumentIT {
   void shouldAddAFaultThatActsOnItsTargetAndLeavesNothing() throws Exception {
     FakeWorld world = new FakeWorld(FakeWorld.Flaw.NONE);
     ClusterSpec spec =
-        new ClusterSpec(Topology.DLEDGER, Flush.SYNC, 1, 3, 1, 1, Map.of(), Map.of());
+        new ClusterSpec(Topology.DLEDGER, Flush.SYNC, 1, 3, 1, 0, 1, Map.of(), Map.of(), false);
     try (RunningCluster cluster =
         world
             .runtime()

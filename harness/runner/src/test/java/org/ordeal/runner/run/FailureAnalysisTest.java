@@ -62,7 +62,8 @@ class FailureAnalysisTest {
 
   private List<String> blamed(double used, String lastWords) throws Exception {
     FakeWorld world = new FakeWorld(FakeWorld.Flaw.NEVER_COMES_BACK);
-    ClusterSpec spec = new ClusterSpec(Topology.SINGLE, Flush.SYNC, 1, 1, 1, 1, Map.of(), Map.of());
+    ClusterSpec spec =
+        new ClusterSpec(Topology.SINGLE, Flush.SYNC, 1, 1, 1, 0, 1, Map.of(), Map.of(), false);
     ClusterRuntime.Launch launch =
         new ClusterRuntime.Launch(
             world.system(),

@@ -84,7 +84,8 @@ final class FakeCheck implements HistoryCheck {
                     LossCause.UNSYNCED,
                     fault,
                     0,
-                    new Explanation.Copies("n0", List.of("n0"), List.of(), false))));
+                    new Explanation.Copies("n0", List.of("n0"), List.of(), false))),
+            List.of());
     Ending lost = new Ending(Obligations.State.BROKEN, "lost", AnomalyKind.LOST, why);
     return new CheckResult(
             name(),

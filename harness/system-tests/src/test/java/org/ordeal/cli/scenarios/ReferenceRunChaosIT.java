@@ -90,7 +90,7 @@ class ReferenceRunChaosIT {
     assertThat(results.messages().lost()).isZero();
     assertThat(results.faults()).isNotEmpty().allMatch(fault -> fault.took());
     assertThat(run.report()).exists();
-    assertThat(run.junit()).exists();
+    assertThat(run.file("junit.xml")).exists();
     assertThat(run.latency()).exists();
   }
 }

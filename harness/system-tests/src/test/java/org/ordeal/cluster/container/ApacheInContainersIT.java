@@ -46,7 +46,7 @@ class ApacheInContainersIT {
     Launch launch =
         new Launch(
             Systems.resolve("rocketmq", line -> {}),
-            new ClusterSpec(Topology.SINGLE, Flush.SYNC, 1, 1, 1, 0, Map.of(), Map.of()),
+            new ClusterSpec(Topology.SINGLE, Flush.SYNC, 1, 1, 1, 0, 0, Map.of(), Map.of(), false),
             ClientPrograms.ofTheUser(),
             directory,
             System.nanoTime(),

@@ -92,7 +92,8 @@ class NewAddressIT {
     return runtime.launch(
         new Launch(
             Systems.resolve("reference", line -> {}),
-            new ClusterSpec(topology, Flush.SYNC, 1, nodes, 1, clients, Map.of(), Map.of()),
+            new ClusterSpec(
+                topology, Flush.SYNC, 1, nodes, 1, 0, clients, Map.of(), Map.of(), false),
             ClientPrograms.ofTheUser(),
             directory,
             System.nanoTime(),

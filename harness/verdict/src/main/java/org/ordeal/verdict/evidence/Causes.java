@@ -24,7 +24,7 @@ import org.ordeal.verdict.evidence.Accounts.Lapse;
  * Groups the findings of failed checks by cause, a sentence each. What follows from a loss, such as
  * an offset that is given out again, gets no separate entry. Immutable.
  */
-public final class Causes {
+public record Causes(List<FaultRecord> faults, List<Lapse> lapses) {
 
   /** Anomalies that follow from a loss of the same messages, in any check. */
   private static final Set<AnomalyKind> DETAILS_OF_LOSS =
@@ -48,18 +48,14 @@ public final class Causes {
   /** The value that clients record for a message of another queue. */
   private static final Pattern MISPLACED = Pattern.compile("misplaced:(\\S+/\\d+):([\\w#]+)");
 
-  private final List<FaultRecord> faults;
-  private final List<Lapse> lapses;
-
   /**
    * Prepares the analysis of a run.
    *
    * @param faults of the run, in order of the schedule
    * @param lapses its obligations that did not hold
    */
-  public Causes(List<FaultRecord> faults, List<Lapse> lapses) {
-    this.faults = List.copyOf(faults);
-    this.lapses = lapses;
+  public Causes {
+    faults = List.copyOf(faults);
   }
 
   /** Returns whether only a drain shows an anomaly, so that its operations do not date it. */
@@ -168,7 +164,7 @@ public final class Causes {
           }
           return count - following;
         });
-    failures.set(0, new Failure(first.sentence(), all, List.of(), first.acknowledged()));
+    failures.set(0, new Failure(first.sentence(), all, List.of(), first.acknowledged(), null));
     return failures;
   }
 

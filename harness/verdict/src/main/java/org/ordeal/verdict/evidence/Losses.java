@@ -12,6 +12,7 @@ import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.LossCause;
 import org.ordeal.history.Obligations.State;
 import org.ordeal.history.Results.Failure;
+import org.ordeal.history.text.Plurals;
 import org.ordeal.verdict.evidence.Accounts.Lapse;
 
 /**
@@ -52,7 +53,8 @@ record Losses(List<FaultRecord> faults, List<Lapse> lapses) {
                     sentence(kind, cause, gone),
                     Map.of(kind, (long) gone.size()),
                     List.of(),
-                    new Failure.Span(gone.getFirst().nanos(), gone.getLast().nanos()))));
+                    new Failure.Span(gone.getFirst().nanos(), gone.getLast().nanos()),
+                    null)));
     return failures;
   }
 
@@ -131,7 +133,6 @@ record Losses(List<FaultRecord> faults, List<Lapse> lapses) {
       AnomalyKind kind, Optional<FaultRecord> cause, List<Lapse> messages) {
     long count = messages.size();
     boolean one = count == 1;
-    String what = one ? "1 message" : count + " messages";
     String fate =
         (one ? "is " : "are ")
             + (kind == AnomalyKind.LOST
@@ -155,7 +156,7 @@ record Losses(List<FaultRecord> faults, List<Lapse> lapses) {
     long waived = waived(messages);
     return "%s that %s had acknowledged %s %s%s.%s"
         .formatted(
-            what,
+            Plurals.counted(count, "message"),
             same ? "it" : FaultWords.names(nodes),
             when,
             fate,

@@ -1,8 +1,8 @@
 package org.ordeal.verdict.evidence;
 
 import java.util.List;
-import java.util.Locale;
 import org.ordeal.history.FaultRecord;
+import org.ordeal.history.text.Labeled;
 
 /**
  * The three phases of a load: before the first fault, during the faults (the quiet times between
@@ -13,15 +13,10 @@ import org.ordeal.history.FaultRecord;
  */
 public record Phases(long firstFaultNanos, long lastHealNanos) {
 
-  public enum Phase {
+  public enum Phase implements Labeled {
     BEFORE,
     DURING,
-    AFTER;
-
-    /** Returns the phase as part of a sentence: "... the faults". */
-    public String label() {
-      return name().toLowerCase(Locale.ROOT);
-    }
+    AFTER
   }
 
   /**

@@ -25,6 +25,7 @@ import org.ordeal.history.Obligations.Count;
 import org.ordeal.history.Obligations.State;
 import org.ordeal.history.Operation;
 import org.ordeal.history.Verdict;
+import org.ordeal.history.text.Plurals;
 
 /**
  * The obligations that each fault of a run put at risk, and what the fault proved. For one thread.
@@ -366,11 +367,11 @@ public final class Proofs {
             ? (unseen ? "After a time in which sends failed" : "With no fault")
             : "After %s%s%s"
                 .formatted(
-                    proven.size() == 1 ? "1 fault" : proven.size() + " faults",
+                    Plurals.counted(proven.size(), "fault"),
                     idle == 0 ? "" : " (%d of which tested nothing)".formatted(idle),
                     changes == 0
                         ? ""
-                        : " and %d change%s of master".formatted(changes, changes == 1 ? "" : "s"));
+                        : " and %s of master".formatted(Plurals.counted(changes, "change")));
     return under + ", " + outcome(all, roles.sizes(roles.groups().values()));
   }
 

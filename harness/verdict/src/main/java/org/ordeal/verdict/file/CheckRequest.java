@@ -7,7 +7,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +18,7 @@ import org.ordeal.history.CheckResult;
 import org.ordeal.history.HistoryFormatException;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.format.HistorySource;
+import org.ordeal.history.text.Labeled;
 
 /**
  * Request of {@code ordeal check}: history files, model and engine.
@@ -42,18 +42,13 @@ public record CheckRequest(
     @Nullable String knossosClasspath) {
 
   /** Engine that decides whether a history is linearizable. */
-  public enum Engine {
+  public enum Engine implements Labeled {
     /** The engines of Ordeal. */
     NATIVE,
     /** Knossos. */
     KNOSSOS,
     /** Both; it is an error if they disagree. */
-    BOTH;
-
-    /** The name on the command line. */
-    public String label() {
-      return name().toLowerCase(Locale.ROOT);
-    }
+    BOTH
   }
 
   public CheckRequest {
@@ -90,8 +85,11 @@ public record CheckRequest(
         unjudged = first(unjudged, new IOException(file + ": " + failure.getMessage(), failure));
       }
     }
-    rethrow(unjudged);
-    return worst;
+    return switch (unjudged) {
+      case null -> worst;
+      case IOException unreadable -> throw unreadable;
+      default -> throw (RuntimeException) unjudged;
+    };
   }
 
   private static Exception first(@Nullable Exception earlier, Exception failure) {
@@ -100,18 +98,6 @@ public record CheckRequest(
     }
     earlier.addSuppressed(failure);
     return earlier;
-  }
-
-  private static void rethrow(@Nullable Exception failure) throws IOException {
-    if (failure instanceof IOException unreadable) {
-      throw unreadable;
-    }
-    if (failure instanceof RuntimeException wrong) {
-      throw wrong;
-    }
-    if (failure != null) {
-      throw new IllegalStateException(failure);
-    }
   }
 
   private List<CheckResult> results(

@@ -1,6 +1,5 @@
 package org.ordeal.verdict.file;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -67,11 +66,7 @@ public record FileCheck(String file, String model, List<CheckResult> results) {
     if (truncated != null) {
       json.put("truncated", truncated);
     }
-    try {
-      return JSON.writeValueAsString(json);
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("a result cannot be written as JSON", e);
-    }
+    return JSON.valueToTree(json).toString();
   }
 
   private static Map<String, Object> counterexample(Anomaly anomaly) {

@@ -102,11 +102,6 @@ public record Finding(
     public Remedy {
       properties = properties == null ? Map.of() : Map.copyOf(properties);
     }
-
-    /** Returns whether the remedy has been run. */
-    public boolean tested() {
-      return trial != null;
-    }
   }
 
   /**

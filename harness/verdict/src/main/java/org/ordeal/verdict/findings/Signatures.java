@@ -273,15 +273,14 @@ public record Signatures(List<OfRun> runs, List<OfImage> images) {
       return fault.took()
           && fault.traits().has(Trait.CUTS_NETWORK)
           && fault.startNanos() < nanos
-          && nanos < Objects.requireNonNullElse(fault.endNanos(), Long.MAX_VALUE);
+          && nanos < fault.lastNanos();
     }
 
     private boolean covers(FaultRecord fault, Failure.@Nullable Span lost) {
       return lostSinceSeconds != null
           && lost != null
           && fault.startNanos() - SECONDS.toNanos(lostSinceSeconds) <= lost.fromNanos()
-          && lost.toNanos() - AFTER_HEALING_NANOS
-              <= Objects.requireNonNullElse(fault.endNanos(), Long.MAX_VALUE);
+          && lost.toNanos() - AFTER_HEALING_NANOS <= fault.lastNanos();
     }
   }
 

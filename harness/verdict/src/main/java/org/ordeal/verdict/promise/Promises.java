@@ -4,7 +4,6 @@ import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Gatherers;
@@ -54,7 +53,7 @@ public final class Promises {
   /** Takes the faults of a run by their real times and nodes. */
   static Promises under(RunInfo run, List<FaultRecord> faults) {
     RunSpec.Cluster cluster = run.spec().cluster();
-    int size = Objects.requireNonNullElse(cluster.nodes(), cluster.topology().defaultNodes());
+    int size = cluster.groupSize();
     return new Promises(
         run.configuration(),
         faults.stream().map(Promises::happened).toList(),
@@ -66,7 +65,7 @@ public final class Promises {
 
   private static Schedule.Entry happened(FaultRecord fault) {
     long start = Math.max(0, fault.startNanos());
-    long end = Math.max(start, Objects.requireNonNullElse(fault.endNanos(), Long.MAX_VALUE));
+    long end = Math.max(start, fault.lastNanos());
     return new Schedule.Entry(
             start / 1_000_000,
             (end - start) / 1_000_000,

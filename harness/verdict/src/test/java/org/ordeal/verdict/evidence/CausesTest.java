@@ -119,7 +119,7 @@ class CausesTest {
             Map.of("lost", 1L, "vanished", 1L),
             List.of(
                 explained(AnomalyKind.LOST, 1),
-                new Explanation(AnomalyKind.VANISHED, 1, List.of(other))),
+                new Explanation(AnomalyKind.VANISHED, 1, List.of(other), List.of())),
             AnomalyKind.LOST,
             AnomalyKind.VANISHED);
 
@@ -218,7 +218,8 @@ class CausesTest {
                     LossCause.UNSYNCED,
                     faults.getFirst().fault(),
                     0,
-                    new Explanation.Copies("n0", List.of("n0"), List.of(), false))));
+                    new Explanation.Copies("n0", List.of("n0"), List.of(), false))),
+            List.of());
     CheckResult check = check(Map.of(kind.id(), count), List.of(explanation), kind);
     return failures(history, faults, check).stream().map(Failure::sentence).toList();
   }
@@ -253,7 +254,8 @@ class CausesTest {
                 LossCause.UNSYNCED,
                 "power-loss",
                 0,
-                new Explanation.Copies("n0", List.of("n0"), List.of(), false))));
+                new Explanation.Copies("n0", List.of("n0"), List.of(), false))),
+        List.of());
   }
 
   private static CheckResult check(
@@ -322,7 +324,8 @@ class CausesTest {
                     LossCause.UNSYNCED,
                     "power-loss",
                     1,
-                    new Explanation.Copies("n0", List.of("n0"), List.of(), false))));
+                    new Explanation.Copies("n0", List.of("n0"), List.of(), false))),
+            List.of());
     CheckResult check = check(Map.of("lost", 2L), List.of(explanation), AnomalyKind.LOST);
     HistorySketch history = new HistorySketch().sent(28, 0).sent(30.5, 1);
     assertThat(failures(history, List.of(pause, cut), check))
@@ -384,7 +387,8 @@ class CausesTest {
                     LossCause.UNREPLICATED,
                     "partition",
                     1,
-                    new Explanation.Copies("n0", List.of("n0"), List.of(), false))));
+                    new Explanation.Copies("n0", List.of("n0"), List.of(), false))),
+            List.of());
     HistorySketch history = new HistorySketch().sent(28, 0).sent(30.5, 1);
     assertThat(
             failures(

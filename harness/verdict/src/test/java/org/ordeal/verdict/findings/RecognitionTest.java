@@ -304,7 +304,7 @@ class RecognitionTest {
     Results cut = results("epoch-file");
     long start = cut.faults().getFirst().startNanos();
     Failure.Span lastSecond = new Failure.Span(start - 1_000_000_000, start);
-    Failure lost = new Failure("Gone.", Map.of(AnomalyKind.LOST, 5L), List.of(), lastSecond);
+    Failure lost = new Failure("Gone.", Map.of(AnomalyKind.LOST, 5L), List.of(), lastSecond, null);
     String info = Files.readString(RUNS.resolve("epoch-file/run.json"));
     String results = Documents.text(cut.withFailures(List.of(lost)));
     Files.writeString(
@@ -341,7 +341,7 @@ class RecognitionTest {
     assertThat(KnownFindings.all()).extracting(Finding::id).doesNotHaveDuplicates();
     for (Finding finding : KnownFindings.all()) {
       Finding.Remedy remedy = finding.remedy();
-      assertThat(remedy.tested() || remedy.text().startsWith("No remedy is known"))
+      assertThat(remedy.trial() != null || remedy.text().startsWith("No remedy is known"))
           .as(finding.id())
           .isTrue();
       assertThat(remedy.prevents() && remedy.properties().isEmpty()).as(finding.id()).isFalse();
