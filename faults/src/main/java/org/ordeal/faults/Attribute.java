@@ -28,14 +28,14 @@ public record Attribute(
 
   /** A whole number between bounds, both allowed. */
   public static Attribute number(
-      String name, String description, long defaultValue, long least, long most) {
-    return new Attribute(name, description, defaultValue, (double) least, (double) most, List.of());
+      String name, String description, long defaultValue, long min, long max) {
+    return new Attribute(name, description, defaultValue, (double) min, (double) max, List.of());
   }
 
   /** A fraction between bounds, both allowed. */
   public static Attribute fraction(
-      String name, String description, double defaultValue, double least, double most) {
-    return new Attribute(name, description, defaultValue, least, most, List.of());
+      String name, String description, double defaultValue, double min, double max) {
+    return new Attribute(name, description, defaultValue, min, max, List.of());
   }
 
   /** One of several words, the first of which is the default. */

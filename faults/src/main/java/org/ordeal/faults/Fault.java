@@ -103,7 +103,7 @@ public interface Fault {
    *
    * @throws FaultException where it wants a leader and there is none for a while
    */
-  default Order resolve(FaultEnvironment environment, Order order)
+  default InjectionRequest resolve(FaultEnvironment environment, InjectionRequest order)
       throws FaultException, InterruptedException {
     return order.with(complete(order.attributes()), Selection.resolve(environment, order));
   }
@@ -115,7 +115,7 @@ public interface Fault {
    * @throws IllegalArgumentException with a sentence, where the order names an unknown target, node
    *     or attribute, or a value out of bounds
    */
-  Injection inject(FaultEnvironment environment, Order order)
+  Injection inject(FaultEnvironment environment, InjectionRequest order)
       throws FaultException, InterruptedException;
 
   /**

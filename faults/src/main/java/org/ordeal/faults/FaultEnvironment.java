@@ -40,7 +40,7 @@ public interface FaultEnvironment {
    * Every link that {@code from} dials to {@code to}, one for each port; empty where it never dials
    * it.
    */
-  List<Link> links(String from, String to);
+  List<NetworkLink> links(String from, String to);
 
   /**
    * Lets a node's name lead to another address from now on, and closes the former address.

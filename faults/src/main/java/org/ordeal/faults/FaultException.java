@@ -5,11 +5,11 @@ public class FaultException extends Exception {
 
   private static final long serialVersionUID = 1L;
 
-  public FaultException(String sentence) {
-    super(sentence);
+  public FaultException(String message) {
+    super(message);
   }
 
-  public FaultException(String sentence, Throwable cause) {
-    super(sentence, cause);
+  public FaultException(String message, Throwable cause) {
+    super(message, cause);
   }
 }

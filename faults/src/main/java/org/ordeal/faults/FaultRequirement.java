@@ -10,14 +10,14 @@ public enum FaultRequirement {
   COMMANDS("broker groups that take commands"),
   UPGRADE("nodes that can change their version (--runtime process)");
 
-  private final String words;
+  private final String text;
 
-  FaultRequirement(String words) {
-    this.words = words;
+  FaultRequirement(String text) {
+    this.text = text;
   }
 
   /** Returns what is required, as a noun phrase for messages. */
-  public String words() {
-    return words;
+  public String describe() {
+    return text;
   }
 }

@@ -5,13 +5,13 @@ import java.util.Map;
 import org.ordeal.history.FaultRecord.Evidence;
 
 /**
- * A fault in force, from its injection until it is healed.
+ * An active fault, from its injection until it is healed.
  *
  * <p>{@link #heal} is called by one thread; everything else may be asked by any, at any time.
  */
 public interface Injection {
 
-  /** Returns the nodes that it hit, in an order that {@link Order#nodes} understands. */
+  /** Returns the nodes that it hit, in an order that {@link InjectionRequest#nodes} understands. */
   List<String> nodes();
 
   /**
@@ -60,7 +60,7 @@ public interface Injection {
   boolean healed();
 
   /** Returns whether the evidence shows that the fault was active. */
-  boolean took();
+  boolean tookEffect();
 
   /** Everything seen so far, in order of time. */
   List<Evidence> evidence();

@@ -13,18 +13,18 @@ import java.util.concurrent.Future;
 public final class NodeActions {
 
   /** Time within which a node must open its ports again; recovery of a long log takes its time. */
-  private static final Duration SERVING_BOUND = Duration.ofSeconds(60);
+  private static final Duration SERVING_TIMEOUT = Duration.ofSeconds(60);
 
   private NodeActions() {}
 
   /** An action on one node or link that may fail. */
   @FunctionalInterface
-  public interface Action<T> {
+  public interface NodeAction<T> {
     void on(T subject) throws FaultException, InterruptedException;
   }
 
   /** Acts on all subjects at once; the first failure is thrown when all have ended. */
-  public static <T> void onEach(Iterable<? extends T> subjects, Action<T> action)
+  public static <T> void onEach(Iterable<? extends T> subjects, NodeAction<T> action)
       throws FaultException, InterruptedException {
     List<Callable<T>> calls = new ArrayList<>();
     for (T subject : subjects) {
@@ -57,7 +57,7 @@ public final class NodeActions {
     List<String> missing = new ArrayList<>();
     long begun = System.nanoTime();
     for (TargetNode node : nodes) {
-      if (node.awaitServing(SERVING_BOUND)) {
+      if (node.awaitServing(SERVING_TIMEOUT)) {
         log.add(
             node.name(),
             "serves again on %s, %.1f s after it was let go"
@@ -71,7 +71,7 @@ public final class NodeActions {
       throw new NotRecoveredException(
           missing,
           "%s did not serve again on %s within %d s after the fault was over."
-              .formatted(String.join(", ", missing), onWhat, SERVING_BOUND.toSeconds()));
+              .formatted(String.join(", ", missing), onWhat, SERVING_TIMEOUT.toSeconds()));
     }
   }
 }

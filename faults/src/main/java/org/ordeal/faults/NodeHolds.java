@@ -17,7 +17,7 @@ public final class NodeHolds {
   public static final String DOWN = "down";
 
   /** Reader of the files of a node that is still {@link #DOWN}, as a fault has left them. */
-  public interface Inspector {
+  public interface FileInspector {
 
     /**
      * @param injection id of the order that lets go of the node
@@ -28,10 +28,10 @@ public final class NodeHolds {
 
   private final Map<String, Set<String>> holders = new HashMap<>();
   private final Map<String, Map<String, Long>> dropped = new ConcurrentHashMap<>();
-  private volatile Inspector inspector = (node, injection, files) -> {};
+  private volatile FileInspector inspector = (node, injection, files) -> {};
 
   /** Sets who is called each time that an injection lets go of a node that it held down. */
-  public void beforeStart(Inspector next) {
+  public void beforeStart(FileInspector next) {
     inspector = next;
   }
 

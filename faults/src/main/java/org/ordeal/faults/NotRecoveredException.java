@@ -12,8 +12,8 @@ public final class NotRecoveredException extends FaultException {
 
   private final transient List<String> nodes;
 
-  public NotRecoveredException(List<String> nodes, String sentence) {
-    super(sentence);
+  public NotRecoveredException(List<String> nodes, String message) {
+    super(message);
     this.nodes = List.copyOf(nodes);
   }
 

@@ -21,7 +21,7 @@ import org.ordeal.history.NodeKind;
 public final class Selection {
 
   /** Time that a fault waits for a group to have a leader that it can hit. */
-  private static final Duration LEADER_BOUND = Duration.ofSeconds(15);
+  private static final Duration LEADER_TIMEOUT = Duration.ofSeconds(15);
 
   private static final Duration LOOK = Duration.ofMillis(50);
 
@@ -83,15 +83,15 @@ public final class Selection {
     if (candidates.isEmpty()) {
       return Optional.of(
           "The target %s selects nobody: the cluster has no %s."
-              .formatted(target, target.kind().words()));
+              .formatted(target, target.kind().describe()));
     }
-    int least =
+    int minimum =
         switch (target) {
           case MINORITY -> 3;
           case FOLLOWER, NEW_LEADER, OTHERS, ANOTHER -> 2;
           default -> 1;
         };
-    return smallGroup(members, least, "The target " + target);
+    return smallGroup(members, minimum, "The target " + target);
   }
 
   /**
@@ -140,7 +140,7 @@ public final class Selection {
    * @throws FaultException where it wants a leader and there is none for a while
    * @throws IllegalArgumentException with a sentence, where a name or the target is unknown
    */
-  public static List<String> resolve(FaultEnvironment environment, Order order)
+  public static List<String> resolve(FaultEnvironment environment, InjectionRequest order)
       throws FaultException, InterruptedException {
     if (!order.nodes().isEmpty()) {
       order.nodes().forEach(environment::target);
@@ -179,7 +179,8 @@ public final class Selection {
     return followers.get(random.nextInt(followers.size())).name();
   }
 
-  private static List<String> others(List<PlannedNode> members, Order order) throws FaultException {
+  private static List<String> others(List<PlannedNode> members, InjectionRequest order)
+      throws FaultException {
     List<String> others =
         of(members, NodeKind.BROKER).stream()
             .filter(member -> groupsHit(members, order).contains(member.group()))
@@ -194,7 +195,7 @@ public final class Selection {
     return others;
   }
 
-  private static List<String> groupsHit(List<PlannedNode> members, Order order) {
+  private static List<String> groupsHit(List<PlannedNode> members, InjectionRequest order) {
     return members.stream()
         .filter(member -> order.hitByOthers().contains(member.name()))
         .map(PlannedNode::group)
@@ -203,7 +204,7 @@ public final class Selection {
   }
 
   private static String newLeader(
-      FaultEnvironment environment, List<PlannedNode> members, Order order)
+      FaultEnvironment environment, List<PlannedNode> members, InjectionRequest order)
       throws FaultException, InterruptedException {
     Optional<String> group =
         of(members, NodeKind.BROKER).stream()
@@ -261,20 +262,21 @@ public final class Selection {
   }
 
   @FunctionalInterface
-  private interface Question {
+  private interface LeaderQuery {
     Optional<String> ask() throws InterruptedException;
   }
 
-  private static String await(FaultEnvironment environment, Question question, String complaint)
+  private static String await(FaultEnvironment environment, LeaderQuery question, String complaint)
       throws FaultException, InterruptedException {
-    long deadline = environment.nanos() + LEADER_BOUND.toNanos();
+    long deadline = environment.nanos() + LEADER_TIMEOUT.toNanos();
     while (true) {
       Optional<String> answer = question.ask();
       if (answer.isPresent()) {
         return answer.get();
       }
       if (environment.nanos() > deadline) {
-        throw new FaultException("%s within %d s.".formatted(complaint, LEADER_BOUND.toSeconds()));
+        throw new FaultException(
+            "%s within %d s.".formatted(complaint, LEADER_TIMEOUT.toSeconds()));
       }
       environment.sleep(LOOK);
     }

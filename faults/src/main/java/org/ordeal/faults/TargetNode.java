@@ -89,5 +89,5 @@ public interface TargetNode {
    *
    * @return whether it did in time; false also as soon as its process has ended
    */
-  boolean awaitServing(Duration atMost) throws InterruptedException;
+  boolean awaitServing(Duration timeout) throws InterruptedException;
 }

@@ -6,8 +6,8 @@ import java.util.Map;
 import org.ordeal.history.FaultRecord.Evidence;
 
 /**
- * An injection that writes down what it sees. A subclass injects, says {@link #took(boolean)}, and
- * ends its fault in {@link #mend}.
+ * An injection that writes down what it sees. A subclass injects, says {@link
+ * #tookEffect(boolean)}, and ends its fault in {@link #undo}.
  */
 public abstract class WitnessedInjection implements Injection {
 
@@ -21,14 +21,14 @@ public abstract class WitnessedInjection implements Injection {
   protected final EvidenceLog log;
 
   /** The order that it carries out, as {@link Fault#resolve} returns it. */
-  protected final Order order;
+  protected final InjectionRequest order;
 
   private volatile long startNanos;
-  private volatile boolean took;
+  private volatile boolean tookEffect;
   private volatile boolean healed;
 
-  /** In force from now on, as long as {@link #began} is not called. */
-  protected WitnessedInjection(FaultEnvironment environment, Order order) {
+  /** Active from now on, as long as {@link #began} is not called. */
+  protected WitnessedInjection(FaultEnvironment environment, InjectionRequest order) {
     this.environment = environment;
     this.hit = order.nodes().stream().<TargetNode>map(environment::target).toList();
     this.log = new EvidenceLog(environment);
@@ -42,7 +42,7 @@ public abstract class WitnessedInjection implements Injection {
    *
    * @throws FaultException as {@link #heal} does
    */
-  protected abstract void mend() throws FaultException, IOException, InterruptedException;
+  protected abstract void undo() throws FaultException, IOException, InterruptedException;
 
   /** Makes the fault active, for {@link #activated}; if that fails, it undoes what it has done. */
   protected void activate() throws FaultException, IOException, InterruptedException {}
@@ -65,7 +65,7 @@ public abstract class WitnessedInjection implements Injection {
   public final void heal() throws FaultException, InterruptedException {
     if (!healed) {
       try {
-        mend();
+        undo();
       } catch (IOException e) {
         throw new FaultException("The fault could not be healed: " + e.getMessage(), e);
       }
@@ -94,8 +94,8 @@ public abstract class WitnessedInjection implements Injection {
   }
 
   @Override
-  public final boolean took() {
-    return took;
+  public final boolean tookEffect() {
+    return tookEffect;
   }
 
   @Override
@@ -115,7 +115,7 @@ public abstract class WitnessedInjection implements Injection {
   }
 
   /** Records whether everything seen so far shows that the fault was active. */
-  protected final void took(boolean seen) {
-    took = seen;
+  protected final void tookEffect(boolean seen) {
+    tookEffect = seen;
   }
 }

@@ -1,5 +1,5 @@
 /**
- * Breaks a cluster on purpose, shows that it was broken, and mends it.
+ * Breaks a cluster on purpose, shows that it was broken, and heals it.
  *
  * <p>A <em>fault</em> ({@link org.ordeal.faults.Fault}) is a way to break things: {@code kill},
  * {@code partition}. It has a name, a set of <em>targets</em> (whom it may hit: {@code leader},
@@ -9,10 +9,11 @@
  *
  * <p>A fault acts on an {@link org.ordeal.faults.FaultEnvironment}: the <em>nodes</em> of a cluster
  * ({@link org.ordeal.faults.TargetNode}) and the <em>links</em> between them ({@link
- * org.ordeal.faults.Link}), each a Toxiproxy proxy on one directed way from one node to one port of
- * another. It knows nothing of what runs there, nor whether nodes are processes or containers.
+ * org.ordeal.faults.NetworkLink}), each a Toxiproxy proxy on one directed way from one node to one
+ * port of another. It knows nothing of what runs there, nor whether nodes are processes or
+ * containers.
  *
- * <p>A fault in force is an {@link org.ordeal.faults.Injection}. It ends by being healed, and it
+ * <p>An active fault is an {@link org.ordeal.faults.Injection}. It ends by being healed, and it
  * answers for itself: it <em>took</em> only if it has evidence, gathered before, during and after,
  * that it was active, and it is <em>healed</em> only when that was seen too. A fault without
  * evidence proves nothing about the system under test, so a run with one is never a pass.

@@ -8,7 +8,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.history.FaultTraits;
 import org.ordeal.history.FaultTraits.Trait;
-import org.ordeal.history.OlderFaults;
+import org.ordeal.history.SampleFaults;
 
 /** Tests the traits that the built-in faults declare. */
 class BuiltInTraitsTest {
@@ -28,11 +28,11 @@ class BuiltInTraitsTest {
   @Test
   void shouldAgreeWithTheTraitsThatTestsUse() {
     assertThat(FaultRegistry.all())
-        .filteredOn(fault -> !OlderFaults.traits(fault.name(), Map.of()).has(Trait.UNKNOWN))
+        .filteredOn(fault -> !SampleFaults.traits(fault.name(), Map.of()).has(Trait.UNKNOWN))
         .hasSize(25)
         .allSatisfy(
             fault ->
-                assertThat(OlderFaults.traits(fault.name(), Map.of()).effects())
+                assertThat(SampleFaults.traits(fault.name(), Map.of()).effects())
                     .as(fault.name())
                     .isEqualTo(fault.traits(Map.of()).effects()));
   }
@@ -56,7 +56,7 @@ class BuiltInTraitsTest {
 
     assertThat(traits.dropsUnsynced()).isEqualTo(drops);
     assertThat(traits.has(Trait.ENDS_PROCESS)).isEqualTo(kills);
-    assertThat(OlderFaults.traits(fault, attributes).effects()).isEqualTo(traits.effects());
+    assertThat(SampleFaults.traits(fault, attributes).effects()).isEqualTo(traits.effects());
   }
 
   @ParameterizedTest

@@ -73,7 +73,7 @@ class SelectionTest {
   private List<String> hit(String target, long seed, String... hitByOthers) throws Exception {
     return Selection.resolve(
         group,
-        new Order(
+        new InjectionRequest(
             "f0",
             FaultTarget.named(target).orElseThrow(),
             List.of(),
@@ -113,7 +113,7 @@ class SelectionTest {
     }
 
     @Override
-    public List<Link> links(String from, String to) {
+    public List<NetworkLink> links(String from, String to) {
       return List.of();
     }
 

@@ -78,7 +78,7 @@ public abstract class StandInBroker implements TargetNode {
   }
 
   @Override
-  public final boolean awaitServing(Duration atMost) {
+  public final boolean awaitServing(Duration timeout) {
     return state() == NodeState.RUNNING;
   }
 

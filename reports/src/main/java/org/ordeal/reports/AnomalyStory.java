@@ -21,7 +21,7 @@ import org.ordeal.reports.timeline.HistorySummary.RoleSpan;
 record AnomalyStory(int number, Anomaly anomaly, List<FaultRecord> faults, List<RoleSpan> roles) {
 
   /** Faults and elections that are told: a message may outlive hundreds. */
-  private static final int MOST_EVENTS = 6;
+  private static final int MAX_EVENTS = 6;
 
   /**
    * One thing that happened.
@@ -29,7 +29,7 @@ record AnomalyStory(int number, Anomaly anomaly, List<FaultRecord> faults, List<
    * @param type {@code operation}, {@code fault} or {@code leader}
    * @param what the operation, the fault or the role
    */
-  record Step(long nanos, String type, Object what) {}
+  record StoryStep(long nanos, String type, Object what) {}
 
   public AnomalyKind kind() {
     return anomaly.kind();
@@ -44,27 +44,27 @@ record AnomalyStory(int number, Anomaly anomaly, List<FaultRecord> faults, List<
   }
 
   /** Returns its operations, with the faults and elections between them, in order of time. */
-  public List<Step> life() {
-    List<Step> life = new ArrayList<>();
+  public List<StoryStep> life() {
+    List<StoryStep> life = new ArrayList<>();
     anomaly.operations().stream()
         .filter(one -> !one.byNemesis())
-        .forEach(one -> life.add(new Step(one.time(), "operation", one)));
-    long from = life.stream().mapToLong(Step::nanos).min().orElse(nanos());
+        .forEach(one -> life.add(new StoryStep(one.time(), "operation", one)));
+    long from = life.stream().mapToLong(StoryStep::nanos).min().orElse(nanos());
     // A missing message lives on until the last read finds it gone.
     long to = AnomalyMoment.acknowledgement(anomaly).isPresent() ? Long.MAX_VALUE : nanos();
-    List<Step> events = new ArrayList<>();
+    List<StoryStep> events = new ArrayList<>();
     faults.stream()
         .filter(fault -> Optional.ofNullable(fault.endNanos()).orElse(from) >= from)
-        .forEach(fault -> events.add(new Step(fault.effectNanos(), "fault", fault)));
-    long first = events.stream().mapToLong(Step::nanos).reduce(from, Math::min);
+        .forEach(fault -> events.add(new StoryStep(fault.effectNanos(), "fault", fault)));
+    long first = events.stream().mapToLong(StoryStep::nanos).reduce(from, Math::min);
     roles.stream()
         .filter(span -> span.role() == BrokerRole.LEADER && span.from() > first)
-        .forEach(span -> events.add(new Step(span.from(), "leader", span)));
-    Comparator<Step> byTime = Comparator.comparingLong(Step::nanos);
+        .forEach(span -> events.add(new StoryStep(span.from(), "leader", span)));
+    Comparator<StoryStep> byTime = Comparator.comparingLong(StoryStep::nanos);
     events.stream()
         .filter(one -> one.nanos <= to)
         .sorted(byTime)
-        .limit(MOST_EVENTS)
+        .limit(MAX_EVENTS)
         .forEach(life::add);
     life.sort(byTime);
     return life;

@@ -41,7 +41,7 @@ public record ConformanceReport(
   }
 
   /** Result of a case. */
-  public enum Outcome {
+  public enum CaseStatus {
     /** Every answer is like that of a version of Apache RocketMQ. */
     SAME,
     /** It differs by choice, and exactly as recorded. */
@@ -77,7 +77,7 @@ public record ConformanceReport(
       return area + "/" + name;
     }
 
-    public Outcome outcome() {
+    public CaseStatus outcome() {
       return comparison.outcome();
     }
 
@@ -90,7 +90,7 @@ public record ConformanceReport(
           == 1) {
         text.append(" (like ").append(String.join(", ", comparison.like())).append(')');
       }
-      if (comparison.outcome() != Outcome.SAME && comparison.outcome() != Outcome.CHOSEN) {
+      if (comparison.outcome() != CaseStatus.SAME && comparison.outcome() != CaseStatus.CHOSEN) {
         text.append("\n    ").append((shows + " " + comparison.note()).strip());
         comparison.differences().forEach(each -> text.append("\n    ").append(each.text()));
       }
@@ -105,8 +105,8 @@ public record ConformanceReport(
       Comparison old = before.comparison;
       return id().equals(before.id())
           && !passed()
-          && outcome() != Outcome.UNRECORDED
-          && (old.outcome() == Outcome.DIFFERENT || old.outcome() == outcome())
+          && outcome() != CaseStatus.UNRECORDED
+          && (old.outcome() == CaseStatus.DIFFERENT || old.outcome() == outcome())
           && (comparison.differences().isEmpty()
               ? old.note().equals(comparison.note()) && old.differences().isEmpty()
               : old.differences().containsAll(comparison.differences()));
@@ -120,7 +120,7 @@ public record ConformanceReport(
       String note = "As in the baseline, %s.".formatted(baseline.system);
       Comparison chosen =
           new Comparison(
-              Outcome.CHOSEN,
+              CaseStatus.CHOSEN,
               List.of(),
               comparison.differences(),
               note,
@@ -150,7 +150,7 @@ public record ConformanceReport(
    * @param differed how many of these tries differed
    */
   public record Comparison(
-      Outcome outcome,
+      CaseStatus outcome,
       List<String> like,
       List<Difference> differences,
       String note,
@@ -196,13 +196,13 @@ public record ConformanceReport(
         untested);
   }
 
-  public List<Case> with(Outcome outcome) {
+  public List<Case> with(CaseStatus outcome) {
     return cases.stream().filter(each -> each.outcome() == outcome).toList();
   }
 
   /** Returns for each version how many cases are answered like it, as sentences. */
   public String versions() {
-    return with(Outcome.SAME).stream()
+    return with(CaseStatus.SAME).stream()
         .flatMap(each -> each.comparison().like().stream())
         .collect(Collectors.groupingBy(version -> version, TreeMap::new, Collectors.counting()))
         .entrySet()
@@ -214,7 +214,7 @@ public record ConformanceReport(
   /** Returns a pass where no case has ever differed; unknown where one is flaky or unrecorded. */
   @JsonProperty(access = JsonProperty.Access.READ_ONLY)
   public Verdict verdict() {
-    if (!with(Outcome.DIFFERENT).isEmpty()) {
+    if (!with(CaseStatus.DIFFERENT).isEmpty()) {
       return Verdict.FAIL;
     }
     return cases.stream().allMatch(Case::passed) && !cases.isEmpty()
@@ -224,9 +224,9 @@ public record ConformanceReport(
 
   /** Returns the result in one sentence. */
   public String headline() {
-    long same = with(Outcome.SAME).size();
-    long chosen = with(Outcome.CHOSEN).size();
-    long flaky = with(Outcome.FLAKY).size();
+    long same = with(CaseStatus.SAME).size();
+    long chosen = with(CaseStatus.CHOSEN).size();
+    long flaky = with(CaseStatus.FLAKY).size();
     return "%s answers like Apache RocketMQ in %d of %d cases%s%s."
         .formatted(
             system,

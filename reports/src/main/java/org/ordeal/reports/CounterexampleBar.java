@@ -20,10 +20,10 @@ import org.ordeal.reports.html.Figures;
 record CounterexampleBar(
     long process, String label, String standing, String note, Place order, Place time) {
 
-  private static final int MOST_BARS = 80;
+  private static final int MAX_BARS = 80;
 
   /** An entry of the anomaly's detail {@code bars}; it has no completion if it never completed. */
-  private record Drawn(
+  private record BarDetail(
       long index,
       long process,
       String label,
@@ -49,11 +49,11 @@ record CounterexampleBar(
 
   /** Returns the bars of an anomaly; none where it is no counterexample. */
   static List<CounterexampleBar> of(Anomaly anomaly) {
-    List<Drawn> all =
+    List<BarDetail> all =
         Stream.of(
                 RunFiles.JSON.convertValue(
-                    anomaly.details().data().getOrDefault("bars", List.of()), Drawn[].class))
-            .limit(MOST_BARS)
+                    anomaly.details().data().getOrDefault("bars", List.of()), BarDetail[].class))
+            .limit(MAX_BARS)
             .toList();
     List<Long> order =
         all.stream()
@@ -71,7 +71,7 @@ record CounterexampleBar(
   }
 
   private static CounterexampleBar placed(
-      Drawn bar, List<Long> order, LongSummaryStatistics times) {
+      BarDetail bar, List<Long> order, LongSummaryStatistics times) {
     double event = 0.98 / order.size();
     double nano = 0.98 / Math.max(1, times.getMax() - times.getMin());
     Long end = bar.completedAtNanos;

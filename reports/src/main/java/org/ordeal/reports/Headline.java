@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.ResourceBundle;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.MessageCounts;
-import org.ordeal.history.Obligations.State;
+import org.ordeal.history.Obligations.ObligationState;
 import org.ordeal.history.Results;
 import org.ordeal.history.Results.Failure;
 import org.ordeal.reports.html.Figures;
@@ -93,7 +93,7 @@ public record Headline(String what, String who) {
     }
     if (results.messages().lost() > 0
         && !causes(results).containsKey(AnomalyKind.LOST)
-        && results.obligations().count(State.WAIVED) > 0) {
+        && results.obligations().count(ObligationState.WAIVED) > 0) {
       all.add(ofPass(results));
     }
     return all;
@@ -113,7 +113,7 @@ public record Headline(String what, String who) {
       return onSlavesOnly(results);
     }
     return results.obligations().counts().stream()
-        .filter(count -> count.state() == State.WAIVED)
+        .filter(count -> count.state() == ObligationState.WAIVED)
         .flatMap(
             count ->
                 AnomalyKind.named(count.reason())

@@ -28,15 +28,15 @@ import org.ordeal.history.NodeKind;
  * Lines that the servers logged within a second of a moment, merged by time. Memory and result are
  * bounded whatever the logs hold.
  *
- * @param lines at most {@value #MOST_LINES}, in order of time
+ * @param lines at most {@value #MAX_LINES}, in order of time
  * @param omitted lines of the same seconds that were left out
  * @param unreadable files that could not be read, relative to the run
  */
-record LogExcerpt(List<Line> lines, long omitted, List<String> unreadable) {
-  static final int MOST_LINES = 150;
-  static final int MOST_CHARACTERS = 400;
-  private static final int MOST_ALIKE = 2;
-  private static final int MOST_SHAPES = 2_000;
+record LogExcerpt(List<LogLine> lines, long omitted, List<String> unreadable) {
+  static final int MAX_LINES = 150;
+  static final int MAX_CHARACTERS = 400;
+  private static final int MAX_ALIKE = 2;
+  private static final int MAX_SHAPES = 2_000;
   private static final Duration MARGIN = Duration.ofSeconds(1);
 
   /** Apache's logback files fix GMT+8, whatever the machine's zone, and do not print it. */
@@ -60,7 +60,7 @@ record LogExcerpt(List<Line> lines, long omitted, List<String> unreadable) {
    * @param file relative to the run
    * @param number in the file, from 1
    */
-  record Line(
+  record LogLine(
       Instant time, boolean wholeSecond, String node, String file, long number, String text) {
     public boolean warns() {
       return text.startsWith("WARN") || text.startsWith("ERROR");
@@ -87,7 +87,7 @@ record LogExcerpt(List<Line> lines, long omitted, List<String> unreadable) {
   private static final class Scan {
     private final Path run;
     private final Instant moment;
-    private final List<List<Line>> byFile = new ArrayList<>();
+    private final List<List<LogLine>> byFile = new ArrayList<>();
     private final List<String> unreadable = new ArrayList<>();
     private long found;
 
@@ -125,7 +125,7 @@ record LogExcerpt(List<Line> lines, long omitted, List<String> unreadable) {
 
     void read(String node, Path file) {
       String path = run.relativize(file).toString();
-      List<Line> lines = new ArrayList<>();
+      List<LogLine> lines = new ArrayList<>();
       Map<String, Integer> shapes = new HashMap<>();
       try (Reader in = new InputStreamReader(Files.newInputStream(file), StandardCharsets.UTF_8)) {
         forEachLine(
@@ -138,8 +138,8 @@ record LogExcerpt(List<Line> lines, long omitted, List<String> unreadable) {
                           found++;
                           String shape = NUMBER.matcher(line.text()).replaceAll("0");
                           if (!ROUTINE.matcher(line.text()).lookingAt()
-                              && shapes.size() < MOST_SHAPES
-                              && shapes.merge(shape, 1, Integer::sum) <= MOST_ALIKE) {
+                              && shapes.size() < MAX_SHAPES
+                              && shapes.merge(shape, 1, Integer::sum) <= MAX_ALIKE) {
                             lines.add(line);
                           }
                         }));
@@ -147,30 +147,30 @@ record LogExcerpt(List<Line> lines, long omitted, List<String> unreadable) {
         unreadable.add(path);
       }
       lines.sort(
-          Comparator.comparing((Line line) -> !line.warns())
+          Comparator.comparing((LogLine line) -> !line.warns())
               .thenComparing(line -> Duration.between(moment, line.time()).abs()));
-      byFile.add(lines.stream().limit(MOST_LINES).toList());
+      byFile.add(lines.stream().limit(MAX_LINES).toList());
     }
 
-    private boolean near(Line line) {
+    private boolean near(LogLine line) {
       Instant latest = line.wholeSecond() ? line.time().plusMillis(999) : line.time();
       return !latest.isBefore(moment.minus(MARGIN)) && !line.time().isAfter(moment.plus(MARGIN));
     }
 
     /** Takes from the files in turn, so that a busy log does not displace a quiet one. */
     LogExcerpt merge() {
-      List<Line> kept = new ArrayList<>();
-      for (int rank = 0; rank < MOST_LINES; rank++) {
-        for (List<Line> lines : byFile) {
-          if (rank < lines.size() && kept.size() < MOST_LINES) {
+      List<LogLine> kept = new ArrayList<>();
+      for (int rank = 0; rank < MAX_LINES; rank++) {
+        for (List<LogLine> lines : byFile) {
+          if (rank < lines.size() && kept.size() < MAX_LINES) {
             kept.add(lines.get(rank));
           }
         }
       }
       kept.sort(
-          Comparator.comparing(Line::time)
-              .thenComparing(Line::file)
-              .thenComparingLong(Line::number));
+          Comparator.comparing(LogLine::time)
+              .thenComparing(LogLine::file)
+              .thenComparingLong(LogLine::number));
       return new LogExcerpt(List.copyOf(kept), found - kept.size(), List.copyOf(unreadable));
     }
   }
@@ -185,9 +185,9 @@ record LogExcerpt(List<Line> lines, long omitted, List<String> unreadable) {
         if (buffer[i] == '\n') {
           action.accept(line.toString(), number++);
           line.setLength(0);
-        } else if (line.length() < MOST_CHARACTERS) {
+        } else if (line.length() < MAX_CHARACTERS) {
           line.append(buffer[i]);
-        } else if (line.length() == MOST_CHARACTERS) {
+        } else if (line.length() == MAX_CHARACTERS) {
           if (Character.isLowSurrogate(buffer[i])) {
             line.append(buffer[i]); // half a pair could not be encoded
           }
@@ -198,7 +198,7 @@ record LogExcerpt(List<Line> lines, long omitted, List<String> unreadable) {
     action.accept(line.toString(), number);
   }
 
-  private static Optional<Line> parse(String node, String file, long number, String text) {
+  private static Optional<LogLine> parse(String node, String file, long number, String text) {
     Matcher stamp = STAMP.matcher(text);
     if (!stamp.lookingAt()) {
       return Optional.empty();
@@ -215,7 +215,8 @@ record LogExcerpt(List<Line> lines, long omitted, List<String> unreadable) {
                       + zone)
               .toInstant();
       return Optional.of(
-          new Line(time, millis == null, node, file, number, text.substring(stamp.end()).strip()));
+          new LogLine(
+              time, millis == null, node, file, number, text.substring(stamp.end()).strip()));
     } catch (DateTimeParseException notATime) {
       return Optional.empty();
     }

@@ -1,5 +1,6 @@
 package org.ordeal.reports;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -19,11 +20,7 @@ import org.ordeal.reports.html.Templates;
  * @param rows one per topology and flush mode, in order
  */
 public record MatrixReport(
-    String system,
-    String startedAt,
-    double seconds,
-    List<String> faults,
-    List<Row> rows) {
+    String system, String startedAt, double seconds, List<String> faults, List<Row> rows) {
 
   public MatrixReport {
     faults = List.copyOf(faults);
@@ -52,14 +49,14 @@ public record MatrixReport(
    * nothing ran at all.
    */
   public Verdict verdict() {
-    List<Outcome> outcomes = cells().stream().map(Cell::outcome).toList();
-    if (outcomes.contains(Outcome.BROKEN)) {
+    List<CellStatus> outcomes = cells().stream().map(Cell::outcome).toList();
+    if (outcomes.contains(CellStatus.BROKEN)) {
       return Verdict.FAIL;
     }
     boolean weak =
-        outcomes.contains(Outcome.INCONCLUSIVE)
-            || outcomes.contains(Outcome.NOT_SHOWN)
-            || outcomes.stream().allMatch(outcome -> outcome == Outcome.SKIPPED);
+        outcomes.contains(CellStatus.INCONCLUSIVE)
+            || outcomes.contains(CellStatus.NOT_SHOWN)
+            || outcomes.stream().allMatch(outcome -> outcome == CellStatus.SKIPPED);
     return weak ? Verdict.UNKNOWN : Verdict.PASS;
   }
 
@@ -79,7 +76,7 @@ public record MatrixReport(
   }
 
   /** Guarantee of a cell. */
-  public enum Promise {
+  public enum CellGuarantee {
     /** An acknowledged message is never lost. */
     KEEPS("keeps every acknowledged message"),
     /** Acknowledged messages may be lost: the matrix must be able to show it. */
@@ -87,20 +84,20 @@ public record MatrixReport(
     /** Nothing is guaranteed, or the fault does not apply. */
     NONE("no guarantee");
 
-    private final String words;
+    private final String text;
 
-    Promise(String words) {
-      this.words = words;
+    CellGuarantee(String text) {
+      this.text = text;
     }
 
     /** Returns the guarantee in words. */
     public String words() {
-      return words;
+      return text;
     }
   }
 
   /** Outcome of a cell. */
-  public enum Outcome {
+  public enum CellStatus {
     /** The guarantee held in every run. */
     HELD("nothing lost"),
     /** A guarantee was violated. */
@@ -114,10 +111,10 @@ public record MatrixReport(
     /** Not run. */
     SKIPPED("not run");
 
-    private final String words;
+    private final String text;
 
-    Outcome(String words) {
-      this.words = words;
+    CellStatus(String text) {
+      this.text = text;
     }
 
     /** Returns the sign of the outcome; null where it has none. */
@@ -132,14 +129,14 @@ public record MatrixReport(
 
     /** Returns the outcome in words. */
     public String words() {
-      return words;
+      return text;
     }
   }
 
   /**
    * One cell.
    *
-   * @param promise what is guaranteed
+   * @param guarantee what is guaranteed
    * @param outcome what it came to
    * @param runs runs that were conclusive
    * @param inconclusive runs that proved nothing
@@ -155,8 +152,8 @@ public record MatrixReport(
    * @param remarks a few words each, for the grid: further harm, and the ids of findings
    */
   public record Cell(
-      Promise promise,
-      Outcome outcome,
+      @JsonProperty("promise") CellGuarantee guarantee,
+      CellStatus outcome,
       int runs,
       int inconclusive,
       long acknowledged,

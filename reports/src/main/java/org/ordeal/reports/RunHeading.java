@@ -2,6 +2,7 @@ package org.ordeal.reports;
 
 import com.fasterxml.jackson.annotation.JsonAnyGetter;
 import com.fasterxml.jackson.annotation.JsonAnySetter;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import java.util.Map;
 
@@ -23,7 +24,7 @@ record RunHeading(
     String flush,
     String runtime,
     long seed,
-    String promise,
+    @JsonProperty("promise") String guarantee,
     String startedAt,
     Map<String, String> machine,
     @JsonAnySetter @JsonAnyGetter Map<String, Object> details) {

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Operation;
-import org.ordeal.history.Results.KnownDefect;
+import org.ordeal.history.Results.DefectMatch;
 import org.ordeal.history.Verdict;
 import org.ordeal.reports.html.Figures;
 import org.ordeal.reports.timeline.HistorySummary;
@@ -25,8 +25,8 @@ import org.ordeal.reports.timeline.HistorySummary;
 /** The data that the template of a run's report needs beside the run's documents. */
 record RunPage(RunFiles run, HistorySummary history) {
 
-  private static final int MOST_REASON = 360;
-  private static final int MOST_ANOMALIES = 60;
+  private static final int MAX_REASON = 360;
+  private static final int MAX_ANOMALIES = 60;
   private static final List<String> FILES =
       List.of(
           "results.json",
@@ -46,13 +46,13 @@ record RunPage(RunFiles run, HistorySummary history) {
   private static final Set<String> SHOWN_OTHERWISE = Set.of("bars", "picture", "configurations");
 
   /** The reason of the verdict: the part that the first screen shows, and the folded rest. */
-  record Reason(String first, String rest) {}
+  record VerdictReason(String first, String rest) {}
 
   /** The nodes' logs around a moment of a run. */
   record Logs(Instant start, AnomalyMoment moment, LogExcerpt excerpt) {
 
     /** Returns the time of a line in the run. */
-    public String when(LogExcerpt.Line line) {
+    public String when(LogExcerpt.LogLine line) {
       long nanos = Duration.between(start, line.time()).toNanos();
       return line.wholeSecond()
           ? String.format(Locale.ROOT, "%.1f\u2013%.1f s", nanos / 1e9, nanos / 1e9 + 1)
@@ -81,7 +81,7 @@ record RunPage(RunFiles run, HistorySummary history) {
     return run.results().failures().stream().anyMatch(failure -> failure.known() == null);
   }
 
-  public List<KnownDefect> known() {
+  public List<DefectMatch> known() {
     return run.results().failures().stream()
         .flatMap(failure -> Stream.ofNullable(failure.known()))
         .distinct()
@@ -92,14 +92,12 @@ record RunPage(RunFiles run, HistorySummary history) {
     return WritesAfterFault.of(run.results());
   }
 
-  public Reason reason() {
+  public VerdictReason reason() {
     String reason = run.results().reason();
-    int sentence = reason.lastIndexOf(". ", MOST_REASON);
+    int message = reason.lastIndexOf(". ", MAX_REASON);
     int end =
-        reason.length() <= MOST_REASON
-            ? reason.length()
-            : sentence > 0 ? sentence + 1 : MOST_REASON;
-    return new Reason(reason.substring(0, end), reason.substring(end).strip());
+        reason.length() <= MAX_REASON ? reason.length() : message > 0 ? message + 1 : MAX_REASON;
+    return new VerdictReason(reason.substring(0, end), reason.substring(end).strip());
   }
 
   /** Returns the logs around the first anomaly; null where there are none to show. */
@@ -125,7 +123,7 @@ record RunPage(RunFiles run, HistorySummary history) {
     List<AnomalyStory> stories = new ArrayList<>();
     new TreeMap<>(run.results().checks())
         .values().stream()
-            .flatMap(check -> check.anomalies().stream().limit(MOST_ANOMALIES))
+            .flatMap(check -> check.anomalies().stream().limit(MAX_ANOMALIES))
             .distinct()
             .sorted(
                 Comparator.comparing((Anomaly one) -> !broken.contains(one.kind().id()))
@@ -188,6 +186,6 @@ record RunPage(RunFiles run, HistorySummary history) {
 
   /** Returns the sentence of the worst failure, of a run that has one. */
   public String worstFailure() {
-    return Headline.byHarm(run.results()).getFirst().sentence();
+    return Headline.byHarm(run.results()).getFirst().message();
   }
 }

@@ -24,7 +24,7 @@ import org.ordeal.reports.html.Templates;
 /** The pages of a store: every run, newest first, and the files of a directory. Stateless. */
 public final class StoreIndex {
 
-  private static final int MOST_RUNS = 2_000;
+  private static final int MAX_RUNS = 2_000;
   private static final String EXPLORATION = "exploration.json";
 
   /** Start times of processes move with adjustments of the clock. */
@@ -40,9 +40,9 @@ public final class StoreIndex {
    * @param info null where it cannot be read
    * @param results null for a run in progress, or one that was cut short
    */
-  record Run(String path, String page, @Nullable RunHeading info, @Nullable Results results) {
+  record RunRow(String path, String page, @Nullable RunHeading info, @Nullable Results results) {
 
-    static Run of(Path store, Path directory) {
+    static RunRow of(Path store, Path directory) {
       RunHeading info =
           RunFiles.tryRead(directory.resolve("run.json"), RunHeading.class).orElse(null);
       Results results =
@@ -50,7 +50,7 @@ public final class StoreIndex {
               ? null
               : RunFiles.tryRead(directory.resolve("results.json"), Results.class).orElse(null);
       boolean report = results != null && Files.isRegularFile(directory.resolve("report.html"));
-      return new Run(
+      return new RunRow(
           store.relativize(directory).toString(), report ? "report.html" : "", info, results);
     }
 
@@ -77,10 +77,10 @@ public final class StoreIndex {
   }
 
   /** An exploration, with its results as a tree; these are empty where they are corrupt. */
-  record Exploration(String path, JsonNode results) {
+  record ExplorationRow(String path, JsonNode results) {
 
-    static Exploration of(Path store, Path directory) {
-      return new Exploration(
+    static ExplorationRow of(Path store, Path directory) {
+      return new ExplorationRow(
           store.relativize(directory).toString(),
           RunFiles.tryRead(directory.resolve(EXPLORATION), JsonNode.class)
               .orElse(MissingNode.getInstance()));
@@ -119,8 +119,8 @@ public final class StoreIndex {
     }
     all.sort(Comparator.comparing(Path::getFileName).reversed());
     return Map.of(
-        "runs", having(all, "run.json").limit(MOST_RUNS).map(run -> Run.of(store, run)).toList(),
-        "explorations", having(all, EXPLORATION).map(one -> Exploration.of(store, one)).toList(),
+        "runs", having(all, "run.json").limit(MAX_RUNS).map(run -> RunRow.of(store, run)).toList(),
+        "explorations", having(all, EXPLORATION).map(one -> ExplorationRow.of(store, one)).toList(),
         "matrices", having(kinds, "matrix.html").map(Path::getFileName).toList());
   }
 

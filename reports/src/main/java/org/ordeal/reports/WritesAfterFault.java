@@ -23,10 +23,10 @@ public record WritesAfterFault(FaultRecord fault, boolean resumed, long nanos, S
   private static final long SECOND = 1_000_000_000L;
 
   /** A shorter window is one refused send among others that succeed. */
-  private static final long LEAST_OUTAGE = SECOND / 10;
+  private static final long MIN_OUTAGE = SECOND / 10;
 
   /** Time after the healing in which an outage still counts as the fault's. */
-  private static final long AFTERMATH = 15 * SECOND;
+  private static final long GRACE_PERIOD = 15 * SECOND;
 
   /** Returns an entry for each of {@link Results#faults()}, in their order. */
   public static List<WritesAfterFault> of(Results results) {
@@ -38,11 +38,11 @@ public record WritesAfterFault(FaultRecord fault, boolean resumed, long nanos, S
   }
 
   private static long until(FaultRecord fault, List<FaultRecord> faults) {
-    long end = Objects.requireNonNullElse(fault.endNanos(), Long.MAX_VALUE - AFTERMATH);
+    long end = Objects.requireNonNullElse(fault.endNanos(), Long.MAX_VALUE - GRACE_PERIOD);
     return faults.stream()
         .mapToLong(FaultRecord::startNanos)
         .filter(next -> next >= end && next > fault.startNanos())
-        .reduce(end + AFTERMATH, Math::min);
+        .reduce(end + GRACE_PERIOD, Math::min);
   }
 
   private static WritesAfterFault of(FaultRecord fault, long until, List<Unavailability> outages) {
@@ -79,7 +79,7 @@ public record WritesAfterFault(FaultRecord fault, boolean resumed, long nanos, S
         .flatMap(one -> one.windows().stream())
         .filter(one -> one.fromNanos() < until)
         .map(one -> new Window(Math.max(from, one.fromNanos()), one.toNanos(), one.unended()))
-        .filter(one -> one.nanos() >= LEAST_OUTAGE)
+        .filter(one -> one.nanos() >= MIN_OUTAGE)
         .max(Comparator.comparing(Window::unended).thenComparingLong(Window::nanos))
         .orElse(new Window(from, from));
   }

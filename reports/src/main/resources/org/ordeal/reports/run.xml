@@ -15,7 +15,7 @@
     <property name="topology" value="{{ info.topology }}"/>
     <property name="flush" value="{{ info.flush }}"/>
     <property name="runtime" value="{{ info.runtime }}"/>
-    <property name="promise" value="{{ info.promise }}"/>
+    <property name="promise" value="{{ info.guarantee }}"/>
     <property name="ordealVersion" value="{{ info.ordealVersion }}"/>
   </properties>
 {% for one in all %}
@@ -33,7 +33,7 @@ never came back: {{ results.unrecovered }}
 
 {% endif %}
 {% for fault in results.faults %}
-{{ fault.took ? "took" : "left no evidence" }}: {{ fault.fault }}:{{ fault.target }} on {{ fault.nodes }}
+{{ fault.tookEffect ? "took" : "left no evidence" }}: {{ fault.fault }}:{{ fault.target }} on {{ fault.nodes }}
 
 {% endfor %}
 {% else %}

@@ -9,9 +9,9 @@ import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultTarget;
-import org.ordeal.history.OlderFaults;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
+import org.ordeal.history.SampleFaults;
 import org.ordeal.history.anomaly.AnomalyDetails;
 
 final class AnomalyMomentTest {
@@ -59,7 +59,7 @@ final class AnomalyMomentTest {
   private static FaultRecord fault(String node, long from, long to) {
     return new FaultRecord(
         "kill",
-        OlderFaults.traits("kill", Map.of()),
+        SampleFaults.traits("kill", Map.of()),
         FaultTarget.LEADER,
         List.of(node),
         Map.of(),

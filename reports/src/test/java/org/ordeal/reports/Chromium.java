@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 
 /** A headless Chromium: loads a page, tells what its console said and what it looks like. */
 final class Chromium {
-  private static final long PATIENCE_SECONDS = 90;
+  private static final long TIMEOUT_SECONDS = 90;
 
   private Chromium() {}
 
@@ -62,9 +62,9 @@ final class Chromium {
             .redirectOutput(output.toFile())
             .start();
     try {
-      if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+      if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
         throw new IOException(
-            "Chromium did not end within " + PATIENCE_SECONDS + " s; it said: " + text(output));
+            "Chromium did not end within " + TIMEOUT_SECONDS + " s; it said: " + text(output));
       }
     } finally {
       process.descendants().forEach(ProcessHandle::destroyForcibly);

@@ -9,9 +9,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.ordeal.history.Verdict;
 import org.ordeal.reports.ConformanceReport.Case;
+import org.ordeal.reports.ConformanceReport.CaseStatus;
 import org.ordeal.reports.ConformanceReport.Comparison;
 import org.ordeal.reports.ConformanceReport.Difference;
-import org.ordeal.reports.ConformanceReport.Outcome;
 
 /** A report of two cases that are the same, one of them in 3 of 4 tries. */
 class ConformanceReportTest {
@@ -21,13 +21,13 @@ class ConformanceReportTest {
 
   @TempDir private Path directory;
 
-  private static ConformanceReport report(Outcome outcome, String... untested) {
+  private static ConformanceReport report(CaseStatus outcome, String... untested) {
     Case steady =
         new Case(
             "timers",
             "level",
             "A case.",
-            new Comparison(Outcome.SAME, List.of("5.1.0"), List.of(), "", 1, 0),
+            new Comparison(CaseStatus.SAME, List.of("5.1.0"), List.of(), "", 1, 0),
             1);
     Case other =
         new Case(
@@ -48,7 +48,7 @@ class ConformanceReportTest {
 
   @Test
   void shouldNotPassWithAFlakyCase() {
-    ConformanceReport report = report(Outcome.FLAKY);
+    ConformanceReport report = report(CaseStatus.FLAKY);
 
     assertThat(report.verdict()).isEqualTo(Verdict.UNKNOWN);
     assertThat(report.versions()).isEqualTo("Like 5.1.0 in 1.");
@@ -58,7 +58,7 @@ class ConformanceReportTest {
 
   @Test
   void shouldTellTheDifferenceOfAFlakyCaseOnThePage() throws Exception {
-    Path page = report(Outcome.FLAKY).write(directory);
+    Path page = report(CaseStatus.FLAKY).write(directory);
 
     assertThat(page).content().contains("<h2>Flaky</h2>", "timers/second", TRIES);
   }
@@ -66,7 +66,7 @@ class ConformanceReportTest {
   @Test
   void shouldTellTheDifferenceOfAFlakyCaseInXmlAsAnError() throws Exception {
     String xml =
-        Files.readString(report(Outcome.FLAKY).write(directory).resolveSibling("junit.xml"));
+        Files.readString(report(CaseStatus.FLAKY).write(directory).resolveSibling("junit.xml"));
 
     assertThat(xml)
         .contains(
@@ -80,7 +80,7 @@ class ConformanceReportTest {
   @Test
   void shouldTellADifferenceInXmlAsAFailure() throws Exception {
     String xml =
-        Files.readString(report(Outcome.DIFFERENT).write(directory).resolveSibling("junit.xml"));
+        Files.readString(report(CaseStatus.DIFFERENT).write(directory).resolveSibling("junit.xml"));
 
     assertThat(xml)
         .contains("failures=\"1\"", "<failure message=\"Another case.\">" + TRIES, DIFFERENCE)
@@ -89,7 +89,8 @@ class ConformanceReportTest {
 
   @Test
   void shouldSayWhatWasLeftOutOfAPass() throws Exception {
-    Path page = report(Outcome.SAME, "No <disks>.").since(report(Outcome.SAME)).write(directory);
+    Path page =
+        report(CaseStatus.SAME, "No <disks>.").since(report(CaseStatus.SAME)).write(directory);
 
     assertThat(page).content().contains("No &lt;disks&gt;.");
     assertThat(page.resolveSibling("junit.xml"))

@@ -50,7 +50,9 @@ final class HeadlineTest {
   void shouldTellAPermittedLossAfterTheFailure() {
     Obligations waived =
         new Obligations(
-            List.of(new Obligations.Count(Obligations.Kind.SEND, Obligations.State.WAIVED, "", 5)));
+            List.of(
+                new Obligations.Count(
+                    Obligations.Category.SEND, Obligations.ObligationState.WAIVED, "", 5)));
     Failure failure = new Failure("", Map.of(AnomalyKind.DIVERGENCE, 1L));
     assertThat(Headline.all(results(Verdict.FAIL, Map.of("lost", 5L), waived, failure)))
         .extracting(Headline::what)
@@ -66,7 +68,10 @@ final class HeadlineTest {
     assertThat(pass(Map.of("unreadable", 2L), Obligations.NONE)).contains("cannot be read");
     var waived =
         new Obligations.Count(
-            Obligations.Kind.OFFSET_COMMIT, Obligations.State.WAIVED, "group-offset-regression", 2);
+            Obligations.Category.OFFSET_COMMIT,
+            Obligations.ObligationState.WAIVED,
+            "group-offset-regression",
+            2);
     assertThat(pass(Map.of(), new Obligations(List.of(waived))))
         .isEqualTo("A consumer group lost its committed offset 2 times, as these settings permit");
   }

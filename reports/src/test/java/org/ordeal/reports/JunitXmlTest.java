@@ -40,7 +40,7 @@ final class JunitXmlTest {
   }
 
   @Test
-  void shouldReportABrokenPromiseAsFailure() throws Exception {
+  void shouldReportABrokenGuaranteeAsFailure() throws Exception {
     Document document = write(new SampleRun(Verdict.FAIL, 1, 60, ""));
     assertThat(first(document, "testsuite").getAttribute("failures")).isEqualTo("3");
     assertThat(first(document, "failure").getAttribute("message")).contains("3 of 35 241");

@@ -35,7 +35,7 @@ final class LogExcerptTest {
         "2026-01-02 07:00:11 c",
         "2026-01-02 07:00:12 late");
     assertThat(LogExcerpt.read(run, MOMENT).lines())
-        .extracting(LogExcerpt.Line::text)
+        .extracting(LogExcerpt.LogLine::text)
         .containsExactly("a", "b", "c", "d");
   }
 
@@ -49,18 +49,18 @@ final class LogExcerptTest {
     log(run, "n1", "console.log", NOW + "try 1", NOW + "try 2", NOW + "try 3");
     LogExcerpt excerpt = LogExcerpt.read(run, MOMENT);
     assertThat(excerpt.lines())
-        .hasSize(LogExcerpt.MOST_LINES)
-        .extracting(LogExcerpt.Line::text)
+        .hasSize(LogExcerpt.MAX_LINES)
+        .extracting(LogExcerpt.LogLine::text)
         .contains("ERROR disk", "try 2")
         .doesNotContain("try 3");
-    assertThat(excerpt.omitted()).isEqualTo(1_004L - LogExcerpt.MOST_LINES);
+    assertThat(excerpt.omitted()).isEqualTo(1_004L - LogExcerpt.MAX_LINES);
   }
 
   @Test
   void shouldCutALongLineBetweenCharacters(@TempDir Path run) throws IOException {
     log(run, "n0", "console.log", NOW + "\ud83d\ude00".repeat(50_000));
     assertThat(LogExcerpt.read(run, MOMENT).lines().getFirst().text())
-        .hasSizeLessThan(LogExcerpt.MOST_CHARACTERS)
+        .hasSizeLessThan(LogExcerpt.MAX_CHARACTERS)
         .endsWith("\ud83d\ude00\u2026");
   }
 

@@ -25,18 +25,18 @@ final class ReportInChromiumIT {
   @Test
   void shouldRunUnderItsOwnPolicyWithoutAComplaint() throws Exception {
     Path page = ReportWriter.write(SampleRun.of(Verdict.FAIL).write(scratch.resolve("run")));
-    String said = Chromium.run(scratch, page, "--dump-dom");
-    assertThat(Chromium.console(said)).isEmpty();
-    assertThat(said).contains("<html lang=\"en\" class=\"scripted\">");
+    String output = Chromium.run(scratch, page, "--dump-dom");
+    assertThat(Chromium.console(output)).isEmpty();
+    assertThat(output).contains("<html lang=\"en\" class=\"scripted\">");
   }
 
   @Test
   void shouldTakeHostileStringsForText() throws Exception {
     SampleRun hostile = new SampleRun(Verdict.FAIL, 20, 60, ReportPageTest.HOSTILE);
     Path page = ReportWriter.write(hostile.write(scratch.resolve("run")));
-    String said = Chromium.run(scratch, page, "--dump-dom");
-    assertThat(Chromium.console(said)).isEmpty();
-    assertThat(said).contains("class=\"scripted\"").doesNotContain("<img");
+    String output = Chromium.run(scratch, page, "--dump-dom");
+    assertThat(Chromium.console(output)).isEmpty();
+    assertThat(output).contains("class=\"scripted\"").doesNotContain("<img");
   }
 
   @Test
@@ -71,9 +71,9 @@ final class ReportInChromiumIT {
             .replaceFirst("<meta http-equiv=\"Content-Security-Policy\"[^>]*>", "")
             .replace("</body>", probe + "</body>");
     Path copy = Files.writeString(scratch.resolve("probe.html"), text);
-    String said = Chromium.run(scratch, copy, "--dump-dom", "--window-size=500,900");
-    var title = Pattern.compile("<title>READ (.*) END</title>").matcher(said);
-    assertThat(title.find()).as(said).isTrue();
+    String output = Chromium.run(scratch, copy, "--dump-dom", "--window-size=500,900");
+    var title = Pattern.compile("<title>READ (.*) END</title>").matcher(output);
+    assertThat(title.find()).as(output).isTrue();
     assertThat(title.group(1))
         .contains("at 21.", "send ", "fault kill n0", "master n1")
         .contains("#20 process 4: read 42")
@@ -110,9 +110,9 @@ final class ReportInChromiumIT {
         page.replaceFirst("<meta http-equiv=\"Content-Security-Policy\"[^>]*>", server)
             .replace("</body>", event + "</body>");
     Path copy = Files.writeString(scratch.resolve("live.html"), text);
-    String said = Chromium.run(scratch, copy, "--dump-dom");
-    assertThat(Chromium.console(said)).isEmpty();
-    assertThat(said)
+    String output = Chromium.run(scratch, copy, "--dump-dom");
+    assertThat(Chromium.console(output)).isEmpty();
+    assertThat(output)
         .contains("role=\"status\">Serving</span>", "leads, term 3", "&lt;img src=x")
         .doesNotContain("<img");
   }

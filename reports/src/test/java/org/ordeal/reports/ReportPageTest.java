@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.ordeal.history.Results.KnownDefect;
+import org.ordeal.history.Results.DefectMatch;
 import org.ordeal.history.Verdict;
 import org.ordeal.reports.html.Templates;
 
@@ -99,7 +99,7 @@ final class ReportPageTest {
     Path run = new SampleRun(Verdict.FAIL, 5, 60, "").write(scratch.resolve("run"));
     Path file = run.resolve("results.json");
     JsonNode results = RunFiles.JSON.readTree(file.toFile());
-    var known = new KnownDefect("two-masters", "It has two masters", "Upgrade.", Map.of());
+    var known = new DefectMatch("two-masters", "It has two masters", "Upgrade.", Map.of());
     results.get("failures").forEach(one -> ((ObjectNode) one).putPOJO("known", known));
     RunFiles.JSON.writeValue(file.toFile(), results);
     assertThat(page(run))
@@ -233,8 +233,8 @@ final class ReportPageTest {
   void shouldTellOnlyALatencyThatWasMeasured(double latencyMillis, boolean told) throws Exception {
     MatrixReport.Cell cell =
         new MatrixReport.Cell(
-            MatrixReport.Promise.KEEPS,
-            MatrixReport.Outcome.HELD,
+            MatrixReport.CellGuarantee.KEEPS,
+            MatrixReport.CellStatus.HELD,
             1,
             0,
             9,

@@ -3,8 +3,8 @@ package org.ordeal.reports;
 import java.util.ArrayList;
 import java.util.List;
 import org.ordeal.reports.MatrixReport.Cell;
-import org.ordeal.reports.MatrixReport.Outcome;
-import org.ordeal.reports.MatrixReport.Promise;
+import org.ordeal.reports.MatrixReport.CellGuarantee;
+import org.ordeal.reports.MatrixReport.CellStatus;
 import org.ordeal.reports.MatrixReport.Row;
 
 /** A matrix as one would be measured. */
@@ -34,8 +34,8 @@ final class SampleMatrix {
     String report = topology + "/report.html";
     if (topology.equals("single") && fault.equals("disk-stall")) {
       return new Cell(
-          Promise.NONE,
-          Outcome.SKIPPED,
+          CellGuarantee.NONE,
+          CellStatus.SKIPPED,
           0,
           0,
           0,
@@ -50,8 +50,8 @@ final class SampleMatrix {
     }
     if (may && topology.equals("dledger") && fault.equals("power-loss:one")) {
       return new Cell(
-          Promise.MAY_LOSE,
-          Outcome.NOT_SHOWN,
+          CellGuarantee.MAY_LOSE,
+          CellStatus.NOT_SHOWN,
           10,
           0,
           351_220,
@@ -66,8 +66,8 @@ final class SampleMatrix {
     }
     if (may) {
       return new Cell(
-          Promise.MAY_LOSE,
-          Outcome.LOSS_SHOWN,
+          CellGuarantee.MAY_LOSE,
+          CellStatus.LOSS_SHOWN,
           10,
           0,
           351_220,
@@ -82,8 +82,8 @@ final class SampleMatrix {
     }
     if (topology.equals("dledger") && fault.equals("power-loss:all")) {
       return new Cell(
-          Promise.KEEPS,
-          Outcome.BROKEN,
+          CellGuarantee.KEEPS,
+          CellStatus.BROKEN,
           10,
           0,
           348_007,
@@ -98,8 +98,8 @@ final class SampleMatrix {
     }
     if (topology.equals("sync-master") && fault.equals("disk-stall")) {
       return new Cell(
-          Promise.KEEPS,
-          Outcome.INCONCLUSIVE,
+          CellGuarantee.KEEPS,
+          CellStatus.INCONCLUSIVE,
           8,
           2,
           240_118,
@@ -113,8 +113,8 @@ final class SampleMatrix {
           List.of());
     }
     return new Cell(
-        Promise.KEEPS,
-        Outcome.HELD,
+        CellGuarantee.KEEPS,
+        CellStatus.HELD,
         10,
         0,
         352_400,

@@ -22,12 +22,12 @@ import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.MessageCounts;
 import org.ordeal.history.Obligations;
-import org.ordeal.history.OlderFaults;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.Results;
 import org.ordeal.history.Results.Failure;
 import org.ordeal.history.Results.Unavailability;
+import org.ordeal.history.SampleFaults;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.anomaly.AnomalyDetails;
 
@@ -334,7 +334,7 @@ record SampleRun(Verdict verdict, int ratePerSecond, int seconds, String text) {
     return List.of(
         new FaultRecord(
             or("kill"),
-            OlderFaults.traits(or("kill"), Map.of("signal", "SIGKILL")),
+            SampleFaults.traits(or("kill"), Map.of("signal", "SIGKILL")),
             FaultTarget.LEADER,
             List.of(or("n0")),
             Map.of("signal", "SIGKILL"),
@@ -347,7 +347,7 @@ record SampleRun(Verdict verdict, int ratePerSecond, int seconds, String text) {
                 new FaultRecord.Evidence(22 * SECOND, "n0", "process 4822 answers on port 10911"))),
         new FaultRecord(
             "partition",
-            OlderFaults.traits("partition", Map.of(or("direction"), or("n1->n2"))),
+            SampleFaults.traits("partition", Map.of(or("direction"), or("n1->n2"))),
             FaultTarget.ONE_WAY,
             List.of("n1", "n2"),
             Map.of(or("direction"), or("n1->n2")),

@@ -39,7 +39,7 @@ final class ScreenshotGallery {
   private static void shoot(
       Path directory, Path page, String name, int width, int height, boolean dark)
       throws Exception {
-    String said =
+    String output =
         Chromium.run(
             directory,
             page,
@@ -48,6 +48,6 @@ final class ScreenshotGallery {
             dark
                 ? "--blink-settings=preferredColorScheme=0"
                 : "--blink-settings=preferredColorScheme=1");
-    Chromium.console(said).forEach(System.out::println);
+    Chromium.console(output).forEach(System.out::println);
   }
 }

@@ -9,9 +9,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultRecord.Evidence;
 import org.ordeal.history.FaultTarget;
-import org.ordeal.history.OlderFaults;
 import org.ordeal.history.Results.Unavailability;
 import org.ordeal.history.Results.Unavailability.Window;
+import org.ordeal.history.SampleFaults;
 
 final class WritesAfterFaultTest {
   private static final long MILLI = 1_000_000;
@@ -30,21 +30,21 @@ final class WritesAfterFaultTest {
           * | 10400 | 50400 | true  | writes did not resume in the remaining 40 s of the load
           q | 10400 | 19400 | false | writes went on, but some queues took none for 9 s
           """)
-  void shouldCountFromTheEffect(String key, long from, long to, boolean unended, String words) {
+  void shouldCountFromTheEffect(String key, long from, long to, boolean unended, String text) {
     Window window = new Window(from * MILLI, to * MILLI, unended);
     WritesAfterFault after =
         WritesAfterFault.of(
                 List.of(kill(10_000), kill(30_000)),
                 List.of(new Unavailability(key, 0, 0, List.of(window))))
             .getFirst();
-    assertThat(after.words()).isEqualTo(words);
+    assertThat(after.words()).isEqualTo(text);
     assertThat(after.resumed()).isEqualTo(!unended);
   }
 
   private static FaultRecord kill(long at) {
     return new FaultRecord(
         "kill",
-        OlderFaults.traits("kill", Map.of()),
+        SampleFaults.traits("kill", Map.of()),
         FaultTarget.LEADER,
         List.of("n0"),
         Map.of(),

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.history.messaging.Feature;
 import org.ordeal.history.messaging.MessageType;
 import org.ordeal.workloads.application.ClientLibrary;
-import org.ordeal.workloads.application.ClientLibrary.Decision;
+import org.ordeal.workloads.application.ClientLibrary.LocalDecision;
 import org.ordeal.workloads.application.Consumers;
 import org.ordeal.workloads.application.Groups;
 import org.ordeal.workloads.application.Producers;
@@ -29,7 +29,7 @@ import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Request;
 import org.ordeal.workloads.features.CommittingConsumer;
 import org.ordeal.workloads.features.LockRivals;
-import org.ordeal.workloads.features.Names;
+import org.ordeal.workloads.features.MetadataChurn;
 import org.ordeal.workloads.recorder.RecordedProcess;
 
 /** The part of an {@link ApplicationWorkload} that runs in a client node. */
@@ -58,7 +58,7 @@ final class ApplicationProgram implements ClientProgram {
   private final ClientEnvironment environment;
   private final Set<Feature> features;
   private final ClientLibrary.Factory factory;
-  private final Names names;
+  private final MetadataChurn names;
   private final CommittingConsumer committing;
   private @Nullable ClientLibrary library;
   private @Nullable Consumers consumers;
@@ -69,7 +69,7 @@ final class ApplicationProgram implements ClientProgram {
     this.environment = environment;
     this.features = features;
     this.factory = factory;
-    this.names = new Names(environment, "ordeal-churn-", REQUEST_MILLIS);
+    this.names = new MetadataChurn(environment, "ordeal-churn-", REQUEST_MILLIS);
     this.committing =
         new CommittingConsumer(
             environment, new Operations(environment, MessageSizes.exactly(1), REQUEST_MILLIS));
@@ -86,7 +86,7 @@ final class ApplicationProgram implements ClientProgram {
   }
 
   @Override
-  public void setUp(Request.Setup setup) throws Exception {
+  public void setUp(Request.CreateTopics setup) throws Exception {
     new Groups(environment, setup.layout(), features).setUp();
   }
 
@@ -110,12 +110,12 @@ final class ApplicationProgram implements ClientProgram {
 
   /** The last leader, too, is asked for offsets and for what exists. */
   @Override
-  public void settle(Request.Drain drain) throws InterruptedException {
-    long millis = Math.min(Request.Drain.SETTLING.toMillis(), 3 * drain.timeoutMillis());
+  public void settle(Request.FinalRead finalRead) throws InterruptedException {
+    long millis = Math.min(Request.FinalRead.SETTLING.toMillis(), 3 * finalRead.timeoutMillis());
     long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
     if (features.contains(Feature.OFFSETS)) {
       committing.settle(
-          drain.layout().queues().stream()
+          finalRead.layout().queues().stream()
               .filter(queue -> MessageType.of(queue.topic()) == MessageType.NORMAL)
               .toList(),
           deadline);
@@ -123,7 +123,7 @@ final class ApplicationProgram implements ClientProgram {
     RecordedProcess process = environment.recorder().newProcess();
 
     for (String group :
-        features.contains(Feature.CHURN) ? drain.layout().groups() : List.<String>of()) {
+        features.contains(Feature.CHURN) ? finalRead.layout().groups() : List.<String>of()) {
       while (!names.list(process, group) && System.nanoTime() < deadline) {
         Thread.sleep(200);
       }
@@ -161,17 +161,18 @@ final class ApplicationProgram implements ClientProgram {
     }
 
     @Override
-    public Draw next() {
+    public LaneStep next() {
       drawnNanos = System.nanoTime();
       Feature feature = lots.get(random.nextInt(lots.size()));
       if (feature == Feature.CHURN) {
         int group = random.nextInt(groups.size());
         int kind = random.nextInt(8);
-        return new Draw(queues.size() + group, process -> churn(process, groups.get(group), kind));
+        return new LaneStep(
+            queues.size() + group, process -> churn(process, groups.get(group), kind));
       }
       int[] lanes = lanes(feature.type());
       int lane = lanes[random.nextInt(lanes.length)];
-      return new Draw(lane, step(feature, queues.get(lane)));
+      return new LaneStep(lane, step(feature, queues.get(lane)));
     }
 
     private int[] lanes(MessageType type) {
@@ -180,11 +181,12 @@ final class ApplicationProgram implements ClientProgram {
           .toArray();
     }
 
-    private Step step(Feature feature, Layout.Queue queue) {
+    private LoadStep step(Feature feature, Layout.Queue queue) {
       int size = random.nextInt(LARGEST_BATCH) + 1;
       int level = random.nextInt(LEVEL_MILLIS.length) + 1;
       long millis = random.nextInt(1, 10) * 1_000L + random.nextInt(1, 1_000);
-      Decision decision = random.nextInt(8) < 5 ? Decision.COMMIT : Decision.ROLLBACK;
+      LocalDecision decision =
+          random.nextInt(8) < 5 ? LocalDecision.COMMIT : LocalDecision.ROLLBACK;
       boolean later = random.nextInt(4) == 0;
       return switch (feature) {
         case BATCHES -> process -> producers.sendBatch(process, queue, size);
@@ -207,7 +209,10 @@ final class ApplicationProgram implements ClientProgram {
         names.delete(process, group, oldest);
       } else {
         String created =
-            names.create(process, group, kind % 2 == 0 ? Names.Kind.TOPIC : Names.Kind.GROUP);
+            names.create(
+                process,
+                group,
+                kind % 2 == 0 ? MetadataChurn.NameKind.TOPIC : MetadataChurn.NameKind.GROUP);
         if (created != null) {
           kept.add(created);
         }

@@ -43,15 +43,15 @@ public final class LogWorkload extends DescribedWorkload {
 
   @Override
   public ClientProgram program(ClientEnvironment environment) {
-    return (load, random) -> new Mixed(environment, load, random);
+    return (load, random) -> new LogTraffic(environment, load, random);
   }
 
-  private static final class Mixed extends QueueTraffic {
+  private static final class LogTraffic extends QueueTraffic {
     private final Operations operations;
     private final AtomicLongArray ends;
     private final List<AtomicBoolean> oldRouteInUse;
 
-    Mixed(ClientEnvironment environment, Request.Load load, RandomGenerator random) {
+    LogTraffic(ClientEnvironment environment, Request.Load load, RandomGenerator random) {
       super(load, random);
       this.operations = new Operations(environment, sizes(), load.sendTimeoutMillis());
       this.ends = new AtomicLongArray(queues.size());
@@ -59,7 +59,7 @@ public final class LogWorkload extends DescribedWorkload {
     }
 
     @Override
-    public ClientProgram.Draw next() {
+    public ClientProgram.LaneStep next() {
       int lane = random.nextInt(queues.size());
       Layout.Queue queue = queues.get(lane);
       double kind = random.nextDouble();
@@ -73,7 +73,7 @@ public final class LogWorkload extends DescribedWorkload {
             lane,
             (process, old) -> operations.read(process, queue, offset(lane, atTheEnd, where), old));
       }
-      return new ClientProgram.Draw(
+      return new ClientProgram.LaneStep(
           lane,
           process -> {
             Long offset = operations.send(process, queue);
@@ -88,9 +88,9 @@ public final class LogWorkload extends DescribedWorkload {
     }
 
     /** One request for a queue at a time goes the old way: one in vain holds up no others. */
-    private ClientProgram.Draw routed(int lane, RoutedStep step) {
+    private ClientProgram.LaneStep routed(int lane, RoutedStep step) {
       boolean wanted = random.nextDouble() < OLD_ROUTES;
-      return new ClientProgram.Draw(
+      return new ClientProgram.LaneStep(
           lane,
           process -> {
             boolean oldRoute = wanted && oldRouteInUse.get(lane).compareAndSet(false, true);

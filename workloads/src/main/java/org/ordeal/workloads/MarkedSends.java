@@ -112,9 +112,9 @@ public final class MarkedSends extends QueueTraffic {
   }
 
   @Override
-  public ClientProgram.Draw next() {
+  public ClientProgram.LaneStep next() {
     int lane = random.nextInt(queues.size());
-    return new ClientProgram.Draw(lane, process -> send(process, queues.get(lane)));
+    return new ClientProgram.LaneStep(lane, process -> send(process, queues.get(lane)));
   }
 
   private void send(RecordedProcess process, Layout.Queue queue) {

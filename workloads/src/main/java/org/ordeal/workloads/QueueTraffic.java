@@ -21,7 +21,7 @@ public abstract class QueueTraffic implements ClientProgram.Traffic {
   static final String BODY_BYTES = "bodyBytes";
 
   /** Option: the longest body that is generated, in bytes. */
-  static final String MOST_BODY_BYTES = "mostBodyBytes";
+  static final String MAX_BODY_BYTES = "mostBodyBytes";
 
   /** Option: which of the client nodes this is, from 0; background readers are shared out by it. */
   static final String CLIENT_INDEX = "clientIndex";
@@ -64,7 +64,7 @@ public abstract class QueueTraffic implements ClientProgram.Traffic {
         ? MessageSizes.exactly(fixed)
         : new MessageSizes(
             1,
-            options.whole(MOST_BODY_BYTES, CAUTIOUS_BODY_BYTES),
+            options.whole(MAX_BODY_BYTES, CAUTIOUS_BODY_BYTES),
             load.ratePerSecond() * options.whole(CLIENT_COUNT, 1),
             load.seed());
   }

@@ -12,7 +12,7 @@ import org.ordeal.workloads.client.BrokerWire;
 import org.ordeal.workloads.client.ClientEnvironment;
 import org.ordeal.workloads.client.ClientProgram;
 import org.ordeal.workloads.client.MasterRoute;
-import org.ordeal.workloads.client.MasterRoute.Exchange;
+import org.ordeal.workloads.client.MasterRoute.MasterCall;
 import org.ordeal.workloads.client.MasterRoute.OnFailure;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Request;
@@ -68,7 +68,7 @@ public final class RegisterWorkload extends DescribedWorkload {
 
       @Override
       public Traffic traffic(Request.Load load, RandomGenerator random) {
-        return new Mixed(environment, load, random);
+        return new RegisterTraffic(environment, load, random);
       }
     };
   }
@@ -77,13 +77,13 @@ public final class RegisterWorkload extends DescribedWorkload {
     return "register-" + number;
   }
 
-  private static final class Mixed extends QueueTraffic {
+  private static final class RegisterTraffic extends QueueTraffic {
     private final ClientEnvironment environment;
 
     private final BrokerWire wire;
     private final AtomicLongArray last;
 
-    Mixed(ClientEnvironment environment, Request.Load load, RandomGenerator random) {
+    RegisterTraffic(ClientEnvironment environment, Request.Load load, RandomGenerator random) {
       super(load, random);
       this.environment = environment;
 
@@ -92,15 +92,15 @@ public final class RegisterWorkload extends DescribedWorkload {
     }
 
     @Override
-    public ClientProgram.Draw next() {
+    public ClientProgram.LaneStep next() {
       int lane = random.nextInt(queues.size());
       Layout.Queue queue = queues.get(lane);
       boolean oldRoute = random.nextDouble() < OLD_ROUTES;
       if (random.nextDouble() < READS) {
-        return new ClientProgram.Draw(lane, process -> read(process, queue, oldRoute));
+        return new ClientProgram.LaneStep(lane, process -> read(process, queue, oldRoute));
       }
       boolean repeat = random.nextDouble() < REPEATS;
-      return new ClientProgram.Draw(
+      return new ClientProgram.LaneStep(
           lane,
           process -> {
             long before = last.get(lane);
@@ -115,7 +115,7 @@ public final class RegisterWorkload extends DescribedWorkload {
         throws InterruptedException {
       MasterRoute route = MasterRoute.of(environment, queue.group(), old, load.sendTimeoutMillis());
       String name = register(number());
-      Exchange commit =
+      MasterCall commit =
           master -> {
             wire.updateConsumerOffset(master, name, queue, value, route.timeoutMillis());
             return value;
@@ -128,7 +128,7 @@ public final class RegisterWorkload extends DescribedWorkload {
         throws InterruptedException {
       MasterRoute route = MasterRoute.of(environment, queue.group(), old, load.sendTimeoutMillis());
       String name = register(number());
-      Exchange ask =
+      MasterCall ask =
           master -> {
             long offset = wire.consumerOffset(master, name, queue, route.timeoutMillis());
             // Brokers before 5.0 answer 0 where they know no offset.

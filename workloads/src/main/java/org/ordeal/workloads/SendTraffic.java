@@ -24,9 +24,9 @@ class SendTraffic extends QueueTraffic {
   }
 
   @Override
-  public ClientProgram.Draw next() {
+  public ClientProgram.LaneStep next() {
     int lane = random.nextInt(queues.size());
-    return new ClientProgram.Draw(lane, process -> operations.send(process, queues.get(lane)));
+    return new ClientProgram.LaneStep(lane, process -> operations.send(process, queues.get(lane)));
   }
 
   @Override

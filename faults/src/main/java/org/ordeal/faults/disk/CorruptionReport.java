@@ -8,7 +8,7 @@ import java.util.List;
  * @param nanos {@link System#nanoTime()} when it was done
  * @param damages one entry a place; empty if no file matched, so that nothing was damaged
  */
-public record CorruptionReport(long nanos, List<Damage> damages) {
+public record CorruptionReport(long nanos, List<DamagedRange> damages) {
   public CorruptionReport {
     damages = List.copyOf(damages);
   }
@@ -21,5 +21,5 @@ public record CorruptionReport(long nanos, List<Damage> damages) {
    * @param length bytes that differ
    * @param description what was done, in words
    */
-  public record Damage(String path, long offset, long length, String description) {}
+  public record DamagedRange(String path, long offset, long length, String description) {}
 }

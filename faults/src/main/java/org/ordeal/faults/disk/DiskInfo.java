@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param epoch how often it has lost power
  * @param linkTarget {@code host:port} of the storage end of its data path, to which a proxy at
  *     {@link DiskOptions#link()} must lead; null where the disk has no link
- * @param toxics the faults in force
+ * @param toxics the active faults
  */
 public record DiskInfo(
     DiskOptions options, long epoch, @Nullable String linkTarget, List<DiskToxic> toxics) {

@@ -42,7 +42,7 @@ public record ToxicEvidence(
     boolean globUnmatched,
     @Nullable Long firstNanos,
     @Nullable Long lastNanos,
-    List<Sample> samples) {
+    List<HitSample> samples) {
 
   /** Bound on {@link #samples()}. */
   public static final int MAX_SAMPLES = 32;
@@ -67,7 +67,7 @@ public record ToxicEvidence(
    * @param path its file, within the disk
    * @param outcome what became of it, in words
    */
-  public record Sample(long nanos, String operation, String path, String outcome) {
+  public record HitSample(long nanos, String operation, String path, String outcome) {
     /** The outcome of the operation that a trap has caught. */
     public static final String TRAPPED = "caught";
   }

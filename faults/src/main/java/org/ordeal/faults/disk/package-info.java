@@ -13,7 +13,7 @@
  * own JVM serves can not reach a safepoint. {@link org.ordeal.faults.disk.daemon.DiskDaemon} starts
  * and stops it; {@link org.ordeal.faults.disk.DiskControl} speaks to it; {@link
  * org.ordeal.faults.disk.FuseSupport} says what a machine lacks for it; {@link
- * org.ordeal.faults.disk.daemon.DiskCanary} proves, before anybody trusts a verdict, that a cut
+ * org.ordeal.faults.disk.daemon.DiskSelfTest} proves, before anybody trusts a verdict, that a cut
  * drops what was not forced and keeps what was; {@link org.ordeal.faults.disk.daemon.StaleMounts}
  * cleans up after a daemon that was killed.
  *

@@ -40,7 +40,7 @@ record DirectedLink(String from, String to) {
   }
 
   /** Says what cutting these ways did: "separated n0 from n1, n2" or "dropped all that ...". */
-  static String words(Set<DirectedLink> ways) {
+  static String describe(Set<DirectedLink> ways) {
     boolean mutual =
         ways.stream().allMatch(way -> ways.contains(new DirectedLink(way.to, way.from)));
     Map<String, Set<String>> deaf = new LinkedHashMap<>();

@@ -4,7 +4,7 @@ import eu.rekawek.toxiproxy.model.ToxicDirection;
 import eu.rekawek.toxiproxy.model.ToxicList;
 import java.io.IOException;
 import java.time.Duration;
-import org.ordeal.faults.Link;
+import org.ordeal.faults.NetworkLink;
 
 /** Effect of a fault on one stream of a link, and the probe that shows it. */
 interface Effect {
@@ -18,7 +18,7 @@ interface Effect {
   }
 
   /** Returns how long a probe waits while the fault is active. */
-  Duration patience();
+  Duration timeout();
 
   /**
    * Judges a probe that was sent while the fault was active, to a node that was alive.
@@ -27,18 +27,19 @@ interface Effect {
    * @param before the same probe before the fault
    * @param during the probe
    */
-  Judgement judge(int streams, Link.Probe before, Link.Probe during);
+  ProbeVerdict judge(int streams, NetworkLink.ProbeResult before, NetworkLink.ProbeResult during);
 
   /** Judges a probe that must take some time; a node that was as slow before proves nothing. */
-  private static Judgement slowed(double leastMillis, Link.Probe before, Link.Probe during) {
-    if (during.millis() < leastMillis) {
-      return Judgement.CONTRADICTED;
+  private static ProbeVerdict slowed(
+      double minMillis, NetworkLink.ProbeResult before, NetworkLink.ProbeResult during) {
+    if (during.millis() < minMillis) {
+      return ProbeVerdict.CONTRADICTED;
     }
-    return during.millis() > before.millis() ? Judgement.SHOWN : Judgement.OPEN;
+    return during.millis() > before.millis() ? ProbeVerdict.SHOWN : ProbeVerdict.OPEN;
   }
 
   /** Result of a probe. */
-  enum Judgement {
+  enum ProbeVerdict {
     /** The effect was seen. */
     SHOWN,
     /** The link worked as if there were no fault. */
@@ -60,16 +61,17 @@ interface Effect {
     }
 
     @Override
-    public Duration patience() {
+    public Duration timeout() {
       return Duration.ofMillis(700);
     }
 
     @Override
-    public Judgement judge(int streams, Link.Probe before, Link.Probe during) {
+    public ProbeVerdict judge(
+        int streams, NetworkLink.ProbeResult before, NetworkLink.ProbeResult during) {
       return switch (during.outcome()) {
-        case ANSWERED -> Judgement.CONTRADICTED;
-        case SILENT -> Judgement.SHOWN;
-        case REFUSED, CLOSED, RESET, NOT_PROBED -> Judgement.OPEN;
+        case ANSWERED -> ProbeVerdict.CONTRADICTED;
+        case SILENT -> ProbeVerdict.SHOWN;
+        case REFUSED, CLOSED, RESET, NOT_PROBED -> ProbeVerdict.OPEN;
       };
     }
   }
@@ -88,25 +90,26 @@ interface Effect {
     }
 
     @Override
-    public Duration patience() {
+    public Duration timeout() {
       return Duration.ofMillis(2 * (latencyMillis + jitterMillis)).plus(SLACK);
     }
 
     @Override
-    public Judgement judge(int streams, Link.Probe before, Link.Probe during) {
+    public ProbeVerdict judge(
+        int streams, NetworkLink.ProbeResult before, NetworkLink.ProbeResult during) {
       if (!during.answered()) {
-        return Judgement.OPEN;
+        return ProbeVerdict.OPEN;
       }
-      double least = TOLERANCE * streams * Math.max(0, latencyMillis - jitterMillis);
-      return slowed(least, before, during);
+      double min = TOLERANCE * streams * Math.max(0, latencyMillis - jitterMillis);
+      return slowed(min, before, during);
     }
   }
 
   /** A pipe that lets only so much through. */
   record Narrowing(long kilobytesPerSecond) implements Effect {
 
-    private static final int LEAST_BYTES = 4 << 10;
-    private static final int MOST_BYTES = 512 << 10;
+    private static final int MIN_BYTES = 4 << 10;
+    private static final int MAX_BYTES = 512 << 10;
     private static final double TOLERANCE = 0.5;
     private static final Duration SLACK = Duration.ofSeconds(4);
 
@@ -118,18 +121,19 @@ interface Effect {
     /** As much as takes half a second, within bounds. */
     @Override
     public int payloadBytes() {
-      return Math.clamp(kilobytesPerSecond * 1000 / 2, LEAST_BYTES, MOST_BYTES);
+      return Math.clamp(kilobytesPerSecond * 1000 / 2, MIN_BYTES, MAX_BYTES);
     }
 
     @Override
-    public Duration patience() {
+    public Duration timeout() {
       return Duration.ofMillis((long) (2 * expectedMillis())).plus(SLACK);
     }
 
     @Override
-    public Judgement judge(int streams, Link.Probe before, Link.Probe during) {
+    public ProbeVerdict judge(
+        int streams, NetworkLink.ProbeResult before, NetworkLink.ProbeResult during) {
       if (!during.answered()) {
-        return Judgement.OPEN;
+        return ProbeVerdict.OPEN;
       }
       return slowed(TOLERANCE * expectedMillis(), before, during);
     }
@@ -150,17 +154,18 @@ interface Effect {
     }
 
     @Override
-    public Duration patience() {
+    public Duration timeout() {
       return Duration.ofMillis(afterMillis).plus(SLACK);
     }
 
     @Override
-    public Judgement judge(int streams, Link.Probe before, Link.Probe during) {
+    public ProbeVerdict judge(
+        int streams, NetworkLink.ProbeResult before, NetworkLink.ProbeResult during) {
       return switch (during.outcome()) {
-        case RESET, CLOSED -> Judgement.SHOWN;
+        case RESET, CLOSED -> ProbeVerdict.SHOWN;
         // With a delay, a quick answer is back before the reset.
-        case ANSWERED -> afterMillis == 0 ? Judgement.CONTRADICTED : Judgement.OPEN;
-        case SILENT, REFUSED, NOT_PROBED -> Judgement.OPEN;
+        case ANSWERED -> afterMillis == 0 ? ProbeVerdict.CONTRADICTED : ProbeVerdict.OPEN;
+        case SILENT, REFUSED, NOT_PROBED -> ProbeVerdict.OPEN;
       };
     }
   }

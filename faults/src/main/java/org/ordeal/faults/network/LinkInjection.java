@@ -14,34 +14,34 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultException;
-import org.ordeal.faults.Link;
+import org.ordeal.faults.InjectionRequest;
+import org.ordeal.faults.NetworkLink;
 import org.ordeal.faults.NodeActions;
 import org.ordeal.faults.NodeState;
 import org.ordeal.faults.NotRecoveredException;
-import org.ordeal.faults.Order;
 import org.ordeal.faults.WitnessedInjection;
 import org.ordeal.history.FaultRecord.Fact;
 
 /** One effect on some streams of some links. */
 final class LinkInjection extends WitnessedInjection {
 
-  private static final Duration BEFORE_BOUND = Duration.ofSeconds(2);
-  private static final Duration HEALED_BOUND = Duration.ofSeconds(20);
+  private static final Duration BEFORE_TIMEOUT = Duration.ofSeconds(2);
+  private static final Duration HEALED_TIMEOUT = Duration.ofSeconds(20);
   private static final String SEPARATOR = "-";
 
   private final Effect effect;
-  private final Map<Link, Set<ToxicDirection>> streams;
+  private final Map<NetworkLink, Set<ToxicDirection>> streams;
 
-  private final Map<Link, Link.Probe> before = new LinkedHashMap<>();
+  private final Map<NetworkLink, NetworkLink.ProbeResult> before = new LinkedHashMap<>();
   private final Set<String> shown = new TreeSet<>();
   private final Set<String> contradicted = new TreeSet<>();
   private boolean removed;
 
   private LinkInjection(
       FaultEnvironment environment,
-      Order order,
+      InjectionRequest order,
       Effect effect,
-      Map<Link, Set<ToxicDirection>> streams) {
+      Map<NetworkLink, Set<ToxicDirection>> streams) {
     super(environment, order);
 
     this.effect = effect;
@@ -50,16 +50,16 @@ final class LinkInjection extends WitnessedInjection {
 
   /** Puts an effect on every stream that carries what is said on some ways. */
   static LinkInjection onWays(
-      FaultEnvironment environment, Order order, Effect effect, Set<DirectedLink> ways)
+      FaultEnvironment environment, InjectionRequest order, Effect effect, Set<DirectedLink> ways)
       throws FaultException, InterruptedException {
-    Map<Link, Set<ToxicDirection>> streams = new LinkedHashMap<>();
+    Map<NetworkLink, Set<ToxicDirection>> streams = new LinkedHashMap<>();
     for (DirectedLink way : ways) {
-      for (Link link : environment.links(way.from(), way.to())) {
+      for (NetworkLink link : environment.links(way.from(), way.to())) {
         streams
             .computeIfAbsent(link, any -> EnumSet.noneOf(ToxicDirection.class))
             .add(ToxicDirection.UPSTREAM);
       }
-      for (Link link : environment.links(way.to(), way.from())) {
+      for (NetworkLink link : environment.links(way.to(), way.from())) {
         streams
             .computeIfAbsent(link, any -> EnumSet.noneOf(ToxicDirection.class))
             .add(ToxicDirection.DOWNSTREAM);
@@ -82,9 +82,9 @@ final class LinkInjection extends WitnessedInjection {
   }
 
   private void apply() throws FaultException, InterruptedException {
-    before.putAll(probe(effect.payloadBytes(), BEFORE_BOUND));
+    before.putAll(probe(effect.payloadBytes(), BEFORE_TIMEOUT));
     Observations seen = new Observations();
-    before.forEach((link, probe) -> seen.add(link, words(probe)));
+    before.forEach((link, probe) -> seen.add(link, describe(probe)));
     seen.write("before");
     began();
     try {
@@ -103,21 +103,22 @@ final class LinkInjection extends WitnessedInjection {
 
   /** Probes every link and judges what comes back. */
   private void look(String when) throws FaultException, InterruptedException {
-    Map<Link, Long> swallowed = new LinkedHashMap<>();
+    Map<NetworkLink, Long> swallowed = new LinkedHashMap<>();
     streams.keySet().forEach(link -> swallowed.put(link, swallowed(link)));
-    Map<Link, Link.Probe> during = probe(effect.payloadBytes(), effect.patience());
+    Map<NetworkLink, NetworkLink.ProbeResult> during =
+        probe(effect.payloadBytes(), effect.timeout());
     Observations seen = new Observations();
-    for (Map.Entry<Link, Link.Probe> entry : during.entrySet()) {
-      Link link = entry.getKey();
-      Link.Probe probe = entry.getValue();
+    for (Map.Entry<NetworkLink, NetworkLink.ProbeResult> entry : during.entrySet()) {
+      NetworkLink link = entry.getKey();
+      NetworkLink.ProbeResult probe = entry.getValue();
       boolean alive = environment.target(link.to()).state() == NodeState.RUNNING;
-      Effect.Judgement judgement =
+      Effect.ProbeVerdict judgement =
           alive
               ? effect.judge(
                   streams.getOrDefault(link, Set.of()).size(),
                   before.getOrDefault(link, probe),
                   probe)
-              : Effect.Judgement.OPEN;
+              : Effect.ProbeVerdict.OPEN;
       long more = swallowed(link) - swallowed.getOrDefault(link, 0L);
       switch (judgement) {
         case SHOWN -> shown.add(link.label());
@@ -128,12 +129,12 @@ final class LinkInjection extends WitnessedInjection {
       }
       seen.add(
           link,
-          words(probe)
+          describe(probe)
               + (more > 0 ? " and the proxy kept " + more + " bytes" : "")
               + (alive ? "" : " (the node was not running)"));
     }
     seen.write(when);
-    took(!shown.isEmpty() && contradicted.isEmpty());
+    tookEffect(!shown.isEmpty() && contradicted.isEmpty());
   }
 
   /**
@@ -143,10 +144,10 @@ final class LinkInjection extends WitnessedInjection {
 
     private final Map<String, List<String>> byPair = new LinkedHashMap<>();
 
-    void add(Link link, String words) {
+    void add(NetworkLink link, String text) {
       byPair
           .computeIfAbsent(link.from() + "->" + link.to(), any -> new ArrayList<>())
-          .add(link.port() + " " + words);
+          .add(link.port() + " " + text);
     }
 
     void write(String when) {
@@ -155,7 +156,7 @@ final class LinkInjection extends WitnessedInjection {
   }
 
   @Override
-  protected void mend() throws FaultException, InterruptedException {
+  protected void undo() throws FaultException, InterruptedException {
     if (!removed) {
       look("before it was healed");
       removeToxics();
@@ -180,9 +181,9 @@ final class LinkInjection extends WitnessedInjection {
   }
 
   private void verifyHealed() throws FaultException, InterruptedException {
-    List<Link> left = new ArrayList<>();
+    List<NetworkLink> left = new ArrayList<>();
     Observations settled = new Observations();
-    for (Link link : streams.keySet()) {
+    for (NetworkLink link : streams.keySet()) {
       List<String> toxics = toxicsOn(link);
       if (toxics.stream().anyMatch(name -> name.startsWith(order.id() + SEPARATOR))) {
         throw new FaultException(
@@ -198,9 +199,9 @@ final class LinkInjection extends WitnessedInjection {
       }
     }
     settled.write("healed");
-    long deadline = System.nanoTime() + HEALED_BOUND.toNanos();
+    long deadline = System.nanoTime() + HEALED_TIMEOUT.toNanos();
     while (!left.isEmpty()) {
-      Map<Link, Link.Probe> after = probe(left, 0, BEFORE_BOUND);
+      Map<NetworkLink, NetworkLink.ProbeResult> after = probe(left, 0, BEFORE_TIMEOUT);
       boolean late = System.nanoTime() > deadline;
       Set<String> silent = new TreeSet<>();
       Observations seen = new Observations();
@@ -210,16 +211,20 @@ final class LinkInjection extends WitnessedInjection {
         throw new NotRecoveredException(
             List.copyOf(silent),
             "No toxic is left, but %s did not answer within %d s after the fault was over."
-                .formatted(String.join(", ", silent), HEALED_BOUND.toSeconds()));
+                .formatted(String.join(", ", silent), HEALED_TIMEOUT.toSeconds()));
       }
     }
   }
 
   /** Returns whether a link needs no further probe. */
   private boolean settled(
-      Link link, Link.Probe probe, boolean late, Set<String> silent, Observations seen) {
+      NetworkLink link,
+      NetworkLink.ProbeResult probe,
+      boolean late,
+      Set<String> silent,
+      Observations seen) {
     if (probe.answered()) {
-      seen.add(link, words(probe));
+      seen.add(link, describe(probe));
       return true;
     }
     if (environment.target(link.to()).state() != NodeState.RUNNING) {
@@ -227,15 +232,16 @@ final class LinkInjection extends WitnessedInjection {
       return true;
     }
     if (late) {
-      seen.add(link, "has no toxic left, but the node does not answer: " + words(probe));
+      seen.add(link, "has no toxic left, but the node does not answer: " + describe(probe));
       silent.add(link.to());
     }
     return late;
   }
 
-  private static final Link.Probe NEVER = new Link.Probe(Link.Probe.Outcome.NOT_PROBED, 0);
+  private static final NetworkLink.ProbeResult NEVER =
+      new NetworkLink.ProbeResult(NetworkLink.ProbeResult.Outcome.NOT_PROBED, 0);
 
-  private static List<String> toxicsOn(Link link) throws FaultException {
+  private static List<String> toxicsOn(NetworkLink link) throws FaultException {
     try {
       return link.proxy().toxics().getAll().stream().map(Toxic::getName).toList();
     } catch (IOException e) {
@@ -244,26 +250,28 @@ final class LinkInjection extends WitnessedInjection {
     }
   }
 
-  private Map<Link, Link.Probe> probe(int payloadBytes, Duration atMost)
+  private Map<NetworkLink, NetworkLink.ProbeResult> probe(int payloadBytes, Duration timeout)
       throws FaultException, InterruptedException {
-    return probe(List.copyOf(streams.keySet()), payloadBytes, atMost);
+    return probe(List.copyOf(streams.keySet()), payloadBytes, timeout);
   }
 
-  private static Map<Link, Link.Probe> probe(List<Link> links, int payloadBytes, Duration atMost)
+  private static Map<NetworkLink, NetworkLink.ProbeResult> probe(
+      List<NetworkLink> links, int payloadBytes, Duration timeout)
       throws FaultException, InterruptedException {
-    Map<Link, Link.Probe> results = new ConcurrentHashMap<>();
-    NodeActions.<Link>onEach(links, link -> results.put(link, link.probe(payloadBytes, atMost)));
-    Map<Link, Link.Probe> inOrder = new LinkedHashMap<>();
+    Map<NetworkLink, NetworkLink.ProbeResult> results = new ConcurrentHashMap<>();
+    NodeActions.<NetworkLink>onEach(
+        links, link -> results.put(link, link.probe(payloadBytes, timeout)));
+    Map<NetworkLink, NetworkLink.ProbeResult> inOrder = new LinkedHashMap<>();
     links.forEach(link -> inOrder.put(link, results.get(link)));
     return inOrder;
   }
 
   private interface OnLink {
-    void on(Link link) throws IOException;
+    void on(NetworkLink link) throws IOException;
   }
 
   private void onEachLink(OnLink action) throws FaultException, InterruptedException {
-    NodeActions.<Link>onEach(
+    NodeActions.<NetworkLink>onEach(
         streams.keySet(),
         link -> {
           try {
@@ -276,15 +284,15 @@ final class LinkInjection extends WitnessedInjection {
         });
   }
 
-  private static long swallowed(Link link) {
-    return link.traffic().map(Link.Traffic::swallowed).orElse(0L);
+  private static long swallowed(NetworkLink link) {
+    return link.traffic().map(NetworkLink.LinkTraffic::swallowed).orElse(0L);
   }
 
   private String toxicName(ToxicDirection stream) {
     return order.id() + SEPARATOR + stream.name().toLowerCase(java.util.Locale.ROOT);
   }
 
-  private static String words(Link.Probe probe) {
+  private static String describe(NetworkLink.ProbeResult probe) {
     return switch (probe.outcome()) {
       case ANSWERED -> "answered in %.1f ms".formatted(probe.millis());
       case SILENT -> "silent for %.0f ms".formatted(probe.millis());

@@ -10,7 +10,7 @@ import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.Injection;
-import org.ordeal.faults.Order;
+import org.ordeal.faults.InjectionRequest;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.Selection;
 import org.ordeal.history.FaultTraits;
@@ -31,9 +31,9 @@ abstract class NodeLinksFault extends DescribedFault {
   }
 
   @Override
-  public Injection inject(FaultEnvironment environment, Order order)
+  public Injection inject(FaultEnvironment environment, InjectionRequest order)
       throws FaultException, InterruptedException {
-    Order resolved = resolve(environment, order);
+    InjectionRequest resolved = resolve(environment, order);
     List<String> everybody =
         Selection.members(environment).stream().map(PlannedNode::name).toList();
     return LinkInjection.onWays(

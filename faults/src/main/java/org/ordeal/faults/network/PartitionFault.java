@@ -15,7 +15,7 @@ import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.Injection;
-import org.ordeal.faults.Order;
+import org.ordeal.faults.InjectionRequest;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.Selection;
 import org.ordeal.faults.TargetOption;
@@ -102,8 +102,8 @@ public final class PartitionFault extends DescribedFault {
     if (!target.hitsBrokers()) {
       return Selection.refusal(members, target);
     }
-    int least = target == FaultTarget.BRIDGE || target == FaultTarget.MAJORITIES_RING ? 3 : 2;
-    return Selection.smallGroup(members, least, "A partition of the shape " + target);
+    int min = target == FaultTarget.BRIDGE || target == FaultTarget.MAJORITIES_RING ? 3 : 2;
+    return Selection.smallGroup(members, min, "A partition of the shape " + target);
   }
 
   @Override
@@ -143,7 +143,7 @@ public final class PartitionFault extends DescribedFault {
   }
 
   @Override
-  public Injection inject(FaultEnvironment environment, Order order)
+  public Injection inject(FaultEnvironment environment, InjectionRequest order)
       throws FaultException, InterruptedException {
     Map<String, Object> attributes = complete(order.attributes());
     List<PlannedNode> members = Selection.members(environment);
@@ -164,7 +164,7 @@ public final class PartitionFault extends DescribedFault {
     Set<DirectedLink> ways = ways(members, order.target(), nodes);
     return LinkInjection.onWays(
             environment, order.with(attributes, nodes), new Effect.Silence(), ways)
-        .cutting(DirectedLink.words(ways));
+        .cutting(DirectedLink.describe(ways));
   }
 
   /** Draws the smaller site so that a broker is its first member. */

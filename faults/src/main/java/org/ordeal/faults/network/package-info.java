@@ -10,7 +10,7 @@
  * link, and healing one takes away its own toxics only.
  *
  * <p>Evidence is a probe: a harmless request sent through the proxy before the fault, while it is
- * in force and after it was healed, together with the bytes that the proxy took in and did not give
+ * active and after it was healed, together with the bytes that the proxy took in and did not give
  * out. A fault took if at least one probe shows its effect and none contradicts it; a probe of a
  * node that is dead or frozen says nothing.
  */

@@ -11,7 +11,7 @@ import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.Injection;
-import org.ordeal.faults.Order;
+import org.ordeal.faults.InjectionRequest;
 import org.ordeal.faults.Selection;
 import org.ordeal.faults.TargetNode;
 import org.ordeal.faults.TargetOption;
@@ -62,7 +62,7 @@ public final class ClockFault extends ProcessFault {
   }
 
   @Override
-  public Injection inject(FaultEnvironment environment, Order order)
+  public Injection inject(FaultEnvironment environment, InjectionRequest order)
       throws FaultException, InterruptedException {
     return new Shifting(environment, resolve(environment, order)).activated();
   }
@@ -81,7 +81,7 @@ public final class ClockFault extends ProcessFault {
   private static final class Shifting extends WitnessedInjection {
     private final Map<String, Long> before = new HashMap<>();
 
-    Shifting(FaultEnvironment environment, Order order) {
+    Shifting(FaultEnvironment environment, InjectionRequest order) {
       super(environment, order);
     }
 
@@ -123,7 +123,7 @@ public final class ClockFault extends ProcessFault {
     }
 
     @Override
-    protected void mend() throws FaultException {
+    protected void undo() throws FaultException {
       boolean all = true;
       for (TargetNode node : hit) {
         long readings = clock(node).shiftedReadings() - before.getOrDefault(node.name(), 0L);
@@ -132,7 +132,7 @@ public final class ClockFault extends ProcessFault {
         log.add(
             node.name(), "read the shifted clock %d times; it is right again".formatted(readings));
       }
-      took(all);
+      tookEffect(all);
       release();
     }
   }

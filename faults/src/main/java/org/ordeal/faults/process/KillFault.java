@@ -9,12 +9,12 @@ import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.Injection;
+import org.ordeal.faults.InjectionRequest;
 import org.ordeal.faults.NodeState;
-import org.ordeal.faults.Order;
 import org.ordeal.faults.TargetNode;
 import org.ordeal.faults.disk.DiskException;
-import org.ordeal.faults.storage.Crash;
 import org.ordeal.faults.storage.CrashTrigger;
+import org.ordeal.faults.storage.NodeCrash;
 import org.ordeal.history.FaultTraits;
 import org.ordeal.history.FaultTraits.Trait;
 
@@ -49,15 +49,15 @@ public final class KillFault extends ProcessFault {
   }
 
   @Override
-  public Injection inject(FaultEnvironment environment, Order order)
+  public Injection inject(FaultEnvironment environment, InjectionRequest order)
       throws FaultException, InterruptedException {
     return new Killing(environment, resolve(environment, order)).activated();
   }
 
   /** Nodes that are down until they are let go. */
-  static class Killing extends Crash {
+  static class Killing extends NodeCrash {
 
-    Killing(FaultEnvironment environment, Order order) {
+    Killing(FaultEnvironment environment, InjectionRequest order) {
       super(environment, order, "every port");
     }
 

@@ -8,7 +8,7 @@ import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.GroupCommands;
 import org.ordeal.faults.Injection;
-import org.ordeal.faults.Order;
+import org.ordeal.faults.InjectionRequest;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.Selection;
 import org.ordeal.faults.WitnessedInjection;
@@ -23,7 +23,7 @@ import org.ordeal.history.FaultTraits.Trait;
 public final class MembershipFault extends GroupFault {
 
   /** Time for which a group may refuse, as while it elects. */
-  private final Duration bound;
+  private final Duration timeout;
 
   /** Makes the fault with a bound of 20 s for each change. */
   public MembershipFault() {
@@ -31,13 +31,13 @@ public final class MembershipFault extends GroupFault {
   }
 
   /** Makes the fault with another timeout for each change. */
-  public MembershipFault(Duration bound) {
+  public MembershipFault(Duration timeout) {
     super(
         "membership",
         "removes a follower from its group, and adds it again when healed",
         FaultTraits.of(Trait.DEPOSES_LEADER)
             .worded("{nodes} was taken out of its group {during}."));
-    this.bound = bound;
+    this.timeout = timeout;
   }
 
   @Override
@@ -47,17 +47,17 @@ public final class MembershipFault extends GroupFault {
   }
 
   @Override
-  public Injection inject(FaultEnvironment environment, Order order)
+  public Injection inject(FaultEnvironment environment, InjectionRequest order)
       throws FaultException, InterruptedException {
-    return new Removal(environment, resolve(environment, order)).activated();
+    return new MemberRemoval(environment, resolve(environment, order)).activated();
   }
 
-  private final class Removal extends WitnessedInjection {
+  private final class MemberRemoval extends WitnessedInjection {
     private final PlannedNode member;
     private String address = "";
     private boolean added;
 
-    Removal(FaultEnvironment environment, Order order) {
+    MemberRemoval(FaultEnvironment environment, InjectionRequest order) {
       super(environment, order);
       this.member = hit.getFirst().member();
     }
@@ -70,7 +70,7 @@ public final class MembershipFault extends GroupFault {
       began();
       try {
         change(false);
-        took(!address.isEmpty());
+        tookEffect(!address.isEmpty());
       } catch (FaultException unconfirmed) {
         if (address.isEmpty()) {
           throw unconfirmed;
@@ -80,7 +80,7 @@ public final class MembershipFault extends GroupFault {
     }
 
     @Override
-    protected void mend() throws FaultException, InterruptedException {
+    protected void undo() throws FaultException, InterruptedException {
       change(true);
     }
 
@@ -101,14 +101,14 @@ public final class MembershipFault extends GroupFault {
           if (members.containsKey(member.name()) == belongs) {
             return;
           }
-          if (environment.nanos() - begun > bound.toNanos()) {
+          if (environment.nanos() - begun > timeout.toNanos()) {
             throw new FaultException(
                 "%s %s %s as a member after %d s."
                     .formatted(
                         leader.name(),
                         belongs ? "does not list" : "still lists",
                         member.name(),
-                        bound.toSeconds()));
+                        timeout.toSeconds()));
           }
           if (belongs) {
             commands.add(leader, member, address);
@@ -119,7 +119,7 @@ public final class MembershipFault extends GroupFault {
           }
         } catch (FaultException refused) {
           log.add(member.name(), String.valueOf(refused.getMessage()));
-          if (environment.nanos() - begun > bound.toNanos()) {
+          if (environment.nanos() - begun > timeout.toNanos()) {
             throw refused;
           }
           environment.sleep(Duration.ofSeconds(1));

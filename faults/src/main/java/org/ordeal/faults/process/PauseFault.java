@@ -5,9 +5,9 @@ import java.util.List;
 import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.Injection;
+import org.ordeal.faults.InjectionRequest;
 import org.ordeal.faults.NodeActions;
 import org.ordeal.faults.NodeState;
-import org.ordeal.faults.Order;
 import org.ordeal.faults.TargetNode;
 import org.ordeal.faults.WitnessedInjection;
 import org.ordeal.history.FaultTraits;
@@ -29,14 +29,14 @@ public final class PauseFault extends ProcessFault {
   }
 
   @Override
-  public Injection inject(FaultEnvironment environment, Order order)
+  public Injection inject(FaultEnvironment environment, InjectionRequest order)
       throws FaultException, InterruptedException {
     return new Pausing(environment, resolve(environment, order)).activated();
   }
 
   private static final class Pausing extends WitnessedInjection {
 
-    Pausing(FaultEnvironment environment, Order order) {
+    Pausing(FaultEnvironment environment, InjectionRequest order) {
       super(environment, order);
     }
 
@@ -64,17 +64,17 @@ public final class PauseFault extends ProcessFault {
         log.add(node.name(), "after SIGSTOP: " + node.stateEvidence());
         stopped &= node.state() == NodeState.PAUSED;
       }
-      took(stopped && anyRan);
+      tookEffect(stopped && anyRan);
     }
 
     @Override
-    protected void mend() throws FaultException, InterruptedException {
+    protected void undo() throws FaultException, InterruptedException {
       List<TargetNode> mine = new ArrayList<>();
       for (TargetNode node : hit) {
         log.add(node.name(), "before SIGCONT: " + node.stateEvidence());
         if (node.state() == NodeState.RUNNING) {
           // Somebody else let it go on: nobody knows for how long it really stood still.
-          took(false);
+          tookEffect(false);
         }
         if (!environment.holds().release(node.name(), PAUSED, order.id())) {
           log.add(node.name(), "stays frozen: another fault holds it there");

@@ -6,8 +6,8 @@ import java.util.List;
 import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.Injection;
+import org.ordeal.faults.InjectionRequest;
 import org.ordeal.faults.NodeActions;
-import org.ordeal.faults.Order;
 import org.ordeal.faults.Selection;
 import org.ordeal.faults.TargetNode;
 import org.ordeal.faults.WitnessedInjection;
@@ -20,7 +20,7 @@ public final class RestartFault extends ProcessFault {
 
   private static final int EXIT_AFTER_SIGKILL = 137;
 
-  private final NodeActions.Action<TargetNode> stop;
+  private final NodeActions.NodeAction<TargetNode> stop;
 
   /** Makes the fault that kills a node which outlasts the usual grace period. */
   public RestartFault() {
@@ -40,7 +40,7 @@ public final class RestartFault extends ProcessFault {
         });
   }
 
-  private RestartFault(NodeActions.Action<TargetNode> stop) {
+  private RestartFault(NodeActions.NodeAction<TargetNode> stop) {
     super(
         "restart",
         "stops nodes with SIGTERM, all at the same time, and starts them again",
@@ -54,7 +54,7 @@ public final class RestartFault extends ProcessFault {
   }
 
   @Override
-  public Injection inject(FaultEnvironment environment, Order order)
+  public Injection inject(FaultEnvironment environment, InjectionRequest order)
       throws FaultException, InterruptedException {
     Restarting restarting = new Restarting(environment, resolve(environment, order));
     restarting.stop = stop;
@@ -63,9 +63,9 @@ public final class RestartFault extends ProcessFault {
 
   /** Waves of nodes that are restarted one wave after the other. */
   static class Restarting extends WitnessedInjection {
-    private NodeActions.Action<TargetNode> stop = TargetNode::stop;
+    private NodeActions.NodeAction<TargetNode> stop = TargetNode::stop;
 
-    Restarting(FaultEnvironment environment, Order order) {
+    Restarting(FaultEnvironment environment, InjectionRequest order) {
       super(environment, order);
     }
 
@@ -76,7 +76,7 @@ public final class RestartFault extends ProcessFault {
       for (List<TargetNode> wave : waves) {
         all &= restart(wave);
       }
-      took(all && !waves.isEmpty());
+      tookEffect(all && !waves.isEmpty());
       return this;
     }
 
@@ -123,7 +123,7 @@ public final class RestartFault extends ProcessFault {
     }
 
     @Override
-    protected void mend() throws FaultException, InterruptedException {
+    protected void undo() throws FaultException, InterruptedException {
       NodeActions.onEach(hit, TargetNode::start);
       awaitServing(hit);
     }

@@ -6,8 +6,8 @@ import org.ordeal.faults.Attribute;
 import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.Injection;
+import org.ordeal.faults.InjectionRequest;
 import org.ordeal.faults.NodeState;
-import org.ordeal.faults.Order;
 import org.ordeal.faults.TargetNode;
 import org.ordeal.faults.Throttle;
 import org.ordeal.faults.WitnessedInjection;
@@ -32,7 +32,7 @@ public final class ThrottleFault extends ProcessFault {
   }
 
   @Override
-  public Injection inject(FaultEnvironment environment, Order order)
+  public Injection inject(FaultEnvironment environment, InjectionRequest order)
       throws FaultException, InterruptedException {
     return new Throttling(environment, resolve(environment, order)).activated();
   }
@@ -41,7 +41,7 @@ public final class ThrottleFault extends ProcessFault {
 
     private final Map<TargetNode, Throttle> throttles = new LinkedHashMap<>();
 
-    Throttling(FaultEnvironment environment, Order order) {
+    Throttling(FaultEnvironment environment, InjectionRequest order) {
       super(environment, order);
     }
 
@@ -73,7 +73,7 @@ public final class ThrottleFault extends ProcessFault {
 
     /** A node that had nothing to do was not held back: then nothing shows that it would be. */
     @Override
-    protected void mend() throws FaultException, InterruptedException {
+    protected void undo() throws FaultException, InterruptedException {
       boolean all = true;
       for (Map.Entry<TargetNode, Throttle> entry : throttles.entrySet()) {
         long waits = entry.getValue().waits();
@@ -83,7 +83,7 @@ public final class ThrottleFault extends ProcessFault {
             entry.getKey().name(),
             "had to wait %d times; it gets all it asks for now".formatted(waits));
       }
-      took(took() || all);
+      tookEffect(tookEffect() || all);
       throttles.clear();
       release();
       awaitServing(hit.stream().filter(node -> node.state() != NodeState.GONE).toList());

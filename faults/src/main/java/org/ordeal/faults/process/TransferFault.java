@@ -7,7 +7,7 @@ import org.ordeal.faults.Attribute;
 import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.Injection;
-import org.ordeal.faults.Order;
+import org.ordeal.faults.InjectionRequest;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.Selection;
 import org.ordeal.faults.WitnessedInjection;
@@ -21,7 +21,7 @@ import org.ordeal.history.FaultTraits.Trait;
 public final class TransferFault extends GroupFault {
 
   private static final String STALL = "stall_ms";
-  private static final Duration BOUND = Duration.ofSeconds(20);
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
   /** Time after a command until the group has a leader again, whoever that is. */
   private static final Duration SETTLED = Duration.ofSeconds(3);
@@ -48,16 +48,16 @@ public final class TransferFault extends GroupFault {
   }
 
   @Override
-  public Injection inject(FaultEnvironment environment, Order order)
+  public Injection inject(FaultEnvironment environment, InjectionRequest order)
       throws FaultException, InterruptedException {
-    return new Handover(environment, resolve(environment, order)).activated();
+    return new Transfer(environment, resolve(environment, order)).activated();
   }
 
-  private static final class Handover extends WitnessedInjection {
+  private static final class Transfer extends WitnessedInjection {
 
     private volatile List<String> formerLeader = List.of();
 
-    Handover(FaultEnvironment environment, Order order) {
+    Transfer(FaultEnvironment environment, InjectionRequest order) {
       super(environment, order);
     }
 
@@ -72,13 +72,14 @@ public final class TransferFault extends GroupFault {
         log.add(successor.name(), "leads already: no transfer is needed");
       } else {
         long stallMillis = Attribute.longValue(attributes(), STALL);
-        boolean tried = stallMillis > 0 && tryInVain(leader, successor, stallMillis);
-        took(handOver(successor) || (tried && leaderOf(environment, successor).equals(successor)));
+        boolean tried = stallMillis > 0 && expectFailure(leader, successor, stallMillis);
+        tookEffect(
+            handOver(successor) || (tried && leaderOf(environment, successor).equals(successor)));
       }
     }
 
     /** The group must have a leader again while the successor is still frozen. */
-    private boolean tryInVain(PlannedNode leader, PlannedNode successor, long millis)
+    private boolean expectFailure(PlannedNode leader, PlannedNode successor, long millis)
         throws FaultException, InterruptedException {
       Injection frozen = new PauseFault().inject(environment, order.with(Map.of(), nodes()));
       try {
@@ -95,7 +96,7 @@ public final class TransferFault extends GroupFault {
       } finally {
         frozen.heal();
       }
-      return frozen.took();
+      return frozen.tookEffect();
     }
 
     /** The node that it is aimed at is the successor. */
@@ -109,7 +110,7 @@ public final class TransferFault extends GroupFault {
       long begun = environment.nanos();
       PlannedNode leader = leaderOf(environment, successor);
       boolean accepted = false; // Else the successor has won an election that had another cause.
-      while (!leader.equals(successor) && environment.nanos() - begun < BOUND.toNanos()) {
+      while (!leader.equals(successor) && environment.nanos() - begun < TIMEOUT.toNanos()) {
         try {
           commands(environment).transferLeadership(leader, successor);
           accepted = true;
@@ -137,7 +138,7 @@ public final class TransferFault extends GroupFault {
 
     /** Whoever leads then: only a group without a leader has not got over it. */
     @Override
-    protected void mend() throws FaultException, InterruptedException {
+    protected void undo() throws FaultException, InterruptedException {
       String leader = Selection.recoveredLeaderOf(environment, hit.getFirst().member().group());
       log.add(hit.getFirst().member().group(), "is led by " + leader);
     }

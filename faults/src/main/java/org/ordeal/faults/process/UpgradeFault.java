@@ -10,8 +10,8 @@ import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.Injection;
+import org.ordeal.faults.InjectionRequest;
 import org.ordeal.faults.NotRecoveredException;
-import org.ordeal.faults.Order;
 import org.ordeal.faults.Selection;
 import org.ordeal.faults.TargetNode;
 import org.ordeal.faults.TargetOption;
@@ -76,7 +76,7 @@ public final class UpgradeFault extends ProcessFault {
   }
 
   @Override
-  public Injection inject(FaultEnvironment environment, Order order)
+  public Injection inject(FaultEnvironment environment, InjectionRequest order)
       throws FaultException, InterruptedException {
     return new Upgrading(environment, resolve(environment, order)).activated();
   }
@@ -89,7 +89,7 @@ public final class UpgradeFault extends ProcessFault {
     private boolean back;
     private volatile long completeNanos;
 
-    Upgrading(FaultEnvironment environment, Order order) {
+    Upgrading(FaultEnvironment environment, InjectionRequest order) {
       super(environment, order);
     }
 
@@ -99,13 +99,13 @@ public final class UpgradeFault extends ProcessFault {
         apply(true);
         completeNanos = environment.nanos();
       } catch (FaultException failed) {
-        String sentence = sentence(failed);
+        String message = message(failed);
         try {
-          mend();
+          undo();
         } catch (FaultException stuck) {
-          sentence += " Nor is it back on its own version: " + stuck.getMessage();
+          message += " Nor is it back on its own version: " + stuck.getMessage();
         }
-        throw new FaultException(sentence, failed);
+        throw new FaultException(message, failed);
       }
     }
 
@@ -115,7 +115,7 @@ public final class UpgradeFault extends ProcessFault {
       return completeNanos;
     }
 
-    private String sentence(FaultException failed) {
+    private String message(FaultException failed) {
       return failed instanceof NotRecoveredException lost
               && lost.nodes().contains(upgraded.getLast().name())
           ? "%s does not serve with %s on the data that it has: %s."
@@ -136,7 +136,7 @@ public final class UpgradeFault extends ProcessFault {
     }
 
     @Override
-    protected void mend() throws FaultException, InterruptedException {
+    protected void undo() throws FaultException, InterruptedException {
       back = true;
       while (!upgraded.isEmpty()) {
         restart(List.of(upgraded.getFirst()));

@@ -11,11 +11,11 @@ import org.ordeal.faults.Attribute;
 import org.ordeal.faults.EvidenceLog;
 import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultException;
-import org.ordeal.faults.Order;
+import org.ordeal.faults.InjectionRequest;
 import org.ordeal.faults.disk.DiskException;
 import org.ordeal.faults.disk.DiskToxic;
 import org.ordeal.faults.disk.FileClass;
-import org.ordeal.faults.disk.ToxicEvidence.Sample;
+import org.ordeal.faults.disk.ToxicEvidence.HitSample;
 
 /** The attributes that tie a crash to an operation of a disk, and the wait for that operation. */
 public final class CrashTrigger {
@@ -63,10 +63,10 @@ public final class CrashTrigger {
       List.of(OPERATION, FILES, NTH, MOMENT, DURING, WAIT);
 
   private final FaultEnvironment environment;
-  private final Order order;
+  private final InjectionRequest order;
   private final Map<String, Object> attributes;
 
-  CrashTrigger(FaultEnvironment environment, Order order) {
+  CrashTrigger(FaultEnvironment environment, InjectionRequest order) {
     this.environment = environment;
     this.order = order;
     this.attributes = order.attributes();
@@ -137,9 +137,9 @@ public final class CrashTrigger {
       environment.sleep(POLL);
       over = environment.nanos() > deadline || (duringStart() && allServe());
       for (String node : order.nodes()) {
-        Optional<Sample> held =
+        Optional<HitSample> held =
             traps.evidence(node).samples().stream()
-                .filter(one -> one.outcome().equals(Sample.TRAPPED))
+                .filter(one -> one.outcome().equals(HitSample.TRAPPED))
                 .findFirst();
         if (held.isPresent()) {
           log.add(

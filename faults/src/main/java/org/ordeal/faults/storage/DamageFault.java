@@ -10,7 +10,7 @@ import org.ordeal.faults.Attribute;
 import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.Injection;
-import org.ordeal.faults.Order;
+import org.ordeal.faults.InjectionRequest;
 import org.ordeal.faults.TargetNode;
 import org.ordeal.faults.WitnessedInjection;
 import org.ordeal.faults.disk.Corruption;
@@ -60,7 +60,7 @@ abstract class DamageFault extends DiskFault {
       Map<String, Object> attributes, @Nullable String prepared, long seed);
 
   @Override
-  public Injection inject(FaultEnvironment environment, Order order)
+  public Injection inject(FaultEnvironment environment, InjectionRequest order)
       throws FaultException, InterruptedException {
     return new Damaged(environment, resolve(environment, order)).activated();
   }
@@ -71,15 +71,15 @@ abstract class DamageFault extends DiskFault {
 
   private final class Damaged extends WitnessedInjection {
     private final DiskControl disks;
-    private final Outage outage;
+    private final Downtime outage;
     private final Map<String, String> prepared = new java.util.TreeMap<>();
     private final Map<String, Map<String, Long>> places = new ConcurrentHashMap<>();
     private boolean damaged;
 
-    Damaged(FaultEnvironment environment, Order order) throws FaultException {
+    Damaged(FaultEnvironment environment, InjectionRequest order) throws FaultException {
       super(environment, order);
       this.disks = disks(environment);
-      this.outage = new Outage(environment, order.id(), hit, log);
+      this.outage = new Downtime(environment, order.id(), hit, log);
     }
 
     @Override
@@ -111,13 +111,13 @@ abstract class DamageFault extends DiskFault {
               report.damages().stream()
                   .collect(
                       Collectors.toUnmodifiableMap(
-                          CorruptionReport.Damage::path,
-                          CorruptionReport.Damage::offset,
+                          CorruptionReport.DamagedRange::path,
+                          CorruptionReport.DamagedRange::offset,
                           Math::min)));
-          log.add(node.name(), sentence(report.damages()));
+          log.add(node.name(), message(report.damages()));
         }
         damaged = true;
-        took(all);
+        tookEffect(all);
       } catch (DiskException | FaultException | InterruptedException e) {
         outage.start();
         throw e;
@@ -129,7 +129,7 @@ abstract class DamageFault extends DiskFault {
       return Map.copyOf(places);
     }
 
-    private String sentence(List<CorruptionReport.Damage> damages) {
+    private String message(List<CorruptionReport.DamagedRange> damages) {
       if (damages.isEmpty()) {
         return "nothing was damaged: no durable file with data matches "
             + attributes().get(PATH.name());
@@ -142,7 +142,7 @@ abstract class DamageFault extends DiskFault {
     }
 
     @Override
-    protected void mend() throws FaultException, IOException, InterruptedException {
+    protected void undo() throws FaultException, IOException, InterruptedException {
       if (!damaged) {
         damage();
       }

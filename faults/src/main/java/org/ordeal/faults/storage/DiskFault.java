@@ -62,15 +62,15 @@ abstract class DiskFault extends DescribedFault {
    * Returns the nodes for which a fault lacks evidence. A disk shows a fault only when it has work,
    * and it gets none once the fault has stopped a majority of its group.
    *
-   * @param struck the nodes whose disks held back or failed an operation
+   * @param hit the nodes whose disks held back or failed an operation
    */
-  static List<String> spared(FaultEnvironment environment, List<String> nodes, Set<String> struck) {
+  static List<String> spared(FaultEnvironment environment, List<String> nodes, Set<String> hit) {
     Map<String, Integer> lead = new HashMap<>();
     for (TargetNode node : environment.targets()) {
-      lead.merge(node.member().group(), struck.contains(node.name()) ? 1 : -1, Integer::sum);
+      lead.merge(node.member().group(), hit.contains(node.name()) ? 1 : -1, Integer::sum);
     }
     return nodes.stream()
-        .filter(node -> !struck.contains(node))
+        .filter(node -> !hit.contains(node))
         .filter(node -> lead.getOrDefault(environment.target(node).member().group(), 0) <= 0)
         .toList();
   }

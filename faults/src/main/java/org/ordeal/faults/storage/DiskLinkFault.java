@@ -16,7 +16,7 @@ import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.Injection;
-import org.ordeal.faults.Order;
+import org.ordeal.faults.InjectionRequest;
 import org.ordeal.faults.WitnessedInjection;
 import org.ordeal.faults.disk.DiskControl;
 import org.ordeal.faults.disk.LinkStatistics;
@@ -60,12 +60,12 @@ public final class DiskLinkFault extends DiskFault {
   }
 
   @Override
-  public Injection inject(FaultEnvironment environment, Order order)
+  public Injection inject(FaultEnvironment environment, InjectionRequest order)
       throws FaultException, InterruptedException {
-    return new Poisoned(environment, resolve(environment, order)).activated();
+    return new DiskLinkInjection(environment, resolve(environment, order)).activated();
   }
 
-  private static final class Poisoned extends WitnessedInjection {
+  private static final class DiskLinkInjection extends WitnessedInjection {
     private static final long LOOK_MILLIS = 20;
     private static final long HEALED_SECONDS = 20;
     private static final LinkStatistics NOTHING = new LinkStatistics(0, 0, 0, 0, 0, 0, 0, 0);
@@ -80,7 +80,7 @@ public final class DiskLinkFault extends DiskFault {
     private final Set<String> struck = new HashSet<>();
     private boolean wentDown = true;
 
-    Poisoned(FaultEnvironment environment, Order order) throws FaultException {
+    DiskLinkInjection(FaultEnvironment environment, InjectionRequest order) throws FaultException {
       super(environment, order);
       this.prefix = order.id() + "-";
       this.toxic = LinkToxic.of(attributes());
@@ -88,7 +88,7 @@ public final class DiskLinkFault extends DiskFault {
       this.replacement =
           new Replacement(
               toxic.breaks() ? Replacement.After.of(attributes()) : Replacement.After.NOTHING,
-              new Outage(environment, order.id(), hit, log),
+              new Downtime(environment, order.id(), hit, log),
               disks,
               order);
     }
@@ -113,7 +113,7 @@ public final class DiskLinkFault extends DiskFault {
     }
 
     @Override
-    protected void mend() throws FaultException, IOException, InterruptedException {
+    protected void undo() throws FaultException, IOException, InterruptedException {
       if (!looked) {
         for (String node : nodes()) {
           LinkStatistics first = then.getOrDefault(node, NOTHING);
@@ -121,7 +121,7 @@ public final class DiskLinkFault extends DiskFault {
           if (toxic.shown(usual.getOrDefault(node, NOTHING), first, now)) {
             struck.add(node);
           }
-          log.add(node, words(first, now));
+          log.add(node, describe(first, now));
         }
         looked = true;
       }
@@ -134,12 +134,12 @@ public final class DiskLinkFault extends DiskFault {
         wentDown &= replacement.goDown();
       }
       remove();
-      took(wentDown && spared(environment, nodes(), struck).isEmpty());
+      tookEffect(wentDown && spared(environment, nodes(), struck).isEmpty());
       awaitAnswers();
       replacement.end();
     }
 
-    private static String words(LinkStatistics then, LinkStatistics now) {
+    private static String describe(LinkStatistics then, LinkStatistics now) {
       long answered = now.answered() - then.answered();
       return "during the fault its storage answered %d requests, in %.1f ms on average; %d failed, and %d waited, the oldest for %.0f ms"
           .formatted(

@@ -8,7 +8,7 @@ import org.ordeal.faults.Attribute;
 import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.Injection;
-import org.ordeal.faults.Order;
+import org.ordeal.faults.InjectionRequest;
 import org.ordeal.faults.Selection;
 import org.ordeal.faults.TargetOption;
 import org.ordeal.faults.WitnessedInjection;
@@ -46,7 +46,7 @@ public final class DiskNearlyFullFault extends DiskFault {
   }
 
   @Override
-  public Injection inject(FaultEnvironment environment, Order order)
+  public Injection inject(FaultEnvironment environment, InjectionRequest order)
       throws FaultException, InterruptedException {
     return new Filling(environment, resolve(environment, order)).activated();
   }
@@ -56,7 +56,7 @@ public final class DiskNearlyFullFault extends DiskFault {
     private final DiskToxic toxic = DiskToxic.full("nearly-full-" + order.id(), FREE_BYTES);
     private volatile long refusingNanos;
 
-    Filling(FaultEnvironment environment, Order order) {
+    Filling(FaultEnvironment environment, InjectionRequest order) {
       super(environment, order);
     }
 
@@ -70,7 +70,7 @@ public final class DiskNearlyFullFault extends DiskFault {
       began();
       Optional<String> refusal = await(true);
       refusingNanos = environment.nanos();
-      took(refusal.isPresent());
+      tookEffect(refusal.isPresent());
       log.add(node, refusal.map(why -> "refuses writes: " + why).orElse("refused no write"));
     }
 
@@ -97,9 +97,9 @@ public final class DiskNearlyFullFault extends DiskFault {
 
     /** A leader that goes on refusing has failed to recover, which the run finds out by itself. */
     @Override
-    protected void mend() throws FaultException, IOException, InterruptedException {
+    protected void undo() throws FaultException, IOException, InterruptedException {
       disks(environment).removeToxic(node, toxic.name());
-      if (took()) {
+      if (tookEffect()) {
         log.add(node, await(false).isEmpty() ? "accepts writes again" : "still refuses writes");
       }
     }

@@ -125,9 +125,8 @@ record LinkToxic(
     long nanos = now.answeredNanos() - then.answeredNanos();
     return switch (type) {
       case "latency" -> {
-        double least = usually + TOLERANCE * streams.size() * latencyMillis * 1e6;
-        yield (answered > 0 && (double) nanos / answered >= least)
-            || now.longestWaitNanos() >= least;
+        double min = usually + TOLERANCE * streams.size() * latencyMillis * 1e6;
+        yield (answered > 0 && (double) nanos / answered >= min) || now.longestWaitNanos() >= min;
       }
       case "bandwidth" -> {
         if (kilobytesPerSecond == 0) {
@@ -135,7 +134,7 @@ record LinkToxic(
         }
         // What one connection carries takes its time on it, whichever connection it was; and it
         // must have been enough to be told from what is usual.
-        long most =
+        long max =
             Math.max(
                 streams.contains(ToxicDirection.UPSTREAM)
                     ? now.bytesToStorage() - then.bytesToStorage()
@@ -143,7 +142,7 @@ record LinkToxic(
                 streams.contains(ToxicDirection.DOWNSTREAM)
                     ? now.bytesFromStorage() - then.bytesFromStorage()
                     : 0);
-        double cost = (double) most / kilobytesPerSecond * 1e6;
+        double cost = (double) max / kilobytesPerSecond * 1e6;
         yield answered > 0 && nanos >= TOLERANCE * cost && cost >= TOLERANCE * usually * answered;
       }
       case "timeout" ->

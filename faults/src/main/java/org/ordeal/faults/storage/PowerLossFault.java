@@ -10,7 +10,7 @@ import org.ordeal.faults.DiskSetup;
 import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.Injection;
-import org.ordeal.faults.Order;
+import org.ordeal.faults.InjectionRequest;
 import org.ordeal.faults.disk.DiskControl;
 import org.ordeal.faults.disk.DiskException;
 import org.ordeal.faults.disk.DiskToxic;
@@ -59,7 +59,7 @@ public final class PowerLossFault extends DiskFault {
           -1,
           3_600_000);
 
-  private static final long LEAST_DATA_AGE_MILLIS = 2_000;
+  private static final long MIN_DATA_AGE_MILLIS = 2_000;
 
   private static final Attribute METADATA_AGE =
       Attribute.number(
@@ -126,16 +126,16 @@ public final class PowerLossFault extends DiskFault {
   public Map<String, Object> complete(Map<String, Object> given) {
     Map<String, Object> complete = CrashTrigger.complete(super.complete(given));
     long age = Attribute.longValue(complete, DATA_AGE.name());
-    if (age >= 0 && age < LEAST_DATA_AGE_MILLIS) {
+    if (age >= 0 && age < MIN_DATA_AGE_MILLIS) {
       throw new IllegalArgumentException(
           "The attribute data_age_ms must be -1 or at least %d, not %d: nothing could be lost, nor proven to be."
-              .formatted(LEAST_DATA_AGE_MILLIS, age));
+              .formatted(MIN_DATA_AGE_MILLIS, age));
     }
     return complete;
   }
 
   @Override
-  public Injection inject(FaultEnvironment environment, Order order)
+  public Injection inject(FaultEnvironment environment, InjectionRequest order)
       throws FaultException, InterruptedException {
     return new Cut(environment, resolve(environment, order)).activated();
   }
@@ -144,9 +144,9 @@ public final class PowerLossFault extends DiskFault {
     return attributes.get(name) instanceof Number number ? number.doubleValue() : 0;
   }
 
-  private static final class Cut extends Crash {
+  private static final class Cut extends NodeCrash {
 
-    Cut(FaultEnvironment environment, Order order) {
+    Cut(FaultEnvironment environment, InjectionRequest order) {
       super(environment, order, "what its disk kept");
     }
 

@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.ordeal.faults.Attribute;
 import org.ordeal.faults.FaultException;
-import org.ordeal.faults.Order;
+import org.ordeal.faults.InjectionRequest;
 import org.ordeal.faults.disk.DiskControl;
 import org.ordeal.faults.disk.PowerLoss;
 import org.ordeal.history.FaultTraits;
@@ -50,7 +50,7 @@ final class Replacement {
           "nothing");
 
   private final After after;
-  private final Outage outage;
+  private final Downtime outage;
   private final DiskControl disks;
   private final PowerLoss cut;
   private boolean down;
@@ -59,7 +59,7 @@ final class Replacement {
    * @param outage of the nodes that are hit
    * @param order gives their names, and the seed of the cut
    */
-  Replacement(After after, Outage outage, DiskControl disks, Order order) {
+  Replacement(After after, Downtime outage, DiskControl disks, InjectionRequest order) {
     this.after = after;
     this.outage = outage;
     this.disks = disks;

@@ -26,7 +26,7 @@ public final class SlowFsyncFault extends ToxicFault {
 
   /** A power loss that follows at once would else find that nothing was held back. */
   @Override
-  Duration firstHitBound() {
+  Duration firstHitTimeout() {
     return FIRST_HIT;
   }
 

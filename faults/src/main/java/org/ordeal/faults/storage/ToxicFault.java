@@ -12,7 +12,7 @@ import org.ordeal.faults.Attribute;
 import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.Injection;
-import org.ordeal.faults.Order;
+import org.ordeal.faults.InjectionRequest;
 import org.ordeal.faults.WitnessedInjection;
 import org.ordeal.faults.disk.DiskControl;
 import org.ordeal.faults.disk.DiskException;
@@ -58,7 +58,7 @@ abstract class ToxicFault extends DiskFault {
    * Returns how long injecting waits for each disk to hold back or fail its first operation; where
    * none comes in that time, the fault is active all the same, without that evidence yet.
    */
-  Duration firstHitBound() {
+  Duration firstHitTimeout() {
     return Duration.ZERO;
   }
 
@@ -68,16 +68,16 @@ abstract class ToxicFault extends DiskFault {
   }
 
   @Override
-  public Injection inject(FaultEnvironment environment, Order order)
+  public Injection inject(FaultEnvironment environment, InjectionRequest order)
       throws FaultException, InterruptedException {
-    return new Poisoned(environment, resolve(environment, order)).activated();
+    return new ToxicInjection(environment, resolve(environment, order)).activated();
   }
 
-  private final class Poisoned extends WitnessedInjection {
+  private final class ToxicInjection extends WitnessedInjection {
     private static final long LOOK_MILLIS = 10;
     private static final Duration ELECTION = Duration.ofSeconds(3);
     private final DiskControl disks;
-    private final Outage outage = new Outage(environment, order.id(), hit, log);
+    private final Downtime outage = new Downtime(environment, order.id(), hit, log);
     private final Replacement replacement;
     private final List<String> poisoned = new ArrayList<>();
     private final DiskToxic toxic;
@@ -85,7 +85,7 @@ abstract class ToxicFault extends DiskFault {
     private final Set<String> globUnmatched = new HashSet<>();
     private boolean wentDown = true;
 
-    Poisoned(FaultEnvironment environment, Order order) throws FaultException {
+    ToxicInjection(FaultEnvironment environment, InjectionRequest order) throws FaultException {
       super(environment, order);
       this.disks = disks(environment);
       DiskToxic everywhere = toxic(name() + "-" + order.id(), attributes());
@@ -110,7 +110,7 @@ abstract class ToxicFault extends DiskFault {
     }
 
     private void awaitFirstHits() throws DiskException, InterruptedException {
-      long deadline = System.nanoTime() + firstHitBound().toNanos();
+      long deadline = System.nanoTime() + firstHitTimeout().toNanos();
       for (String node : nodes()) {
         while (System.nanoTime() < deadline) {
           ToxicEvidence evidence = disks.evidence(node, toxic.name());
@@ -124,13 +124,13 @@ abstract class ToxicFault extends DiskFault {
     }
 
     @Override
-    protected void mend() throws FaultException, IOException, InterruptedException {
+    protected void undo() throws FaultException, IOException, InterruptedException {
       awaitTheRest();
       wentDown &= replacement.goDown();
       remove();
       outage.noteHostRefusals(disks);
       List<String> spared = spared(environment, nodes(), struck);
-      took(wentDown && spared.isEmpty());
+      tookEffect(wentDown && spared.isEmpty());
       replacement.end();
       for (String node : spared) {
         log.add(

@@ -71,14 +71,14 @@ final class ApiConnections extends ChannelInitializer<Channel> {
       }
       if (request.decoderResult().isFailure() || !path.startsWith("/")) {
         reply(context, ToxiproxyApi.text(400, "400 Bad Request"));
-        Transport.close(context.channel());
+        EventLoops.close(context.channel());
         return;
       }
-      var asked = new ToxiproxyApi.Request(request.method().name(), path, userAgent, body);
+      var asked = new ToxiproxyApi.ApiRequest(request.method().name(), path, userAgent, body);
       worker.execute(() -> reply(context, answer(asked)));
     }
 
-    private FullHttpResponse answer(ToxiproxyApi.Request asked) {
+    private FullHttpResponse answer(ToxiproxyApi.ApiRequest asked) {
       try {
         return api.handle(asked);
       } catch (RuntimeException e) {
@@ -90,7 +90,7 @@ final class ApiConnections extends ChannelInitializer<Channel> {
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
       log.debug("connection to the API broke", cause);
-      Transport.close(context.channel());
+      EventLoops.close(context.channel());
     }
   }
 

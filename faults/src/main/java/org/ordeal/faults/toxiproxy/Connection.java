@@ -29,7 +29,7 @@ final class Connection {
   private static final Logger log = LoggerFactory.getLogger(Connection.class);
 
   private final Proxy proxy;
-  private final Transport transport;
+  private final EventLoops transport;
   private final Channel client;
   private @Nullable Channel upstream;
   private @Nullable ToxicLink up;
@@ -38,7 +38,7 @@ final class Connection {
   private final Relay clientRelay = new Relay(Direction.UPSTREAM);
   private Relay upstreamRelay = new Relay(Direction.DOWNSTREAM);
 
-  Connection(Proxy proxy, Transport transport, Channel client) {
+  Connection(Proxy proxy, EventLoops transport, Channel client) {
     this.proxy = proxy;
     this.transport = transport;
     this.client = client;
@@ -82,7 +82,7 @@ final class Connection {
   /** Tries the addresses of the upstream one after the other. */
   private void dial(InetAddress[] addresses, int port, int index) {
     if (aborted || !client.isOpen() || index == addresses.length) {
-      Transport.close(client);
+      EventLoops.close(client);
       abandonLinks();
       proxy.forget(this);
       return;
@@ -98,8 +98,8 @@ final class Connection {
             .option(ChannelOption.TCP_NODELAY, true)
             .option(ChannelOption.SO_KEEPALIVE, true)
             .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, 0)
-            .option(ChannelOption.WRITE_BUFFER_WATER_MARK, Transport.WATER_MARK)
-            .option(ChannelOption.RCVBUF_ALLOCATOR, Transport.readBuffers())
+            .option(ChannelOption.WRITE_BUFFER_WATER_MARK, EventLoops.WATER_MARK)
+            .option(ChannelOption.RCVBUF_ALLOCATOR, EventLoops.readBuffers())
             .handler(relay)
             .connect(new InetSocketAddress(addresses[index], port));
     upstream = connected.channel();
@@ -117,8 +117,8 @@ final class Connection {
 
   private void link(Channel opened) {
     if (aborted || !client.isOpen()) {
-      Transport.close(opened);
-      Transport.close(client);
+      EventLoops.close(opened);
+      EventLoops.close(client);
       abandonLinks();
       return;
     }
@@ -154,9 +154,9 @@ final class Connection {
     aborted = true;
     abandonLinks();
     if (upstream != null) {
-      Transport.close(upstream);
+      EventLoops.close(upstream);
     }
-    Transport.close(client);
+    EventLoops.close(client);
     proxy.forget(this);
   }
 
@@ -277,7 +277,7 @@ final class Connection {
         log.debug("connection through proxy {} broke", proxy.name(), cause);
       } else {
         log.warn("connection through proxy {} failed; it is closed", proxy.name(), cause);
-        Transport.close(context.channel());
+        EventLoops.close(context.channel());
       }
     }
   }

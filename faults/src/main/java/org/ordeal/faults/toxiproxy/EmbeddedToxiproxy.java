@@ -34,11 +34,11 @@ import org.ordeal.faults.toxiproxy.link.ProxyStatistics;
 public final class EmbeddedToxiproxy implements AutoCloseable {
   private static final long CLOSE_SECONDS = 10;
 
-  private final Transport transport;
+  private final EventLoops transport;
   private final ProxyCollection proxies;
   private final Channel listener;
 
-  private EmbeddedToxiproxy(Transport transport, ProxyCollection proxies, Channel listener) {
+  private EmbeddedToxiproxy(EventLoops transport, ProxyCollection proxies, Channel listener) {
     this.transport = transport;
     this.proxies = proxies;
     this.listener = listener;
@@ -71,7 +71,8 @@ public final class EmbeddedToxiproxy implements AutoCloseable {
               + ": it has no access control, so it listens on loopback addresses only; use"
               + " 127.0.0.1");
     }
-    Transport transport = Transport.start(Math.max(2, Runtime.getRuntime().availableProcessors()));
+    EventLoops transport =
+        EventLoops.start(Math.max(2, Runtime.getRuntime().availableProcessors()));
     ProxyCollection proxies = new ProxyCollection(transport, loopbackOnly);
     ToxiproxyApi api = new ToxiproxyApi(proxies);
     ChannelFuture bound =

@@ -34,7 +34,7 @@ import org.ordeal.faults.toxiproxy.link.ToxicLink;
  */
 final class Proxy {
   private final String name;
-  private final Transport transport;
+  private final EventLoops transport;
   private final boolean loopbackOnly;
   private final ToxicCollection toxics = new ToxicCollection(this);
   private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
@@ -50,7 +50,7 @@ final class Proxy {
    */
   private final AtomicLong era = new AtomicLong();
 
-  Proxy(RequestBodies.ProxyInput input, Transport transport, boolean loopbackOnly) {
+  Proxy(RequestBodies.ProxyInput input, EventLoops transport, boolean loopbackOnly) {
     this.name = input.name();
     this.listen = input.listen();
     this.upstream = input.upstream();
@@ -109,7 +109,7 @@ final class Proxy {
       return;
     }
     InetSocketAddress address = listenAddress();
-    Begin begin = new Begin(era.incrementAndGet());
+    ConnectionOpener begin = new ConnectionOpener(era.incrementAndGet());
     ServerBootstrap bootstrap =
         new ServerBootstrap()
             .group(transport.group())
@@ -119,8 +119,8 @@ final class Proxy {
             .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
             .childOption(ChannelOption.TCP_NODELAY, true)
             .childOption(ChannelOption.SO_KEEPALIVE, true)
-            .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, Transport.WATER_MARK)
-            .childOption(ChannelOption.RCVBUF_ALLOCATOR, Transport.readBuffers())
+            .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, EventLoops.WATER_MARK)
+            .childOption(ChannelOption.RCVBUF_ALLOCATOR, EventLoops.readBuffers())
             .childHandler(begin);
     ChannelFuture bound = bootstrap.bind(address).awaitUninterruptibly();
     if (!bound.isSuccess()) {
@@ -190,10 +190,10 @@ final class Proxy {
 
   /** Opens the connection once the client's channel is active. */
   @ChannelHandler.Sharable
-  private final class Begin extends ChannelInboundHandlerAdapter {
+  private final class ConnectionOpener extends ChannelInboundHandlerAdapter {
     private final long acceptedIn;
 
-    Begin(long era) {
+    ConnectionOpener(long era) {
       this.acceptedIn = era;
     }
 

@@ -7,13 +7,13 @@ import java.util.TreeMap;
 
 /** All proxies of one server by name. Thread-safe; calls wait for the network. */
 final class ProxyCollection {
-  private final Transport transport;
+  private final EventLoops transport;
   private final boolean loopbackOnly;
 
   /** Sorted by name, as the index of all proxies is. Guarded by this monitor. */
   private final Map<String, Proxy> proxies = new TreeMap<>();
 
-  ProxyCollection(Transport transport, boolean loopbackOnly) {
+  ProxyCollection(EventLoops transport, boolean loopbackOnly) {
     this.transport = transport;
     this.loopbackOnly = loopbackOnly;
   }

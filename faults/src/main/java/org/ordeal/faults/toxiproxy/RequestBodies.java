@@ -73,7 +73,7 @@ final class RequestBodies {
   }
 
   /** Reads the settings of a toxic: what the body does not name stays as it is. */
-  static Toxic.Settings settings(JsonNode body, ToxicType type, Toxic.Settings current)
+  static Toxic.ToxicSettings settings(JsonNode body, ToxicType type, Toxic.ToxicSettings current)
       throws ApiException {
     JsonNode given = field(body, "attributes", JsonNode::isObject);
     long[] attributes = current.attributes().clone();
@@ -84,7 +84,7 @@ final class RequestBodies {
     }
     JsonNode toxicity =
         field(body, "toxicity", value -> value.isNumber() && Float.isFinite(value.floatValue()));
-    return new Toxic.Settings((float) toxicity.asDouble(current.toxicity()), attributes);
+    return new Toxic.ToxicSettings((float) toxicity.asDouble(current.toxicity()), attributes);
   }
 
   /** Returns a field that is a string. */

@@ -55,7 +55,7 @@ final class ToxicCollection {
     if (find(name).isPresent()) {
       throw new ApiException(409, "toxic already exists");
     }
-    Toxic.Settings defaults = new Toxic.Settings(1, new long[type.attributes().size()]);
+    Toxic.ToxicSettings defaults = new Toxic.ToxicSettings(1, new long[type.attributes().size()]);
     Toxic toxic =
         new Toxic(name, type, stream, direction, RequestBodies.settings(body, type, defaults));
     toxics.add(toxic);

@@ -34,7 +34,7 @@ record ToxiproxyApi(ProxyCollection proxies) {
    * @param userAgent the client's name of itself; empty where it gave none
    */
   @SuppressWarnings("ArrayRecordComponent") // never compared
-  record Request(String method, String path, String userAgent, byte[] body) {}
+  record ApiRequest(String method, String path, String userAgent, byte[] body) {}
 
   private static FullHttpResponse json(int status, JsonNode body) {
     return response(status, JSON, body.toString());
@@ -60,23 +60,23 @@ record ToxiproxyApi(ProxyCollection proxies) {
     return response;
   }
 
-  private interface Action {
+  private interface ApiAction {
     FullHttpResponse run() throws ApiException;
   }
 
   /** Carries a request out. */
-  FullHttpResponse handle(Request request) {
+  FullHttpResponse handle(ApiRequest request) {
     String clean = clean(request.path());
     if (!clean.equals(request.path())) {
       FullHttpResponse moved = empty(301);
       moved.headers().set(HttpHeaderNames.LOCATION, clean);
       return moved;
     }
-    Map<String, Action> route = route(clean.substring(1).split("/", -1), request.body());
+    Map<String, ApiAction> route = route(clean.substring(1).split("/", -1), request.body());
     if (route.isEmpty()) {
       return text(404, "404 page not found\n");
     }
-    Action action = route.get(request.method());
+    ApiAction action = route.get(request.method());
     if (action == null) {
       return empty(405);
     }
@@ -91,7 +91,7 @@ record ToxiproxyApi(ProxyCollection proxies) {
   }
 
   /** Returns the actions of a path by method; empty where the path is unknown. */
-  private Map<String, Action> route(String[] path, byte[] body) {
+  private Map<String, ApiAction> route(String[] path, byte[] body) {
     if (path.length == 1) {
       return topRoute(path[0], body);
     }
@@ -107,12 +107,12 @@ record ToxiproxyApi(ProxyCollection proxies) {
     if (path.length == 4) {
       return toxicRoute(path[1], path[3], body);
     }
-    Action list = () -> json(200, proxies.get(path[1]).json().path("toxics"));
-    Action add = () -> toxic(proxies.get(path[1]).toxics().add(RequestBodies.parse(body)));
+    ApiAction list = () -> json(200, proxies.get(path[1]).json().path("toxics"));
+    ApiAction add = () -> toxic(proxies.get(path[1]).toxics().add(RequestBodies.parse(body)));
     return Map.of("GET", list, "POST", add);
   }
 
-  private Map<String, Action> topRoute(String name, byte[] body) {
+  private Map<String, ApiAction> topRoute(String name, byte[] body) {
     return switch (name) {
       case "reset" -> Map.of("POST", this::reset);
       case "proxies" -> Map.of("GET", this::proxyIndex, "POST", () -> createProxy(body));
@@ -122,15 +122,15 @@ record ToxiproxyApi(ProxyCollection proxies) {
     };
   }
 
-  private Map<String, Action> proxyRoute(String name, byte[] body) {
-    Action show = () -> json(200, proxies.get(name).json());
-    Action update =
+  private Map<String, ApiAction> proxyRoute(String name, byte[] body) {
+    ApiAction show = () -> json(200, proxies.get(name).json());
+    ApiAction update =
         () -> {
           Proxy proxy = proxies.get(name);
           proxy.update(RequestBodies.proxy(RequestBodies.parse(body), proxy.current()));
           return json(200, proxy.json());
         };
-    Action delete =
+    ApiAction delete =
         () -> {
           proxies.remove(name);
           return empty(204);
@@ -138,11 +138,11 @@ record ToxiproxyApi(ProxyCollection proxies) {
     return Map.of("GET", show, "POST", update, "PATCH", update, "DELETE", delete);
   }
 
-  private Map<String, Action> toxicRoute(String proxy, String name, byte[] body) {
-    Action show = () -> toxic(proxies.get(proxy).toxics().get(name));
-    Action update =
+  private Map<String, ApiAction> toxicRoute(String proxy, String name, byte[] body) {
+    ApiAction show = () -> toxic(proxies.get(proxy).toxics().get(name));
+    ApiAction update =
         () -> toxic(proxies.get(proxy).toxics().update(name, RequestBodies.parse(body)));
-    Action delete =
+    ApiAction delete =
         () -> {
           proxies.get(proxy).toxics().remove(name);
           return empty(204);

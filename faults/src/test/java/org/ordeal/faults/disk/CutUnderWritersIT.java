@@ -41,7 +41,7 @@ class CutUnderWritersIT {
   private static final int PAGES = 64;
   private static final int RECORD = PAGES * PAGE;
   private static final int PLACES = 8;
-  private static final int MOST_RECORDS = 400;
+  private static final int MAX_RECORDS = 400;
   private static final int WRITERS_OF_A_SHAPE = 2;
   private static final int ROUNDS = 4;
 
@@ -131,7 +131,7 @@ class CutUnderWritersIT {
 
     void run() {
       try {
-        while (forced < MOST_RECORDS) {
+        while (forced < MAX_RECORDS) {
           put(forced + 1);
           forced++;
           untilCut.countDown();
@@ -278,9 +278,9 @@ class CutUnderWritersIT {
    */
   private static void check(Writer writer, byte[] seen, boolean byPage) {
     assertThat(seen.length % (byPage ? PAGE : RECORD)).as("%s", writer.file).isZero();
-    int most = writer.shape == Shape.GROWING ? writer.forced + 1 : PLACES;
-    int least = writer.shape == Shape.GROWING ? writer.forced : PLACES;
-    assertThat(seen.length).as("%s", writer.file).isBetween(least * RECORD, most * RECORD);
+    int max = writer.shape == Shape.GROWING ? writer.forced + 1 : PLACES;
+    int min = writer.shape == Shape.GROWING ? writer.forced : PLACES;
+    assertThat(seen.length).as("%s", writer.file).isBetween(min * RECORD, max * RECORD);
     for (int place = 0; place * RECORD < seen.length; place++) {
       int pages = Math.min(PAGES, seen.length / PAGE - place * PAGES);
       int first = versionAt(writer, seen, place, 0);

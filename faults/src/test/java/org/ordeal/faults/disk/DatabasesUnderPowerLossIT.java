@@ -32,7 +32,7 @@ import org.ordeal.faults.disk.daemon.DiskDaemon;
 class DatabasesUnderPowerLossIT {
   private static final int CUTS = Integer.getInteger("ordeal.databases.cuts", 3);
   private static final int COMMITS_BEFORE_A_CUT = 25;
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   @TempDir Path directory;
 
@@ -90,7 +90,7 @@ class DatabasesUnderPowerLossIT {
     Thread load;
     try (Database.Counter counter = database.start(mount, syncs)) {
       load = Thread.ofPlatform().daemon().start(() -> commit(counter, last, cutting, loaded));
-      assertThat(loaded.await(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
+      assertThat(loaded.await(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
       cutting.set(true);
       control.powerLoss(PowerLoss.of(List.of("d")));
     }

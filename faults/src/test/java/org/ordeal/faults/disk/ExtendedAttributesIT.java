@@ -162,7 +162,9 @@ class ExtendedAttributesIT {
     assertThat(get("removed")).isEqualTo("still there");
   }
 
-  /** The sync of a file that was changed commits the whole journal; POSIX promises that of none. */
+  /**
+   * The sync of a file that was changed commits the whole journal; POSIX guarantees that of none.
+   */
   @ParameterizedTest
   @EnumSource(MetadataMode.class)
   void shouldCommitThemWithTheSyncOfAnotherFileWhereThereIsAJournal(MetadataMode mode)

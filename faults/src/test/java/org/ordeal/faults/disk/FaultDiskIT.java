@@ -133,8 +133,8 @@ class FaultDiskIT {
     DiskRecord record = DiskRecord.read(file);
     int stores = -1;
     for (int at = 1; at <= record.events().size(); at++) {
-      DiskEvent.Kind kind = record.events().get(at - 1).kind();
-      if (kind == DiskEvent.Kind.MARK || kind == DiskEvent.Kind.SYNC) {
+      DiskEvent.EventType kind = record.events().get(at - 1).kind();
+      if (kind == DiskEvent.EventType.MARK || kind == DiskEvent.EventType.SYNC) {
         assertThat(record.at(at).writes()).filteredOn(w -> w.page() == 1).hasSize(++stores);
       }
     }
@@ -376,8 +376,8 @@ class FaultDiskIT {
     Files.writeString(mount.resolve("other.dat"), "served");
     assertThat(control.evidence(options.name(), "stuck").waiting()).isEqualTo(1);
     ToxicEvidence evidence = control.removeToxic(options.name(), "stuck");
-    String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertThat(process.waitFor()).as(said).isZero();
+    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertThat(process.waitFor()).as(output).isZero();
     assertThat(evidence.interrupted()).isZero();
   }
 
@@ -603,12 +603,12 @@ class FaultDiskIT {
     for (DiskToxic toxic :
         List.of(DiskToxic.persistentSyncError("t"), DiskToxic.hang("t").onOperations("fsync"))) {
       DiskOptions stuck = DiskVariant.of(options()).withAges(200, 100).options();
-      DiskOptions sound = DiskVariant.of(options()).withAges(200, 100).options();
+      DiskOptions valid = DiskVariant.of(options()).withAges(200, 100).options();
       Path file = mount(stuck).resolve("f");
       control.addToxic(stuck.name(), toxic);
       write(file, "late", false);
-      write(mount(sound).resolve("f"), "aged", false);
-      await().untilAsserted(() -> assertThat(sound.backing().resolve("f")).hasContent("aged"));
+      write(mount(valid).resolve("f"), "aged", false);
+      await().untilAsserted(() -> assertThat(valid.backing().resolve("f")).hasContent("aged"));
       assertThat(stuck.backing().resolve("f")).as("%s", toxic).doesNotExist();
       assertThat(control.statistics(stuck.name()).dirtyPages()).as("%s", toxic).isEqualTo(1);
       control.removeToxic(stuck.name(), "t");
@@ -652,8 +652,8 @@ class FaultDiskIT {
     assertThat(other.process().destroyForcibly()).isTrue();
     await().until(() -> !other.process().isAlive());
     assertThat(StaleMounts.list()).anyMatch(mount -> mount.daemon() == pid);
-    assertThat(StaleMounts.removeStale().stream().map(StaleMounts.Removal::sentence).toList())
-        .anyMatch(sentence -> sentence.contains("left"));
+    assertThat(StaleMounts.removeStale().stream().map(StaleMounts.StaleMount::message).toList())
+        .anyMatch(message -> message.contains("left"));
     assertThat(StaleMounts.list()).noneMatch(mount -> mount.daemon() == pid);
     other.close();
     assertThat(directory.resolve("other/durable/f")).hasContent("x");

@@ -16,7 +16,7 @@ import org.awaitility.core.TerminalFailureException;
 
 /** Redis with its log of commands, written or synced before each answer. */
 final class RedisCounter implements Database.Counter {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private final Process process;
   private final Socket socket;
@@ -52,7 +52,7 @@ final class RedisCounter implements Database.Counter {
   private Socket connect(int port) throws IOException {
     try {
       return await()
-          .atMost(PATIENCE)
+          .atMost(TIMEOUT)
           .failFast("redis-server has ended", () -> !process.isAlive())
           .ignoreExceptionsInstanceOf(IOException.class)
           .until(() -> new Socket(InetAddress.getLoopbackAddress(), port), Socket::isConnected);

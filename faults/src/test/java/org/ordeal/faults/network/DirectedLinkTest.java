@@ -10,7 +10,8 @@ final class DirectedLinkTest {
 
   @Test
   void shouldNameBothSidesOnce() {
-    assertThat(DirectedLink.words(DirectedLink.between(List.of("n0", "c0"), List.of("n1", "n2"))))
+    assertThat(
+            DirectedLink.describe(DirectedLink.between(List.of("n0", "c0"), List.of("n1", "n2"))))
         .isEqualTo("separated n0, c0 from n1, n2");
   }
 
@@ -18,7 +19,7 @@ final class DirectedLinkTest {
   void shouldNameEachDirectionOfARing() {
     List<DirectedLink> ring =
         List.of(new DirectedLink("a", "b"), new DirectedLink("b", "c"), new DirectedLink("c", "a"));
-    assertThat(DirectedLink.words(new LinkedHashSet<>(ring)))
+    assertThat(DirectedLink.describe(new LinkedHashSet<>(ring)))
         .isEqualTo("dropped all that a sent to b and b sent to c and c sent to a");
   }
 }

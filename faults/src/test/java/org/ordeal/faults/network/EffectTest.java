@@ -5,20 +5,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.ordeal.faults.Link;
+import org.ordeal.faults.NetworkLink;
 
 class EffectTest {
 
   @ParameterizedTest
   @CsvSource({"5, 600, SHOWN", "5, 10, CONTRADICTED", "900, 10, CONTRADICTED", "900, 600, OPEN"})
   void shouldContradictASlowLinkOnlyByAFastProbe(
-      long before, long during, Effect.Judgement wanted) {
+      long before, long during, Effect.ProbeVerdict wanted) {
     for (Effect effect : List.of(new Effect.Delay(500, 0), new Effect.Narrowing(100))) {
       assertThat(effect.judge(1, probe(before), probe(during))).isEqualTo(wanted);
     }
   }
 
-  private static Link.Probe probe(long millis) {
-    return new Link.Probe(Link.Probe.Outcome.ANSWERED, millis * 1_000_000);
+  private static NetworkLink.ProbeResult probe(long millis) {
+    return new NetworkLink.ProbeResult(
+        NetworkLink.ProbeResult.Outcome.ANSWERED, millis * 1_000_000);
   }
 }

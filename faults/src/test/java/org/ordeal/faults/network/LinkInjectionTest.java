@@ -27,9 +27,9 @@ import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.Injection;
-import org.ordeal.faults.Link;
+import org.ordeal.faults.InjectionRequest;
+import org.ordeal.faults.NetworkLink;
 import org.ordeal.faults.NodeHolds;
-import org.ordeal.faults.Order;
 import org.ordeal.faults.StandInBroker;
 import org.ordeal.faults.toxiproxy.EmbeddedToxiproxy;
 import org.ordeal.history.FaultTarget;
@@ -53,19 +53,19 @@ class LinkInjectionTest {
 
   private Injection partition() throws FaultException, InterruptedException {
     return new PartitionFault()
-        .inject(world, new Order("f1", FaultTarget.ONE, List.of("n0"), Map.of(), 1));
+        .inject(world, new InjectionRequest("f1", FaultTarget.ONE, List.of("n0"), Map.of(), 1));
   }
 
   @Test
   void shouldStandByWhatItSawWhenHealingHasToBeTriedAgain() throws Exception {
     Injection cut = partition();
-    assertThat(cut.took()).isTrue();
+    assertThat(cut.tookEffect()).isTrue();
     world.unreachable.set(true);
     assertThatThrownBy(cut::heal).isInstanceOf(FaultException.class);
     assertThat(world.toxics()).isZero();
     world.unreachable.set(false);
     cut.heal();
-    assertThat(cut.took()).isTrue();
+    assertThat(cut.tookEffect()).isTrue();
     assertThat(cut.healed()).isTrue();
   }
 
@@ -73,9 +73,9 @@ class LinkInjectionTest {
   void shouldNotClaimToHaveSeparatedNodesThatStillHearEachOther() throws Exception {
     world.deaf.set(true);
     Injection cut = partition();
-    assertThat(cut.took()).isFalse();
+    assertThat(cut.tookEffect()).isFalse();
     cut.heal();
-    assertThat(cut.took()).isFalse();
+    assertThat(cut.tookEffect()).isFalse();
   }
 
   @ParameterizedTest
@@ -107,7 +107,7 @@ class LinkInjectionTest {
   private static final class World implements FaultEnvironment {
     private final NodeHolds holds = new NodeHolds();
     private final List<Broker> brokers = List.of(new Broker("n0"), new Broker("n1"));
-    private final Map<String, Link> links = new HashMap<>();
+    private final Map<String, NetworkLink> links = new HashMap<>();
 
     /** The links cannot even be probed once they carry no toxic any more. */
     final AtomicBoolean unreachable = new AtomicBoolean();
@@ -124,7 +124,7 @@ class LinkInjectionTest {
 
     int toxics() throws IOException {
       int all = 0;
-      for (Link link : links.values()) {
+      for (NetworkLink link : links.values()) {
         all += link.proxy().toxics().getAll().size();
       }
       return all;
@@ -141,8 +141,8 @@ class LinkInjectionTest {
     }
 
     @Override
-    public List<Link> links(String from, String to) {
-      Link link = links.get(from + "->" + to);
+    public List<NetworkLink> links(String from, String to) {
+      NetworkLink link = links.get(from + "->" + to);
       return link == null ? List.of() : List.of(link);
     }
 
@@ -161,7 +161,7 @@ class LinkInjectionTest {
       return System.nanoTime();
     }
 
-    private final class Wire implements Link {
+    private final class Wire implements NetworkLink {
       private final String from;
       private final String to;
       private final Proxy proxy;
@@ -193,22 +193,22 @@ class LinkInjectionTest {
       }
 
       @Override
-      public Probe probe(int payloadBytes, Duration atMost) {
+      public ProbeResult probe(int payloadBytes, Duration timeout) {
         try {
           boolean silent = !proxy.toxics().getAll().isEmpty() && !deaf.get();
           if (!silent && unreachable.get()) {
             throw new IllegalStateException("no probe today");
           }
           return silent
-              ? new Probe(Probe.Outcome.SILENT, atMost.toNanos())
-              : new Probe(Probe.Outcome.ANSWERED, 1_000_000);
+              ? new ProbeResult(ProbeResult.Outcome.SILENT, timeout.toNanos())
+              : new ProbeResult(ProbeResult.Outcome.ANSWERED, 1_000_000);
         } catch (IOException e) {
           throw new IllegalStateException(e);
         }
       }
 
       @Override
-      public Optional<Traffic> traffic() {
+      public Optional<LinkTraffic> traffic() {
         return Optional.empty();
       }
     }

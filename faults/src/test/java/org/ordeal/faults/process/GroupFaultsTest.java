@@ -21,11 +21,11 @@ import org.ordeal.faults.FaultException;
 import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.GroupCommands;
 import org.ordeal.faults.Injection;
-import org.ordeal.faults.Link;
+import org.ordeal.faults.InjectionRequest;
+import org.ordeal.faults.NetworkLink;
 import org.ordeal.faults.NodeHolds;
 import org.ordeal.faults.NodeState;
 import org.ordeal.faults.NotRecoveredException;
-import org.ordeal.faults.Order;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.Selection;
 import org.ordeal.faults.StandInBroker;
@@ -40,14 +40,15 @@ class GroupFaultsTest {
   private final Group group = new Group();
 
   private Injection inject(Fault fault) throws FaultException, InterruptedException {
-    return fault.inject(group, new Order("f0", FaultTarget.FOLLOWER, List.of("n2"), Map.of(), 1));
+    return fault.inject(
+        group, new InjectionRequest("f0", FaultTarget.FOLLOWER, List.of("n2"), Map.of(), 1));
   }
 
   @Test
   void shouldHandTheLeadershipToAFollower() throws Exception {
     Injection transfer = inject(new TransferFault());
     assertThat(group.leader).isEqualTo("n2");
-    assertThat(transfer.took()).isTrue();
+    assertThat(transfer.tookEffect()).isTrue();
     transfer.heal();
   }
 
@@ -56,28 +57,31 @@ class GroupFaultsTest {
     List<String> displaced = inject(new TransferFault()).displaced();
     assertThat(
             Selection.resolve(
-                group, new Order("f1", FaultTarget.NEW_LEADER, List.of(), Map.of(), 1, displaced)))
+                group,
+                new InjectionRequest(
+                    "f1", FaultTarget.NEW_LEADER, List.of(), Map.of(), 1, displaced)))
         .containsExactly("n2");
   }
 
   @Test
   void shouldSayThatATransferToTheLeaderDidNotTake() throws Exception {
     group.leader = "n2";
-    assertThat(inject(new TransferFault()).took()).isFalse();
+    assertThat(inject(new TransferFault()).tookEffect()).isFalse();
   }
 
   @Test
   void shouldNotTakeAnElectionForATransferThatWasRefused() throws Exception {
     group.refusals = 1;
-    assertThat(inject(new TransferFault()).took()).isFalse();
+    assertThat(inject(new TransferFault()).tookEffect()).isFalse();
     assertThat(group.leader).isEqualTo("n2");
   }
 
   @Test
   void shouldWantALeaderAfterAHandOverToAFrozenFollower() throws Exception {
-    Order stalled =
-        new Order("f0", FaultTarget.FOLLOWER, List.of("n2"), Map.of("stall_ms", 3_000L), 1);
-    assertThat(new TransferFault().inject(group, stalled).took()).isTrue();
+    InjectionRequest stalled =
+        new InjectionRequest(
+            "f0", FaultTarget.FOLLOWER, List.of("n2"), Map.of("stall_ms", 3_000L), 1);
+    assertThat(new TransferFault().inject(group, stalled).tookEffect()).isTrue();
     assertThat(group.leader).isEqualTo("n2");
 
     group.leader = "n0";
@@ -105,7 +109,7 @@ class GroupFaultsTest {
     group.refusals = 1;
     Injection membership = inject(new MembershipFault());
     assertThat(group.members).containsOnlyKeys("n0", "n1");
-    assertThat(membership.took()).isTrue();
+    assertThat(membership.tookEffect()).isTrue();
     membership.heal();
     assertThat(group.members).containsEntry("n2", "n2:40911");
   }
@@ -114,7 +118,7 @@ class GroupFaultsTest {
   void shouldHealARemovalThatWasNeverConfirmed() throws Exception {
     group.silentAfterRemoval = true;
     Injection membership = inject(new MembershipFault(Duration.ofSeconds(2)));
-    assertThat(membership.took()).isFalse();
+    assertThat(membership.tookEffect()).isFalse();
 
     group.silentAfterRemoval = false;
     membership.heal();
@@ -131,7 +135,7 @@ class GroupFaultsTest {
   @Test
   void shouldSayThatTheRemovalOfAStrangerDidNotTake() throws Exception {
     group.members.remove("n2");
-    assertThat(inject(new MembershipFault()).took()).isFalse();
+    assertThat(inject(new MembershipFault()).tookEffect()).isFalse();
   }
 
   @Test
@@ -144,16 +148,18 @@ class GroupFaultsTest {
 
   @ParameterizedTest
   @CsvSource({"3, 5, true", "3, 0, false", "0, 0, false"})
-  void shouldCountAThrottleOnlyIfEveryNodeHadToWait(long first, long second, boolean took)
+  void shouldCountAThrottleOnlyIfEveryNodeHadToWait(long first, long second, boolean tookEffect)
       throws Exception {
     group.nodes.get(1).waits = first;
     group.nodes.get(2).waits = second;
     Injection throttle =
         new ThrottleFault()
-            .inject(group, new Order("f0", FaultTarget.MAJORITY, List.of("n1", "n2"), Map.of(), 1));
+            .inject(
+                group,
+                new InjectionRequest("f0", FaultTarget.MAJORITY, List.of("n1", "n2"), Map.of(), 1));
     assertThat(group.nodes).filteredOn(node -> node.throttled).hasSize(2);
     throttle.heal();
-    assertThat(throttle.took()).isEqualTo(took);
+    assertThat(throttle.tookEffect()).isEqualTo(tookEffect);
     assertThat(group.nodes).noneMatch(node -> node.throttled);
   }
 
@@ -226,7 +232,7 @@ class GroupFaultsTest {
     }
 
     @Override
-    public List<Link> links(String from, String to) {
+    public List<NetworkLink> links(String from, String to) {
       return List.of();
     }
 

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 import org.ordeal.faults.FaultEnvironment;
-import org.ordeal.faults.Order;
+import org.ordeal.faults.InjectionRequest;
 import org.ordeal.faults.StandInBroker;
 import org.ordeal.faults.TargetNode;
 import org.ordeal.history.FaultTarget;
@@ -45,7 +45,7 @@ class RestartFaultTest {
             (_, method, _) -> method.getName().equals("nanos") ? (Object) 0L : node);
     fault.inject(
         (FaultEnvironment) cluster,
-        new Order("f0", FaultTarget.NAMESERVER, List.of("ns0"), Map.of(), 0));
+        new InjectionRequest("f0", FaultTarget.NAMESERVER, List.of("ns0"), Map.of(), 0));
   }
 
   @Test

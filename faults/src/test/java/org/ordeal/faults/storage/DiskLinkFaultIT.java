@@ -25,12 +25,12 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.Injection;
-import org.ordeal.faults.Order;
+import org.ordeal.faults.InjectionRequest;
 import org.ordeal.faults.disk.DaemonOrSkip;
 import org.ordeal.faults.disk.DiskException;
 import org.ordeal.faults.disk.LinkStatistics;
-import org.ordeal.faults.disk.daemon.DiskCanary;
 import org.ordeal.faults.disk.daemon.DiskDaemon;
+import org.ordeal.faults.disk.daemon.DiskSelfTest;
 import org.ordeal.history.FaultRecord.Evidence;
 import org.ordeal.history.FaultTarget;
 
@@ -66,7 +66,7 @@ class DiskLinkFaultIT {
 
   private Injection inject(Map<String, Object> attributes) throws Exception {
     return new DiskLinkFault()
-        .inject(world, new Order("f1", FaultTarget.ONE, List.of("n0"), attributes, 42));
+        .inject(world, new InjectionRequest("f1", FaultTarget.ONE, List.of("n0"), attributes, 42));
   }
 
   private void write(String node, String text) throws IOException {
@@ -126,7 +126,7 @@ class DiskLinkFaultIT {
     write("n0", "slow");
     assertThat(System.nanoTime() - began).isGreaterThan(TimeUnit.MILLISECONDS.toNanos(2 * 2 * 400));
     slow.heal();
-    assertThat(slow.took()).isTrue();
+    assertThat(slow.tookEffect()).isTrue();
     assertThat(words(slow)).anyMatch(s -> s.contains("its storage answered"));
     assertThat(directory.resolve("n0.durable/f")).hasContent("slowre");
     assertThat(Objects.requireNonNull(links.proxy("n0").orElseThrow().toxics().getAll())).isEmpty();
@@ -149,7 +149,7 @@ class DiskLinkFaultIT {
       for (CompletableFuture<Void> each : hanging) {
         each.get(60, TimeUnit.SECONDS);
       }
-      assertThat(silent.took()).isTrue();
+      assertThat(silent.tookEffect()).isTrue();
       assertThat(link("n0").broken()).isZero();
       assertThat(world.target("n0").done).isEmpty();
       for (int i = 0; i < 5; i++) {
@@ -167,7 +167,7 @@ class DiskLinkFaultIT {
     write("n1", "free");
     assertThat(hanging).isNotDone();
     silent.heal();
-    assertThat(silent.took()).isTrue();
+    assertThat(silent.tookEffect()).isTrue();
     assertThat(world.target("n0").done).containsExactly("kill", "start");
     await().until(hanging::isDone);
     write("n0", "whole");
@@ -187,8 +187,8 @@ class DiskLinkFaultIT {
     signal("CONT", process);
     await().until(() -> link("n0").longestWaitNanos() > TimeUnit.MILLISECONDS.toNanos(500));
     silent.heal();
-    String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertThat(process.waitFor()).as(said).isZero();
+    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertThat(process.waitFor()).as(output).isZero();
   }
 
   @Test
@@ -218,7 +218,7 @@ class DiskLinkFaultIT {
     assertThatThrownBy(() -> write("n0", "never")).isInstanceOf(IOException.class);
     write("n1", "free");
     reset.heal();
-    assertThat(reset.took()).isTrue();
+    assertThat(reset.tookEffect()).isTrue();
     assertThat(world.target("n0").done).containsExactly("kill", "start");
     assertThat(words(reset)).anyMatch(s -> s.contains("unsynced pages"));
     assertThat(world.target("n1").done).isEmpty();
@@ -233,7 +233,7 @@ class DiskLinkFaultIT {
     write("n0", "x".repeat(60_000));
     assertThat(System.nanoTime() - began).isGreaterThan(TimeUnit.MILLISECONDS.toNanos(300));
     narrow.heal();
-    assertThat(narrow.took()).isTrue();
+    assertThat(narrow.tookEffect()).isTrue();
   }
 
   @Test
@@ -241,7 +241,7 @@ class DiskLinkFaultIT {
     for (String toxic : List.of("latency", "timeout", "bandwidth", "reset_peer")) {
       Injection idle = inject(Map.of("toxic", toxic));
       idle.heal();
-      assertThat(idle.took()).as(toxic).isFalse();
+      assertThat(idle.tookEffect()).as(toxic).isFalse();
     }
     write("n0", "well");
   }
@@ -285,7 +285,8 @@ class DiskLinkFaultIT {
               () ->
                   new DiskLinkFault()
                       .inject(
-                          unlinked, new Order("f1", FaultTarget.ONE, List.of("n0"), Map.of(), 1)))
+                          unlinked,
+                          new InjectionRequest("f1", FaultTarget.ONE, List.of("n0"), Map.of(), 1)))
           .isInstanceOf(FaultException.class)
           .hasMessageContaining("not mounted with a link");
     }
@@ -293,8 +294,8 @@ class DiskLinkFaultIT {
 
   @Test
   void shouldLoseItsPowerAsADiskWithoutALinkDoes() throws Exception {
-    assertThat(DiskCanary.prove(daemon.control(), List.of("n0", "n1")))
-        .allMatch(DiskCanary::trusted, "trusted")
+    assertThat(DiskSelfTest.prove(daemon.control(), List.of("n0", "n1")))
+        .allMatch(DiskSelfTest::trusted, "trusted")
         .hasSize(3);
   }
 }

@@ -11,7 +11,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultRequirement;
-import org.ordeal.faults.Link;
+import org.ordeal.faults.NetworkLink;
 import org.ordeal.faults.NodeHolds;
 import org.ordeal.faults.NodeState;
 import org.ordeal.faults.StandInBroker;
@@ -85,7 +85,7 @@ final class DiskWorld implements FaultEnvironment, AutoCloseable {
   }
 
   @Override
-  public List<Link> links(String from, String to) {
+  public List<NetworkLink> links(String from, String to) {
     return List.of();
   }
 

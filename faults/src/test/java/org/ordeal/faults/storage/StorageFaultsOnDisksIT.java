@@ -34,8 +34,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.faults.Fault;
 import org.ordeal.faults.Injection;
+import org.ordeal.faults.InjectionRequest;
 import org.ordeal.faults.NodeState;
-import org.ordeal.faults.Order;
 import org.ordeal.faults.disk.DaemonOrSkip;
 import org.ordeal.faults.disk.DiskException;
 import org.ordeal.faults.disk.DiskToxic;
@@ -91,7 +91,8 @@ class StorageFaultsOnDisksIT {
   }
 
   private Injection inject(Fault fault, Map<String, Object> attributes) throws Exception {
-    return fault.inject(world, new Order("f1", FaultTarget.ONE, List.of("n0"), attributes, 42));
+    return fault.inject(
+        world, new InjectionRequest("f1", FaultTarget.ONE, List.of("n0"), attributes, 42));
   }
 
   @Test
@@ -101,7 +102,7 @@ class StorageFaultsOnDisksIT {
     assertThat(world.refusesWrites("n1")).isEmpty();
     nearlyFull.heal();
 
-    assertThat(nearlyFull.took()).isTrue();
+    assertThat(nearlyFull.tookEffect()).isTrue();
     assertThat(words(nearlyFull))
         .containsExactly("refuses writes: disk full", "accepts writes again");
   }
@@ -112,7 +113,7 @@ class StorageFaultsOnDisksIT {
     Injection nearlyFull = inject(new DiskNearlyFullFault(), Map.of("wait_ms", 1));
     nearlyFull.heal();
 
-    assertThat(nearlyFull.took()).isFalse();
+    assertThat(nearlyFull.tookEffect()).isFalse();
   }
 
   private static byte[] filled(char with, int length) {
@@ -214,7 +215,7 @@ class StorageFaultsOnDisksIT {
                 ? Files.readString(config.resolve("tmp")).strip()
                 : "-")
         .isEqualTo(tmp);
-    assertThat(injection.took()).isTrue();
+    assertThat(injection.tookEffect()).isTrue();
     assertThat(words(injection).getFirst())
         .startsWith(
             "its disk stopped %s %s number %d of config files: /config"
@@ -230,7 +231,7 @@ class StorageFaultsOnDisksIT {
             new PowerLossFault(), Map.of("operation", "write", "files", "timer", "wait_ms", 300));
     injection.heal();
 
-    assertThat(injection.took()).isFalse();
+    assertThat(injection.tookEffect()).isFalse();
     assertThat(words(injection)).containsExactly("write number 1 of timer files did not come");
     assertThat(world.target("n0").done).isEmpty();
   }
@@ -240,7 +241,7 @@ class StorageFaultsOnDisksIT {
     Injection injection = inject(new KillFault(), Map.of("operation", "rename", "during", "start"));
     injection.heal();
 
-    assertThat(injection.took()).isFalse();
+    assertThat(injection.tookEffect()).isFalse();
     assertThat(world.target("n0").done).containsExactly("kill", "start", "kill", "start");
   }
 
@@ -258,7 +259,7 @@ class StorageFaultsOnDisksIT {
     }
     assertThat(changed).isEqualTo(1);
     assertThat(bits).isEqualTo(1);
-    assertThat(flip.took()).isTrue();
+    assertThat(flip.tookEffect()).isTrue();
     assertThat(words(flip)).anyMatch(word -> word.contains("1 places") && word.contains(LOG));
     assertThat(world.target("n0").done).containsExactly("kill", "start");
     nothingElseChanged();
@@ -309,7 +310,7 @@ class StorageFaultsOnDisksIT {
     assertThat(log("n0")).isEqualTo(filled('a', 2 * PAGE - 100));
     assertThat(world.of("n0").resolve("commitlog/00000000000000001024"))
         .hasBinaryContent(new byte[PAGE]);
-    assertThat(cut.took()).isTrue();
+    assertThat(cut.tookEffect()).isTrue();
     assertThat(words(cut)).anyMatch(word -> word.contains("the tail was cut"));
     nothingElseChanged();
   }
@@ -320,10 +321,10 @@ class StorageFaultsOnDisksIT {
     assertThat(world.target("n0").state()).isEqualTo(NodeState.RUNNING);
     write(world.of("n0").resolve(LOG), filled('b', 3 * PAGE), true);
     write(world.of("n0").resolve("topics.json"), filled('t', 100), true);
-    assertThat(rollback.took()).isFalse();
+    assertThat(rollback.tookEffect()).isFalse();
     rollback.heal();
     assertThat(log("n0")).isEqualTo(filled('a', 2 * PAGE));
-    assertThat(rollback.took()).isTrue();
+    assertThat(rollback.tookEffect()).isTrue();
     assertThat(words(rollback)).anyMatch(word -> word.contains("rolled back"));
     assertThat(world.target("n0").done).containsExactly("kill", "start");
     nothingElseChanged();
@@ -331,18 +332,18 @@ class StorageFaultsOnDisksIT {
 
   @Test
   void shouldMatchTheDocumentedGlobAtTheTopOfTheDisk() throws Exception {
-    assertThat(stallAWrite("**/commitlog/**").took()).isTrue();
+    assertThat(stallAWrite("**/commitlog/**").tookEffect()).isTrue();
 
     Injection flip = inject(new BitFlipFault(), Map.of("path", "**/commitlog/*"));
     flip.heal();
-    assertThat(flip.took()).isTrue();
+    assertThat(flip.tookEffect()).isTrue();
   }
 
   @Test
   void shouldNameAGlobThatMatchesNoFile() throws Exception {
     Injection stall = stallAWrite("**/absent/**");
 
-    assertThat(stall.took()).isFalse();
+    assertThat(stall.tookEffect()).isFalse();
     // The verdict quotes the last observation.
     assertThat(words(stall).getLast()).contains("'**/absent/**' matched no file");
   }
@@ -359,7 +360,7 @@ class StorageFaultsOnDisksIT {
     for (Fault fault : List.of(new BitFlipFault(), new TruncateFault(), new StaleRestoreFault())) {
       Injection injection = inject(fault, Map.of("path", "**/absent"));
       injection.heal();
-      assertThat(injection.took()).as(fault.name()).isFalse();
+      assertThat(injection.tookEffect()).as(fault.name()).isFalse();
       assertThat(injection.healed()).as(fault.name()).isTrue();
       assertThat(words(injection))
           .as(fault.name())
@@ -399,7 +400,7 @@ class StorageFaultsOnDisksIT {
       assertThat(lost).isBetween(1, 63);
       assertThat(torn == 0 ? parts : whole).isZero();
       assertThat(torn == 0 ? whole : parts).isPositive();
-      assertThat(cut.took()).isTrue();
+      assertThat(cut.tookEffect()).isTrue();
       assertThat(words(cut))
           .anyMatch(
               w ->
@@ -522,7 +523,8 @@ class StorageFaultsOnDisksIT {
           new PowerLossFault()
               .inject(
                   world,
-                  new Order("f1", FaultTarget.ONE, List.of("n0"), Map.of("keep", 1.0), seed));
+                  new InjectionRequest(
+                      "f1", FaultTarget.ONE, List.of("n0"), Map.of("keep", 1.0), seed));
       cut.heal();
       int survived = 0;
       while (survived < 20 && Files.exists(place.resolve("f" + survived))) {
@@ -555,7 +557,7 @@ class StorageFaultsOnDisksIT {
     assertThat(log("n0")).startsWith(filled('b', PAGE));
     error.heal();
     assertThat(log("n0")).isEqualTo(filled('a', 2 * PAGE));
-    assertThat(error.took()).isTrue();
+    assertThat(error.tookEffect()).isTrue();
     assertThat(world.target("n0").done).containsExactly("kill", "start");
     assertThat(error.evidence())
         .filteredOn(seen -> seen.fact() == Fact.DROPPED_BY_FAILED_SYNC)
@@ -577,16 +579,17 @@ class StorageFaultsOnDisksIT {
       assertThatThrownBy(() -> write(file, new byte[0], true)).isInstanceOf(IOException.class);
     }
     error.heal();
-    assertThat(error.took()).isTrue();
+    assertThat(error.tookEffect()).isTrue();
     assertThat(error.evidence()).noneMatch(seen -> seen.fact() != null);
     nothingElseChanged();
   }
 
   @ParameterizedTest
   @CsvSource({"n0 n1 n2, n0 n1, true", "n0 n1 n2, n0, false", "n0 n2, n0, false"})
-  void shouldExcuseAnIdleDiskOnlyIfAMajorityOfItsGroupWasHit(
-      String nodes, String writers, boolean took) throws Exception {
-    Order order = new Order("f1", FaultTarget.ALL, List.of(nodes.split(" ")), Map.of(), 42);
+  void shouldWaiveAnIdleDiskOnlyIfAMajorityOfItsGroupWasHit(
+      String nodes, String writers, boolean tookEffect) throws Exception {
+    InjectionRequest order =
+        new InjectionRequest("f1", FaultTarget.ALL, List.of(nodes.split(" ")), Map.of(), 42);
     Injection error = new DiskErrorFault().inject(world, order);
     for (String node : writers.split(" ")) {
       assertThatThrownBy(() -> write(world.of(node).resolve(LOG), filled('b', PAGE), true))
@@ -594,8 +597,9 @@ class StorageFaultsOnDisksIT {
     }
     error.heal();
 
-    assertThat(error.took()).isEqualTo(took);
-    assertThat(words(error).getLast().endsWith("no operation on the disk of n2")).isEqualTo(!took);
+    assertThat(error.tookEffect()).isEqualTo(tookEffect);
+    assertThat(words(error).getLast().endsWith("no operation on the disk of n2"))
+        .isEqualTo(!tookEffect);
   }
 
   @Test
@@ -603,7 +607,7 @@ class StorageFaultsOnDisksIT {
     Injection error = inject(new DiskErrorFault(), Map.of());
     write(world.of("n0").resolve(LOG), new byte[0], true);
     error.heal();
-    assertThat(error.took()).isFalse();
+    assertThat(error.tookEffect()).isFalse();
     nothingElseChanged();
   }
 
@@ -619,7 +623,7 @@ class StorageFaultsOnDisksIT {
       await().untilAsserted(() -> assertThat(log("n0")).isEqualTo(filled('a', 2 * PAGE)));
     }
     error.heal();
-    assertThat(error.took()).isTrue();
+    assertThat(error.tookEffect()).isTrue();
     assertThat(world.target("n0").done).isEmpty();
     write(file, filled('a', PAGE), true);
     nothingElseChanged();
@@ -635,7 +639,7 @@ class StorageFaultsOnDisksIT {
     write(world.of("n0").resolve(LOG), filled('b', 2 * PAGE), true);
     assertThat(log("n0")).isEqualTo(filled('b', 2 * PAGE));
     full.heal();
-    assertThat(full.took()).isTrue();
+    assertThat(full.tookEffect()).isTrue();
     write(fresh, filled('n', PAGE), true);
     nothingElseChanged();
   }
@@ -675,17 +679,17 @@ class StorageFaultsOnDisksIT {
   void shouldHaveHitABrokerThatAsksForTheRoomLeft() throws Exception {
     Injection unseen = inject(new DiskFullFault(), Map.of());
     unseen.heal();
-    assertThat(unseen.took()).as("nobody wrote and nobody asked").isFalse();
+    assertThat(unseen.tookEffect()).as("nobody wrote and nobody asked").isFalse();
 
     Injection roomy = inject(new DiskFullFault(), Map.of("free_bytes", 1 << 20));
     assertThat(Files.getFileStore(world.of("n0").resolve(LOG)).getUsableSpace()).isEqualTo(1 << 20);
     roomy.heal();
-    assertThat(roomy.took()).as("somebody asked, and was told of room").isFalse();
+    assertThat(roomy.tookEffect()).as("somebody asked, and was told of room").isFalse();
 
     Injection seen = inject(new DiskFullFault(), Map.of());
     assertThat(Files.getFileStore(world.of("n0").resolve(LOG)).getUsableSpace()).isZero();
     seen.heal();
-    assertThat(seen.took()).isTrue();
+    assertThat(seen.tookEffect()).isTrue();
     assertThat(Files.getFileStore(world.of("n0").resolve(LOG)).getUsableSpace()).isPositive();
     nothingElseChanged();
   }
@@ -699,7 +703,7 @@ class StorageFaultsOnDisksIT {
     assertThat(log("n0")).startsWith(filled('c', PAGE));
     stall.heal();
     syncing.join();
-    assertThat(stall.took()).isTrue();
+    assertThat(stall.tookEffect()).isTrue();
     // What is let go may be counted as held back too by the time that its disk is asked.
     assertThat(words(stall))
         .anyMatch(
@@ -719,7 +723,7 @@ class StorageFaultsOnDisksIT {
     await().until(() -> operationsUnderWay("disk-stall"));
     stall.heal();
     reading.join();
-    assertThat(stall.took()).isTrue();
+    assertThat(stall.tookEffect()).isTrue();
     assertThat(words(stall)).anyMatch(w -> w.contains("1 were waiting"));
     nothingElseChanged();
   }
@@ -732,7 +736,7 @@ class StorageFaultsOnDisksIT {
           inject(new DiskSlowFault(), Map.of("rate_kbps", 1_000, "operation", operation));
       write(file, filled('a', 2 * PAGE), true);
       slow.heal();
-      assertThat(slow.took()).as(operation).isTrue();
+      assertThat(slow.tookEffect()).as(operation).isTrue();
       assertThat(words(slow))
           .as(operation)
           .anyMatch(w -> w.matches(".*held back \\{write=\\d+} and failed \\{} .*"));
@@ -740,12 +744,12 @@ class StorageFaultsOnDisksIT {
     Injection reads = inject(new DiskSlowFault(), Map.of("operation", "read"));
     write(file, filled('a', 2 * PAGE), true);
     reads.heal();
-    assertThat(reads.took()).as("nothing was read").isFalse();
+    assertThat(reads.tookEffect()).as("nothing was read").isFalse();
     nothingElseChanged();
   }
 
   @Test
-  void shouldBeInForceOnceItHasHeldBackASync() throws Exception {
+  void shouldBeActiveOnceItHasHeldBackASync() throws Exception {
     Thread syncing =
         Thread.ofPlatform()
             .start(
@@ -762,7 +766,7 @@ class StorageFaultsOnDisksIT {
       Injection slow = inject(new SlowFsyncFault(), Map.of("latency_ms", 200));
       assertThat(words(slow)).anyMatch(w -> w.contains("holds back its first operation"));
       slow.heal();
-      assertThat(slow.took()).isTrue();
+      assertThat(slow.tookEffect()).isTrue();
     } finally {
       syncing.interrupt();
       syncing.join();
@@ -782,7 +786,7 @@ class StorageFaultsOnDisksIT {
       Injection injection = inject(fault, Map.of("path", "absent"));
       write(world.of("n0").resolve(LOG), filled('a', PAGE), true);
       injection.heal();
-      assertThat(injection.took()).as(fault.name()).isFalse();
+      assertThat(injection.tookEffect()).as(fault.name()).isFalse();
       assertThat(injection.healed()).as(fault.name()).isTrue();
     }
     nothingElseChanged();

@@ -106,11 +106,11 @@ class StorageFaultsTest {
         "stale-restore | bits       | 1            | has no attribute 'bits'"
       })
   void shouldRefuseAttributesThatMeanNothing(
-      String fault, String attribute, String value, String sentence) {
+      String fault, String attribute, String value, String message) {
     Fault refusing = FaultRegistry.named(fault).orElseThrow();
     assertThatThrownBy(() -> refusing.complete(Map.of(attribute, value)))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageMatching("(?s).*" + sentence + ".*");
+        .hasMessageMatching("(?s).*" + message + ".*");
   }
 
   @Test

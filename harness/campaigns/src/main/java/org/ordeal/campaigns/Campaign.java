@@ -197,7 +197,7 @@ public final class Campaign<R> {
       String titles = String.join("; ", batch.stream().map(state -> state.job.title()).toList());
       String left =
           timeLeft(Duration.ofNanos(System.nanoTime() - startNanos), executed, open.size());
-      testbed.output().say("%d to go%s: %s".formatted(open.size(), left, titles));
+      testbed.output().log("%d to go%s: %s".formatted(open.size(), left, titles));
     }
     return batch;
   }
@@ -296,7 +296,7 @@ public final class Campaign<R> {
       testbed.stopIfAsked(); // a pass with rounds left is no result
       testbed
           .output()
-          .say(
+          .log(
               "%s: %s. A new cluster takes the remaining %d rounds."
                   .formatted(run.directory().path(), verdict.label(), rest.size()));
       next = joined(plan, rest);

@@ -52,7 +52,7 @@ public record ConformanceSession(
   /** Returns the digest of a system that is started as it comes; otherwise nothing. */
   public String build() {
     return running == null && properties.isEmpty()
-        ? Systems.resolve(system, testbed.output()::say).digest()
+        ? Systems.resolve(system, testbed.output()::log).digest()
         : "";
   }
 
@@ -137,7 +137,7 @@ public record ConformanceSession(
     if (running != null) {
       return action.with(running.get());
     }
-    Consumer<String> log = testbed.output()::say;
+    Consumer<String> log = testbed.output()::log;
     try (RunningCluster cluster =
         Targets.launch(Systems.resolve(system, log), properties, directory, log)) {
       return action.with(Targets.of(cluster));

@@ -4,7 +4,7 @@ package org.ordeal.campaigns;
 public interface Output {
 
   /** Prints a line of progress. */
-  void say(String line);
+  void log(String line);
 
   /** Prints a result. */
   void result(String text);

@@ -46,7 +46,7 @@ public class Testbed {
   public Testbed(Output output, Interruption interruption) {
     this.output = output;
     this.interruption = interruption;
-    this.progress = Progress.onlyVerdicts(line -> output.say("round " + line));
+    this.progress = Progress.onlyVerdicts(line -> output.log("round " + line));
   }
 
   /** Sets the listener for the stages and counters of each run. */
@@ -67,7 +67,7 @@ public class Testbed {
   /** Returns a note for each feature that settings switch on and no workload tests. */
   public static List<Note> untestedFeatures(Map<String, String> settings) {
     return UntestedFeature.notes(settings).stream()
-        .map(message -> new Note(Note.Kind.SETTING, message))
+        .map(message -> new Note(Note.NoteKind.SETTING, message))
         .toList();
   }
 
@@ -125,7 +125,7 @@ public class Testbed {
     if (missing.isPresent()) {
       throw new EnvironmentException(missing.get());
     }
-    return systems.computeIfAbsent(spec.system(), name -> Systems.resolve(name, output::say));
+    return systems.computeIfAbsent(spec.system(), name -> Systems.resolve(name, output::log));
   }
 
   /**

@@ -136,7 +136,7 @@ class CampaignTest {
   @Test
   void shouldShareAClusterAmongLikeRunsAndGiveTheNextOneWhatIsLeft() throws Exception {
     List<Job<Verdict>> jobs = new ArrayList<>(seeds(5));
-    jobs.add(job(KILL.withCluster(RunSpec.Cluster.of(Topology.DLEDGER, Flush.ASYNC))));
+    jobs.add(job(KILL.withCluster(RunSpec.Servers.of(Topology.DLEDGER, Flush.ASYNC))));
 
     assertThat(campaign(PASS).sharingClusters(9, Campaign::mayShare).run(jobs)).hasSize(6);
     assertThat(clusters)

@@ -9,13 +9,13 @@ public final class Lines implements Output {
   private final StringWriter text = new StringWriter();
 
   @Override
-  public void say(String line) {
+  public void log(String line) {
     text.append(line).append('\n');
   }
 
   @Override
   public void result(String line) {
-    say(line);
+    log(line);
   }
 
   @Override

@@ -64,7 +64,7 @@ class SpecFileTest {
     RunSpec spec =
         new RunSpec(
             any("rocketmq:5.5.1", "rocketmq:5.1.0"),
-            new RunSpec.Cluster(
+            new RunSpec.Servers(
                 any(Topology.DLEDGER, Topology.CONTROLLER, Topology.SYNC_MASTER),
                 any(Flush.values()),
                 maybe(3),
@@ -73,7 +73,7 @@ class SpecFileTest {
                 0,
                 "process",
                 any(Map.of(), Map.of("maxMessageSize", "65536"))),
-            new RunSpec.Load(
+            new RunSpec.LoadSpec(
                 workload,
                 Duration.ofMillis(random.nextInt(40_000, 90_000)),
                 maybe(random.nextInt(1, 500)),
@@ -84,7 +84,7 @@ class SpecFileTest {
                     maybe(4096),
                     workload.equals("application") ? maybe(any("pop,timers", "-churn")) : null),
                 random.nextBoolean()),
-            new RunSpec.Faults(
+            new RunSpec.FaultSpec(
                 FaultRequest.parse(
                     any(
                         List.of("mixed"),
@@ -102,7 +102,7 @@ class SpecFileTest {
       case 2 -> Timetable.join(Collections.nCopies(2, Testbed.plan(spec).schedule())).in(spec);
       case 3 ->
           spec.withFaults(
-              RunSpec.Faults.of(
+              RunSpec.FaultSpec.of(
                   ScheduleFile.builtIn("events/kill"), Duration.ofSeconds(9), RunSpec.Pace.EAGER));
       case 4 -> spec.withFaults(List.of(), spec.load().time());
       default -> spec;
@@ -115,7 +115,7 @@ class SpecFileTest {
         plan.program(),
         plan.spec(),
         plan.timetable(),
-        plan.promise(),
+        plan.guarantee(),
         plan.ratePerSecond(),
         plan.needs(),
         Documents.text(plan.request()),

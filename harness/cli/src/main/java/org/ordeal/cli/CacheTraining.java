@@ -79,8 +79,8 @@ public final class CacheTraining {
     Main.execute(out, out, "--version");
     ProcessHandle self = ProcessHandle.current();
     long started = self.info().startInstant().orElse(Instant.EPOCH).toEpochMilli();
-    ClusterFile.Entry broker =
-        new ClusterFile.Entry("n0", NodeKind.BROKER.name(), "g0", LOOPBACK + ":0", 0, "");
+    ClusterFile.NodeEntry broker =
+        new ClusterFile.NodeEntry("n0", NodeKind.BROKER.name(), "g0", LOOPBACK + ":0", 0, "");
     new ClusterFile("reference", Topology.SINGLE, self.pid(), started, "", "", "", List.of(broker))
         .write(directory);
     Main.execute(out, out, "cluster", "status", "--dir", directory.toString());
@@ -113,7 +113,7 @@ public final class CacheTraining {
           Reply.Done.class,
           ANSWER);
       control.ask(new Request.Probe(layout.groups(), ATTEMPT_MILLIS), Reply.Probed.class, ANSWER);
-      control.ask(new Request.Stop(ATTEMPT_MILLIS), Reply.Progress.class, ANSWER);
+      control.ask(new Request.Stop(ATTEMPT_MILLIS), Reply.LoadProgress.class, ANSWER);
     }
   }
 }

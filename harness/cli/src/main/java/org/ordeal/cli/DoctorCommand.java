@@ -30,15 +30,16 @@ final class DoctorCommand extends Subcommand {
     PrintWriter err = err();
     ProcessRuntime.sweep(json ? err::println : out::println);
     ContainerRuntime.sweep(json ? err::println : out::println);
-    List<Doctor.Finding> findings = new ArrayList<>(Doctor.examine());
+    List<Doctor.Diagnosis> findings = new ArrayList<>(Doctor.examine());
     findings.addAll(ContainerDoctor.examine());
-    boolean fit = findings.stream().noneMatch(Doctor.Finding::hinders);
+    boolean fit = findings.stream().noneMatch(Doctor.Diagnosis::hinders);
     if (json) {
       out.println(Documents.text(Map.of("fit", fit, "findings", findings)));
       return (fit ? ExitCode.PASS : ExitCode.ENVIRONMENT).number();
     }
-    for (Doctor.Finding finding : findings) {
-      out.printf("%-8s %-18s %s%n", finding.state().label(), finding.subject(), finding.sentence());
+    for (Doctor.Diagnosis diagnosis : findings) {
+      out.printf(
+          "%-8s %-18s %s%n", diagnosis.state().label(), diagnosis.subject(), diagnosis.message());
     }
     out.println(
         fit

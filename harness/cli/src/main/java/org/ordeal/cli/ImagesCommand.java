@@ -54,12 +54,12 @@ final class ImagesCommand extends Subcommand {
       return ExitCode.PASS.number();
     }
 
-    List<LoadedImage> shelved = StandardImages.fill(tag, err::println);
+    List<LoadedImage> deferred = StandardImages.fill(tag, err::println);
     if (json) {
-      out.println(Documents.text(Map.of("images", shelved)));
+      out.println(Documents.text(Map.of("images", deferred)));
     } else {
       out.printf("%-30s %9s %-19s %8s  %s%n", "image", "size", "id", "time", "what it is");
-      for (LoadedImage image : shelved) {
+      for (LoadedImage image : deferred) {
         out.printf(
             "%-30s %6.1f MB %-19s %6.1f s  %s%s%n",
             image.name(),

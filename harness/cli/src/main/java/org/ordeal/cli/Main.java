@@ -150,20 +150,20 @@ public final class Main implements Callable<Integer> {
    * @return the exit code, see {@link org.ordeal.model.failure.ExitCode}
    */
   public static int execute(PrintWriter out, PrintWriter err, String... arguments) {
-    String[] words = withSystems(arguments);
-    return commandLine(out, err, words).execute(words);
+    String[] args = withSystems(arguments);
+    return commandLine(out, err, args).execute(args);
   }
 
   /** Writes each system that is a bare version, such as {@code 5.5.0}, as a release of Apache's. */
   private static String[] withSystems(String... arguments) {
-    String[] words = arguments.clone();
-    for (int i = 1; i < words.length; i++) {
-      if (BARE_VERSION.matcher(words[i]).matches()
-          || BARE_VERSION.matcher(words[i - 1] + "=" + words[i]).matches()) {
-        words[i] = words[i].replaceFirst("[0-9]", "rocketmq:$0");
+    String[] args = arguments.clone();
+    for (int i = 1; i < args.length; i++) {
+      if (BARE_VERSION.matcher(args[i]).matches()
+          || BARE_VERSION.matcher(args[i - 1] + "=" + args[i]).matches()) {
+        args[i] = args[i].replaceFirst("[0-9]", "rocketmq:$0");
       }
     }
-    return words;
+    return args;
   }
 
   static CommandLine commandLine(PrintWriter out, PrintWriter err, String... arguments) {
@@ -187,7 +187,7 @@ public final class Main implements Callable<Integer> {
     line.setOut(TerminalFilter.around(out));
     line.setErr(TerminalFilter.around(err));
     trustHelp(line);
-    Failures failures = new Failures(line.getErr(), arguments);
+    ErrorHandler failures = new ErrorHandler(line.getErr(), arguments);
     line.setParameterExceptionHandler(failures);
     line.setExecutionExceptionHandler(failures);
     line.setCaseInsensitiveEnumValuesAllowed(true);
@@ -207,11 +207,11 @@ public final class Main implements Callable<Integer> {
    * Adds the command that is asked for, or all where they may be listed. Building them all takes
    * several times as long as a short command.
    */
-  private static void addCommands(CommandLine line, List<String> words) {
-    if (words.equals(List.of("--version")) || words.equals(List.of("-V"))) {
+  private static void addCommands(CommandLine line, List<String> args) {
+    if (args.equals(List.of("--version")) || args.equals(List.of("-V"))) {
       return;
     }
-    String first = words.isEmpty() ? "" : words.getFirst();
+    String first = args.isEmpty() ? "" : args.getFirst();
     List<Class<?>> asked =
         COMMANDS.stream()
             .filter(

@@ -21,8 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.ordeal.history.Doubt;
-import org.ordeal.model.run.Promise;
+import org.ordeal.history.InconclusiveReason;
+import org.ordeal.model.run.Guarantee;
 import org.ordeal.model.run.RunEvidence;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.run.SampleRuns;
@@ -374,8 +374,9 @@ class BadInputTest {
   @Test
   void shouldNotPassAStoredRunThatProvedNothing() throws IOException {
     Path run = storedRun(SOUND);
-    Doubt doubt = new Doubt(Doubt.Kind.HARNESS, "A fault left no evidence.");
-    new RunDirectory(run).write(RunEvidence.of(List.of(), List.of(doubt)));
+    InconclusiveReason reason =
+        new InconclusiveReason(InconclusiveReason.Kind.HARNESS, "A fault left no evidence.");
+    new RunDirectory(run).write(RunEvidence.of(List.of(), List.of(reason)));
     assertThat(ordeal("check", run.toString())).isEqualTo(2);
     out.getBuffer().setLength(0);
     assertThat(ordeal("check", run.toString(), "--json")).isEqualTo(2);
@@ -413,10 +414,10 @@ class BadInputTest {
         "single,      fileReservedTime=0,                delete messages",
       })
   void shouldRefusePropertiesThatWouldMakeTheVerdictWorthless(
-      String topology, String line, String said) throws IOException {
+      String topology, String line, String output) throws IOException {
     Path conf = Files.writeString(store.resolve("broker.conf"), line + "\n");
     assertThat(run("--topology", topology, "--conf", conf.toString(), "--dry-run")).isEqualTo(64);
-    assertThat(err.toString()).contains(said);
+    assertThat(err.toString()).contains(output);
   }
 
   @Test
@@ -457,7 +458,7 @@ class BadInputTest {
   private Path storedRun(String history) throws IOException {
     Path run = Files.createTempDirectory(store, "run");
     RunSpec spec = RunSpec.of("durability").withSeed(5).withRate(100);
-    Promise keeps = new Promise(true, false, Set.of(), "Keeps everything.");
+    Guarantee keeps = new Guarantee(true, false, Set.of(), "Keeps everything.");
     new RunDirectory(run).write(SampleRuns.info(spec, keeps, "durability", "availability"));
     new RunDirectory(run).write(RunEvidence.of(List.of(), List.of()));
     Files.writeString(run.resolve("history.jsonl"), history, StandardCharsets.UTF_8);
@@ -478,10 +479,10 @@ class BadInputTest {
     "--rate,     0,                     --rate",
     "--shard,    5/4,                   --shard"
   })
-  void shouldRefuseAWordOfAMatrixThatNamesNothing(String option, String words, String said) {
+  void shouldRefuseAWordOfAMatrixThatNamesNothing(String option, String text, String output) {
     String place = store.resolve("matrix").toString();
-    assertThat(ordeal("matrix", option, words, "--dir", place)).as(words).isEqualTo(64);
-    assertThat(err.toString()).contains(said);
+    assertThat(ordeal("matrix", option, text, "--dir", place)).as(text).isEqualTo(64);
+    assertThat(err.toString()).contains(output);
     assertThat(store.resolve("matrix")).doesNotExist();
   }
 

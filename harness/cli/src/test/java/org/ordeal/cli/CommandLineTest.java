@@ -73,8 +73,8 @@ class CommandLineTest {
         "run durability --system mutant:x",
         "test --system=mutant:x"
       })
-  void shouldSayThatAReleaseHasNoMutants(String words) {
-    assertThat(inARelease(words.split(" "))).isEqualTo(75);
+  void shouldSayThatAReleaseHasNoMutants(String text) {
+    assertThat(inARelease(text.split(" "))).isEqualTo(75);
     assertThat(err.toString()).hasLineCount(1).contains("needs a checkout of the repository");
   }
 
@@ -270,9 +270,9 @@ class CommandLineTest {
     "cluster inject kill@x, does not set an attribute",
     "cluster inject kill:master --store no/such, No cluster runs in no/such/cluster"
   })
-  void shouldSayWhatIsWrongWithACommandLine(String words, String sentence) {
-    assertThat(ordeal(words.split(" "))).isEqualTo(64);
-    assertThat(err.toString()).contains(sentence);
+  void shouldSayWhatIsWrongWithACommandLine(String text, String message) {
+    assertThat(ordeal(text.split(" "))).isEqualTo(64);
+    assertThat(err.toString()).contains(message);
   }
 
   @Test

@@ -39,9 +39,9 @@ class DeclaredSystemsTest {
         "matrix --topology single,sync-mastr | There is no topology called 'sync-mastr'. Did you mean sync-master",
         "cluster up --flush synk | There is no flush mode called 'synk'.",
       })
-  void shouldRefuseAnUnknownNameWithASuggestion(String command, String sentence) {
+  void shouldRefuseAnUnknownNameWithASuggestion(String command, String message) {
     assertThat(execute(command)).isEqualTo(64);
-    assertThat(err.toString()).startsWith("ordeal: " + sentence);
+    assertThat(err.toString()).startsWith("ordeal: " + message);
   }
 
   @ParameterizedTest

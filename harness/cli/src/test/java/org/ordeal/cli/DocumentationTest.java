@@ -95,9 +95,9 @@ class DocumentationTest {
   }
 
   private static void parse(String line) {
-    List<String> words = new ArrayList<>();
-    WORD.matcher(line).results().forEach(w -> words.add(w.group().replaceAll("^['\"]|['\"]$", "")));
-    String[] arguments = words.toArray(String[]::new);
+    List<String> args = new ArrayList<>();
+    WORD.matcher(line).results().forEach(w -> args.add(w.group().replaceAll("^['\"]|['\"]$", "")));
+    String[] arguments = args.toArray(String[]::new);
     PrintWriter nowhere = new PrintWriter(Writer.nullWriter());
     Main.commandLine(nowhere, nowhere, arguments).parseArgs(arguments);
   }

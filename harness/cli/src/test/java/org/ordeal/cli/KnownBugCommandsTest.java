@@ -9,14 +9,14 @@ import org.ordeal.campaigns.Testbed;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.runner.plan.ScheduleFile;
 import org.ordeal.verdict.findings.KnownBug;
-import org.ordeal.verdict.findings.KnownFindings;
+import org.ordeal.verdict.findings.KnownDefects;
 
 class KnownBugCommandsTest {
 
   static Stream<String> bugs() {
     return Stream.concat(
-        KnownFindings.bugs().stream().filter(bug -> bug.run() != null).map(KnownBug::name),
-        KnownFindings.all().stream()
+        KnownDefects.bugs().stream().filter(bug -> bug.run() != null).map(KnownBug::name),
+        KnownDefects.all().stream()
             .filter(one -> one.analysis().run() != null)
             .map(one -> one.id()));
   }
@@ -24,7 +24,7 @@ class KnownBugCommandsTest {
   @ParameterizedTest
   @MethodSource("bugs")
   void shouldPlanTheRunOfADefectByItsId(String id) {
-    RunSpec spec = KnownFindings.run(id);
+    RunSpec spec = KnownDefects.run(id);
 
     assertThat(CommandRun.of("run", "--spec", "defect:" + id, "--dry-run").output())
         .startsWith(ScheduleFile.text(Testbed.plan(spec).schedule()));

@@ -46,12 +46,12 @@ class LauncherIT {
     builder.environment().put("HOME", user.toString());
     builder.environment().remove("ORDEAL_PLUGINS");
     Process process = builder.start();
-    String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    return new Ended(process.waitFor(), said);
+    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    return new Ended(process.waitFor(), output);
   }
 
   @Test
-  void shouldNotTellAJvmThatCannotStartAsABrokenPromise() throws Exception {
+  void shouldNotTellAJvmThatCannotStartAsABrokenGuarantee() throws Exception {
     Ended ended = ordeal("-XX:NoSuchOption=1");
 
     assertThat(ended.code()).as(ended.said()).isEqualTo(75);
@@ -60,7 +60,7 @@ class LauncherIT {
   }
 
   @Test
-  void shouldNotTellAnIncompleteBuildAsABrokenPromise() throws Exception {
+  void shouldNotTellAnIncompleteBuildAsABrokenGuarantee() throws Exception {
     Files.delete(home.resolve("harness/cli/target/lib/ordeal-cli-0.jar"));
     Ended ended = ordeal("-Xmx64m");
 

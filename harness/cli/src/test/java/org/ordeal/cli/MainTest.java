@@ -15,38 +15,38 @@ class MainTest {
     return Main.guarded(new PrintStream(said, true, StandardCharsets.UTF_8), command);
   }
 
-  private String sentence() {
+  private String message() {
     return said.toString(StandardCharsets.UTF_8);
   }
 
   @Test
-  void shouldNotTellAHeapThatIsExhaustedAsABrokenPromise() {
+  void shouldNotTellAHeapThatIsExhaustedAsABrokenGuarantee() {
     int code =
         guarded(
             () -> {
               throw new OutOfMemoryError("Java heap space");
             });
     assertThat(code).isEqualTo(75);
-    assertThat(sentence())
+    assertThat(message())
         .isEqualToIgnoringNewLines(
             "ordeal: The heap of the harness is exhausted. Give it more, as in ORDEAL_JAVA_OPTIONS=-Xmx2g.");
   }
 
   @Test
-  void shouldNotTellADefectOfItsOwnAsABrokenPromise() {
+  void shouldNotTellADefectOfItsOwnAsABrokenGuarantee() {
     int code =
         guarded(
             () -> {
               throw new StackOverflowError();
             });
     assertThat(code).isEqualTo(70);
-    assertThat(sentence()).startsWith("ordeal: This is a defect of Ordeal: ");
+    assertThat(message()).startsWith("ordeal: This is a defect of Ordeal: ");
   }
 
   @Test
   void shouldPassOnWhatACommandEndsWith() {
     assertThat(guarded(() -> 1)).isEqualTo(1);
     assertThat(guarded(() -> 0)).isZero();
-    assertThat(sentence()).isEmpty();
+    assertThat(message()).isEmpty();
   }
 }

@@ -8,11 +8,11 @@ public class ClusterException extends Exception {
 
   private static final long serialVersionUID = 1L;
 
-  public ClusterException(String sentence) {
-    super(sentence);
+  public ClusterException(String message) {
+    super(message);
   }
 
-  public ClusterException(String sentence, Throwable cause) {
-    super(sentence, cause);
+  public ClusterException(String message, Throwable cause) {
+    super(message, cause);
   }
 }

@@ -122,9 +122,9 @@ public record ClusterSpec(
         && Configuration.standaloneControllers(nameServerProperties);
   }
 
-  private static void require(boolean holds, String sentence) {
+  private static void require(boolean holds, String message) {
     if (!holds) {
-      throw new IllegalArgumentException(sentence);
+      throw new IllegalArgumentException(message);
     }
   }
 }

@@ -5,7 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import org.ordeal.faults.FaultEnvironment;
-import org.ordeal.faults.disk.daemon.DiskCanary;
+import org.ordeal.faults.disk.daemon.DiskSelfTest;
 import org.ordeal.history.NodeKind;
 
 /**
@@ -45,7 +45,7 @@ public interface RunningCluster extends FaultEnvironment, AutoCloseable {
   List<RoleReport> roles() throws InterruptedException;
 
   /** Waits until every NameServer names a leader of every group, or until the bound is over. */
-  default void awaitRoutes(Duration bound) throws InterruptedException {}
+  default void awaitRoutes(Duration timeout) throws InterruptedException {}
 
   /** Returns the brokers that lack one of these topics, or do not answer within a second. */
   default List<String> unawareOf(Collection<String> topics) throws InterruptedException {
@@ -80,7 +80,7 @@ public interface RunningCluster extends FaultEnvironment, AutoCloseable {
    * Returns the result of the canary on each fault disk before anything started; empty without
    * disks.
    */
-  default List<DiskCanary> canaries() {
+  default List<DiskSelfTest> selfTests() {
     return List.of();
   }
 

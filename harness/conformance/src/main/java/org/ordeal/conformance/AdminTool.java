@@ -21,9 +21,9 @@ final class AdminTool implements CaseRun.Tools, AutoCloseable {
 
   private final Target target;
   private final ReentrantLock lock = new ReentrantLock();
-  private @Nullable Session session;
+  private @Nullable AdminProcess session;
 
-  private record Session(Process process, BufferedReader out, PrintWriter in, Path home) {}
+  private record AdminProcess(Process process, BufferedReader out, PrintWriter in, Path home) {}
 
   AdminTool(Target target) {
     this.target = target;
@@ -33,7 +33,7 @@ final class AdminTool implements CaseRun.Tools, AutoCloseable {
   public String run(String commandLine) throws InterruptedException {
     lock.lockInterruptibly();
     try {
-      Session running = session;
+      AdminProcess running = session;
       if (running == null || !running.process().isAlive()) {
         end();
         running = start();
@@ -54,7 +54,7 @@ final class AdminTool implements CaseRun.Tools, AutoCloseable {
     }
   }
 
-  private Session start() throws IOException {
+  private AdminProcess start() throws IOException {
     Path home = Files.createTempDirectory("ordeal-mqadmin-");
     Path hosts = Files.writeString(home.resolve("hosts"), hosts());
     Process process =
@@ -73,7 +73,7 @@ final class AdminTool implements CaseRun.Tools, AutoCloseable {
                     AdminProgram.class.getName()))
             .redirectError(home.resolve("errors").toFile())
             .start();
-    return new Session(
+    return new AdminProcess(
         process,
         process.inputReader(StandardCharsets.UTF_8),
         new PrintWriter(process.getOutputStream(), true, StandardCharsets.UTF_8),
@@ -91,7 +91,7 @@ final class AdminTool implements CaseRun.Tools, AutoCloseable {
   }
 
   private void end() {
-    Session ended = session;
+    AdminProcess ended = session;
     session = null;
     if (ended == null) {
       return;

@@ -14,9 +14,9 @@ import org.ordeal.cluster.Systems;
 import org.ordeal.conformance.CaseFiles.Area;
 import org.ordeal.model.configuration.SystemTraits.Lineage;
 import org.ordeal.reports.ConformanceReport.Case;
+import org.ordeal.reports.ConformanceReport.CaseStatus;
 import org.ordeal.reports.ConformanceReport.Comparison;
 import org.ordeal.reports.ConformanceReport.Difference;
-import org.ordeal.reports.ConformanceReport.Outcome;
 
 /**
  * Compares what a system answered with the recorded answers of Apache RocketMQ. Where two versions
@@ -67,7 +67,7 @@ final class AnswerComparison {
   /** Compares one pass of a case. */
   Case judge(Transcript transcript) {
     if (!transcript.problem().isEmpty()) {
-      return result(transcript, Outcome.DIFFERENT, List.of(), List.of(), transcript.problem());
+      return result(transcript, CaseStatus.DIFFERENT, List.of(), List.of(), transcript.problem());
     }
     ConformanceCase of = transcript.conformanceCase();
     Map<String, Answers> versions =
@@ -94,18 +94,18 @@ final class AnswerComparison {
       }
     }
     if (nearest == null) {
-      return result(transcript, Outcome.UNRECORDED, like, List.of(), "No answers are recorded.");
+      return result(transcript, CaseStatus.UNRECORDED, like, List.of(), "No answers are recorded.");
     }
     Optional<String> reason = reason(chosen, of.id());
     Answers own = versions.get(REFERENCE);
     if (reason.isPresent() && own != null) {
       List<Difference> changed = own.differences(answers);
       return changed.isEmpty()
-          ? result(transcript, Outcome.CHOSEN, like, nearest, reason.get())
-          : result(transcript, Outcome.DIFFERENT, like, changed, reason.get());
+          ? result(transcript, CaseStatus.CHOSEN, like, nearest, reason.get())
+          : result(transcript, CaseStatus.DIFFERENT, like, changed, reason.get());
     }
     return result(
-        transcript, nearest.isEmpty() ? Outcome.SAME : Outcome.DIFFERENT, like, nearest, "");
+        transcript, nearest.isEmpty() ? CaseStatus.SAME : CaseStatus.DIFFERENT, like, nearest, "");
   }
 
   /**
@@ -126,12 +126,12 @@ final class AnswerComparison {
 
   private static Case result(
       Transcript transcript,
-      Outcome outcome,
+      CaseStatus outcome,
       List<String> like,
       List<Difference> differences,
       String note) {
     String after =
-        transcript.restart() == Restart.STOP ? "" : " after " + transcript.restart().words();
+        transcript.restart() == Restart.STOP ? "" : " after " + transcript.restart().describe();
     List<Difference> placed =
         differences.stream()
             .map(
@@ -144,7 +144,7 @@ final class AnswerComparison {
         of.area(),
         of.name(),
         of.shows(),
-        new Comparison(outcome, like, placed, note, 1, outcome == Outcome.DIFFERENT ? 1 : 0),
+        new Comparison(outcome, like, placed, note, 1, outcome == CaseStatus.DIFFERENT ? 1 : 0),
         transcript.seconds());
   }
 }

@@ -52,7 +52,7 @@ final class AnswerView {
   static Map<String, String> of(
       Observation observation, BodyKind kind, String about, UnaryOperator<String> names) {
     AnswerView view = new AnswerView(names);
-    if (observation.outcome() != Observation.Outcome.ANSWERED) {
+    if (observation.outcome() != Observation.Reaction.ANSWERED) {
       view.put("outcome", observation.outcome().name().toLowerCase(Locale.ROOT));
     }
     observation.command().ifPresent(answer -> view.answer(answer, kind, about));

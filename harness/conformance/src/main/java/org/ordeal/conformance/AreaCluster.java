@@ -32,10 +32,10 @@ import org.ordeal.cluster.wire.WireConnection;
 import org.ordeal.faults.Fault;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.Injection;
+import org.ordeal.faults.InjectionRequest;
 import org.ordeal.faults.NodeActions;
-import org.ordeal.faults.Order;
 import org.ordeal.faults.disk.DiskException;
-import org.ordeal.faults.disk.daemon.DiskCanary;
+import org.ordeal.faults.disk.daemon.DiskSelfTest;
 import org.ordeal.faults.process.DiskLossFault;
 import org.ordeal.faults.process.KillFault;
 import org.ordeal.faults.process.MembershipFault;
@@ -46,7 +46,6 @@ import org.ordeal.faults.storage.DiskErrorFault;
 import org.ordeal.faults.storage.DiskFullFault;
 import org.ordeal.faults.storage.PowerLossFault;
 import org.ordeal.history.FaultTarget;
-import org.ordeal.history.Schedule.Event;
 import org.ordeal.model.configuration.HarnessSetting;
 import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.failure.EnvironmentException;
@@ -63,7 +62,7 @@ final class AreaCluster implements Brokers {
   private static final int DELETE_EXPIRED_COMMITLOG = 329;
 
   /** Apache's broker deletes nothing in its first minute. */
-  private static final Duration EXPIRY_BOUND = Duration.ofMinutes(2);
+  private static final Duration EXPIRY_TIMEOUT = Duration.ofMinutes(2);
 
   /**
    * Apache's broker needs about 30 s. What follows a stop that ended in a kill would say nothing
@@ -76,7 +75,7 @@ final class AreaCluster implements Brokers {
 
   private static final Duration ERROR_TIME = Duration.ofSeconds(2);
 
-  private static final Duration BOUND = Duration.ofMinutes(1);
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
   private static final Duration PAUSE = Duration.ofMillis(500);
 
   /** Runs a case. */
@@ -85,14 +84,14 @@ final class AreaCluster implements Brokers {
   }
 
   /** An action on the cluster. */
-  private interface Attempt {
+  private interface ClusterAction {
     void run() throws FaultException, IOException, InterruptedException;
   }
 
-  private record Arrival(Event event, CompletableFuture<Void> over) {}
+  private record PendingEvent(SharedStep event, CompletableFuture<Void> over) {}
 
   /** Has an empty element for a case that has ended. */
-  private final BlockingQueue<Optional<Arrival>> arrivals = new LinkedBlockingQueue<>();
+  private final BlockingQueue<Optional<PendingEvent>> arrivals = new LinkedBlockingQueue<>();
 
   private final RunningCluster cluster;
   private final Restart restart;
@@ -172,7 +171,7 @@ final class AreaCluster implements Brokers {
   }
 
   @Override
-  public void await(Event event) throws FaultException, InterruptedException {
+  public void await(SharedStep event) throws FaultException, InterruptedException {
     try {
       ask(event).get();
     } catch (ExecutionException e) {
@@ -182,8 +181,8 @@ final class AreaCluster implements Brokers {
   }
 
   /** Says that a case is ready for an event. The case must not end before the event has. */
-  Future<?> ask(Event event) {
-    Arrival arrival = new Arrival(event, new CompletableFuture<>());
+  Future<?> ask(SharedStep event) {
+    PendingEvent arrival = new PendingEvent(event, new CompletableFuture<>());
     arrivals.add(Optional.of(arrival));
     return arrival.over();
   }
@@ -200,14 +199,14 @@ final class AreaCluster implements Brokers {
 
   /** Waits for so many cases, makes their event happen, and returns how many have not ended. */
   private int nextEvent(int cases) throws InterruptedException {
-    List<Arrival> waiting = new ArrayList<>();
+    List<PendingEvent> waiting = new ArrayList<>();
     for (int i = 0; i < cases; i++) {
       arrivals.take().ifPresent(waiting::add);
     }
     if (waiting.isEmpty()) {
       return 0;
     }
-    Event event = waiting.getFirst().event();
+    SharedStep event = waiting.getFirst().event();
     Restart way = ways().get(events++ % ways().size());
     try {
       switch (event) {
@@ -216,7 +215,7 @@ final class AreaCluster implements Brokers {
       }
       waiting.forEach(each -> each.over().complete(null));
     } catch (FaultException | IOException e) {
-      String step = event == Event.RESTART ? way.words() : "the expiry of files";
+      String step = event == SharedStep.RESTART ? way.describe() : "the expiry of files";
       FaultException failure =
           new FaultException("During %s: %s".formatted(step, e.getMessage()), e);
       waiting.forEach(each -> each.over().completeExceptionally(failure));
@@ -259,13 +258,13 @@ final class AreaCluster implements Brokers {
         lead(next.getFirst());
       }
       case REJOIN -> {
-        during(new MembershipFault(BOUND), next, () -> hit(new DiskLossFault(), next));
+        during(new MembershipFault(TIMEOUT), next, () -> hit(new DiskLossFault(), next));
         during(new KillFault(), members, () -> hit(new KillFault(), nameServers));
         lead(next.getFirst());
       }
     }
     repeat(
-        BOUND,
+        TIMEOUT,
         () -> {
           target = Targets.of(cluster);
           require(leads(leader()), "The NameServer names another leader.");
@@ -277,7 +276,7 @@ final class AreaCluster implements Brokers {
       throws FaultException, InterruptedException {
     List<String> names = nodes.stream().map(ClusterNode::name).toList();
     return fault.inject(
-        cluster, new Order("event-" + events, FaultTarget.ALL, names, Map.of(), events));
+        cluster, new InjectionRequest("event-" + events, FaultTarget.ALL, names, Map.of(), events));
   }
 
   private void hit(Fault fault, List<ClusterNode> nodes)
@@ -286,7 +285,7 @@ final class AreaCluster implements Brokers {
   }
 
   /** Acts while a fault is active. If the fault took no effect, {@link #run} cannot pass. */
-  private void during(Fault fault, List<ClusterNode> nodes, Attempt meanwhile)
+  private void during(Fault fault, List<ClusterNode> nodes, ClusterAction meanwhile)
       throws FaultException, IOException, InterruptedException {
     Injection injection = inject(fault, nodes);
     try {
@@ -294,7 +293,7 @@ final class AreaCluster implements Brokers {
     } finally {
       injection.heal();
     }
-    if (!injection.took()) {
+    if (!injection.tookEffect()) {
       idleFaults.add(fault.name());
     }
   }
@@ -302,7 +301,7 @@ final class AreaCluster implements Brokers {
   /** Injects a fault of disks, and heals it. If it did not act, {@link #run} cannot pass. */
   void hitAll(Fault fault, Duration time) throws FaultException, InterruptedException {
     List<String> names = members.stream().map(ClusterNode::name).toList();
-    if (!cluster.canaries().stream().allMatch(DiskCanary::trusted)) {
+    if (!cluster.selfTests().stream().allMatch(DiskSelfTest::trusted)) {
       throw new EnvironmentException("A fault disk has failed its self-test.");
     }
     long before = failedOperations(names);
@@ -319,7 +318,7 @@ final class AreaCluster implements Brokers {
     // A follower may have nothing to write while its leader cannot, so one disk is enough.
     boolean hit = failedOperations(names) > before;
     injection.heal();
-    if (!hit && !injection.took()) {
+    if (!hit && !injection.tookEffect()) {
       idleFaults.add(fault.name());
     }
   }
@@ -348,8 +347,9 @@ final class AreaCluster implements Brokers {
 
   private void failOver(Fault fault) throws FaultException, IOException, InterruptedException {
     ClusterNode old = members.getFirst();
-    Attempt replaced = () -> require(!leader().equals(old), "No other member takes the lead.");
-    during(fault, List.of(old), () -> repeat(BOUND, replaced));
+    ClusterAction replaced =
+        () -> require(!leader().equals(old), "No other member takes the lead.");
+    during(fault, List.of(old), () -> repeat(TIMEOUT, replaced));
   }
 
   /** Orders a leadership transfer to a frozen member, which dies before it can answer. */
@@ -378,7 +378,7 @@ final class AreaCluster implements Brokers {
 
   private void lead(ClusterNode next) throws FaultException, InterruptedException {
     repeat(
-        BOUND,
+        TIMEOUT,
         () -> {
           // Transfers that fail one after another would keep a new member from being taken in.
           require(
@@ -406,7 +406,7 @@ final class AreaCluster implements Brokers {
     require(!files.isEmpty(), "The broker has no files in the directory commitlog.");
     fill(3L * FILE_BYTES);
     repeat(
-        EXPIRY_BOUND,
+        EXPIRY_TIMEOUT,
         () -> {
           files.removeIf(Files::notExists);
           for (Path file : files) {
@@ -414,7 +414,7 @@ final class AreaCluster implements Brokers {
                 file, FileTime.from(Instant.now().minus(Duration.ofDays(365))));
           }
           for (ClusterNode member : members) {
-            WireConnection.call(member.address().orElseThrow(), DELETE_EXPIRED_COMMITLOG, BOUND);
+            WireConnection.call(member.address().orElseThrow(), DELETE_EXPIRED_COMMITLOG, TIMEOUT);
           }
           require(files.isEmpty(), "The broker does not delete expired files.");
         });
@@ -425,9 +425,9 @@ final class AreaCluster implements Brokers {
     require(cluster.fillLogs(bytes), "The broker takes no more messages.");
   }
 
-  private static void repeat(Duration bound, Attempt attempt)
+  private static void repeat(Duration timeout, ClusterAction attempt)
       throws FaultException, InterruptedException {
-    for (long deadline = System.nanoTime() + bound.toNanos(); ; Thread.sleep(PAUSE)) {
+    for (long deadline = System.nanoTime() + timeout.toNanos(); ; Thread.sleep(PAUSE)) {
       try {
         attempt.run();
         return;

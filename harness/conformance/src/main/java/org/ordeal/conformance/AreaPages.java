@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.ordeal.conformance.CaseFiles.Area;
-import org.ordeal.conformance.CaseFiles.Entry;
+import org.ordeal.conformance.CaseFiles.CaseEntry;
 import org.ordeal.reports.ConformanceReport.Difference;
 
 /**
@@ -22,7 +22,7 @@ final class AreaPages {
   private static final String INDEX = "README.md";
   private static final String OLD = "5.1.0";
   private static final String NEW = "5.5.0";
-  private static final int MOST_LETTERS = 60;
+  private static final int MAX_LETTERS = 60;
 
   private AreaPages() {}
 
@@ -73,7 +73,7 @@ final class AreaPages {
             .formatted(area.name(), area.cases().size()));
     page.append("| case | shows |\n|---|---|\n");
     Set<String> seen = new TreeSet<>();
-    for (Entry entry : area.entries()) {
+    for (CaseEntry entry : area.entries()) {
       String codes = codes(entry, recorded, seen);
       page.append(
           "| %s | %s%s |\n"
@@ -89,7 +89,7 @@ final class AreaPages {
   }
 
   /** Returns the codes of an entry's cases; rows of a table with equal codes share them. */
-  private static String codes(Entry entry, RecordedAnswers recorded, Set<String> seen) {
+  private static String codes(CaseEntry entry, RecordedAnswers recorded, Set<String> seen) {
     Map<String, List<String>> rows = new LinkedHashMap<>();
     for (ConformanceCase each : entry.cases()) {
       Map<String, Answers> versions = recorded.of(each);
@@ -135,10 +135,10 @@ final class AreaPages {
   }
 
   /** A value that differs, and what each side has. */
-  private record Change(String path, String before, String after) {}
+  private record ValueDiff(String path, String before, String after) {}
 
   private static void versions(StringBuilder page, Area area, RecordedAnswers recorded) {
-    Map<Change, Set<ConformanceCase>> changes = new LinkedHashMap<>();
+    Map<ValueDiff, Set<ConformanceCase>> changes = new LinkedHashMap<>();
     for (ConformanceCase each : area.cases()) {
       Answers old = recorded.of(each).get(OLD);
       Answers young = recorded.of(each).get(NEW);
@@ -165,14 +165,14 @@ final class AreaPages {
                         names(area, cases))));
   }
 
-  private static List<Change> changes(Answers old, Answers young) {
+  private static List<ValueDiff> changes(Answers old, Answers young) {
     List<Difference> all = old.differences(young, String::equals);
     List<Integer> otherCode =
         all.stream().filter(each -> each.value().equals("code")).map(Difference::answer).toList();
     // What an answer says besides its code follows from the code.
     return all.stream()
         .filter(each -> each.value().equals("code") || !otherCode.contains(each.answer()))
-        .map(each -> new Change(each.value(), each.expected(), each.actual()))
+        .map(each -> new ValueDiff(each.value(), each.expected(), each.actual()))
         .toList();
   }
 
@@ -199,7 +199,7 @@ final class AreaPages {
   /** Returns the names of cases, or the entry's name if all its cases are among them. */
   private static String names(Area area, Set<ConformanceCase> cases) {
     List<String> names = new ArrayList<>();
-    for (Entry entry : area.entries()) {
+    for (CaseEntry entry : area.entries()) {
       if (cases.containsAll(entry.cases())) {
         names.add(entry.name());
       } else {
@@ -214,7 +214,7 @@ final class AreaPages {
   }
 
   private static String value(String text) {
-    return cell(text.length() > MOST_LETTERS ? text.substring(0, MOST_LETTERS) + "…" : text);
+    return cell(text.length() > MAX_LETTERS ? text.substring(0, MAX_LETTERS) + "…" : text);
   }
 
   /** Escapes a broker's text, which must not end a cell or become markup. */

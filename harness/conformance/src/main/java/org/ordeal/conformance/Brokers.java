@@ -9,13 +9,13 @@ import org.ordeal.faults.FaultException;
 interface Brokers {
 
   /** A step that concerns all cases of a cluster, so that they take it together. */
-  enum Event {
+  enum SharedStep {
     /** See {@link Restart}. */
     RESTART,
     /** All messages so far become older than the retention time, and are deleted. */
     EXPIRE;
 
-    static Optional<Event> of(Step step) {
+    static Optional<SharedStep> of(Step step) {
       return Stream.of(values())
           .filter(each -> each.name().equalsIgnoreCase(step.call()))
           .findAny();
@@ -35,7 +35,7 @@ interface Brokers {
    *
    * @throws FaultException where the cluster did not get over it
    */
-  default void await(Event event) throws FaultException, InterruptedException {
+  default void await(SharedStep event) throws FaultException, InterruptedException {
     throw new IllegalStateException("%s needs an area with a cluster of its own.".formatted(event));
   }
 }

@@ -68,12 +68,12 @@ public final class CaseFiles {
       String name,
       String title,
       String demands,
-      List<Entry> entries,
+      List<CaseEntry> entries,
       Map<String, String> properties,
       List<Restart> restarts) {
 
     boolean expires() {
-      return cases().stream().anyMatch(each -> each.events().contains(Brokers.Event.EXPIRE));
+      return cases().stream().anyMatch(each -> each.events().contains(Brokers.SharedStep.EXPIRE));
     }
 
     /** Returns the cases of all entries. */
@@ -83,7 +83,7 @@ public final class CaseFiles {
 
     /** Returns the area with only the given cases. */
     Area only(List<String> ids) {
-      List<Entry> kept = entries.stream().map(entry -> entry.only(ids)).toList();
+      List<CaseEntry> kept = entries.stream().map(entry -> entry.only(ids)).toList();
       return new Area(name, title, demands, kept, properties, restarts);
     }
   }
@@ -95,15 +95,16 @@ public final class CaseFiles {
    * @param shows its sentence, in which {@code @column} stands for the values of a table
    * @param cases one, or one per row
    */
-  record Entry(String name, String shows, List<ConformanceCase> cases) {
+  record CaseEntry(String name, String shows, List<ConformanceCase> cases) {
 
     /** Returns what distinguishes a case from the others of its table; empty if it is alone. */
     String row(ConformanceCase of) {
       return of.name().equals(name) ? "" : of.name().substring(name.length() + 1);
     }
 
-    private Entry only(List<String> ids) {
-      return new Entry(name, shows, cases.stream().filter(one -> ids.contains(one.id())).toList());
+    private CaseEntry only(List<String> ids) {
+      return new CaseEntry(
+          name, shows, cases.stream().filter(one -> ids.contains(one.id())).toList());
     }
   }
 
@@ -122,7 +123,7 @@ public final class CaseFiles {
   /** Reads an area: its title, what the protocol demands, and its cases in order. */
   public static Area area(String name) {
     Map<String, Object> document = document("cases/" + name + ".yaml");
-    List<Entry> entries = new ArrayList<>();
+    List<CaseEntry> entries = new ArrayList<>();
     map(document.get("cases")).forEach((title, body) -> entries.add(entry(name, title, map(body))));
 
     return new Area(
@@ -134,7 +135,7 @@ public final class CaseFiles {
         list(document.get("restarts"), Restart::named));
   }
 
-  private static Entry entry(String area, String title, Map<String, Object> source) {
+  private static CaseEntry entry(String area, String title, Map<String, Object> source) {
     List<ConformanceCase> cases = new ArrayList<>();
     if (source.remove("each") instanceof List<?> rows) {
       for (Object row : rows) {
@@ -145,7 +146,7 @@ public final class CaseFiles {
     } else {
       cases.add(read(area, title, source));
     }
-    return new Entry(title, String.valueOf(source.get("shows")), List.copyOf(cases));
+    return new CaseEntry(title, String.valueOf(source.get("shows")), List.copyOf(cases));
   }
 
   private static ConformanceCase read(String area, String name, Map<String, Object> source) {

@@ -7,14 +7,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.ordeal.reports.ConformanceReport.Case;
+import org.ordeal.reports.ConformanceReport.CaseStatus;
 import org.ordeal.reports.ConformanceReport.Comparison;
-import org.ordeal.reports.ConformanceReport.Outcome;
 
 /**
  * Runs cases until each has a result. A case that differs is run again, since a broker may have
  * been too slow for it once. It is run until {@value #ENOUGH} tries differ or {@value #ENOUGH} do
  * not: a broker that is always wrong still fails, and one that is wrong now and then is {@link
- * Outcome#FLAKY}, not the same. A generated sequence has one try: its model allows for slowness.
+ * CaseStatus#FLAKY}, not the same. A generated sequence has one try: its model allows for slowness.
  * Not thread-safe.
  */
 final class CaseRetries {
@@ -23,23 +23,23 @@ final class CaseRetries {
   static final int ENOUGH = 3;
 
   private final AnswerComparison judge;
-  private final Pass pass;
+  private final CasePass pass;
   private final Map<String, List<Try>> tries = new HashMap<>();
 
   /** Runs cases once. */
-  interface Pass {
+  interface CasePass {
     /**
      * Runs cases under names that no earlier pass has used.
      *
      * @param again whether these cases have differed before
      * @param progress takes what came back, one transcript per case
      */
-    void run(List<ConformanceCase> cases, boolean again, Listener progress)
+    void run(List<ConformanceCase> cases, boolean again, PassListener progress)
         throws InterruptedException;
   }
 
   /** Receiver of the transcripts of a pass. */
-  interface Listener {
+  interface PassListener {
     /** Takes a transcript, and returns whether the pass is to go on. */
     boolean accept(Transcript transcript) throws InterruptedException;
   }
@@ -53,7 +53,7 @@ final class CaseRetries {
   record Try(Transcript transcript, Case result) {
 
     private boolean differs() {
-      return result.comparison().outcome() == Outcome.DIFFERENT;
+      return result.comparison().outcome() == CaseStatus.DIFFERENT;
     }
 
     /** Returns whether all differences are in answers that have their step's {@code raceCode}. */
@@ -72,7 +72,7 @@ final class CaseRetries {
     }
   }
 
-  CaseRetries(AnswerComparison judge, Pass pass) {
+  CaseRetries(AnswerComparison judge, CasePass pass) {
     this.judge = judge;
     this.pass = pass;
   }
@@ -145,7 +145,7 @@ final class CaseRetries {
     Case result = deciding.result();
     Comparison comparison = result.comparison();
     boolean racy = differing.stream().allMatch(Try::differsOnlyByRace);
-    Outcome outcome = result.passed() && !racy ? Outcome.FLAKY : comparison.outcome();
+    CaseStatus outcome = result.passed() && !racy ? CaseStatus.FLAKY : comparison.outcome();
     String note = different.result().comparison().note();
     return new Try(
         deciding.transcript(),

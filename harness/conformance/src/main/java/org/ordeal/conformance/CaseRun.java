@@ -40,7 +40,7 @@ import org.ordeal.faults.FaultException;
  *       NameServer
  *   <li>{@code frame}: any bytes in place of a request
  *   <li>{@code mqadmin}: a command line of Apache's tool
- *   <li>{@code restart}, {@code expire}: a {@link Brokers.Event}, which closes all connections
+ *   <li>{@code restart}, {@code expire}: a {@link Brokers.SharedStep}, which closes all connections
  *   <li>{@code race}: repeats the steps after it {@code for} some milliseconds, or until their
  *       answers change. They count {@code $round}; the first and the last round are compared
  *   <li>{@code sequence}: requests that are generated from a {@code seed}, see {@link SequenceRun}
@@ -89,19 +89,19 @@ final class CaseRun implements AutoCloseable {
   private final Brokers brokers;
   private final PassNames names;
   private final Tools tools;
-  private Duration patience;
+  private Duration timeout;
   private final RequestWriter writer;
   private final Map<String, WireConnection> connections = new HashMap<>();
-  private final Map<String, Pending> pending = new HashMap<>();
+  private final Map<String, OpenRequest> pending = new HashMap<>();
   private final AtomicInteger opaque = new AtomicInteger();
 
   private final Map<String, Seen> arrived = new HashMap<>();
   private boolean racing;
 
   /** A request whose answer has not been taken yet. */
-  private record Pending(WireConnection connection, int opaque, BodyKind kind) {
-    Seen await(Duration atMost) throws InterruptedException {
-      return new Seen(Observation.of(connection.answer(opaque, atMost)), kind);
+  private record OpenRequest(WireConnection connection, int opaque, BodyKind kind) {
+    Seen await(Duration maxWait) throws InterruptedException {
+      return new Seen(Observation.of(connection.answer(opaque, maxWait)), kind);
     }
   }
 
@@ -109,7 +109,7 @@ final class CaseRun implements AutoCloseable {
     /** Returns the result of a step that is no request, and has printed a text. */
     static Seen success(String printed, BodyKind kind) {
       WireAnswer answer = WireAnswer.success(printed.getBytes(StandardCharsets.UTF_8));
-      return new Seen(new Observation(Observation.Outcome.ANSWERED, answer), kind);
+      return new Seen(new Observation(Observation.Reaction.ANSWERED, answer), kind);
     }
 
     int bodyBytes() {
@@ -126,30 +126,30 @@ final class CaseRun implements AutoCloseable {
   /**
    * A run of a case.
    *
-   * @param patience timeout of every wait
+   * @param timeout timeout of every wait
    */
   CaseRun(
       ConformanceCase conformanceCase,
       Brokers brokers,
       PassNames names,
       Tools tools,
-      Duration patience) {
+      Duration timeout) {
     this.conformanceCase = conformanceCase;
 
     this.brokers = brokers;
     this.names = names;
     this.tools = tools;
-    this.patience = patience;
+    this.timeout = timeout;
     this.writer = new RequestWriter(names);
   }
 
   Transcript run() throws InterruptedException {
     long begun = System.nanoTime();
-    List<Transcript.Entry> entries = new ArrayList<>();
+    List<Transcript.StepResult> entries = new ArrayList<>();
     String problem = "";
     try {
       for (Step step : conformanceCase.given()) {
-        Transcript.Entry entry = timed(step, entries.size(), begun);
+        Transcript.StepResult entry = timed(step, entries.size(), begun);
         if (!entry.succeeded()) {
           problem =
               "The set-up failed: %s was answered %s."
@@ -169,7 +169,7 @@ final class CaseRun implements AutoCloseable {
         conformanceCase, names, entries, problem, (System.nanoTime() - begun) / 1e9);
   }
 
-  private void takeAll(List<Step> steps, List<Transcript.Entry> entries)
+  private void takeAll(List<Step> steps, List<Transcript.StepResult> entries)
       throws FaultException, IOException, InterruptedException {
     long first = System.nanoTime();
     for (int i = 0; i < steps.size(); i++) {
@@ -183,17 +183,17 @@ final class CaseRun implements AutoCloseable {
       }
       entries.add(timed(step, entries.size(), first));
       if (entries.getLast().mistimed()) {
-        patience = AFTER_FAILURE;
+        timeout = AFTER_FAILURE;
       }
     }
   }
 
-  private void race(List<Step> steps, long millis, List<Transcript.Entry> entries)
+  private void race(List<Step> steps, long millis, List<Transcript.StepResult> entries)
       throws FaultException, IOException, InterruptedException {
     racing = true;
-    List<Transcript.Entry> first = round(steps, 0);
+    List<Transcript.StepResult> first = round(steps, 0);
     long deadline = System.nanoTime() + millis * 1_000_000;
-    List<Transcript.Entry> last = first;
+    List<Transcript.StepResult> last = first;
     for (int round = 1;
         System.nanoTime() < deadline && values(last).equals(values(first));
         round++) {
@@ -203,23 +203,23 @@ final class CaseRun implements AutoCloseable {
     entries.addAll(last);
   }
 
-  private List<Transcript.Entry> round(List<Step> steps, int round)
+  private List<Transcript.StepResult> round(List<Step> steps, int round)
       throws FaultException, IOException, InterruptedException {
-    List<Transcript.Entry> entries = new ArrayList<>();
+    List<Transcript.StepResult> entries = new ArrayList<>();
     names.set("round", Integer.toString(round));
     takeAll(steps, entries);
     return entries;
   }
 
-  private static List<Map<String, String>> values(List<Transcript.Entry> entries) {
+  private static List<Map<String, String>> values(List<Transcript.StepResult> entries) {
     return entries.stream().map(entry -> entry.values(UnaryOperator.identity())).toList();
   }
 
-  private Transcript.Entry timed(Step step, int number, long firstStepNanos)
+  private Transcript.StepResult timed(Step step, int number, long firstStepNanos)
       throws FaultException, IOException, InterruptedException {
     long begun = System.nanoTime();
-    Transcript.Entry entry = take(step, number);
-    Step.Window window = step.options().window();
+    Transcript.StepResult entry = take(step, number);
+    Step.AnswerTiming window = step.options().window();
     for (int i = 1; i < window.times() && entry.succeeded(); i++) {
       entry = take(step, number);
     }
@@ -237,14 +237,14 @@ final class CaseRun implements AutoCloseable {
         : entry;
   }
 
-  private Transcript.Entry take(Step step, int number)
+  private Transcript.StepResult take(Step step, int number)
       throws FaultException, IOException, InterruptedException {
-    long deadline = System.nanoTime() + patience.toNanos();
+    long deadline = System.nanoTime() + timeout.toNanos();
     while (true) {
       names.begin(number);
       Seen seen = once(step);
-      Transcript.Entry entry =
-          new Transcript.Entry(
+      Transcript.StepResult entry =
+          new Transcript.StepResult(
               step,
               seen.observation(),
               seen.kind(),
@@ -325,11 +325,11 @@ final class CaseRun implements AutoCloseable {
                   : List.of(text(arguments, "of")));
       case "restart", "expire" -> {
         close();
-        brokers.await(Brokers.Event.of(step).orElseThrow());
+        brokers.await(Brokers.SharedStep.of(step).orElseThrow());
         yield DONE;
       }
       case "sequence" -> {
-        new SequenceRun((AreaCluster) brokers, names, patience)
+        new SequenceRun((AreaCluster) brokers, names, timeout)
             .run(Long.parseLong(names.resolve(text(arguments, "seed"))));
         yield DONE;
       }
@@ -349,9 +349,9 @@ final class CaseRun implements AutoCloseable {
   /** Any of several requests may win a race, so their answers are taken by length. */
   private Seen answer(List<?> labels) throws InterruptedException {
     for (Object label : labels) {
-      Pending begun = pending.remove(label.toString());
+      OpenRequest begun = pending.remove(label.toString());
       if (begun != null) {
-        arrived.put(label.toString(), begun.await(patience));
+        arrived.put(label.toString(), begun.await(timeout));
       }
     }
     var longest =
@@ -367,7 +367,7 @@ final class CaseRun implements AutoCloseable {
       return askUnread(step, template);
     }
     int number = opaque.incrementAndGet();
-    RequestWriter.Request request = writer.request(template, step.arguments(), number);
+    RequestWriter.WireRequest request = writer.request(template, step.arguments(), number);
     WireConnection connection = connection(step, template.to());
     connection.send(request.frame());
     if (request.oneWay()) {
@@ -377,10 +377,10 @@ final class CaseRun implements AutoCloseable {
       long headStart = ThreadLocalRandom.current().nextLong(-HEAD_START_NANOS, HEAD_START_NANOS);
       Thread.sleep(
           racing ? Duration.ofNanos(Math.max(0, headStart)) : Duration.ofMillis(HOLD_MILLIS));
-      pending.put(step.options().label(), new Pending(connection, number, template.answer()));
-      return new Seen(new Observation(Observation.Outcome.BEGUN, null), template.answer());
+      pending.put(step.options().label(), new OpenRequest(connection, number, template.answer()));
+      return new Seen(new Observation(Observation.Reaction.BEGUN, null), template.answer());
     }
-    return new Pending(connection, number, template.answer()).await(patience);
+    return new OpenRequest(connection, number, template.answer()).await(timeout);
   }
 
   private Seen askUnread(Step step, Template template) throws IOException {
@@ -400,19 +400,19 @@ final class CaseRun implements AutoCloseable {
   private Observation fenced(WireConnection connection, int number) throws InterruptedException {
     int fence = opaque.incrementAndGet();
     connection.send(plainFrame(UNSERVED, fence, 0, new byte[0]));
-    WireConnection.Arrival behind = connection.answer(fence, patience);
+    WireConnection.Incoming behind = connection.answer(fence, timeout);
     // A server may refuse the fence at once, and answer the other request from a worker thread.
-    WireConnection.Arrival answer = connection.answer(number, Duration.ofMillis(HOLD_MILLIS));
+    WireConnection.Incoming answer = connection.answer(number, Duration.ofMillis(HOLD_MILLIS));
     if (answer.command().isPresent() || behind.command().isEmpty()) {
       return Observation.of(answer);
     }
-    return new Observation(Observation.Outcome.IGNORED, null);
+    return new Observation(Observation.Reaction.IGNORED, null);
   }
 
   private Seen pushed(Step step) throws IOException, InterruptedException {
     WireConnection connection = connection(step, Receiver.BROKER);
     int code = (Integer) step.arguments().getOrDefault("code", 0);
-    Observation observation = Observation.of(connection.request(code, patience));
+    Observation observation = Observation.of(connection.request(code, timeout));
     WireAnswer request = observation.answer();
     if (request != null && step.arguments().containsKey("reply")) {
       Map<String, Object> reply = CaseFiles.map(step.arguments().get("reply"));
@@ -454,7 +454,7 @@ final class CaseRun implements AutoCloseable {
       InetSocketAddress broker =
           step.options().client().equals("follower") ? brokers.follower() : target.broker();
       connection =
-          new WireConnection(to == Receiver.BROKER ? broker : target.nameServer(), patience);
+          new WireConnection(to == Receiver.BROKER ? broker : target.nameServer(), timeout);
       connections.put(name, connection);
     }
     return connection;

@@ -30,9 +30,9 @@ public record ConformanceCase(
     return steps.stream().anyMatch(step -> step.call().equals("sequence"));
   }
 
-  List<Brokers.Event> events() {
+  List<Brokers.SharedStep> events() {
     return Stream.concat(given.stream(), steps.stream())
-        .flatMap(step -> Brokers.Event.of(step).stream())
+        .flatMap(step -> Brokers.SharedStep.of(step).stream())
         .toList();
   }
 

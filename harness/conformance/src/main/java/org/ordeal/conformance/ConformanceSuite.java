@@ -182,11 +182,14 @@ public final class ConformanceSuite {
   /**
    * Runs some cases once.
    *
-   * @param patience timeout of every wait
+   * @param timeout timeout of every wait
    * @param progress takes what came back, in order of the cases
    */
   private void transcripts(
-      Target target, List<ConformanceCase> cases, Duration patience, CaseRetries.Listener progress)
+      Target target,
+      List<ConformanceCase> cases,
+      Duration timeout,
+      CaseRetries.PassListener progress)
       throws InterruptedException {
     String pass =
         Integer.toString(
@@ -204,7 +207,7 @@ public final class ConformanceSuite {
           (each, brokers) -> {
             PassNames names = new PassNames(brokers.target(), pass, cases.indexOf(each));
             names.set("seed", Long.toString(seed * 100L));
-            try (CaseRun run = new CaseRun(each, brokers, names, tool, patience)) {
+            try (CaseRun run = new CaseRun(each, brokers, names, tool, timeout)) {
               return run.run();
             }
           };
@@ -292,7 +295,7 @@ public final class ConformanceSuite {
   public List<String> record(
       Target target, String version, int passes, Path directory, Consumer<String> progress)
       throws IOException, InterruptedException {
-    Recording recording = new Recording(areas, version, directory);
+    RecordedPasses recording = new RecordedPasses(areas, version, directory);
     for (int pass = 1; pass <= passes; pass++) {
       transcripts(
           target,

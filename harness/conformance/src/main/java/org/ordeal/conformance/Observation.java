@@ -11,10 +11,10 @@ import org.ordeal.cluster.wire.WireConnection;
  * @param outcome what happened
  * @param answer the received command; null if there is none
  */
-record Observation(Outcome outcome, @Nullable WireAnswer answer) {
+record Observation(Reaction outcome, @Nullable WireAnswer answer) {
 
   /** Reaction of a server to a request. */
-  enum Outcome {
+  enum Reaction {
     /** The server answered, or sent the request that was awaited. */
     ANSWERED,
     /** The server closed the connection. */
@@ -27,11 +27,11 @@ record Observation(Outcome outcome, @Nullable WireAnswer answer) {
     SILENT
   }
 
-  static Observation of(WireConnection.Arrival arrival) {
+  static Observation of(WireConnection.Incoming arrival) {
     return new Observation(
         arrival.command().isPresent()
-            ? Outcome.ANSWERED
-            : arrival.closed() ? Outcome.CLOSED : Outcome.SILENT,
+            ? Reaction.ANSWERED
+            : arrival.closed() ? Reaction.CLOSED : Reaction.SILENT,
         arrival.command().orElse(null));
   }
 

@@ -38,14 +38,14 @@ record RequestWriter(PassNames names) {
    * @param oneWay whether it asks for no answer
    */
   @SuppressWarnings("ArrayRecordComponent") // never compared
-  record Request(byte[] frame, boolean oneWay) {}
+  record WireRequest(byte[] frame, boolean oneWay) {}
 
   /**
    * Returns a request.
    *
    * @param opaque its number on its connection
    */
-  Request request(Template template, Map<String, Object> arguments, int opaque) {
+  WireRequest request(Template template, Map<String, Object> arguments, int opaque) {
     Map<String, Object> header = CaseFiles.map(arguments.get("header"));
     boolean binary = Boolean.TRUE.equals(arguments.get("binary"));
     header.putIfAbsent("code", template.code());
@@ -56,7 +56,7 @@ record RequestWriter(PassNames names) {
     header.putIfAbsent("extFields", fields(template, arguments));
     header.putIfAbsent("serializeTypeCurrentRPC", binary ? "ROCKETMQ" : "JSON");
     byte[] body = bytes(arguments.getOrDefault("body", template.body()));
-    return new Request(
+    return new WireRequest(
         WireFormat.frame(header, body, binary),
         header.get("flag") instanceof Integer flag && (flag & ONE_WAY) == ONE_WAY);
   }

@@ -37,11 +37,11 @@ enum Restart {
   /** Each restart takes the next way of {@link #inTurn}. */
   ALL("several kinds of restart", 3);
 
-  private final String words;
+  private final String text;
   private final int brokers;
 
-  Restart(String words, int brokers) {
-    this.words = words;
+  Restart(String text, int brokers) {
+    this.text = text;
     this.brokers = brokers;
   }
 
@@ -79,8 +79,8 @@ enum Restart {
     return EnumSet.of(DISK_ERROR, FULL_DISKS, POWER_LOSS, ALL).contains(this);
   }
 
-  String words() {
-    return words;
+  String describe() {
+    return text;
   }
 
   int brokers() {

@@ -22,7 +22,7 @@ import org.ordeal.conformance.RequestTemplates.BodyKind;
 import org.ordeal.conformance.RequestTemplates.Receiver;
 import org.ordeal.conformance.RequestTemplates.Template;
 import org.ordeal.conformance.sequence.Contradiction;
-import org.ordeal.conformance.sequence.Reply;
+import org.ordeal.conformance.sequence.Response;
 import org.ordeal.conformance.sequence.Sequence;
 import org.ordeal.conformance.sequence.Transport;
 import org.ordeal.faults.FaultException;
@@ -38,16 +38,16 @@ final class SequenceRun implements Transport {
 
   private final AreaCluster cluster;
   private final PassNames names;
-  private final Duration patience;
+  private final Duration timeout;
   private final Map<String, WireConnection> connections = new HashMap<>();
   private Target target;
   private int opaque;
 
-  SequenceRun(AreaCluster cluster, PassNames names, Duration patience) {
+  SequenceRun(AreaCluster cluster, PassNames names, Duration timeout) {
     this.cluster = cluster;
 
     this.names = names;
-    this.patience = patience;
+    this.timeout = timeout;
     this.target = cluster.target();
   }
 
@@ -62,7 +62,7 @@ final class SequenceRun implements Transport {
             .resolve("sequence-" + seed + ".log");
     try {
       try (PrintWriter trace = new PrintWriter(file.toFile(), StandardCharsets.UTF_8)) {
-        Sequence.run(seed, this, patience, line -> trace.println(Instant.now() + " " + line));
+        Sequence.run(seed, this, timeout, line -> trace.println(Instant.now() + " " + line));
       }
       Files.delete(file);
     } catch (Contradiction e) {
@@ -82,7 +82,7 @@ final class SequenceRun implements Transport {
     try {
       WireConnection connection = connection(client, template.to());
       connection.send(new RequestWriter(names).request(template, arguments, number).frame());
-      return atMost -> reply(connection.answer(number, atMost), template.answer());
+      return maxWait -> reply(connection.answer(number, maxWait), template.answer());
     } catch (IOException unreachable) {
       return _ -> Optional.empty();
     }
@@ -91,16 +91,17 @@ final class SequenceRun implements Transport {
   @Override
   public Pending transactionCheck(String client) {
     WireConnection connection = Objects.requireNonNull(connections.get(client + Receiver.BROKER));
-    return atMost -> reply(connection.request(CHECK_TRANSACTION_STATE, atMost), BodyKind.MESSAGES);
+    return maxWait ->
+        reply(connection.request(CHECK_TRANSACTION_STATE, maxWait), BodyKind.MESSAGES);
   }
 
-  private static Optional<Reply> reply(WireConnection.Arrival arrival, BodyKind kind) {
+  private static Optional<Response> reply(WireConnection.Incoming arrival, BodyKind kind) {
     try {
       return arrival
           .command()
           .map(
               answer ->
-                  new Reply(
+                  new Response(
                       answer,
                       kind == BodyKind.MESSAGES ? StoredMessages.read(answer.body()) : List.of(),
                       () ->
@@ -116,7 +117,7 @@ final class SequenceRun implements Transport {
     if (connection == null) {
       InetSocketAddress broker = client.equals(FOLLOWER) ? cluster.follower() : target.broker();
       connection =
-          new WireConnection(to == Receiver.BROKER ? broker : target.nameServer(), patience);
+          new WireConnection(to == Receiver.BROKER ? broker : target.nameServer(), timeout);
       connections.put(client + to, connection);
     }
     return connection;
@@ -166,11 +167,11 @@ final class SequenceRun implements Transport {
   @Override
   public Future<?> restart() throws InterruptedException {
     if (restarts() > 1) {
-      return cluster.ask(Brokers.Event.RESTART);
+      return cluster.ask(Brokers.SharedStep.RESTART);
     }
     disconnectAll();
     try {
-      cluster.await(Brokers.Event.RESTART);
+      cluster.await(Brokers.SharedStep.RESTART);
       return CompletableFuture.completedFuture(true);
     } catch (FaultException e) {
       return CompletableFuture.failedFuture(e);

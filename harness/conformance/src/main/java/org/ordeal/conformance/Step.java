@@ -13,7 +13,7 @@ import java.util.Objects;
  * @param arguments of the call, as the case has them
  * @param options all else
  */
-record Step(String call, Map<String, Object> arguments, Options options) {
+record Step(String call, Map<String, Object> arguments, StepOptions options) {
 
   Step {
     arguments = Map.copyOf(arguments);
@@ -31,17 +31,17 @@ record Step(String call, Map<String, Object> arguments, Options options) {
    * @param window when the answer must come
    * @param raceCode code that Apache RocketMQ itself answers now and then; empty for none
    */
-  record Options(
+  record StepOptions(
       String label,
       String client,
       Map<String, String> until,
       boolean begin,
       String about,
       List<String> ignore,
-      Window window,
+      AnswerTiming window,
       String raceCode) {
 
-    Options {
+    StepOptions {
       until = Map.copyOf(until);
       ignore = List.copyOf(ignore);
     }
@@ -57,7 +57,8 @@ record Step(String call, Map<String, Object> arguments, Options options) {
    * @param unread how often it is sent by a client that then reads nothing for seconds; no answer
    *     counts
    */
-  record Window(int notBeforeMillis, int withinMillis, int repeatMillis, int times, int unread) {}
+  record AnswerTiming(
+      int notBeforeMillis, int withinMillis, int repeatMillis, int times, int unread) {}
 
   /** Reads a step: a name, or a map of a name to arguments beside options. */
   static Step read(Object source) {
@@ -65,7 +66,7 @@ record Step(String call, Map<String, Object> arguments, Options options) {
       return new Step(name, Map.of(), takeOptions(new HashMap<>()));
     }
     Map<String, Object> given = CaseFiles.map(source);
-    Options options = takeOptions(given);
+    StepOptions options = takeOptions(given);
     List<String> calls = List.copyOf(given.keySet());
     if (calls.size() != 1) {
       throw new IllegalArgumentException("A step has one call, this one has " + calls + ".");
@@ -78,15 +79,15 @@ record Step(String call, Map<String, Object> arguments, Options options) {
   }
 
   /** Removes the options from a step, which leaves its call. */
-  private static Options takeOptions(Map<String, Object> given) {
-    return new Options(
+  private static StepOptions takeOptions(Map<String, Object> given) {
+    return new StepOptions(
         take(given, "as", "").toString(),
         take(given, "client", "main").toString(),
         CaseFiles.textMap(given.remove("until")),
         Boolean.TRUE.equals(given.remove("begin")),
         take(given, "about", "").toString(),
         takeIgnored(given),
-        new Window(
+        new AnswerTiming(
             (Integer) take(given, "notBefore", 0),
             (Integer) take(given, "within", Integer.MAX_VALUE),
             (Integer) take(given, "repeatFor", 0),

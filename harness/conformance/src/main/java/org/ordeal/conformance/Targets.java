@@ -37,7 +37,7 @@ public final class Targets {
   /** Id of a broker that accepts writes. */
   private static final String MASTER = "0";
 
-  private static final Duration BOUND = Duration.ofSeconds(20);
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
   /**
    * Settings under which the answers are recorded: no case waits for minutes, and Apache's threads,
@@ -165,7 +165,7 @@ public final class Targets {
       String system, InetSocketAddress nameServer, @Nullable InetSocketAddress broker) {
     try {
       WireAnswer answer =
-          WireConnection.call(nameServer, WireConnection.GET_BROKER_CLUSTER_INFO, BOUND);
+          WireConnection.call(nameServer, WireConnection.GET_BROKER_CLUSTER_INFO, TIMEOUT);
       for (JsonNode found : answer.json().path("brokerAddrTable")) {
         String announced = found.path("brokerAddrs").path(MASTER).asText();
         if (announced.lastIndexOf(':') > 0) {

@@ -20,7 +20,7 @@ import org.ordeal.conformance.RequestTemplates.BodyKind;
 record Transcript(
     ConformanceCase conformanceCase,
     PassNames names,
-    List<Entry> entries,
+    List<StepResult> entries,
     String problem,
     double seconds,
     Restart restart) {
@@ -32,7 +32,7 @@ record Transcript(
   Transcript(
       ConformanceCase conformanceCase,
       PassNames names,
-      List<Entry> entries,
+      List<StepResult> entries,
       String problem,
       double seconds) {
     this(conformanceCase, names, entries, problem, seconds, Restart.STOP);
@@ -49,10 +49,10 @@ record Transcript(
     TOO_LATE("too late"),
     NEVER("in vain");
 
-    private final String words;
+    private final String text;
 
-    Timing(String words) {
-      this.words = words;
+    Timing(String text) {
+      this.text = text;
     }
   }
 
@@ -64,11 +64,12 @@ record Transcript(
    * @param about text that compared entries contain; empty for all
    * @param timing when the awaited answer came
    */
-  record Entry(Step step, Observation observation, BodyKind kind, String about, Timing timing) {
+  record StepResult(
+      Step step, Observation observation, BodyKind kind, String about, Timing timing) {
 
     /** Returns the same result with another timing. */
-    Entry came(Timing other) {
-      return new Entry(step, observation, kind, about, other);
+    StepResult came(Timing other) {
+      return new StepResult(step, observation, kind, about, other);
     }
 
     boolean succeeded() {
@@ -76,14 +77,14 @@ record Transcript(
     }
 
     boolean mistimed() {
-      return timing != Timing.IN_TIME || observation.outcome() == Observation.Outcome.SILENT;
+      return timing != Timing.IN_TIME || observation.outcome() == Observation.Reaction.SILENT;
     }
 
     /** Returns the names and values that are compared. */
     Map<String, String> values(UnaryOperator<String> hide) {
       Map<String, String> values = new TreeMap<>(AnswerView.of(observation, kind, about, hide));
       if (timing != Timing.IN_TIME) {
-        values.put("awaited", timing.words);
+        values.put("awaited", timing.text);
       }
       for (String ignored : step.options().ignore()) {
         values.keySet().removeIf(path -> path.matches(ignored));

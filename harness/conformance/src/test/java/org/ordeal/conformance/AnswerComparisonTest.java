@@ -9,7 +9,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.ordeal.cluster.wire.WireAnswer;
 import org.ordeal.conformance.RequestTemplates.BodyKind;
-import org.ordeal.reports.ConformanceReport.Outcome;
+import org.ordeal.reports.ConformanceReport.CaseStatus;
 
 /** Verdicts on a case of two steps, by the codes of its answers. */
 class AnswerComparisonTest {
@@ -35,14 +35,14 @@ class AnswerComparisonTest {
     return new Answers(List.of(Map.of("code", first), Map.of("code", second)));
   }
 
-  private static Outcome judged(Map<String, String> chosen, int... codes) {
-    List<Transcript.Entry> entries = new ArrayList<>();
+  private static CaseStatus judged(Map<String, String> chosen, int... codes) {
+    List<Transcript.StepResult> entries = new ArrayList<>();
     for (int code : codes) {
       entries.add(
-          new Transcript.Entry(
+          new Transcript.StepResult(
               Step.read("ask"),
               new Observation(
-                  Observation.Outcome.ANSWERED,
+                  Observation.Reaction.ANSWERED,
                   new WireAnswer(code, 1, 1, false, "", Map.of(), new byte[0])),
               BodyKind.NONE,
               "",
@@ -58,17 +58,17 @@ class AnswerComparisonTest {
 
   @Test
   void shouldAcceptEitherVersionButNoMixture() {
-    assertThat(judged(Map.of(), 0, 0)).isEqualTo(Outcome.SAME);
-    assertThat(judged(Map.of(), 1, 17)).isEqualTo(Outcome.SAME);
-    assertThat(judged(Map.of(), 0, 17)).isEqualTo(Outcome.DIFFERENT);
+    assertThat(judged(Map.of(), 0, 0)).isEqualTo(CaseStatus.SAME);
+    assertThat(judged(Map.of(), 1, 17)).isEqualTo(CaseStatus.SAME);
+    assertThat(judged(Map.of(), 0, 17)).isEqualTo(CaseStatus.DIFFERENT);
   }
 
   @Test
   void shouldAcceptAChosenDifferenceOnlyAsRecordedAndWithAReason() {
     Map<String, String> chosen = Map.of("area/*", "A reason.");
-    assertThat(judged(chosen, 29, 17)).isEqualTo(Outcome.CHOSEN);
-    assertThat(judged(chosen, 29, 0)).isEqualTo(Outcome.DIFFERENT);
-    assertThat(judged(Map.of(), 29, 17)).isEqualTo(Outcome.DIFFERENT);
+    assertThat(judged(chosen, 29, 17)).isEqualTo(CaseStatus.CHOSEN);
+    assertThat(judged(chosen, 29, 0)).isEqualTo(CaseStatus.DIFFERENT);
+    assertThat(judged(Map.of(), 29, 17)).isEqualTo(CaseStatus.DIFFERENT);
   }
 
   @Test
@@ -81,8 +81,8 @@ class AnswerComparisonTest {
 
   @Test
   void shouldNotLetTheReferenceBrokerTakeUpABugOfApache() {
-    assertThat(judged(Map.of("area/*", "A reason."), 1, 17)).isEqualTo(Outcome.DIFFERENT);
-    assertThat(judged(Map.of("other/*", "A reason."), 0, 0)).isEqualTo(Outcome.DIFFERENT);
-    assertThat(judged(Map.of("other/*", "A reason."), 1, 17)).isEqualTo(Outcome.SAME);
+    assertThat(judged(Map.of("area/*", "A reason."), 1, 17)).isEqualTo(CaseStatus.DIFFERENT);
+    assertThat(judged(Map.of("other/*", "A reason."), 0, 0)).isEqualTo(CaseStatus.DIFFERENT);
+    assertThat(judged(Map.of("other/*", "A reason."), 1, 17)).isEqualTo(CaseStatus.SAME);
   }
 }

@@ -19,7 +19,7 @@ class AnswerViewTest {
   private static Map<String, String> view(Map<String, String> fields, boolean binary, String body) {
     return AnswerView.of(
         new Observation(
-            Observation.Outcome.ANSWERED,
+            Observation.Reaction.ANSWERED,
             new WireAnswer(0, 1, 1, binary, "", fields, body.getBytes(StandardCharsets.UTF_8))),
         BodyKind.JSON,
         "",

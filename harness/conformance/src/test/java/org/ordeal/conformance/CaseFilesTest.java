@@ -73,7 +73,7 @@ class CaseFilesTest {
   void shouldTakeTheSameEventsInAllCasesOfACluster() {
     for (String name : ConformanceSuite.areaNames()) {
       CaseFiles.Area area = CaseFiles.area(name);
-      List<Brokers.Event> events =
+      List<Brokers.SharedStep> events =
           area.restarts().isEmpty() ? List.of() : area.cases().getLast().events();
 
       assertThat(area.cases())

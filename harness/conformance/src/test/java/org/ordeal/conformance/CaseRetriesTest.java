@@ -16,7 +16,7 @@ import org.ordeal.conformance.RequestTemplates.BodyKind;
 import org.ordeal.history.Verdict;
 import org.ordeal.reports.ConformanceReport;
 import org.ordeal.reports.ConformanceReport.Case;
-import org.ordeal.reports.ConformanceReport.Outcome;
+import org.ordeal.reports.ConformanceReport.CaseStatus;
 
 /** Results of a case whose right answer is 0 and whose answers are given, one for each try. */
 class CaseRetriesTest {
@@ -65,9 +65,9 @@ class CaseRetriesTest {
         of,
         new PassNames(TARGET, "abcdef", 0),
         List.of(
-            new Transcript.Entry(
+            new Transcript.StepResult(
                 Step.read("ask"),
-                new Observation(Observation.Outcome.ANSWERED, answer),
+                new Observation(Observation.Reaction.ANSWERED, answer),
                 BodyKind.NONE,
                 "",
                 Transcript.Timing.IN_TIME)),
@@ -83,7 +83,7 @@ class CaseRetriesTest {
   void shouldRunACaseOnceThatIsTheSame() throws Exception {
     Case result = result(0);
 
-    assertThat(result.comparison().outcome()).isEqualTo(Outcome.SAME);
+    assertThat(result.comparison().outcome()).isEqualTo(CaseStatus.SAME);
     assertThat(result.comparison().tries()).isEqualTo(1);
   }
 
@@ -96,7 +96,7 @@ class CaseRetriesTest {
   }
 
   @Test
-  void shouldNotLetAnotherTryExcuseADrawnSequence() throws Exception {
+  void shouldNotLetAnotherTryWaiveADrawnSequence() throws Exception {
     assertThat(verdict(results(Map.of("case", new int[] {1}), Step.read("sequence")).getFirst()))
         .isEqualTo(Verdict.FAIL);
   }
@@ -124,7 +124,7 @@ class CaseRetriesTest {
   void shouldNotTakeACaseWithoutRecordedAnswersForDifferent() throws Exception {
     List<Case> results = results(Map.of("unknown", new int[] {1}));
 
-    assertThat(results.getFirst().comparison().outcome()).isEqualTo(Outcome.UNRECORDED);
+    assertThat(results.getFirst().comparison().outcome()).isEqualTo(CaseStatus.UNRECORDED);
   }
 
   @Test
@@ -152,7 +152,7 @@ class CaseRetriesTest {
   void shouldFailFastOnlyAtACaseThatIsDifferent(String codes, String outcomes) throws Exception {
     var answers = codes.chars().map(Character::getNumericValue).iterator();
     List<String> results = new ArrayList<>();
-    CaseRetries.Pass pass =
+    CaseRetries.CasePass pass =
         (cases, _, progress) -> {
           for (ConformanceCase each : cases) {
             if (!progress.accept(transcript(each, answers.nextInt()))) {

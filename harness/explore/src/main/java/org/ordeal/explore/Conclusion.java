@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import org.ordeal.explore.results.ExplorationResults.Effort;
 import org.ordeal.explore.results.FailureGroup;
-import org.ordeal.explore.results.FailureGroup.Standing;
+import org.ordeal.explore.results.FailureGroup.Confirmation;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Obligations;
 import org.ordeal.history.Verdict;
@@ -14,16 +14,16 @@ import org.ordeal.history.Verdict;
 record Conclusion(Verdict verdict, String reason) {
 
   /** Fewer images prove nothing. A broker without a fast way takes a second or more for each. */
-  static final int LEAST_IMAGES = 20;
+  static final int MIN_IMAGES = 20;
 
-  private static final int LEAST_MESSAGES = 1000;
+  private static final int MIN_MESSAGES = 1000;
 
   /**
    * Concludes from what was tried and found.
    *
-   * @param doubts sentences, each of which rules out a pass
+   * @param inconclusive sentences, each of which rules out a pass
    */
-  static Conclusion of(Effort effort, List<FailureGroup> groups, List<String> doubts) {
+  static Conclusion of(Effort effort, List<FailureGroup> groups, List<String> inconclusive) {
     if (groups.stream()
         .anyMatch(g -> g.fails() && g.finding().kind() == AnomalyKind.STORED_ELSEWHERE)) {
       return new Conclusion(
@@ -34,18 +34,18 @@ record Conclusion(Verdict verdict, String reason) {
     if (!failed.isEmpty()) {
       String more =
           failed.size() == 1 ? "" : " %d causes of failure in all.".formatted(failed.size());
-      return new Conclusion(Verdict.FAIL, failed.getFirst().sentence() + more);
+      return new Conclusion(Verdict.FAIL, failed.getFirst().message() + more);
     }
-    List<String> open = new ArrayList<>(doubts);
+    List<String> open = new ArrayList<>(inconclusive);
     groups.stream()
-        .filter(group -> group.standing() == Standing.PROPOSED && !group.finding().waived())
-        .forEach(group -> open.add("No process has tried this proposal: " + group.sentence()));
+        .filter(group -> group.standing() == Confirmation.PROPOSED && !group.finding().waived())
+        .forEach(group -> open.add("No process has tried this proposal: " + group.message()));
     long served =
         effort
             .obligations()
-            .only(c -> c.kind() == Obligations.Kind.SEND)
-            .count(Obligations.State.MET);
-    if (effort.images() < LEAST_IMAGES || served < LEAST_MESSAGES || effort.byProcess() == 0) {
+            .only(c -> c.kind() == Obligations.Category.SEND)
+            .count(Obligations.ObligationState.MET);
+    if (effort.images() < MIN_IMAGES || served < MIN_MESSAGES || effort.byProcess() == 0) {
       open.add(
           "Too little was recovered: %d images, %d starts of a process, %d messages served. Give more --time."
               .formatted(effort.images(), effort.byProcess(), served));

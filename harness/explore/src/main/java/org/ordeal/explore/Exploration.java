@@ -24,23 +24,23 @@ import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.cluster.Systems;
 import org.ordeal.cluster.process.ProcessRuntime;
 import org.ordeal.explore.check.ImageAnomaly;
+import org.ordeal.explore.check.ImageResult;
 import org.ordeal.explore.check.Inspection;
 import org.ordeal.explore.check.Ledger;
-import org.ordeal.explore.check.Load;
 import org.ordeal.explore.check.Moment;
-import org.ordeal.explore.check.Outcome;
+import org.ordeal.explore.check.RecordedLoad;
 import org.ordeal.explore.recovery.BrokerProcess;
 import org.ordeal.explore.recovery.HelperJvm;
 import org.ordeal.explore.recovery.HelperMain;
 import org.ordeal.explore.results.ExplorationPage;
 import org.ordeal.explore.results.ExplorationResults;
 import org.ordeal.explore.results.ExplorationResults.Effort;
-import org.ordeal.explore.results.ExplorationResults.Subject;
+import org.ordeal.explore.results.ExplorationResults.ExploredBroker;
 import org.ordeal.explore.results.ExplorationSpec;
 import org.ordeal.explore.results.FailureGroup;
-import org.ordeal.explore.search.Failures;
+import org.ordeal.explore.search.FailingImages;
 import org.ordeal.explore.search.Image;
-import org.ordeal.explore.search.Images;
+import org.ordeal.explore.search.ImageGenerator;
 import org.ordeal.explore.search.Recording;
 import org.ordeal.explore.search.Search;
 import org.ordeal.faults.disk.FuseSupport;
@@ -62,7 +62,7 @@ import org.ordeal.model.store.RunDirectory;
 import org.ordeal.runner.plan.GivenProperties;
 import org.ordeal.runner.run.Progress;
 import org.ordeal.verdict.findings.ImageEvidence;
-import org.ordeal.verdict.promise.WaiverTally;
+import org.ordeal.verdict.guarantee.WaiverTally;
 
 /**
  * One exploration, or the repetition of one of its images. For one use, by one thread; an interrupt
@@ -83,7 +83,7 @@ public final class Exploration {
   private static final String MOMENT = "crash.json";
 
   /** Brokers write their checkpoints and offsets 10 s after their start for the first time. */
-  private static final Duration LONGEST_LOAD = Duration.ofSeconds(11);
+  private static final Duration MAX_LOAD = Duration.ofSeconds(11);
 
   private final ExplorationSpec spec;
   private final Progress progress;
@@ -94,7 +94,7 @@ public final class Exploration {
   private final Path directory;
   private final String startedAt = Instant.now().toString();
   private final List<String> notes = new ArrayList<>();
-  private final List<String> doubts = new ArrayList<>();
+  private final List<String> inconclusive = new ArrayList<>();
   private @Nullable Search search;
 
   /**
@@ -118,8 +118,8 @@ public final class Exploration {
           "An exploration records the broker on a fault disk, and none can be mounted here. "
               + fuse.reason());
     }
-    this.system = Systems.resolve(spec.system(), progress::say);
-    this.cluster = Member.cluster(group);
+    this.system = Systems.resolve(spec.system(), progress::log);
+    this.cluster = IsolatedMember.cluster(group);
     Systems.requireSupport(system, cluster);
     this.waivers = WaiverTally.ofCrash(group, traits, spec.require());
     this.directory = RunDirectory.create(store, recording ? "explore" : "explore-again").path();
@@ -132,7 +132,7 @@ public final class Exploration {
           "One member of the %s group ran alone. The result shows what it keeps on its own, not what the others would repair."
               .formatted(group.topology()));
     }
-    progress.say(
+    progress.log(
         "Settings of the broker: " + new TreeMap<>(Secrets.hidden(system.settings(cluster))));
   }
 
@@ -165,13 +165,14 @@ public final class Exploration {
    */
   public ExplorationResults run(@Nullable Path earlier, List<String> caveats) throws IOException {
     notes.addAll(caveats);
-    try (Bench bench = new Bench(system, cluster, spec.metadata(), directory)) {
+    try (ExplorationFixture fixture =
+        new ExplorationFixture(system, cluster, spec.metadata(), directory)) {
       try {
-        explore(bench, earlier);
+        explore(fixture, earlier);
       } catch (InterruptedException | ClosedByInterruptException asked) {
-        doubts.addFirst("The exploration was interrupted.");
+        inconclusive.addFirst("The exploration was interrupted.");
       } catch (ClusterException e) {
-        doubts.add(String.valueOf(e.getMessage()));
+        inconclusive.add(String.valueOf(e.getMessage()));
       } finally {
         boolean _ = Thread.interrupted();
       }
@@ -179,7 +180,7 @@ public final class Exploration {
     return conclude();
   }
 
-  private void explore(Bench bench, @Nullable Path earlier)
+  private void explore(ExplorationFixture fixture, @Nullable Path earlier)
       throws IOException, ClusterException, InterruptedException {
     progress.phase(earlier == null ? "record" : "start");
     Path file = directory.resolve(RECORD);
@@ -188,93 +189,94 @@ public final class Exploration {
       ledger = Ledger.read(earlier.resolve(LEDGER));
       Files.copy(earlier.resolve(RECORD), file);
     }
-    ClusterNode broker = bench.launch(earlier == null ? file : null);
-    List<Load.Call> calls = List.of();
+    ClusterNode broker = fixture.launch(earlier == null ? file : null);
+    List<RecordedLoad.Call> calls = List.of();
     if (earlier == null) {
       Duration length = spec.time().dividedBy(5);
       try {
         calls =
-            bench.load(
-                broker, length.compareTo(LONGEST_LOAD) < 0 ? length : LONGEST_LOAD, spec.seed());
+            fixture.load(broker, length.compareTo(MAX_LOAD) < 0 ? length : MAX_LOAD, spec.seed());
       } catch (IOException e) {
-        doubts.add("The load could not be recorded: " + e.getMessage());
+        inconclusive.add("The load could not be recorded: " + e.getMessage());
         return;
       }
     }
     DiskRecord record = DiskRecord.read(file);
     if (ledger == null) {
-      ledger = calibrated(Bench.ledger(calls, record.events()), broker, bench);
+      ledger = calibrated(ExplorationFixture.ledger(calls, record.events()), broker, fixture);
     }
     Documents.write(directory.resolve(LEDGER), ledger);
     review(record, ledger);
-    if (!doubts.isEmpty()) {
+    if (!inconclusive.isEmpty()) {
       return;
     }
     Recording load = new Recording(record, system.layout(), null);
-    BrokerProcess process = process(broker, ledger, bench);
+    BrokerProcess process = process(broker, ledger, fixture);
     process.kill();
-    NodeProgram program = Member.program(system, cluster, bench.scratch());
-    HelperMain.Setup setup =
-        new HelperMain.Setup(
+    NodeProgram program = IsolatedMember.program(system, cluster, fixture.scratch());
+    HelperMain.HelperSetup setup =
+        new HelperMain.HelperSetup(
             traits,
             program.classPath().stream().map(Path::toString).toList(),
-            Member.properties(program),
+            IsolatedMember.properties(program),
             ledger,
             spec.configuration(),
             spec.require());
     Path log = directory.resolve("nodes/helper.log");
     try (HelperJvm helper =
-        new HelperJvm(setup, program.jvmFlags(), bench.scratch().resolve("helper"), log)) {
+        new HelperJvm(setup, program.jvmFlags(), fixture.scratch().resolve("helper"), log)) {
       int lanes = setup.lanes().orElse(0);
-      boolean fast = lanes > 0 && works(helper, Images.intact(load));
+      boolean fast = lanes > 0 && works(helper, ImageGenerator.intact(load));
       Search.RecoveryRecorder recorder =
           FuseSupport.probe().available()
-              ? first -> bench.recordRecovery(process, first)
-              : first -> new Search.Recorded(process.recover(first, first.moment()), null);
+              ? first -> fixture.recordRecovery(process, first)
+              : first -> new Search.RecordedStart(process.recover(first, first.moment()), null);
       progress.phase("explore");
       search = new Search(load, process, recorder, spec.time(), spec.seed(), progress);
       search.run(fast ? helper : null, lanes);
     }
   }
 
-  private BrokerProcess process(ClusterNode broker, Ledger ledger, Bench bench) {
+  private BrokerProcess process(ClusterNode broker, Ledger ledger, ExplorationFixture fixture) {
     return new BrokerProcess(
-        broker, new Inspection(ledger, waivers), bench.scratch().resolve("image"));
+        broker, new Inspection(ledger, waivers), fixture.scratch().resolve("image"));
   }
 
   /**
    * Inspects the broker that took the load: what it cannot do without a crash, it need not keep.
    */
-  private Ledger calibrated(Ledger ledger, ClusterNode broker, Bench bench)
+  private Ledger calibrated(Ledger ledger, ClusterNode broker, ExplorationFixture fixture)
       throws InterruptedException {
-    Outcome intact = process(broker, ledger, bench).inspect(Moment.END);
+    ImageResult intact = process(broker, ledger, fixture).inspect(Moment.END);
     Set<AnomalyKind> lacking =
         traits.lineage() == SystemTraits.Lineage.REFERENCE ? Set.of() : intact.lackingFeatures();
-    for (ImageAnomaly finding : intact.findings()) {
-      if (!lacking.contains(finding.kind())) {
-        doubts.add(
+    for (ImageAnomaly anomaly : intact.findings()) {
+      if (!lacking.contains(anomaly.kind())) {
+        inconclusive.add(
             "Even without a crash, %s. %s Try 'ordeal run' and 'ordeal conformance'."
-                .formatted(finding.clause(), finding.example()));
+                .formatted(anomaly.clause(), anomaly.example()));
       }
     }
 
     return new Ledger(ledger.entries(), lacking);
   }
 
-  /** Adds the doubts and notes about a record. */
+  /** Adds the inconclusive reasons and notes about a record. */
   private void review(DiskRecord record, Ledger ledger) {
-    List<Ledger.Entry> acknowledged = ledger.acknowledged(Ledger.NEVER);
+    List<Ledger.LedgerEntry> acknowledged = ledger.acknowledged(Ledger.NEVER);
     long sends =
-        acknowledged.stream().filter(e -> e.request().action() == Ledger.Action.SEND).count();
-    progress.say(
+        acknowledged.stream().filter(e -> e.request().action() == Ledger.RequestType.SEND).count();
+    progress.log(
         "%d requests acknowledged, %d events of the disk"
             .formatted(acknowledged.size(), record.events().size()));
     if (!record.complete()) {
-      doubts.add("The broker wrote more than a record holds.");
-    } else if (sends < Load.SENDS / 2) {
-      doubts.add("The broker acknowledged only %d of %d messages.".formatted(sends, Load.SENDS));
-    } else if (record.events().stream().noneMatch(event -> event.kind() == DiskEvent.Kind.WRITE)) {
-      doubts.add(
+      inconclusive.add("The broker wrote more than a record holds.");
+    } else if (sends < RecordedLoad.SENDS / 2) {
+      inconclusive.add(
+          "The broker acknowledged only %d of %d messages.".formatted(sends, RecordedLoad.SENDS));
+    } else if (record.events().stream()
+        .noneMatch(event -> event.kind() == DiskEvent.EventType.WRITE)) {
+      inconclusive.add(
           "The broker wrote nothing below storePathRootDir, so there is no store to explore.");
     }
     ledger.untested().stream()
@@ -282,7 +284,7 @@ public final class Exploration {
         .map(ImageAnomaly::clause)
         .map("Not tested, since it is so even without a crash: %s."::formatted)
         .forEach(notes::add);
-    for (Ledger.Action action : Ledger.Action.values()) {
+    for (Ledger.RequestType action : Ledger.RequestType.values()) {
       if (acknowledged.stream().noneMatch(entry -> entry.request().action() == action)) {
         notes.add("Not tested, since the broker refused every such request: %s.".formatted(action));
       }
@@ -297,11 +299,11 @@ public final class Exploration {
     Optional<ImageAnomaly> broken =
         findings.stream().filter(ImageAnomaly::breaksPlainMessages).findFirst();
     broken.ifPresent(
-        finding -> {
+        anomaly -> {
           notes.add(
               "Every image went to a process, since in the helper JVM, with no write lost, %s. %s"
-                  .formatted(finding.clause(), finding.example()));
-          progress.say(notes.getLast());
+                  .formatted(anomaly.clause(), anomaly.example()));
+          progress.log(notes.getLast());
         });
     return broken.isEmpty();
   }
@@ -310,7 +312,8 @@ public final class Exploration {
     Effort effort =
         search == null ? new Effort(0, 0, 0, List.of(), Obligations.NONE) : search.effort();
     List<FailureGroup> groups = new ArrayList<>();
-    for (Failures.Kept kept : search == null ? List.<Failures.Kept>of() : search.groups()) {
+    for (FailingImages.Kept kept :
+        search == null ? List.<FailingImages.Kept>of() : search.groups()) {
       Path home = directory.resolve(kept.group().directory());
       Path store = Files.createDirectories(home.resolve("store"));
       kept.image().writeTo(store);
@@ -324,16 +327,16 @@ public final class Exploration {
         groups.add(kept.group().recognised(traits, spec.configuration(), evidence));
       }
     }
-    Conclusion conclusion = Conclusion.of(effort, groups, doubts);
+    Conclusion conclusion = Conclusion.of(effort, groups, inconclusive);
     ExplorationSpec shown = spec.with(Secrets.hidden(spec.configuration().properties()));
     ExplorationResults results =
         new ExplorationResults(
             conclusion.verdict(),
             conclusion.reason(),
-            new Subject(shown, system.digest(), startedAt),
+            new ExploredBroker(shown, system.digest(), startedAt),
             effort,
             groups,
-            doubts,
+            inconclusive,
             notes);
     Documents.write(directory.resolve(ExplorationResults.FILE), results);
     ExplorationPage.write(directory.resolve("report.html"), results, this::command);
@@ -353,11 +356,12 @@ public final class Exploration {
   }
 
   /** Starts the broker's process on a copy of a kept image, and returns the outcome. */
-  public Outcome repeat(Path image) throws IOException, ClusterException, InterruptedException {
+  public ImageResult repeat(Path image) throws IOException, ClusterException, InterruptedException {
     Ledger ledger = Ledger.read(origin(image).resolve(LEDGER));
     Moment crash = Documents.read(image.resolve(MOMENT), Moment.class);
-    try (Bench bench = new Bench(system, cluster, spec.metadata(), directory)) {
-      return process(bench.launch(null), ledger, bench)
+    try (ExplorationFixture fixture =
+        new ExplorationFixture(system, cluster, spec.metadata(), directory)) {
+      return process(fixture.launch(null), ledger, fixture)
           .recover(
               to -> FileTree.copy(image.resolve("store"), to, LinkOption.NOFOLLOW_LINKS), crash);
     }

@@ -15,7 +15,7 @@ import org.ordeal.explore.results.ExplorationResults;
 import org.ordeal.explore.results.ExplorationResults.Effort;
 import org.ordeal.explore.results.ExplorationSpec;
 import org.ordeal.explore.results.FailureGroup;
-import org.ordeal.explore.results.FailureGroup.Standing;
+import org.ordeal.explore.results.FailureGroup.Confirmation;
 import org.ordeal.explore.results.Timeline;
 import org.ordeal.faults.disk.MetadataMode;
 import org.ordeal.history.AnomalyKind;
@@ -36,12 +36,13 @@ class ConclusionTest {
     Obligations met =
         new Obligations(
             List.of(
-                new Obligations.Count(Obligations.Kind.SEND, Obligations.State.MET, "", served)));
+                new Obligations.Count(
+                    Obligations.Category.SEND, Obligations.ObligationState.MET, "", served)));
     return new Effort(images, byProcess, 1000, List.of(), met);
   }
 
-  private static FailureGroup group(AnomalyKind kind, boolean waived, Standing standing) {
-    Timeline timeline = new Timeline(0, 1, 0, List.of(new Timeline.Row(HOSTILE, List.of())));
+  private static FailureGroup group(AnomalyKind kind, boolean waived, Confirmation standing) {
+    Timeline timeline = new Timeline(0, 1, 0, List.of(new Timeline.Lane(HOSTILE, List.of())));
     FailureGroup.Story story = new FailureGroup.Story(HOSTILE, List.of(HOSTILE), timeline);
     return new FailureGroup(
         new ImageAnomaly(kind, waived, HOSTILE, -1, AnomalyDetails.NONE),
@@ -59,12 +60,12 @@ class ConclusionTest {
   }
 
   @Test
-  void shouldFailOnlyByABrokenPromiseThatAProcessConfirmed() {
-    assertThat(verdict(ENOUGH, group(AnomalyKind.LOST, false, Standing.CONFIRMED)))
+  void shouldFailOnlyByABrokenGuaranteeThatAProcessConfirmed() {
+    assertThat(verdict(ENOUGH, group(AnomalyKind.LOST, false, Confirmation.CONFIRMED)))
         .isEqualTo(Verdict.FAIL);
-    assertThat(verdict(ENOUGH, group(AnomalyKind.LOST, true, Standing.CONFIRMED)))
+    assertThat(verdict(ENOUGH, group(AnomalyKind.LOST, true, Confirmation.CONFIRMED)))
         .isEqualTo(Verdict.PASS);
-    assertThat(verdict(ENOUGH, group(AnomalyKind.LOST, false, Standing.NOT_CONFIRMED)))
+    assertThat(verdict(ENOUGH, group(AnomalyKind.LOST, false, Confirmation.NOT_CONFIRMED)))
         .isEqualTo(Verdict.PASS);
   }
 
@@ -75,8 +76,8 @@ class ConclusionTest {
                 verdict(effort(5, 3, 50_000)),
                 verdict(effort(500, 0, 50_000)),
                 verdict(effort(500, 3, 0)),
-                verdict(ENOUGH, group(AnomalyKind.LOST, false, Standing.PROPOSED)),
-                verdict(ENOUGH, group(AnomalyKind.STORED_ELSEWHERE, false, Standing.CONFIRMED)),
+                verdict(ENOUGH, group(AnomalyKind.LOST, false, Confirmation.PROPOSED)),
+                verdict(ENOUGH, group(AnomalyKind.STORED_ELSEWHERE, false, Confirmation.CONFIRMED)),
                 Conclusion.of(ENOUGH, List.of(), List.of("Interrupted.")).verdict()))
         .containsOnly(Verdict.UNKNOWN);
   }
@@ -91,12 +92,12 @@ class ConclusionTest {
             Requirement.DOCUMENTED,
             Duration.ofSeconds(1),
             1);
-    List<FailureGroup> groups = List.of(group(AnomalyKind.LOST, false, Standing.CONFIRMED));
+    List<FailureGroup> groups = List.of(group(AnomalyKind.LOST, false, Confirmation.CONFIRMED));
     ExplorationResults results =
         new ExplorationResults(
             Verdict.FAIL,
             HOSTILE,
-            new ExplorationResults.Subject(spec, "d", "now"),
+            new ExplorationResults.ExploredBroker(spec, "d", "now"),
             ENOUGH,
             groups,
             List.of(),

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.explore.check.ImageAnomaly;
 import org.ordeal.explore.results.FailureGroup;
-import org.ordeal.explore.results.FailureGroup.Standing;
+import org.ordeal.explore.results.FailureGroup.Confirmation;
 import org.ordeal.explore.results.Timeline;
 import org.ordeal.faults.disk.FileClass;
 import org.ordeal.history.AnomalyKind;
@@ -28,7 +28,7 @@ import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.store.Documents;
 import org.ordeal.verdict.findings.ImageEvidence;
-import org.ordeal.verdict.findings.KnownFindings;
+import org.ordeal.verdict.findings.KnownDefects;
 
 /** The known cases are groups of real explorations of 5.5.1; the new ones are near misses. */
 class KnownImagesTest {
@@ -80,7 +80,7 @@ class KnownImagesTest {
         new FailureGroup(
             new ImageAnomaly(
                 kind, false, "Any words.", -1, JSON.readValue(details, AnomalyDetails.class)),
-            Standing.CONFIRMED,
+            Confirmation.CONFIRMED,
             List.of(),
             1,
             true,
@@ -108,8 +108,8 @@ class KnownImagesTest {
   @Test
   void shouldSpellTheAnomaliesAndFilesOfAllSignatures() {
     List<String> files = Stream.of(FileClass.values()).map(FileClass::label).toList();
-    assertThat(KnownFindings.all())
-        .flatMap(finding -> finding.signatures().images())
+    assertThat(KnownDefects.all())
+        .flatMap(defect -> defect.signatures().images())
         .allSatisfy(
             image -> {
               assertThat(image.anomalies()).doesNotContain(AnomalyKind.OTHER);

@@ -126,7 +126,7 @@ public enum AnomalyKind {
     boolean log = check.equals("log") || check.equals("durability");
     boolean groups = Set.of("deliveries", "ordered-delivery", "pops").contains(check);
     boolean consumers = groups || check.equals("delay");
-    boolean drains = log || consumers || check.equals("transactions");
+    boolean finalReads = log || consumers || check.equals("transactions");
     return switch (this) {
       case LOST -> log || check.equals("ledger");
       case UNREADABLE,
@@ -137,9 +137,10 @@ public enum AnomalyKind {
           DUPLICATE_BY_CLIENT ->
           log;
       case DUPLICATE -> log || check.equals("delay") || check.equals("transactions");
-      case CONSUMED_THEN_LOST, ABORTED_READ -> drains;
-      case INCONSISTENT_OFFSET, OFFSET_GAP, DIVERGENCE -> drains || check.equals("displacement");
-      case UNEXPECTED -> drains || check.startsWith("linearizable-");
+      case CONSUMED_THEN_LOST, ABORTED_READ -> finalReads;
+      case INCONSISTENT_OFFSET, OFFSET_GAP, DIVERGENCE ->
+          finalReads || check.equals("displacement");
+      case UNEXPECTED -> finalReads || check.startsWith("linearizable-");
       case POLL_SKIP, NONMONOTONIC_POLL, GROUP_OFFSET_REGRESSION -> check.equals("consumption");
       case NEVER_DELIVERED, LATE_DELIVERY -> consumers;
       case REDELIVERED -> groups;

@@ -2,6 +2,7 @@ package org.ordeal.history;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
@@ -22,10 +23,10 @@ import org.jspecify.annotations.Nullable;
  * @param details further data of the check (a linearization, a table per queue); plain data
  * @param explanations faults that explain occurrences of anomalies
  * @param occurrences when anomalies showed, where a waiver may depend on it
- * @param doubt why there may be more anomalies than it found, as a sentence; null where it judged
- *     everything. A failure that is waived is in doubt then, and no pass
+ * @param inconclusive why there may be more anomalies than it found, as a sentence; null where it
+ *     judged everything. A failure that is waived is in doubt then, and no pass
  * @param waived numbers of the anomalies that the judge has waived, by row of its table
- * @param endings the obligations that it has ended; null for none. Not stored
+ * @param statuses the obligations that it has ended; null for none. Not stored
  */
 public record CheckResult(
     String check,
@@ -38,9 +39,9 @@ public record CheckResult(
     Map<String, Object> details,
     List<Explanation> explanations,
     List<Occurrences> occurrences,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String doubt,
+    @JsonProperty("doubt") @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String inconclusive,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Long> waived,
-    @JsonIgnore @Nullable Endings endings) {
+    @JsonIgnore @Nullable ObligationLog statuses) {
 
   public CheckResult {
     counts = Map.copyOf(counts);
@@ -105,7 +106,7 @@ public record CheckResult(
 
   /** Returns the same findings with another verdict and reason. */
   public CheckResult with(Verdict other, String why) {
-    return copy(other, why, doubt, waived, endings);
+    return copy(other, why, inconclusive, waived, statuses);
   }
 
   /**
@@ -113,13 +114,13 @@ public record CheckResult(
    *
    * @param why as a sentence; null where it judged everything
    */
-  public CheckResult inDoubt(@Nullable String why) {
-    return copy(verdict, reason, why, waived, endings);
+  public CheckResult inconclusive(@Nullable String why) {
+    return copy(verdict, reason, why, waived, statuses);
   }
 
   /** Returns the same findings with the obligations that the check has ended. */
-  public CheckResult ending(@Nullable Endings ended) {
-    return copy(verdict, reason, doubt, waived, ended);
+  public CheckResult status(@Nullable ObligationLog ended) {
+    return copy(verdict, reason, inconclusive, waived, ended);
   }
 
   /** Returns the same findings with the numbers of further rows of the table of waivers. */
@@ -127,7 +128,7 @@ public record CheckResult(
     Map<String, Long> all = new HashMap<>(waived);
     all.putAll(rows);
     all.values().removeIf(count -> count <= 0);
-    return copy(verdict, reason, doubt, all, endings);
+    return copy(verdict, reason, inconclusive, all, statuses);
   }
 
   private CheckResult copy(
@@ -135,7 +136,7 @@ public record CheckResult(
       String why,
       @Nullable String doubted,
       Map<String, Long> rows,
-      @Nullable Endings ended) {
+      @Nullable ObligationLog ended) {
     return new CheckResult(
         check,
         other,
@@ -167,8 +168,8 @@ public record CheckResult(
         details,
         explanations.stream().filter(found -> kinds.contains(found.anomaly())).toList(),
         occurrences.stream().filter(found -> kinds.contains(found.anomaly())).toList(),
-        doubt,
+        inconclusive,
         waived,
-        endings);
+        statuses);
   }
 }

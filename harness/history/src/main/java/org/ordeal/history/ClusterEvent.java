@@ -19,7 +19,7 @@ public sealed interface ClusterEvent {
    * Returns the event that an operation of the process {@link Operation#NEMESIS} stands for.
    *
    * @throws HistoryFormatException if it is malformed; {@code WellFormedness} refuses a history
-   *     with such an event, since a fault whose end is skipped would excuse every later loss
+   *     with such an event, since a fault whose end is skipped would waive every later loss
    */
   static ClusterEvent of(Operation operation) {
     return new EventFormat(operation, "the history", operation.index() + 1).read();
@@ -31,7 +31,7 @@ public sealed interface ClusterEvent {
   }
 
   /** A note of the harness. It does nothing to the cluster, so it explains no delay. */
-  sealed interface Observation extends ClusterEvent {}
+  sealed interface HarnessNote extends ClusterEvent {}
 
   /**
    * One injection of a fault.
@@ -42,7 +42,7 @@ public sealed interface ClusterEvent {
    * @param attributes the settings that were asked for, without defaults
    * @param flushInterval of the brokers, if it is longer than RocketMQ's default
    */
-  record Fault(
+  record FaultInfo(
       String name,
       int number,
       FaultTraits traits,
@@ -51,14 +51,14 @@ public sealed interface ClusterEvent {
       Map<String, Object> attributes,
       @Nullable Duration flushInterval) {
 
-    public Fault {
+    public FaultInfo {
       nodes = List.copyOf(nodes);
       attributes = Map.copyOf(attributes);
     }
 
     /** Returns the same injection with another number. */
-    public Fault numbered(int other) {
-      return new Fault(name, other, traits, target, nodes, attributes, flushInterval);
+    public FaultInfo numbered(int other) {
+      return new FaultInfo(name, other, traits, target, nodes, attributes, flushInterval);
     }
 
     /** Returns a text that all events of this injection share, and no others. */
@@ -96,7 +96,8 @@ public sealed interface ClusterEvent {
    *
    * @param error why the injection or the healing failed
    */
-  record FaultChanged(Fault fault, Stage stage, @Nullable String error) implements ClusterEvent {}
+  record FaultChanged(FaultInfo fault, Stage stage, @Nullable String error)
+      implements ClusterEvent {}
 
   /**
    * The harness has read a broker's log files. They hold what earlier readings have added and not
@@ -109,13 +110,13 @@ public sealed interface ClusterEvent {
    */
   record LogRead(
       String node, boolean afterLoss, MessageSet added, MessageSet removed, @Nullable String error)
-      implements Observation {}
+      implements HarnessNote {}
 
   /**
    * Nobody can read the brokers' files, as in an audit. Later faults are assumed to take what was
    * acknowledged within a window before them, or within a longer flush interval.
    */
-  record LogsUnread(Duration window) implements Observation {}
+  record LogsUnread(Duration window) implements HarnessNote {}
 
   /**
    * A broker reported its role for the first time, or another role or term than before.
@@ -146,7 +147,7 @@ public sealed interface ClusterEvent {
   record BrokersRestarted(boolean complete) implements ClusterEvent {}
 
   /** A node wrote the stacks of its threads to its console. */
-  record ThreadsDumped(String node) implements Observation {}
+  record ThreadsDumped(String node) implements HarnessNote {}
 
   /**
    * The links of nodes that did not recover were probed.
@@ -154,7 +155,7 @@ public sealed interface ClusterEvent {
    * @param nodes their names, separated by commas
    * @param outcomes by label of the link
    */
-  record LinksProbed(String nodes, Map<String, Object> outcomes) implements Observation {}
+  record LinksProbed(String nodes, Map<String, Object> outcomes) implements HarnessNote {}
 
   /**
    * Brokers may have deleted, by their own rule, the messages acknowledged before a time.
@@ -162,11 +163,11 @@ public sealed interface ClusterEvent {
    * @param queues limits the event to the queues whose keys are this text, a hyphen and a number;
    *     empty for all queues
    */
-  record MessagesExpired(long beforeNanos, String queues) implements Observation {}
+  record MessagesExpired(long beforeNanos, String queues) implements HarnessNote {}
 
   /** A fault was permitted to take the messages acknowledged before a time, in these queues. */
-  record MessagesAtRisk(long beforeNanos, String queues) implements Observation {}
+  record MessagesAtRisk(long beforeNanos, String queues) implements HarnessNote {}
 
-  /** An operation of another tool's nemesis, such as Jepsen's. It excuses nothing. */
-  record Foreign(Operation operation) implements ClusterEvent {}
+  /** An operation of another tool's nemesis, such as Jepsen's. It waives nothing. */
+  record ForeignEvent(Operation operation) implements ClusterEvent {}
 }

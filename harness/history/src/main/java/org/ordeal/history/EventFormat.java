@@ -12,9 +12,9 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import org.ordeal.history.ClusterEvent.BrokersRestarted;
-import org.ordeal.history.ClusterEvent.Fault;
 import org.ordeal.history.ClusterEvent.FaultChanged;
-import org.ordeal.history.ClusterEvent.Foreign;
+import org.ordeal.history.ClusterEvent.FaultInfo;
+import org.ordeal.history.ClusterEvent.ForeignEvent;
 import org.ordeal.history.ClusterEvent.LinksProbed;
 import org.ordeal.history.ClusterEvent.LogRead;
 import org.ordeal.history.ClusterEvent.LogsUnread;
@@ -119,7 +119,7 @@ public record EventFormat(Operation operation, String source, long line) {
 
   /** Fills the value of a fault's event, and returns the type of its operation. */
   private static OperationType write(FaultChanged change, Map<String, Object> value) {
-    Fault fault = change.fault();
+    FaultInfo fault = change.fault();
     value.put("traits", fault.traits().labels());
     value.put("target", fault.target().toString());
     value.put("nodes", fault.nodes());
@@ -166,7 +166,7 @@ public record EventFormat(Operation operation, String source, long line) {
       case "recovery" -> new RecoveryEnded(operation.type() == INFO, names("unrecovered"), error);
       case "load-carried" -> new ClusterEvent.LoadCarried();
       // Jepsen's nemesis has a "start" too, without a node.
-      case "start" -> node == null ? new Foreign(operation) : new NodeStarted(node, error);
+      case "start" -> node == null ? new ForeignEvent(operation) : new NodeStarted(node, error);
       case "restart-brokers" -> new BrokersRestarted(operation.type() != INVOKE);
       case "dump-threads" -> new ThreadsDumped(required("node", String.class));
       case "probe-links" -> new LinksProbed(String.valueOf(node), byName(value()));
@@ -174,7 +174,7 @@ public record EventFormat(Operation operation, String source, long line) {
           new MessagesExpired(required("beforeNanos", Number.class).longValue(), text("queues"));
       case "at-risk" ->
           new MessagesAtRisk(required("beforeNanos", Number.class).longValue(), text("queues"));
-      default -> new Foreign(operation);
+      default -> new ForeignEvent(operation);
     };
   }
 
@@ -189,8 +189,8 @@ public record EventFormat(Operation operation, String source, long line) {
   }
 
   private FaultChanged faultChanged() {
-    Fault fault =
-        new Fault(
+    FaultInfo fault =
+        new FaultInfo(
             operation.f(),
             number("number").orElse(0L).intValue(),
             FaultTraits.ofLabels(names("traits")),

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Occurrences of one anomaly that the same faults explain, as a check found it in the history. They
- * are waived where the configuration does not promise to survive one of the faults by the cause
+ * are waived where the configuration does not guarantee to survive one of the faults by the cause
  * that is named with it, and the copies that it relies on were lacking.
  *
  * @param anomaly the anomaly that is explained
@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 public record Explanation(
     AnomalyKind anomaly,
     long count,
-    List<Candidate> faults,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<List<Candidate>> alsoNeeded) {
+    List<Suspect> faults,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<List<Suspect>> alsoNeeded) {
 
   public Explanation {
     faults = List.copyOf(faults);
@@ -73,7 +73,7 @@ public record Explanation(
    * @param number the fault's position in the schedule, from 0
    * @param copies what the replicas had after it
    */
-  public record Candidate(LossCause cause, String fault, int number, Copies copies) {
+  public record Suspect(LossCause cause, String fault, int number, Copies copies) {
 
     /**
      * Finds the record of this fault.

@@ -1,5 +1,6 @@
 package org.ordeal.history;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import org.ordeal.history.text.Labeled;
 
@@ -15,9 +16,9 @@ import org.ordeal.history.text.Labeled;
  * @param leaderChanged whether another broker took the lead of a group under it
  * @param exposed the obligations that were opened just before or during the fault by the groups
  *     that it hit, and every broken or waived one that is attributed to it
- * @param verdict {@code fail} if a promise broke under this fault; {@code pass} if it was seen to
- *     act and enough of the exposed obligations were met; otherwise {@code unknown}
- * @param sentence what happened and what held, for people
+ * @param verdict {@code fail} if a guarantee was violated under this fault; {@code pass} if it was
+ *     seen to act and enough of the exposed obligations were met; otherwise {@code unknown}
+ * @param message what happened and what held, for people
  */
 public record FaultProof(
     String fault,
@@ -28,7 +29,7 @@ public record FaultProof(
     boolean leaderChanged,
     Obligations exposed,
     Verdict verdict,
-    String sentence) {
+    @JsonProperty("sentence") String message) {
 
   public FaultProof {
     nodes = List.copyOf(nodes);
@@ -40,10 +41,10 @@ public record FaultProof(
    * @param group its broker group; empty for a node that is no broker, or whose role is not known
    * @param role when the fault began
    */
-  public record Hit(String node, String group, Role role) {}
+  public record Hit(String node, String group, NodeRole role) {}
 
   /** The part of a node in its cluster. */
-  public enum Role implements Labeled {
+  public enum NodeRole implements Labeled {
     LEADER,
     FOLLOWER,
     /** A broker that did not answer, or whose role the history does not tell. */
@@ -60,7 +61,7 @@ public record FaultProof(
 
   /** Returns whether the fault hit a broker that led its group. */
   public boolean hitLeader() {
-    return nodes.stream().anyMatch(hit -> hit.role == Role.LEADER);
+    return nodes.stream().anyMatch(hit -> hit.role == NodeRole.LEADER);
   }
 
   /** Returns whether the fault hit a leader, and another broker took over. */

@@ -1,6 +1,7 @@
 package org.ordeal.history;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -19,7 +20,7 @@ import org.ordeal.history.text.Labeled;
  * @param attributes the fault's own settings (latency in ms, rate in KB/s); plain data
  * @param startNanos when injection began, in nanoseconds since the start of the run
  * @param endNanos when healing was complete, or null where it never was
- * @param took whether the evidence shows that the fault was in force
+ * @param tookEffect whether the evidence shows that the fault was active
  * @param evidence what was seen, one sentence each, with its time
  */
 public record FaultRecord(
@@ -31,7 +32,7 @@ public record FaultRecord(
     Map<String, Object> attributes,
     long startNanos,
     @Nullable Long endNanos,
-    boolean took,
+    @JsonProperty("took") boolean tookEffect,
     List<Evidence> evidence) {
 
   public FaultRecord {
@@ -68,7 +69,7 @@ public record FaultRecord(
   }
 
   /**
-   * One observation that a fault was, or was no longer, in force.
+   * One observation that a fault was, or was no longer, active.
    *
    * @param timeNanos nanoseconds since the start of the run
    * @param node node or link (written {@code n0->n1}) that was observed

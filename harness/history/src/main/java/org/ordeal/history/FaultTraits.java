@@ -14,8 +14,8 @@ import org.ordeal.history.text.Labeled;
 
 /**
  * The declared effects of a fault on data and on leadership. A run stores them with its schedule,
- * its history and its results. Plans, promises, checks and reports read them instead of the fault's
- * name. Immutable.
+ * its history and its results. Plans, guarantees, checks and reports read them instead of the
+ * fault's name. Immutable.
  *
  * @param effects everything that the fault can do
  * @param wording template of the sentence that reports the fault, such as {@code "{nodes} {was}

@@ -34,23 +34,26 @@ public final class LogOperations {
   public static final String COMMITTED = "committed";
 
   /** Read on from an offset of one node, at the end; ok value a list of {@code [offset, value]}. */
-  public static final String DRAIN = "drain";
+  public static final String FINAL_READ = "drain";
 
   /**
    * One node was read to its end. Invocation value {@code [min, end]} as the node names them, or
    * null; ok value {@code [min, end]} as it serves them. A {@code fail} with an error that begins
    * with {@link #ENDS_SHORT} was read to its end as well.
    */
-  public static final String DRAIN_END = "drain-end";
+  public static final String FINAL_READ_END = "drain-end";
 
   /**
-   * As {@link #DRAIN}, between two faults of a series, where it may begin at the end of the last
-   * one; or after the closing restart of all brokers.
+   * As {@link #FINAL_READ}, between two faults of a series, where it may begin at the end of the
+   * last one; or after the closing restart of all brokers.
    */
-  public static final String REVIEW = "review";
+  public static final String ROUND_READ = "review";
 
-  /** As {@link #DRAIN_END}, of a {@link #REVIEW}; {@code min} is the offset at which it began. */
-  public static final String REVIEW_END = "review-end";
+  /**
+   * As {@link #FINAL_READ_END}, of a {@link #ROUND_READ}; {@code min} is the offset at which it
+   * began.
+   */
+  public static final String ROUND_READ_END = "review-end";
 
   /**
    * Ask a NameServer for the route of every topic, until each leads to the leaders. The error of a
@@ -116,7 +119,7 @@ public final class LogOperations {
     }
 
     /** Returns the path as part of a sentence. */
-    public String words() {
+    public String describe() {
       return name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
   }
@@ -131,22 +134,24 @@ public final class LogOperations {
   public static final String ENDS_SHORT = "ends short: ";
 
   /**
-   * The error of an {@code ok} drain begins with this where the node served messages, but not to
-   * the consumers of their tags. Their offsets follow, separated by spaces.
+   * The error of an {@code ok} final read begins with this where the node served messages, but not
+   * to the consumers of their tags. Their offsets follow, separated by spaces.
    */
   public static final String SKIPPED_BY_TAG = "skipped by tag: ";
 
   /** The error of an {@code info} send that was acknowledged weakly begins with this. */
   public static final String WEAKER = "weaker acknowledgement: ";
 
-  /** Returns whether an operation of this name belongs to a review, which checks do not see. */
-  public static boolean reviews(String f) {
-    return f.equals(REVIEW) || f.equals(REVIEW_END);
+  /**
+   * Returns whether an operation of this name belongs to a per-round read, which checks do not see.
+   */
+  public static boolean isRoundRead(String f) {
+    return f.equals(ROUND_READ) || f.equals(ROUND_READ_END);
   }
 
-  /** Returns whether an operation of this name belongs to a review or to an inspection. */
+  /** Returns whether an operation of this name belongs to a per-round read or to an inspection. */
   public static boolean inspects(String f) {
-    return reviews(f) || INSPECTIONS.contains(f);
+    return isRoundRead(f) || INSPECTIONS.contains(f);
   }
 
   /** Returns whether an operation of this name appends. */

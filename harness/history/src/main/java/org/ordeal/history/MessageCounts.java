@@ -21,7 +21,7 @@ import java.util.Map;
  * @param duplicated messages at more than one offset
  * @param recovered indeterminate sends that turned up
  * @param unexpected messages read but never sent
- * @param divergent (queue, offset) pairs that two replicas serve differently after the drain
+ * @param divergent (queue, offset) pairs that two replicas serve differently after the final read
  */
 public record MessageCounts(
     long attempted,

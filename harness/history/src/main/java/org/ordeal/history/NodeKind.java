@@ -15,11 +15,11 @@ public enum NodeKind {
   CLIENT("c", "client node");
 
   private final String prefix;
-  private final String words;
+  private final String text;
 
-  NodeKind(String prefix, String words) {
+  NodeKind(String prefix, String text) {
     this.prefix = prefix;
-    this.words = words;
+    this.text = text;
   }
 
   /** Returns the name of the node of this kind with a number from 0, such as {@code ns1}. */
@@ -53,7 +53,7 @@ public enum NodeKind {
   }
 
   /** Returns the kind as part of a sentence. */
-  public String words() {
-    return words;
+  public String describe() {
+    return text;
   }
 }

@@ -1,16 +1,17 @@
 package org.ordeal.history;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import org.ordeal.history.text.Labeled;
 
 /**
  * An observation that decides no verdict. It closes a gate unless the policy accepts its kind.
  *
- * @param sentence what was seen, for people
+ * @param message what was seen, for people
  */
-public record Note(Kind kind, String sentence) {
+public record Note(NoteKind kind, @JsonProperty("sentence") String message) {
 
   /** The kinds of observation. */
-  public enum Kind implements Labeled {
+  public enum NoteKind implements Labeled {
     /** A node ended by itself and came back when it was started again. */
     NODE_ENDED,
     /** The load fell short of its rate. */

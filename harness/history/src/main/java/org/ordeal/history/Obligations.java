@@ -21,7 +21,7 @@ public record Obligations(@JsonValue List<Count> counts) {
   public static final Obligations NONE = new Obligations(List.of());
 
   /** The thing that was acknowledged. */
-  public enum Kind implements Labeled {
+  public enum Category implements Labeled {
     /** Must be whole at its offset on every replica. */
     SEND("message"),
     /** Must be delivered, not before its time and within a bound after it. */
@@ -41,7 +41,7 @@ public record Obligations(@JsonValue List<Count> counts) {
 
     private final String noun;
 
-    Kind(String noun) {
+    Category(String noun) {
       this.noun = noun;
     }
 
@@ -51,13 +51,13 @@ public record Obligations(@JsonValue List<Count> counts) {
     }
 
     /** Returns a number of them in words, such as {@code 3 half messages}. */
-    public String words(long count) {
+    public String describe(long count) {
       return Plurals.counted(count, noun);
     }
   }
 
   /** The end of an obligation, from best to worst. */
-  public enum State implements Labeled {
+  public enum ObligationState implements Labeled {
     /** It was seen to hold. */
     MET,
     /** It ended by the broker's own rule, or by a later request, before anybody looked. */
@@ -76,14 +76,14 @@ public record Obligations(@JsonValue List<Count> counts) {
    * @param reason the anomaly of those that are broken or waived, or why they are untested; may be
    *     empty
    */
-  public record Count(Kind kind, State state, String reason, long count) {
+  public record Count(Category kind, ObligationState state, String reason, long count) {
 
     /** Returns another number of obligations that ended like these. */
     public Count times(long number) {
       return new Count(kind, state, reason, number);
     }
 
-    private String words() {
+    private String describe() {
       return count + " " + state.label() + (reason.isEmpty() ? "" : " (" + reason + ")");
     }
   }
@@ -110,18 +110,18 @@ public record Obligations(@JsonValue List<Count> counts) {
   }
 
   /** Returns the number of those that ended in a state. */
-  public long count(State state) {
+  public long count(ObligationState state) {
     return only(count -> count.state == state).opened();
   }
 
   /** Returns the obligations of a run without a verdict, in which none counts as broken. */
-  public Obligations inDoubt() {
+  public Obligations inconclusive() {
     return new Obligations(
         counts.stream()
             .map(
                 one ->
-                    one.state == State.BROKEN
-                        ? new Count(one.kind, State.UNTESTED, one.reason, one.count)
+                    one.state == ObligationState.BROKEN
+                        ? new Count(one.kind, ObligationState.UNTESTED, one.reason, one.count)
                         : one)
             .toList());
   }
@@ -134,9 +134,9 @@ public record Obligations(@JsonValue List<Count> counts) {
         .map(kind -> only(count -> count.kind == kind))
         .map(
             some ->
-                some.counts.get(0).kind.words(some.opened())
+                some.counts.get(0).kind.describe(some.opened())
                     + some.counts.stream()
-                        .map(Count::words)
+                        .map(Count::describe)
                         .collect(Collectors.joining(", ", ": ", "")))
         .toList();
   }

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Occurrences of one anomaly in one queue within one second of the load. Examples are bounded in
  * number, so that a waiver which holds for a while only needs this to know that it covers every
- * occurrence. What only the final drain shows is in none.
+ * occurrence. What only the final read shows is in none.
  *
  * @param key the queue; null where it is not known
  * @param count occurrences, at least 1

@@ -1,6 +1,7 @@
 package org.ordeal.history;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -23,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  * @param unavailability per queue and, with key {@code "*"}, in all
  * @param checks by name
  * @param faults every fault with its evidence
- * @param failures the broken promises, one for each cause
- * @param doubts reasons why the run proves nothing; stored beside a failure too
+ * @param failures the violated guarantees, one for each cause
+ * @param inconclusive reasons why the run proves nothing; stored beside a failure too
  * @param notes further observations, which decide nothing
  */
 public record Results(
@@ -39,7 +40,7 @@ public record Results(
     Map<String, CheckResult> checks,
     List<FaultRecord> faults,
     List<Failure> failures,
-    List<Doubt> doubts,
+    @JsonProperty("doubts") List<InconclusiveReason> inconclusive,
     List<Note> notes) {
 
   public Results {
@@ -48,16 +49,16 @@ public record Results(
     checks = Map.copyOf(checks);
     faults = List.copyOf(faults);
     failures = List.copyOf(failures);
-    doubts = List.copyOf(doubts);
+    inconclusive = List.copyOf(inconclusive);
     notes = List.copyOf(notes);
     Objects.requireNonNull(obligations, "the results have no obligations");
     proven = List.copyOf(proven);
   }
 
   /**
-   * Returns the names of the anomalies that broke a promise, the worst first, and {@code
-   * unrecovered} where a node or group never came back. Anomalies that a fault excuses are not
-   * among them.
+   * Returns the names of the anomalies that violated a guarantee, the worst first, and {@code
+   * unrecovered} where a node or group never came back. Anomalies that a fault waives are not among
+   * them.
    */
   public Set<String> broken() {
     Set<String> names = new LinkedHashSet<>();
@@ -94,7 +95,7 @@ public record Results(
         checks,
         faults,
         described,
-        doubts,
+        inconclusive,
         notes);
   }
 
@@ -104,7 +105,7 @@ public record Results(
   public List<String> recognition() {
     return failures.stream()
         .sorted(Comparator.comparing(failure -> failure.known != null))
-        .map(failure -> KnownDefect.sentence(failure.known))
+        .map(failure -> DefectMatch.message(failure.known))
         .distinct()
         .toList();
   }
@@ -167,9 +168,9 @@ public record Results(
   }
 
   /**
-   * A broken promise: one cause and everything that follows from it.
+   * A violated guarantee: one cause and everything that follows from it.
    *
-   * @param sentence cause and effect, for people
+   * @param message cause and effect, for people
    * @param anomalies the anomalies that the cause explains, with their numbers; empty where a check
    *     failed without naming one
    * @param unrecovered nodes or groups that did not come back, where that is the failure
@@ -178,11 +179,11 @@ public record Results(
    * @param known the defect that it was recognised as; null for a new failure
    */
   public record Failure(
-      String sentence,
+      @JsonProperty("sentence") String message,
       Map<AnomalyKind, Long> anomalies,
       List<String> unrecovered,
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Span acknowledged,
-      @Nullable KnownDefect known) {
+      @Nullable DefectMatch known) {
 
     /**
      * Times of the first and the last of some events, in nanoseconds since the start of the run.
@@ -195,18 +196,18 @@ public record Results(
     }
 
     /** Makes one of messages or of a check. */
-    public Failure(String sentence, Map<AnomalyKind, Long> anomalies) {
-      this(sentence, anomalies, List.of());
+    public Failure(String message, Map<AnomalyKind, Long> anomalies) {
+      this(message, anomalies, List.of());
     }
 
     /** Makes one without times. */
-    public Failure(String sentence, Map<AnomalyKind, Long> anomalies, List<String> unrecovered) {
-      this(sentence, anomalies, unrecovered, null, null);
+    public Failure(String message, Map<AnomalyKind, Long> anomalies, List<String> unrecovered) {
+      this(message, anomalies, unrecovered, null, null);
     }
 
     /** Returns the same failure as a known defect or, for null, as a new one. */
-    public Failure as(@Nullable KnownDefect defect) {
-      return new Failure(sentence, anomalies, unrecovered, acknowledged, defect);
+    public Failure as(@Nullable DefectMatch defect) {
+      return new Failure(message, anomalies, unrecovered, acknowledged, defect);
     }
   }
 
@@ -218,11 +219,11 @@ public record Results(
    * @param remedy what to do, in a sentence or two
    * @param properties the remedy's lines for {@code broker.conf}; empty where no setting helps
    */
-  public record KnownDefect(
+  public record DefectMatch(
       String id, String title, String remedy, Map<String, String> properties) {
 
     /** Says that a failure is this defect and what to do or, for null, that it is new. */
-    public static String sentence(@Nullable KnownDefect known) {
+    public static String message(@Nullable DefectMatch known) {
       return known == null
           ? "New: this failure matches no known finding."
           : "Known: %s (%s). What to do: %s".formatted(known.title, known.id, known.remedy);

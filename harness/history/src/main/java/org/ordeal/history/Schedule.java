@@ -75,7 +75,7 @@ public record Schedule(
    *
    * @param atMillis start, in milliseconds since the start of the load; only an estimate where
    *     there is a trigger
-   * @param durationMillis how long it is in force; 0 for a fault that heals itself (restart)
+   * @param durationMillis how long it is active; 0 for a fault that heals itself (restart)
    * @param fault name of the fault
    * @param target selector or shape
    * @param nodes the nodes it hits, where that is decided beforehand; empty where it depends on the
@@ -167,7 +167,7 @@ public record Schedule(
   public enum Event implements Labeled {
     /** The load began. */
     LOAD_STARTED,
-    /** The entry of that number is in force. */
+    /** The entry of that number is active. */
     IN_FORCE,
     /** The entry of that number was healed, and its effect is over. */
     HEALED,
@@ -242,7 +242,7 @@ public record Schedule(
     }
 
     /** Describes the event, as the beginning of a sentence. */
-    public String words() {
+    public String describe() {
       String what =
           switch (event) {
             case LOAD_STARTED -> "The start of the load";

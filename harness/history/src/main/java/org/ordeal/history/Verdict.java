@@ -4,11 +4,11 @@ import org.ordeal.history.text.Labeled;
 
 /** Verdict of a check or of a whole run. Ordered from best to worst. */
 public enum Verdict implements Labeled {
-  /** Every promise that was tested held, and the run was strong enough to say so. */
+  /** Every guarantee that was tested held, and the run was strong enough to say so. */
   PASS(0),
   /** The run proves nothing: no evidence of a fault, too few operations, or a budget exceeded. */
   UNKNOWN(2),
-  /** A promise was broken. */
+  /** A guarantee was violated. */
   FAIL(1);
 
   private final int exitCode;

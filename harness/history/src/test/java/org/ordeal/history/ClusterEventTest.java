@@ -18,8 +18,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.history.ClusterEvent.BrokersRestarted;
-import org.ordeal.history.ClusterEvent.Fault;
 import org.ordeal.history.ClusterEvent.FaultChanged;
+import org.ordeal.history.ClusterEvent.FaultInfo;
 import org.ordeal.history.ClusterEvent.LinksProbed;
 import org.ordeal.history.ClusterEvent.MessagesAtRisk;
 import org.ordeal.history.ClusterEvent.MessagesExpired;
@@ -36,8 +36,8 @@ import org.ordeal.history.messages.MessageSet;
 
 class ClusterEventTest {
 
-  private static final Fault CUT =
-      new Fault(
+  private static final FaultInfo CUT =
+      new FaultInfo(
           "power-loss",
           2,
           FaultTraits.of(Trait.ENDS_PROCESS, Trait.DROPS_UNSYNCED),
@@ -148,7 +148,7 @@ class ClusterEventTest {
                 "'type':'info','f':'start','value':null",
                 "'type':'info','f':'kill','value':['n1']"))
         .hasSize(2)
-        .hasOnlyElementsOfType(ClusterEvent.Foreign.class);
+        .hasOnlyElementsOfType(ClusterEvent.ForeignEvent.class);
   }
 
   private List<ClusterEvent> read(String... events) throws IOException {

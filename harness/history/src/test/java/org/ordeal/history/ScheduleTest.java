@@ -47,7 +47,7 @@ class ScheduleTest {
 
   private static Entry entry(long at, String fault, @Nullable Trigger when) {
     return new Entry(at, 500, fault, FaultTarget.ONE, List.of("n0"), Map.of())
-        .declaring(OlderFaults.traits(fault, Map.of()))
+        .declaring(SampleFaults.traits(fault, Map.of()))
         .when(when);
   }
 }

@@ -28,7 +28,7 @@ public final class ClusterBuilder {
 
   /** Sets {@link Cluster#system}. */
   public ClusterBuilder system(String system) {
-    return option("system", Options.property("ordeal.system", system));
+    return option("system", AnnotationSpec.property("ordeal.system", system));
   }
 
   /** Sets {@link Cluster#topology}. */
@@ -81,7 +81,7 @@ public final class ClusterBuilder {
    */
   public TestCluster start() {
     if (System.getProperty("os.name").equals("Linux")
-        && Options.property("ordeal.image", "").isEmpty()) {
+        && AnnotationSpec.property("ordeal.image", "").isEmpty()) {
       return TestCluster.start(Harness.find(), this);
     }
     try {
@@ -103,12 +103,12 @@ public final class ClusterBuilder {
 
   /** Returns the options of the command line, given the place of {@link #propertyFile}. */
   List<String> options(String conf) {
-    List<String> words = new ArrayList<>();
-    options.forEach((name, value) -> words.add("--" + name + "=" + value));
-    words.removeAll(List.of("--nodes=0", "--proxies=0"));
+    List<String> args = new ArrayList<>();
+    options.forEach((name, value) -> args.add("--" + name + "=" + value));
+    args.removeAll(List.of("--nodes=0", "--proxies=0"));
     if (!properties.isEmpty()) {
-      words.add("--conf=" + conf);
+      args.add("--conf=" + conf);
     }
-    return words;
+    return args;
   }
 }

@@ -59,6 +59,6 @@ public @interface Faults {
   /** Seed; 0 draws one, which the output tells. Property {@code ordeal.seed}. */
   long seed() default 0;
 
-  /** Promise to test for: {@code documented}, {@code keeps} or {@code none}. */
+  /** Guarantee to test for: {@code documented}, {@code keeps} or {@code none}. */
   String require() default "documented";
 }

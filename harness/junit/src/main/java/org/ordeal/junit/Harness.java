@@ -27,7 +27,7 @@ record Harness(Path home) {
    * @throws IllegalStateException where there is none
    */
   static Harness find() {
-    String given = Options.property(PROPERTY, System.getenv().getOrDefault(VARIABLE, ""));
+    String given = AnnotationSpec.property(PROPERTY, System.getenv().getOrDefault(VARIABLE, ""));
     return given.isEmpty() ? packed(Harness.class.getResource(PackedRelease.RESOURCE)) : at(given);
   }
 
@@ -64,9 +64,9 @@ record Harness(Path home) {
    *
    * @param output takes all that it prints
    */
-  Process start(List<String> words, ProcessBuilder.Redirect output) throws IOException {
+  Process start(List<String> args, ProcessBuilder.Redirect output) throws IOException {
     List<String> command = new ArrayList<>(List.of(launcher().toString()));
-    command.addAll(words);
+    command.addAll(args);
     return new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output).start();
   }
 }

@@ -57,7 +57,7 @@ public final class OrdealContainer extends GenericContainer<OrdealContainer> {
   /** Takes the image that {@code ordeal.image} names, or else that of this library's release. */
   public OrdealContainer(ClusterBuilder described) {
     this(
-        Options.property(
+        AnnotationSpec.property(
             "ordeal.image",
             OWN_IMAGE + ":" + Cluster.class.getPackage().getImplementationVersion()),
         described);
@@ -71,10 +71,10 @@ public final class OrdealContainer extends GenericContainer<OrdealContainer> {
   public OrdealContainer(String image, ClusterBuilder described) {
     super(DockerImageName.parse(image));
     this.image = image;
-    List<String> words =
+    List<String> args =
         new ArrayList<>(List.of("cluster", "keep", "--rate=0", "--dir=/data/cluster"));
-    words.addAll(described.options(CONF));
-    withCommand(words.toArray(String[]::new));
+    args.addAll(described.options(CONF));
+    withCommand(args.toArray(String[]::new));
     withCopyToContainer(Transferable.of(described.propertyFile()), CONF);
     withEnv("ORDEAL_PORTS_FILE", PORTS_FILE);
     addExposedPorts(IntStream.rangeClosed(PAGE_PORT, LAST_PORT).toArray());
@@ -178,7 +178,7 @@ public final class OrdealContainer extends GenericContainer<OrdealContainer> {
   protected void containerIsStopped(InspectContainerResponse container) {
     cluster = null;
     try {
-      Files.writeString(Options.clusterDirectory().resolve("cluster.log"), output);
+      Files.writeString(AnnotationSpec.clusterDirectory().resolve("cluster.log"), output);
     } catch (IOException e) {
       throw new UncheckedIOException("The container's output could not be kept", e);
     }

@@ -68,7 +68,7 @@ public final class OrdealExtension
             .orElseThrow(
                 () -> new ParameterResolutionException("A method with a TestRun needs @Faults."));
     TestRun run =
-        TestRun.carryOut(Harness.find(), () -> declared(context), faults, Options.store());
+        TestRun.carryOut(Harness.find(), () -> declared(context), faults, AnnotationSpec.store());
     // The form that Jenkins and others take for a file attached to a test.
     System.out.println("[[ATTACHMENT|" + run.report() + "]]");
     return run;

@@ -30,7 +30,7 @@ import java.util.stream.Collectors;
 /**
  * A running cluster that a test uses with its own clients, and breaks. Thread-safe.
  *
- * <p>A method for a fault returns once the fault is in force, and takes a target such as {@code
+ * <p>A method for a fault returns once the fault is active, and takes a target such as {@code
  * leader} or {@code all}, names of nodes, and settings such as {@code keep=0.5}; {@code ordeal help
  * faults} lists them. Every method throws an {@link IllegalStateException} with the reason where
  * the cluster could not do what was asked.
@@ -39,11 +39,11 @@ public final class TestCluster implements AutoCloseable {
 
   private static final long LOOK_MILLIS = 100;
   private static final long STOP_MILLIS = 60_000;
-  private static final int MOST_SHOWN = 5;
+  private static final int MAX_SHOWN = 5;
 
   private final ObjectMapper json = new ObjectMapper();
   private final HttpClient http = HttpClient.newHttpClient();
-  private final List<Injected> faults = new CopyOnWriteArrayList<>();
+  private final List<InjectedFault> faults = new CopyOnWriteArrayList<>();
   private final AtomicBoolean clocksShifted = new AtomicBoolean();
 
   /** The ids of the messages that assertions of this test, and of earlier tests, have matched. */
@@ -53,8 +53,8 @@ public final class TestCluster implements AutoCloseable {
   private final JsonNode addresses;
   private final Runnable stop;
 
-  /** A fault, and when it was in force: by the clock of this JVM, and by that of the cluster. */
-  private record Injected(String words, long ownMillis, long clusterMillis) {
+  /** A fault, and when it was active: by the clock of this JVM, and by that of the cluster. */
+  private record InjectedFault(String words, long ownMillis, long clusterMillis) {
 
     /** Returns whether a message came later, by a clock that no fault has shifted. */
     boolean precedes(JsonNode message) {
@@ -84,13 +84,13 @@ public final class TestCluster implements AutoCloseable {
   /** Starts a cluster on this machine, which ends with this JVM at the latest. */
   static TestCluster start(Harness harness, ClusterBuilder cluster) {
     try {
-      Path directory = Options.clusterDirectory();
+      Path directory = AnnotationSpec.clusterDirectory();
       Path log = directory.resolve("cluster.log");
-      List<String> words = new ArrayList<>(List.of("cluster", "keep", "--attached", "--rate=0"));
-      words.add("--dir=" + directory);
+      List<String> args = new ArrayList<>(List.of("cluster", "keep", "--attached", "--rate=0"));
+      args.add("--dir=" + directory);
       Path conf = Files.writeString(directory.resolve("broker.properties"), cluster.propertyFile());
-      words.addAll(cluster.options(conf.toString()));
-      Process keeper = harness.start(words, ProcessBuilder.Redirect.to(log.toFile()));
+      args.addAll(cluster.options(conf.toString()));
+      Process keeper = harness.start(args, ProcessBuilder.Redirect.to(log.toFile()));
       Path ready = directory.resolve("cluster.json");
       while (keeper.isAlive() && !Files.exists(ready)) {
         awaitExit(keeper, LOOK_MILLIS);
@@ -163,23 +163,23 @@ public final class TestCluster implements AutoCloseable {
   }
 
   /** Kills brokers. */
-  public void kill(String... words) {
-    inject("kill", words);
+  public void kill(String... args) {
+    inject("kill", args);
   }
 
   /** Pauses brokers. */
-  public void pause(String... words) {
-    inject("pause", words);
+  public void pause(String... args) {
+    inject("pause", args);
   }
 
   /** Cuts brokers off from others. */
-  public void partition(String... words) {
-    inject("partition", words);
+  public void partition(String... args) {
+    inject("partition", args);
   }
 
   /** Takes away brokers' power: what was not synced to their disks is lost. */
-  public void powerLoss(String... words) {
-    inject("power-loss", words);
+  public void powerLoss(String... args) {
+    inject("power-loss", args);
   }
 
   /**
@@ -187,10 +187,10 @@ public final class TestCluster implements AutoCloseable {
    *
    * @param fault one of those that {@code ordeal help faults} prints
    */
-  public void inject(String fault, String... words) {
+  public void inject(String fault, String... args) {
     StringJoiner aims = new StringJoiner(",", fault + ":", "").setEmptyValue(fault);
     StringBuilder settings = new StringBuilder();
-    for (String word : words) {
+    for (String word : args) {
       if (word.contains("=")) {
         settings.append('@').append(word);
       } else {
@@ -198,10 +198,10 @@ public final class TestCluster implements AutoCloseable {
       }
     }
     JsonNode done = command("inject", Map.of("fault", aims.toString() + settings));
-    String said = (fault + " " + String.join(" ", words)).strip();
+    String output = (fault + " " + String.join(" ", args)).strip();
     clocksShifted.compareAndSet(false, fault.equals("clock"));
     long clusterMillis = clocksShifted.get() ? Long.MAX_VALUE : done.path("millis").asLong();
-    faults.add(new Injected(said, System.currentTimeMillis(), clusterMillis));
+    faults.add(new InjectedFault(output, System.currentTimeMillis(), clusterMillis));
   }
 
   /** Heals every fault, and waits until all nodes are back. */
@@ -313,7 +313,7 @@ public final class TestCluster implements AutoCloseable {
     }
     found.forEach(message -> matched.add(id(message)));
     if (!lost.isEmpty()) {
-      String after = faults.stream().map(Injected::words).collect(Collectors.joining(", "));
+      String after = faults.stream().map(InjectedFault::words).collect(Collectors.joining(", "));
       throw new AssertionError(
           "%,d of %,d acknowledged messages of the topic %s are lost%s: %s%s"
               .formatted(
@@ -321,14 +321,14 @@ public final class TestCluster implements AutoCloseable {
                   acknowledged.size(),
                   topic,
                   after.isEmpty() ? "" : " after " + after,
-                  lost.stream().distinct().limit(MOST_SHOWN).collect(Collectors.joining(", ")),
-                  Set.copyOf(lost).size() > MOST_SHOWN ? ", ..." : ""));
+                  lost.stream().distinct().limit(MAX_SHOWN).collect(Collectors.joining(", ")),
+                  Set.copyOf(lost).size() > MAX_SHOWN ? ", ..." : ""));
     }
     return found;
   }
 
   private void requireOneAfterFault(String topic, List<JsonNode> found) {
-    Injected last = faults.isEmpty() ? null : faults.get(faults.size() - 1);
+    InjectedFault last = faults.isEmpty() ? null : faults.get(faults.size() - 1);
     if (last != null && found.stream().noneMatch(last::precedes)) {
       throw new AssertionError(
           "No message is lost, but nothing was stored in the topic %s during or after '%s', so the test does not show that your client gets through it. Call awaitLeader() and send more; a client asks for routes every 30 s, unless you call setPollNameServerInterval(1000). To check only the earlier messages, call assertSurvivedIds or assertSurvived."

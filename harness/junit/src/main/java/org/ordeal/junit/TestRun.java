@@ -38,10 +38,10 @@ public record TestRun(Results results, Path report) {
       try {
         Path file =
             faults.spec().isEmpty()
-                ? Files.writeString(made, Options.spec(cluster.get(), faults).toString())
+                ? Files.writeString(made, AnnotationSpec.spec(cluster.get(), faults).toString())
                 : Path.of(faults.spec()).toAbsolutePath();
         List<String> args = new ArrayList<>(List.of("run", "--spec=" + file, "--store=" + store));
-        args.addAll(Options.overrides(faults));
+        args.addAll(AnnotationSpec.overrides(faults));
         return carryOut(harness.start(args, ProcessBuilder.Redirect.PIPE));
       } finally {
         Files.delete(made);

@@ -37,7 +37,9 @@ class AnnotatedSpecTest {
 
     RunSpec spec =
         SpecFile.parse(
-            "test", Options.spec(method.getAnnotation(Cluster.class), faults), SpecFile.defaults());
+            "test",
+            AnnotationSpec.spec(method.getAnnotation(Cluster.class), faults),
+            SpecFile.defaults());
 
     assertThat(spec.describe())
         .isEqualTo(
@@ -45,12 +47,14 @@ class AnnotatedSpecTest {
     assertThat(spec.cluster().nodes()).isEqualTo(3);
     assertThat(spec.load().shape()).isEqualTo(new LoadShape(null, 2, null, null));
     assertThat(spec.requirement()).isEqualTo(Requirement.KEEPS);
-    assertThat(Options.overrides(faults)).contains("--recovery=9s");
+    assertThat(AnnotationSpec.overrides(faults)).contains("--recovery=9s");
   }
 
   @Test
   void shouldLayNoDefaultOverAFile() throws Exception {
-    assertThat(Options.overrides(Samples.class.getMethod("fromFile").getAnnotation(Faults.class)))
+    assertThat(
+            AnnotationSpec.overrides(
+                Samples.class.getMethod("fromFile").getAnnotation(Faults.class)))
         .noneMatch(option -> option.startsWith("--time"));
   }
 }

@@ -65,9 +65,9 @@ class InstallScriptIT {
         .environment()
         .put("ORDEAL_RELEASE_URL", "http://127.0.0.1:" + server.getAddress().getPort());
     Process process = builder.start();
-    String said = new String(process.getInputStream().readAllBytes(), UTF_8);
+    String output = new String(process.getInputStream().readAllBytes(), UTF_8);
     process.waitFor();
-    return said;
+    return output;
   }
 
   @Test

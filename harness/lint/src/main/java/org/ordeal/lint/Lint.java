@@ -12,7 +12,7 @@ import org.ordeal.lint.deployment.Clusters;
 import org.ordeal.lint.deployment.Deployment;
 import org.ordeal.lint.deployment.PropertyLines;
 import org.ordeal.lint.deployment.Release;
-import org.ordeal.lint.rules.Finding;
+import org.ordeal.lint.rules.LintIssue;
 import org.ordeal.lint.rules.Rule;
 import org.ordeal.model.configuration.KnownKeys;
 import org.ordeal.model.failure.UsageException;
@@ -48,13 +48,13 @@ public final class Lint {
    * @param cluster a sentence on the cluster; empty where no file is a broker's
    * @param unread sentences on what could not be read; {@code cluster} has them too
    */
-  public record Report(
+  public record LintReport(
       List<String> files,
       List<String> sources,
-      List<Finding> findings,
+      List<LintIssue> findings,
       Optional<String> cluster,
       List<String> unread) {
-    public Report {
+    public LintReport {
       files = List.copyOf(files);
       sources = List.copyOf(sources);
       findings = List.copyOf(findings);
@@ -70,27 +70,27 @@ public final class Lint {
    * @return a report for each cluster
    * @throws UsageException if a file is missing, unreadable or no configuration
    */
-  public List<Report> check(List<Path> paths) {
+  public List<LintReport> check(List<Path> paths) {
     return Clusters.read(paths, release).stream().map(this::report).toList();
   }
 
-  private Report report(Clusters.Cluster cluster) {
+  private LintReport report(Clusters.ClusterFiles cluster) {
     List<PropertyLines> files = cluster.files();
-    List<Finding> findings = new ArrayList<>();
-    Rule.all(release).forEach(rule -> rule.check(files, findings::add));
+    List<LintIssue> issues = new ArrayList<>();
+    Rule.all(release).forEach(rule -> rule.check(files, issues::add));
     List<String> order = files.stream().map(PropertyLines::name).toList();
-    return new Report(
+    return new LintReport(
         order,
         Stream.concat(
                 order.stream().map(name -> name.split("#", 2)[0]),
                 files.stream().flatMap(file -> file.pods().stream()).map(BrokerPods::manifest))
             .distinct()
             .toList(),
-        findings.stream()
+        issues.stream()
             .distinct()
             .sorted(
-                Comparator.comparingInt((Finding finding) -> order.indexOf(finding.file()))
-                    .thenComparingInt(Finding::line))
+                Comparator.comparingInt((LintIssue issue) -> order.indexOf(issue.file()))
+                    .thenComparingInt(LintIssue::line))
             .toList(),
         Deployment.of(cluster, release).map(ClusterSummary::of),
         cluster.unread());

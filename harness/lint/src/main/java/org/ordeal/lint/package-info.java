@@ -6,7 +6,7 @@
  * <em>silently</em>> and the default is used. {@link org.ordeal.lint.deployment.PropertyLines}
  * reads a file with the same rules but keeps the lines; each {@link org.ordeal.lint.rules.Rule}
  * looks at one file, or at all files of a cluster together, and gives {@link
- * org.ordeal.lint.rules.Finding}s. To add a rule, write a class and name it in {@code Rule.all}.
+ * org.ordeal.lint.rules.LintIssue}s. To add a rule, write a class and name it in {@code Rule.all}.
  */
 @NullMarked
 package org.ordeal.lint;

@@ -9,8 +9,8 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 import org.ordeal.lint.deployment.Deployment;
-import org.ordeal.lint.rules.Finding;
-import org.ordeal.lint.rules.Finding.Severity;
+import org.ordeal.lint.rules.LintIssue;
+import org.ordeal.lint.rules.LintIssue.Severity;
 
 /** A folder with a sound Compose file and the file of its broker. */
 abstract class ComposeFolder {
@@ -46,7 +46,7 @@ abstract class ComposeFolder {
   }
 
   void assertProblem(String problem) {
-    List<Finding> problems =
+    List<LintIssue> problems =
         report().findings().stream().filter(f -> f.severity() != Severity.NOTE).toList();
     assertThat(problems).hasSize(problem.isEmpty() ? 0 : 1);
     assertThat(problems.toString()).contains(problem);
@@ -60,7 +60,7 @@ abstract class ComposeFolder {
     return Deployment.read(List.of(directory), "");
   }
 
-  Lint.Report report() {
+  Lint.LintReport report() {
     return new Lint("").check(List.of(directory)).getFirst();
   }
 }

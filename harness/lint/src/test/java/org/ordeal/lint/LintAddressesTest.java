@@ -11,8 +11,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.ordeal.lint.rules.Finding;
-import org.ordeal.lint.rules.Finding.Severity;
+import org.ordeal.lint.rules.LintIssue;
+import org.ordeal.lint.rules.LintIssue.Severity;
 
 /** Addresses, names and paths by which the members of a cluster find each other and their files. */
 class LintAddressesTest {
@@ -41,10 +41,10 @@ class LintAddressesTest {
         ELECTED + "storePathCommitLog=/s/log~storePathEpochFile=/s|is a directory",
         ELECTED + "storePathEpochFile=/epochs/|is a directory",
       })
-  void shouldFind(String lines, String words) throws IOException {
+  void shouldFind(String lines, String description) throws IOException {
     write("a.conf", "brokerName=a~" + lines);
 
-    assertThat(problems()).singleElement().asString().contains(words);
+    assertThat(problems()).singleElement().asString().contains(description);
   }
 
   @ParameterizedTest
@@ -93,8 +93,8 @@ class LintAddressesTest {
     return new Lint("")
         .check(List.of(directory)).stream()
             .flatMap(report -> report.findings().stream())
-            .filter(finding -> finding.severity() != Severity.NOTE)
-            .map(Finding::text)
+            .filter(issue -> issue.severity() != Severity.NOTE)
+            .map(LintIssue::text)
             .toList();
   }
 }

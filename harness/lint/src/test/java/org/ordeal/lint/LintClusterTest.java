@@ -16,8 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.ordeal.lint.rules.Finding;
-import org.ordeal.lint.rules.Finding.Severity;
+import org.ordeal.lint.rules.LintIssue;
+import org.ordeal.lint.rules.LintIssue.Severity;
 import org.ordeal.model.failure.UsageException;
 
 /** Files of one cluster beside one another; samples stand in the resources of this package. */
@@ -35,7 +35,7 @@ class LintClusterTest {
         "controller.conf",
       })
   void shouldFindNothingButNotesInSoundClusters(String files) {
-    assertThat(check(files)).allMatch(finding -> finding.severity() == Severity.NOTE);
+    assertThat(check(files)).allMatch(issue -> issue.severity() == Severity.NOTE);
   }
 
   @ParameterizedTest
@@ -51,10 +51,10 @@ class LintClusterTest {
     assertThat(check(files))
         .singleElement()
         .satisfies(
-            finding -> {
-              assertThat(finding.severity()).isEqualTo(Severity.ERROR);
-              assertThat(finding.key()).isEqualTo(key);
-              assertThat(finding.what()).contains(what);
+            issue -> {
+              assertThat(issue.severity()).isEqualTo(Severity.ERROR);
+              assertThat(issue.key()).isEqualTo(key);
+              assertThat(issue.what()).contains(what);
             });
   }
 
@@ -64,7 +64,7 @@ class LintClusterTest {
     Path a = write("a.conf", broker.formatted("a", "10.0.0.1"));
     assertThat(check(a, write("b.conf", broker.formatted("b", "10.0.0.2")))).isEmpty();
     assertThat(check(a, write("b.conf", broker.formatted("b", "10.0.0.1"))))
-        .extracting(Finding::key)
+        .extracting(LintIssue::key)
         .containsExactlyInAnyOrder("listenPort", "storePathRootDir");
   }
 
@@ -80,7 +80,7 @@ class LintClusterTest {
                 write("b.conf", broker.formatted("b", "10912", nameServer)),
                 write("c.conf", broker.formatted("c", "10913", nameServer))))
         .hasSize(4)
-        .allMatch(finding -> finding.severity() == severity);
+        .allMatch(issue -> issue.severity() == severity);
   }
 
   @ParameterizedTest
@@ -92,8 +92,8 @@ class LintClusterTest {
   void shouldFindTwoPeersOnOnePortOfTheLoopbackInterface(String peer) throws IOException {
     String file = peer + "n0-127.0.0.1:9878;n1-127.0.0.1:9878\n";
     assertThat(check(write("0.conf", file.formatted(0)), write("1.conf", file.formatted(1))))
-        .filteredOn(finding -> finding.what().contains("clash on port 9878"))
-        .extracting(Finding::severity)
+        .filteredOn(issue -> issue.what().contains("clash on port 9878"))
+        .extracting(LintIssue::severity)
         .containsExactly(Severity.ERROR);
   }
 
@@ -102,7 +102,7 @@ class LintClusterTest {
     String broker = "brokerName=%s\nbrokerIP1=10.0.0.1\nnamesrvAddr=namesrv:9876\n";
     assertThat(
             check(write("a.conf", broker.formatted("a")), write("b.conf", broker.formatted("b"))))
-        .extracting(Finding::key, Finding::severity)
+        .extracting(LintIssue::key, LintIssue::severity)
         .contains(tuple("listenPort", Severity.ERROR));
   }
 
@@ -137,7 +137,7 @@ class LintClusterTest {
   @Test
   void shouldFindAnInventedSectionInTheProxysFileOfAFolder() throws IOException {
     write("rmq-proxy.json", "{\"grpc\": {\"port\": 8080}, \"metrics\": [1]}");
-    assertThat(check(directory)).extracting(Finding::key).contains("grpc", "metrics");
+    assertThat(check(directory)).extracting(LintIssue::key).contains("grpc", "metrics");
   }
 
   @Test
@@ -173,7 +173,7 @@ class LintClusterTest {
     // Without the role the second is a master too, whatever its id.
     assertThat(check(master, write("b.conf", broker.formatted(1, 2, ""))))
         .singleElement()
-        .satisfies(finding -> assertThat(finding.what()).contains("two masters of one name"));
+        .satisfies(issue -> assertThat(issue.what()).contains("two masters of one name"));
   }
 
   @Test
@@ -198,7 +198,7 @@ class LintClusterTest {
                 }
             """);
     assertThat(check(map))
-        .extracting(Finding::key, Finding::line)
+        .extracting(LintIssue::key, LintIssue::line)
         .contains(tuple("listenPort", 9), tuple("grpcServerPort", 13));
     Path template = write("chart.yaml", "data:\n  {{- if .Values.x }}\n  a: b\n");
     assertThatThrownBy(() -> check(template))
@@ -236,7 +236,7 @@ class LintClusterTest {
 
   /** A cluster keeps what each of its groups keeps, in whichever order the files are named. */
   @Test
-  void shouldPromiseNoMoreThanTheWeakestGroup() throws IOException {
+  void shouldGuaranteeNoMoreThanTheWeakestGroup() throws IOException {
     Path sync =
         write("a.conf", "brokerName=a\nbrokerRole=ASYNC_MASTER\nflushDiskType=SYNC_FLUSH\n");
     Path async = write("b.conf", "brokerName=b\nbrokerRole=ASYNC_MASTER\n");
@@ -250,14 +250,14 @@ class LintClusterTest {
         .contains("2 brokers, SYNC_FLUSH. Keeps acknowledged messages when one broker is killed,");
   }
 
-  /** RocketMQ passes such values over, and so must the promise. */
+  /** RocketMQ passes such values over, and so must the guarantee. */
   @ParameterizedTest
   @CsvSource({
     "SYNC_MASTER, 2, one broker is killed or one machine loses power;",
     "'SYNC_MASTER ', 2, one broker is killed;",
     "SYNC_MASTER, '2 ', one broker is killed;"
   })
-  void shouldPromiseNothingByAValueWithABlankBehindIt(String role, String replicas, String kept)
+  void shouldGuaranteeNothingByAValueWithABlankBehindIt(String role, String replicas, String kept)
       throws IOException {
     Path master =
         write(
@@ -273,11 +273,11 @@ class LintClusterTest {
     return Files.writeString(file, content);
   }
 
-  private static List<Finding> check(Path... files) {
+  private static List<LintIssue> check(Path... files) {
     return new Lint("").check(List.of(files)).getFirst().findings();
   }
 
-  private static List<Finding> check(String files) {
+  private static List<LintIssue> check(String files) {
     return new Lint("").check(paths(files)).getFirst().findings();
   }
 

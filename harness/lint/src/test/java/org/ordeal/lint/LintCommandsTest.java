@@ -50,7 +50,9 @@ class LintCommandsTest extends ComposeFolder {
       throws IOException {
     Files.delete(directory.resolve("compose.yaml"));
     write("conf/" + file, FILE.replace("=a", "=" + name));
-    assertThat(new Lint("").check(List.of(directory))).flatMap(Lint.Report::files).hasSize(read);
+    assertThat(new Lint("").check(List.of(directory)))
+        .flatMap(Lint.LintReport::files)
+        .hasSize(read);
   }
 
   @Test
@@ -68,10 +70,10 @@ class LintCommandsTest extends ComposeFolder {
 
   @ParameterizedTest
   @CsvSource({"5.5.0, 1", "5.3.2, 0", "'', 0"})
-  void shouldSayThatTheImageHasAnotherVersion(String version, int sentences) {
+  void shouldSayThatTheImageHasAnotherVersion(String version, int messages) {
     assertThat(Deployment.read(List.of(directory), version).assumptions())
-        .hasSize(sentences)
-        .allMatch(sentence -> sentence.contains("rocketmq:5.3.2 is yours"));
+        .hasSize(messages)
+        .allMatch(message -> message.contains("rocketmq:5.3.2 is yours"));
   }
 
   @ParameterizedTest
@@ -104,14 +106,16 @@ class LintCommandsTest extends ComposeFolder {
     write("conf/broker.conf", FILE + key + "=true\n");
     write("conf/other.conf", FILE + "brokerRole=SLAVE\nbrokerId=1\n");
     assertThat(report().findings())
-        .filteredOn(finding -> finding.what().contains("is not true here"))
+        .filteredOn(issue -> issue.what().contains("is not true here"))
         .singleElement()
-        .matches(finding -> finding.key().equals(key) && finding.file().endsWith("other.conf"));
-    assertThat(deployment().assumptions()).anyMatch(said -> said.startsWith("Only some brokers"));
+        .matches(issue -> issue.key().equals(key) && issue.file().endsWith("other.conf"));
+    assertThat(deployment().assumptions())
+        .anyMatch(output -> output.startsWith("Only some brokers"));
 
     write("conf/other.conf", FILE + key + "=true\n");
     assertThat(report().findings()).noneMatch(f -> f.what().contains("is not true here"));
-    assertThat(deployment().assumptions()).noneMatch(said -> said.startsWith("Only some brokers"));
+    assertThat(deployment().assumptions())
+        .noneMatch(output -> output.startsWith("Only some brokers"));
   }
 
   private static String started(String arguments) {

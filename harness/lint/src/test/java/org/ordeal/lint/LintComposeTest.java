@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.lint.deployment.Deployment;
-import org.ordeal.lint.rules.Finding;
-import org.ordeal.lint.rules.Finding.Severity;
+import org.ordeal.lint.rules.LintIssue;
+import org.ordeal.lint.rules.LintIssue.Severity;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Topology;
 
@@ -49,7 +49,7 @@ class LintComposeTest extends ComposeFolder {
           sh mqbroker -c /etc | broker -c /opt                    | names /opt/broker.conf, where
           sh mqbroker -c /etc | cp /etc/* . && mqbroker -c /opt   | ''
           """)
-  void shouldPromiseNothingByAFileThatTheBrokerDoesNotRead(String old, String now, String problem)
+  void shouldGuaranteeNothingByAFileThatTheBrokerDoesNotRead(String old, String now, String problem)
       throws IOException {
     write("compose.yaml", COMPOSE.replace(old, now));
     assertProblem(problem);
@@ -78,7 +78,7 @@ class LintComposeTest extends ComposeFolder {
   @Test
   void shouldOnlyNoteThatThereIsNoVolumeAtAll() throws IOException {
     write("compose.yaml", COMPOSE.replace("- store:/home/rocketmq/store", ""));
-    assertThat(report().findings()).extracting(Finding::severity).containsExactly(Severity.NOTE);
+    assertThat(report().findings()).extracting(LintIssue::severity).containsExactly(Severity.NOTE);
     assertThat(report().cluster().orElseThrow()).contains("when its container is replaced");
   }
 
@@ -225,10 +225,10 @@ class LintComposeTest extends ComposeFolder {
     "'command: sh mqbroker -n ns:9876', '2 brokers, ASYNC_FLUSH'",
     "'command: sh mqbroker -c /c, volumes: [~/c.conf:/c]', leave flushDiskType open"
   })
-  void shouldNotOverlookABrokerBesideOneWithAFile(String service, String sentence)
+  void shouldNotOverlookABrokerBesideOneWithAFile(String service, String message)
       throws IOException {
     write("compose.yaml", COMPOSE + "  c: {<<: *common, %s}".formatted(service));
-    assertThat(report().cluster().orElseThrow()).contains(sentence);
+    assertThat(report().cluster().orElseThrow()).contains(message);
   }
 
   @Test

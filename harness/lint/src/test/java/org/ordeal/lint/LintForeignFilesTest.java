@@ -15,8 +15,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.lint.deployment.Deployment;
-import org.ordeal.lint.rules.Finding;
-import org.ordeal.lint.rules.Finding.Severity;
+import org.ordeal.lint.rules.LintIssue;
+import org.ordeal.lint.rules.LintIssue.Severity;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.UsageException;
@@ -33,10 +33,10 @@ class LintForeignFilesTest {
   @TempDir private Path directory;
 
   @Test
-  void shouldPromiseWhatTheWeakestElectableBrokerKeeps() throws IOException {
+  void shouldGuaranteeWhatTheWeakestElectableBrokerKeeps() throws IOException {
     write("0.conf", HARDENED);
     write("1.conf", HARDENED);
-    assertThat(sentence(""))
+    assertThat(message(""))
         .endsWith(
             "Keeps acknowledged messages when one broker is killed or one machine loses power; may"
                 + " lose the last seconds when all machines lose power at once or the master is cut"
@@ -44,8 +44,8 @@ class LintForeignFilesTest {
     assertThat(problems("")).isEmpty();
 
     write("2.conf", ELECTED);
-    assertThat(sentence("")).contains("3 brokers, ASYNC_FLUSH. May lose");
-    assertThat(problems("")).extracting(Finding::key).contains("allAckInSyncStateSet");
+    assertThat(message("")).contains("3 brokers, ASYNC_FLUSH. May lose");
+    assertThat(problems("")).extracting(LintIssue::key).contains("allAckInSyncStateSet");
   }
 
   @Test
@@ -55,7 +55,7 @@ class LintForeignFilesTest {
     write("ns/first.conf", "enableControllerInNamesrv=true\n");
     write("ns/ns.conf", "enableControllerInNamesrv=true\nenableElectUncleanMaster=true\n");
 
-    assertThat(sentence("")).contains("2 brokers", "May lose");
+    assertThat(message("")).contains("2 brokers", "May lose");
   }
 
   @Test
@@ -91,7 +91,7 @@ class LintForeignFilesTest {
     write("a.conf", "brokerName=a\nbrokerRole=SYNC_MASTER\n");
     write("a-s.conf", SLAVE);
 
-    assertThat(sentence(version))
+    assertThat(message(version))
         .contains("Keeps acknowledged messages when " + kept, "miss what only a slave has");
   }
 
@@ -129,7 +129,7 @@ class LintForeignFilesTest {
     write("a.conf", "brokerName=a\nflushDiskType=SYNC_FLUSH\n");
     write("other.conf", other);
 
-    assertThat(sentence("")).contains("1 broker, SYNC_FLUSH.");
+    assertThat(message("")).contains("1 broker, SYNC_FLUSH.");
     assertThat(problems("")).isEmpty();
   }
 
@@ -138,7 +138,7 @@ class LintForeignFilesTest {
     write("a.conf", "brokerName=a\nflushDiskType=SYNC_FLUSH\n");
     write("broker.conf", "namesrvAddr=ns:9876\n");
 
-    assertThat(sentence("")).contains("2 brokers, ASYNC_FLUSH");
+    assertThat(message("")).contains("2 brokers, ASYNC_FLUSH");
   }
 
   @Test
@@ -147,7 +147,7 @@ class LintForeignFilesTest {
     write("a-s.conf", SLAVE);
     write("b.conf", "brokerName=b\nbrokerId=0\n");
 
-    assertThat(sentence("")).contains("3 brokers");
+    assertThat(message("")).contains("3 brokers");
   }
 
   @ParameterizedTest
@@ -202,19 +202,19 @@ class LintForeignFilesTest {
   void shouldSayWhichBrokersItAssumes() throws IOException {
     write("a.conf", "brokerName=a\nbrokerRole=SYNC_MASTER\n");
     write("b-s.conf", SLAVE.replace("=a", "=b"));
-    assertThat(sentence("")).endsWith("The files show 1 of the 2 brokers; the others are assumed.");
+    assertThat(message("")).endsWith("The files show 1 of the 2 brokers; the others are assumed.");
 
     write("b-s.conf", SLAVE);
-    assertThat(sentence("")).doesNotContain("assumed");
+    assertThat(message("")).doesNotContain("assumed");
   }
 
   @Test
-  void shouldSayThatATemplateLeavesThePromiseOpen() throws IOException {
+  void shouldSayThatATemplateLeavesTheGuaranteeOpen() throws IOException {
     write("a.conf", "brokerName=a\nflushDiskType=SYNC_FLUSH\nenableDLegerCommitLog={{ .raft }}\n");
-    assertThat(sentence("")).contains("leave enableDLegerCommitLog open");
+    assertThat(message("")).contains("leave enableDLegerCommitLog open");
 
     write("a.conf", "brokerName=a\n{{- if .sync }}\nflushDiskType=SYNC_FLUSH\n{{- end }}\n");
-    assertThatThrownBy(() -> sentence(""))
+    assertThatThrownBy(() -> message(""))
         .hasMessageEndingWith(":2: it is a template; render it first.");
   }
 
@@ -223,7 +223,7 @@ class LintForeignFilesTest {
     write("a.conf", "brokerName=a\nbrokerId=0\n");
     write("b.conf", "brokerName=b\nenableDLegerCommitLog=true\ndLegerPeers=a-a:1;b-b:1;c-c:1\n");
 
-    assertThat(sentence(""))
+    assertThat(message(""))
         .contains("4 brokers, ASYNC_FLUSH in the group with the weakest guarantee, a.");
   }
 
@@ -233,14 +233,14 @@ class LintForeignFilesTest {
     "dLegerPeers=a-a:1;b-b:1, dLegerPeers=a-a:1;b-b:1;c-c:1, two members",
     "'', enableControllerMode=true, these elect nobody"
   })
-  void shouldExplainAWeakerPromise(String line, String remedy, String note) throws IOException {
+  void shouldExplainAWeakerGuarantee(String line, String remedy, String note) throws IOException {
     write("controller.conf", "controllerType=jRaft\njRaftServerId=c:9880  \n");
     write("a.conf", "brokerName=a\nbrokerId=0\n" + line);
-    assertThat(report("").findings()).anyMatch(finding -> finding.what().contains(note));
+    assertThat(report("").findings()).anyMatch(issue -> issue.what().contains(note));
 
     write("a.conf", "brokerName=a\nbrokerId=0\n" + line + "\n" + remedy);
     assertThat(report("").findings())
-        .noneMatch(finding -> finding.what().contains(note) || finding.what().contains("blanks"));
+        .noneMatch(issue -> issue.what().contains(note) || issue.what().contains("blanks"));
   }
 
   @ParameterizedTest
@@ -264,17 +264,17 @@ class LintForeignFilesTest {
     return Deployment.read(List.of(directory), version);
   }
 
-  private Lint.Report report(String version) {
-    List<Lint.Report> reports = new Lint(version).check(List.of(directory));
+  private Lint.LintReport report(String version) {
+    List<Lint.LintReport> reports = new Lint(version).check(List.of(directory));
     assertThat(reports).hasSize(1);
     return reports.getFirst();
   }
 
-  private String sentence(String version) {
+  private String message(String version) {
     return report(version).cluster().orElseThrow();
   }
 
-  private List<Finding> problems(String version) {
+  private List<LintIssue> problems(String version) {
     return report(version).findings().stream().filter(f -> f.severity() != Severity.NOTE).toList();
   }
 }

@@ -12,8 +12,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.lint.deployment.Deployment;
-import org.ordeal.lint.rules.Finding;
-import org.ordeal.lint.rules.Finding.Severity;
+import org.ordeal.lint.rules.LintIssue;
+import org.ordeal.lint.rules.LintIssue.Severity;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Topology;
 
@@ -46,7 +46,7 @@ class LintKubernetesTest {
   }
 
   @Test
-  void shouldPromiseNoMoreThanTheEnvironmentOfAnyPod() throws IOException {
+  void shouldGuaranteeNoMoreThanTheEnvironmentOfAnyPod() throws IOException {
     write(
         "all.yaml",
         map("broker.conf", BASE)
@@ -63,7 +63,7 @@ class LintKubernetesTest {
         "all.yaml",
         map("broker.conf", BASE) + pods("a", 1, "{name: FLUSH_DISK_TYPE, valueFrom: {}}"));
 
-    assertThat(sentence()).contains("ASYNC_FLUSH", "leave flushDiskType open");
+    assertThat(message()).contains("ASYNC_FLUSH", "leave flushDiskType open");
     assertThatThrownBy(this::deployment).hasMessageContaining("leaves flushDiskType open");
   }
 
@@ -138,7 +138,7 @@ class LintKubernetesTest {
             + pods("a", 1, "").replace("/srv/store", mount).replace(CLAIM, volume));
 
     assertThat(problems()).hasSize(lost ? 1 : 0);
-    assertThat(sentence().contains("when its container is replaced")).isEqualTo(lost);
+    assertThat(message().contains("when its container is replaced")).isEqualTo(lost);
   }
 
   @ParameterizedTest
@@ -159,7 +159,7 @@ class LintKubernetesTest {
   @Test
   void shouldTakeTheNameServersFromTheEnvironment() throws IOException {
     write("all.yaml", map("broker.conf", BASE) + pods("a", 1, ""));
-    assertThat(report().findings()).extracting(Finding::key).containsExactly("namesrvAddr");
+    assertThat(report().findings()).extracting(LintIssue::key).containsExactly("namesrvAddr");
 
     write(
         "all.yaml",
@@ -222,7 +222,7 @@ class LintKubernetesTest {
   }
 
   @Test
-  void shouldPromiseNothingByAFileThatIsNotRead() throws IOException {
+  void shouldGuaranteeNothingByAFileThatIsNotRead() throws IOException {
     write(
         "all.yaml",
         map("broker.conf", BASE) + pods("a", 1, "").replace("env: []", "command: [mqbroker]"));
@@ -239,7 +239,7 @@ class LintKubernetesTest {
             + pods("m", 1, "{name: FILE, value: m.conf}")
             + pods("s", 0, "{name: FILE, value: s.conf}"));
 
-    assertThat(sentence()).contains("The files show 1 of the 2 brokers");
+    assertThat(message()).contains("The files show 1 of the 2 brokers");
   }
 
   @Test
@@ -302,17 +302,17 @@ class LintKubernetesTest {
     return Deployment.read(List.of(directory), "");
   }
 
-  private Lint.Report report() {
-    List<Lint.Report> reports = new Lint("").check(List.of(directory));
+  private Lint.LintReport report() {
+    List<Lint.LintReport> reports = new Lint("").check(List.of(directory));
     assertThat(reports).hasSize(1);
     return reports.getFirst();
   }
 
-  private String sentence() {
+  private String message() {
     return report().cluster().orElseThrow();
   }
 
-  private List<Finding> problems() {
+  private List<LintIssue> problems() {
     return report().findings().stream().filter(f -> f.severity() != Severity.NOTE).toList();
   }
 }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.ordeal.lint.rules.Finding;
+import org.ordeal.lint.rules.LintIssue;
 
 /** The findings and the sentence on what a cluster keeps rest on one model. */
 class LintPromiseTest {
@@ -33,13 +33,13 @@ class LintPromiseTest {
     "'',    inSyncReplicas=2 duplicationEnable=true, waits for no slave",
     "'',    inSyncReplicas=1, inSyncReplicas is 1",
   })
-  void shouldFaultASyncMasterExactlyWhereItsPromiseIsWeaker(
+  void shouldFaultASyncMasterExactlyWhereItsGuaranteeIsWeaker(
       String release, String settings, String finding) throws IOException {
     String shared = GROUP + settings.replace(' ', '\n') + "\n";
     Files.writeString(directory.resolve("0.conf"), shared + "brokerRole=SYNC_MASTER\nbrokerId=0");
     Files.writeString(directory.resolve("1.conf"), shared + "brokerRole=SLAVE\nbrokerId=1");
 
-    Lint.Report report = new Lint(release).check(List.of(directory)).getFirst();
+    Lint.LintReport report = new Lint(release).check(List.of(directory)).getFirst();
 
     assertThat(ofRole(report))
         .hasSize(finding.isEmpty() ? 0 : 1)
@@ -66,15 +66,15 @@ class LintPromiseTest {
           GROUP + "enableControllerMode=true\nminInSyncReplicas=2\nallAckInSyncStateSet=" + allAck);
     }
 
-    Lint.Report report = new Lint(release).check(List.of(directory)).getFirst();
+    Lint.LintReport report = new Lint(release).check(List.of(directory)).getFirst();
 
     assertThat(report.cluster().orElseThrow().contains("the master is cut off")).isEqualTo(loses);
   }
 
-  private static List<String> ofRole(Lint.Report report) {
+  private static List<String> ofRole(Lint.LintReport report) {
     return report.findings().stream()
-        .filter(finding -> finding.key().equals("brokerRole"))
-        .map(Finding::what)
+        .filter(issue -> issue.key().equals("brokerRole"))
+        .map(LintIssue::what)
         .toList();
   }
 }

@@ -10,8 +10,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.ordeal.lint.rules.Finding;
-import org.ordeal.lint.rules.Finding.Severity;
+import org.ordeal.lint.rules.LintIssue;
+import org.ordeal.lint.rules.LintIssue.Severity;
 
 /** Tests whether a broker's pod finds its file, its volume and its NameServers in Kubernetes. */
 class LintServicesTest {
@@ -108,7 +108,7 @@ class LintServicesTest {
     assertProblem(misspelt.replace("kind: Service", "kind: Unknown"), "");
     assertProblem(misspelt + "---\nresources: [all.yaml]\nnamePrefix: x\n", "");
     assertProblem(misspelt.replace("[sh, mqbroker,", "[sh, start.sh, mqbroker,"), "");
-    assertThat(report().findings()).extracting(Finding::key).containsExactly("namesrvAddr");
+    assertThat(report().findings()).extracting(LintIssue::key).containsExactly("namesrvAddr");
   }
 
   @Test
@@ -159,7 +159,7 @@ class LintServicesTest {
                 "\n        - sh\n        - -c\n        - |\n" + script.indent(10));
     assertProblem(objects, "flushDiskType");
     int line = objects.lines().map(String::strip).toList().indexOf("flushDiskType=SYNC") + 1;
-    assertThat(report().findings()).extracting(Finding::line).contains(line);
+    assertThat(report().findings()).extracting(LintIssue::line).contains(line);
   }
 
   @ParameterizedTest
@@ -186,13 +186,13 @@ class LintServicesTest {
 
   private void assertProblem(String objects, String problem) throws IOException {
     Files.writeString(directory.resolve("all.yaml"), objects);
-    List<Finding> problems =
+    List<LintIssue> problems =
         report().findings().stream().filter(f -> f.severity() != Severity.NOTE).toList();
     assertThat(problems).hasSize(problem.isEmpty() ? 0 : 1);
     assertThat(problems.toString()).contains(problem);
   }
 
-  private Lint.Report report() {
+  private Lint.LintReport report() {
     return new Lint("").check(List.of(directory)).getFirst();
   }
 }

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.lint.deployment.PropertyLines;
-import org.ordeal.lint.rules.Finding;
-import org.ordeal.lint.rules.Finding.Severity;
+import org.ordeal.lint.rules.LintIssue;
+import org.ordeal.lint.rules.LintIssue.Severity;
 import org.ordeal.model.failure.UsageException;
 
 class LintTest {
@@ -41,7 +41,7 @@ class LintTest {
     String timers = SOUND + "timerWheelEnable=true\n";
 
     assertThat(lint(timers))
-        .extracting(Finding::key)
+        .extracting(LintIssue::key)
         .containsExactly("timerEnableRetryUntilSuccess");
     assertThat(lint(timers + "timerEnableRetryUntilSuccess=true\n")).isEmpty();
     assertThat(lint(SOUND + "timerWheelEnable=false\n")).isEmpty();
@@ -101,11 +101,11 @@ class LintTest {
       throws IOException {
     assertThat(lint(SOUND + line))
         .anySatisfy(
-            finding -> {
-              assertThat(finding.key()).isEqualTo(key);
-              assertThat(finding.severity()).isEqualTo(severity);
-              assertThat(finding.what()).contains(what);
-              assertThat(finding.line()).isEqualTo(10);
+            issue -> {
+              assertThat(issue.key()).isEqualTo(key);
+              assertThat(issue.severity()).isEqualTo(severity);
+              assertThat(issue.what()).contains(what);
+              assertThat(issue.line()).isEqualTo(10);
             });
   }
 
@@ -145,13 +145,13 @@ class LintTest {
   })
   void shouldClaimOfAKeyOnlyWhatTheTableKnows(String version, String line, String severity)
       throws IOException {
-    List<Finding> findings =
+    List<LintIssue> issues =
         findings(version, "brokerName=a\nbrokerId=0\n" + line, line.split("=")[0]);
-    assertThat(findings.stream().map(finding -> finding.severity().name()).findAny().orElse(""))
+    assertThat(issues.stream().map(issue -> issue.severity().name()).findAny().orElse(""))
         .isEqualTo(severity);
-    assertThat(findings)
-        .filteredOn(finding -> !finding.what().startsWith("is known"))
-        .noneMatch(finding -> finding.advice().contains("Remove"));
+    assertThat(issues)
+        .filteredOn(issue -> !issue.what().startsWith("is known"))
+        .noneMatch(issue -> issue.advice().contains("Remove"));
   }
 
   @ParameterizedTest
@@ -169,25 +169,25 @@ class LintTest {
     String file = "brokerName=a\nbrokerId=1\n%s\n%s\n".formatted(role, line);
     assertThat(
             findings(version, file, "slaveReadEnable").stream()
-                .map(finding -> finding.severity().name())
+                .map(issue -> issue.severity().name())
                 .findAny()
                 .orElse(""))
         .isEqualTo(severity);
   }
 
-  private List<Finding> findings(String version, String content, String key) throws IOException {
+  private List<LintIssue> findings(String version, String content, String key) throws IOException {
     Path file = Files.writeString(directory.resolve("broker.conf"), content);
     return new Lint(version)
         .check(List.of(file)).getFirst().findings().stream()
-            .filter(finding -> finding.key().equals(key))
+            .filter(issue -> issue.key().equals(key))
             .toList();
   }
 
-  private List<Finding> errors(String version, String content) throws IOException {
+  private List<LintIssue> errors(String version, String content) throws IOException {
     Path file = Files.writeString(directory.resolve("v.conf"), content);
     return new Lint(version)
         .check(List.of(file)).getFirst().findings().stream()
-            .filter(finding -> finding.severity() == Severity.ERROR)
+            .filter(issue -> issue.severity() == Severity.ERROR)
             .toList();
   }
 
@@ -221,10 +221,10 @@ class LintTest {
 
   @Test
   void shouldFindWhatClashesBetweenFiles() throws IOException {
-    List<Finding> findings = lint(SOUND, SOUND.replace("brokerName=Node", "brokerName=Nod"));
+    List<LintIssue> issues = lint(SOUND, SOUND.replace("brokerName=Node", "brokerName=Nod"));
 
-    assertThat(findings)
-        .extracting(Finding::key)
+    assertThat(issues)
+        .extracting(LintIssue::key)
         .containsExactlyInAnyOrder("brokerName", "listenPort", "storePathRootDir", "dLegerSelfId");
   }
 
@@ -238,13 +238,13 @@ class LintTest {
     String shared = "storePathCommitLog=/data/node00/commitlog\n";
 
     assertThat(lint(SOUND + shared, other + shared))
-        .extracting(Finding::key)
+        .extracting(LintIssue::key)
         .containsExactly("storePathCommitLog");
     assertThat(lint(SOUND, other + shared))
-        .extracting(Finding::key)
+        .extracting(LintIssue::key)
         .containsExactly("storePathCommitLog");
     assertThat(lint(other + shared, SOUND))
-        .extracting(Finding::key)
+        .extracting(LintIssue::key)
         .containsExactly("storePathRootDir");
     assertThat(lint(SOUND + shared, other)).isEmpty();
   }
@@ -256,8 +256,8 @@ class LintTest {
 
     assertThat(file.entries())
         .containsExactly(
-            new PropertyLines.Entry("f", 2, "namesrvAddr", "a:1;b:2"),
-            new PropertyLines.Entry("f", 4, "brokerName", "x"));
+            new PropertyLines.Property("f", 2, "namesrvAddr", "a:1;b:2"),
+            new PropertyLines.Property("f", 4, "brokerName", "x"));
   }
 
   /** Apache Pulsar has a {@code broker.conf} too, and some of its keys have the same names. */
@@ -290,7 +290,7 @@ class LintTest {
         .hasMessageContaining(":1:");
   }
 
-  private List<Finding> lint(String... contents) throws IOException {
+  private List<LintIssue> lint(String... contents) throws IOException {
     List<Path> paths = new ArrayList<>();
     for (String content : contents) {
       Path path = directory.resolve("f" + files++ + ".conf");

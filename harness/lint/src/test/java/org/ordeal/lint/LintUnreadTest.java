@@ -48,9 +48,9 @@ class LintUnreadTest extends ComposeFolder {
         "sh mqbroker | sh /tune.sh && sh mqbroker | from a running container",
         "sh mqbroker -c /etc/broker.conf | sh -c 'sed -i s/SYNC/ASYNC/ /etc/broker.conf; sh mqbroker -c /etc/broker.conf' | from a running container",
       })
-  void shouldNameWhatAComposeFileLeavesOpen(String sound, String open, String advice)
+  void shouldNameWhatAComposeFileLeavesOpen(String valid, String open, String advice)
       throws IOException {
-    write("compose.yaml", COMPOSE.replace(sound, open));
+    write("compose.yaml", COMPOSE.replace(valid, open));
 
     assertAsksFor(advice);
   }
@@ -91,8 +91,8 @@ class LintUnreadTest extends ComposeFolder {
   }
 
   private void assertAsksFor(String advice) {
-    assertThat(report().unread()).anyMatch(sentence -> sentence.contains(advice));
+    assertThat(report().unread()).anyMatch(message -> message.contains(advice));
     assertThat(report().cluster().orElseThrow()).contains(advice);
-    assertThat(deployment().assumptions()).anyMatch(sentence -> sentence.contains(advice));
+    assertThat(deployment().assumptions()).anyMatch(message -> message.contains(advice));
   }
 }

@@ -31,7 +31,7 @@ public final class Benchmark {
   @FunctionalInterface
   interface Steps {
     /** Runs a step from 1 on; one that needs more than the given time is ended, and is void. */
-    Trial run(Subject subject, long step, String build, Duration most) throws InterruptedException;
+    Trial run(Subject subject, long step, String build, Duration max) throws InterruptedException;
   }
 
   private final Path directory;
@@ -140,13 +140,13 @@ public final class Benchmark {
     }
     testbed
         .output()
-        .say(
+        .log(
             "%-24s %s %d: %s%s; wrong code ran %d times, %.0f s"
                 .formatted(
                     trial.subject(),
                     trial.mode().label(),
                     trial.seed(),
-                    trial.outcome().words(),
+                    trial.outcome().describe(),
                     trial.anomalies().isEmpty() ? "" : " " + trial.anomalies(),
                     trial.reached(),
                     trial.seconds()));

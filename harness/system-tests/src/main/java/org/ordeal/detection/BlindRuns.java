@@ -40,7 +40,7 @@ record BlindRuns(Path store, Testbed testbed) implements Benchmark.Steps {
   }
 
   @Override
-  public Trial run(Subject subject, long step, String build, Duration most)
+  public Trial run(Subject subject, long step, String build, Duration max)
       throws InterruptedException {
     testbed.stopIfAsked();
     List<String> command = new ArrayList<>(command(step));
@@ -54,7 +54,7 @@ record BlindRuns(Path store, Testbed testbed) implements Benchmark.Steps {
       builder.redirectOutput(directory.resolve("output.txt").toFile());
       builder.environment().put("ORDEAL_BUILD", "never");
       long begun = System.nanoTime();
-      Verdict verdict = await(builder.start(), most, directory);
+      Verdict verdict = await(builder.start(), max, directory);
       double seconds = (System.nanoTime() - begun) / 1e9;
       Set<String> found = new TreeSet<>();
       try (Stream<Path> files = Files.find(directory, 3, (f, _) -> f.endsWith("results.json"))) {
@@ -84,9 +84,8 @@ record BlindRuns(Path store, Testbed testbed) implements Benchmark.Steps {
     }
   }
 
-  private Verdict await(Process process, Duration most, Path directory)
-      throws InterruptedException {
-    long deadline = System.nanoTime() + most.toNanos();
+  private Verdict await(Process process, Duration max, Path directory) throws InterruptedException {
+    long deadline = System.nanoTime() + max.toNanos();
     try {
       while (!process.waitFor(200, TimeUnit.MILLISECONDS)) {
         testbed.stopIfAsked();

@@ -103,7 +103,7 @@ public final class DetectCommand extends Subcommand implements PluginCommand {
             directory,
             () ->
                 Testbed.harnessDigest()
-                    + new ReferenceProvider().resolve("", console::say).digest(),
+                    + new ReferenceProvider().resolve("", console::log).digest(),
             new MutantRuns(new Invocation(commandLine(), directory.resolve("runs"))),
             console.testbed());
     BlindRuns steps = new BlindRuns(directory.resolve("runs"), console.testbed());
@@ -117,7 +117,7 @@ public final class DetectCommand extends Subcommand implements PluginCommand {
                 blind ? benchmark.blind(subject, time, steps) : benchmark.of(subject, seeds)));
       }
     } catch (InterruptedException asked) {
-      console.say(INTERRUPTED);
+      console.log(INTERRUPTED);
     }
     Path table = directory.resolve("detection-%s.md".formatted(mode.label()));
     Documents.saveText(
@@ -131,7 +131,7 @@ public final class DetectCommand extends Subcommand implements PluginCommand {
               .map(one -> new Score(one.subject(), benchmark.firstTry(one.subject())))
               .toList();
       Documents.saveText(directory.resolve("first-try.md"), Score.table(first));
-      console.say(
+      console.log(
           "At their first try: %d of %d caught."
               .formatted(first.stream().filter(Score::good).count(), first.size()));
     }

@@ -20,16 +20,16 @@ public enum DetectionOutcome {
   /** A run failed in which no wrong code ran. */
   FALSE_ALARM("false alarm");
 
-  private final String words;
+  private final String text;
 
-  DetectionOutcome(String words) {
-    this.words = words;
+  DetectionOutcome(String text) {
+    this.text = text;
   }
 
   /** Returns the outcome in words, such as {@code caught by another}. */
   @JsonValue
-  public String words() {
-    return words;
+  public String describe() {
+    return text;
   }
 
   /**

@@ -50,11 +50,11 @@ public final class MutantBuild {
       try (Stream<Path> helpers = Files.list(Subjects.sources().resolve(HELPERS))) {
         helpers.filter(MutantBuild::isClass).forEach(sources::add);
       }
-      StringWriter said = new StringWriter();
+      StringWriter output = new StringWriter();
       boolean compiled =
           compiler
               .getTask(
-                  said,
+                  output,
                   files,
                   null,
                   List.of(
@@ -71,7 +71,7 @@ public final class MutantBuild {
               .call();
       if (!compiled) {
         throw new UsageException(
-            "The mutant %s does not compile:%n%s".formatted(mutant.id(), said));
+            "The mutant %s does not compile:%n%s".formatted(mutant.id(), output));
       }
       return classes;
     } catch (IOException unwritable) {

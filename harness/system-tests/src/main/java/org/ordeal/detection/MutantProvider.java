@@ -40,17 +40,17 @@ public final class MutantProvider implements SystemProvider {
   @Override
   public SystemUnderTest resolve(String argument, Consumer<String> progress) {
     Subject subject = Subjects.together(argument);
-    SystemUnderTest sound = new ReferenceProvider().resolve("", progress);
+    SystemUnderTest original = new ReferenceProvider().resolve("", progress);
     if (subject.code().edits().isEmpty()) {
-      return sound;
+      return original;
     }
-    String digest = Digests.ofText(sound.digest() + MutantBuild.digest(subject));
+    String digest = Digests.ofText(original.digest() + MutantBuild.digest(subject));
     return new MutantSystem(
         "mutant:" + argument,
         digest,
-        sound,
+        original,
         classes(subject, digest.substring(0, 16)),
-        cache(sound, progress));
+        cache(original, progress));
   }
 
   private static Path builds() {
@@ -58,10 +58,10 @@ public final class MutantProvider implements SystemProvider {
   }
 
   /** Trains the cache only if the harness itself uses a cache: a few test runs do not repay it. */
-  private static LibraryCache cache(SystemUnderTest sound, Consumer<String> progress) {
+  private static LibraryCache cache(SystemUnderTest original, Consumer<String> progress) {
     LibraryCache cache =
         new LibraryCache(
-            builds().resolve("libraries-" + Digests.ofText(sound.digest()).substring(0, 16)),
+            builds().resolve("libraries-" + Digests.ofText(original.digest()).substring(0, 16)),
             ReferenceProvider.classPath());
     try {
       if (NodeProgram.ownAotCache().isPresent()) {

@@ -25,12 +25,12 @@ import org.ordeal.faults.disk.StoreLayout;
 /**
  * The reference broker with some classes replaced.
  *
- * @param sound the broker without the bug
+ * @param original the broker without the bug
  * @param classes what is put before its own classes
  * @param cache shortens the start
  */
 record MutantSystem(
-    String name, String digest, SystemUnderTest sound, Path classes, LibraryCache cache)
+    String name, String digest, SystemUnderTest original, Path classes, LibraryCache cache)
     implements SystemUnderTest {
 
   /** File in the directory of a node: how often its wrong code ran, as a number of 8 bytes. */
@@ -52,33 +52,33 @@ record MutantSystem(
 
   @Override
   public Optional<String> refusal(ClusterSpec spec) {
-    return sound.refusal(spec);
+    return original.refusal(spec);
   }
 
   @Override
   public StoreLayout layout() {
-    return sound.layout();
+    return original.layout();
   }
 
   @Override
   public List<Port> ports(ClusterSpec spec, PlannedNode node) {
-    return sound.ports(spec, node);
+    return original.ports(spec, node);
   }
 
   @Override
   public Map<String, String> settings(ClusterSpec spec) {
-    return sound.settings(spec);
+    return original.settings(spec);
   }
 
   @Override
   public Optional<GroupCommands> commands(
       ClusterSpec spec, BiFunction<PlannedNode, Port, InetSocketAddress> addresses) {
-    return sound.commands(spec, addresses);
+    return original.commands(spec, addresses);
   }
 
   @Override
   public NodeProgram program(ClusterSpec spec, PlannedNode node, Addresses addresses) {
-    NodeProgram program = sound.program(spec, node, addresses);
+    NodeProgram program = original.program(spec, node, addresses);
 
     List<String> flags = new ArrayList<>(program.jvmFlags());
     flags.add("-Dordeal.mutant.counter=" + addresses.directory(node).resolve(COUNTER));

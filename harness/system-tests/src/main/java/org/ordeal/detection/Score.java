@@ -56,7 +56,7 @@ public record Score(Subject subject, List<Trial> trials) {
         .formatted(
             subject.id(),
             subject.summary(),
-            outcome().words(),
+            outcome().describe(),
             trials.stream()
                 .flatMap(trial -> trial.anomalies().stream())
                 .collect(Collectors.toCollection(TreeSet::new))

@@ -27,7 +27,7 @@ public final class Subjects {
   /** The defaults of a subject's {@code run}: a small cluster, under the load that it carries. */
   private static final RunSpec DEFAULTS =
       RunSpec.of("durability")
-          .withCluster(RunSpec.Cluster.of(Topology.DLEDGER, Flush.SYNC).withNameServers(1))
+          .withCluster(RunSpec.Servers.of(Topology.DLEDGER, Flush.SYNC).withNameServers(1))
           .withClients(1)
           .withFullLoad(true);
 

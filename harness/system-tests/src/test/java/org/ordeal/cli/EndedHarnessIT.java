@@ -28,7 +28,7 @@ import org.ordeal.model.store.RunDirectory;
  */
 class EndedHarnessIT {
 
-  private static final Duration PATIENCE = Duration.ofMinutes(5);
+  private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
   /** Long after these tests have ended the run; but for it the nodes stand on fault disks. */
   private static final String POWER_LOSS =
@@ -42,7 +42,7 @@ class EndedHarnessIT {
   private @Nullable Process harness;
 
   private void beginARun() throws IOException {
-    List<String> words =
+    List<String> args =
         new ArrayList<>(
             List.of(
                 "run",
@@ -60,17 +60,17 @@ class EndedHarnessIT {
     boolean onDisks = FuseSupport.probe().available();
     if (onDisks) {
       Path schedule = Files.writeString(directory.resolve("schedule.json"), POWER_LOSS);
-      words.addAll(List.of("--schedule", schedule.toString()));
+      args.addAll(List.of("--schedule", schedule.toString()));
     } else {
-      words.addAll(List.of("--faults", "none", "--time", "10m"));
+      args.addAll(List.of("--faults", "none", "--time", "10m"));
     }
-    begin(words, "[load]");
+    begin(args, "[load]");
     assertThat(nodes()).hasSize(3);
     assertThat(mounts()).hasSize(onDisks ? 1 : 0);
   }
 
   /** Starts a harness and waits until it has said something, or ended. */
-  private void begin(List<String> words, String sign) throws IOException {
+  private void begin(List<String> args, String sign) throws IOException {
     List<String> command =
         new ArrayList<>(
             List.of(
@@ -80,14 +80,14 @@ class EndedHarnessIT {
                 "-cp",
                 System.getProperty("java.class.path"),
                 Main.class.getName()));
-    command.addAll(words);
+    command.addAll(args);
     harness =
         new ProcessBuilder(command)
             .redirectErrorStream(true)
             .redirectOutput(console().toFile())
             .start();
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .untilAsserted(
             () -> assertThat(said()).matches(s -> !harness().isAlive() || s.contains(sign)));
     assertThat(said()).contains(sign);
@@ -105,7 +105,7 @@ class EndedHarnessIT {
   void shouldStopEverythingAndKeepWhatIsKnownWhenToldToStop() throws Exception {
     beginARun();
     harness().destroy();
-    assertThat(harness().waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)).as(said()).isTrue();
+    assertThat(harness().waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).as(said()).isTrue();
 
     assertThat(harness().exitValue()).as(said()).isEqualTo(2);
     assertThat(said()).contains("exit code 2").doesNotContain("SLF4J");
@@ -125,9 +125,9 @@ class EndedHarnessIT {
   void shouldLeaveNoNodeWhenKilled() throws Exception {
     beginARun();
     harness().destroyForcibly();
-    assertThat(harness().waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
+    assertThat(harness().waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
 
-    await().atMost(PATIENCE).until(() -> nodes().isEmpty() && mounts().isEmpty());
+    await().atMost(TIMEOUT).until(() -> nodes().isEmpty() && mounts().isEmpty());
     RunDirectory run = RunDirectory.existing(directory.resolve("store/latest"));
     assertThat(run.info().workload()).isEqualTo("durability");
     assertThat(run.schedule()).exists();
@@ -152,9 +152,9 @@ class EndedHarnessIT {
             "--dir",
             matrix.toString()),
         "to go");
-    await().atMost(PATIENCE).until(() -> nodes().size() > 1 || !harness().isAlive());
+    await().atMost(TIMEOUT).until(() -> nodes().size() > 1 || !harness().isAlive());
     harness().destroy();
-    assertThat(harness().waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)).as(said()).isTrue();
+    assertThat(harness().waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).as(said()).isTrue();
 
     assertThat(harness().exitValue()).as(said()).isEqualTo(2);
     assertThat(nodes()).isEmpty();
@@ -182,7 +182,7 @@ class EndedHarnessIT {
   }
 
   /** The fault disks of this run, as the kernel knows them. */
-  private List<StaleMounts.Mount> mounts() {
+  private List<StaleMounts.OwnMount> mounts() {
     return StaleMounts.list().stream()
         .filter(mount -> mount.mountPoint().startsWith(directory.toAbsolutePath()))
         .toList();

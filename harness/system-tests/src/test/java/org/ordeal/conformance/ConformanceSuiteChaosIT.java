@@ -19,8 +19,8 @@ import org.ordeal.cluster.RunningCluster;
 import org.ordeal.cluster.Systems;
 import org.ordeal.cluster.systems.ReferenceProvider;
 import org.ordeal.cluster.wire.WireAnswer;
+import org.ordeal.reports.ConformanceReport.CaseStatus;
 import org.ordeal.reports.ConformanceReport.Difference;
-import org.ordeal.reports.ConformanceReport.Outcome;
 
 /**
  * The suite against the reference broker, once. The same answers are then judged again with one of
@@ -98,9 +98,9 @@ class ConformanceSuiteChaosIT {
     assertThat(untimely.answers().steps().getLast()).containsEntry("awaited", "too late");
   }
 
-  /** An excuse that outlives its difference would let the mended bug come back. */
+  /** A waiver that outlives its difference would let the fixed bug come back. */
   @Test
-  void shouldKeepNoExcuseThatIsNotNeeded() {
+  void shouldKeepNoWaiveThatIsNotNeeded() {
     Map<String, RecordedAnswers> areas = new HashMap<>();
     List<String> chosen = new ArrayList<>();
     for (Transcript transcript : transcripts) {
@@ -111,7 +111,7 @@ class ConformanceSuiteChaosIT {
           .containsKey(AnswerComparison.REFERENCE)) {
         assertThat(judge.judge(transcript).comparison().outcome())
             .as(each.id())
-            .isEqualTo(Outcome.CHOSEN);
+            .isEqualTo(CaseStatus.CHOSEN);
         chosen.add(each.id());
       }
     }
@@ -201,7 +201,7 @@ class ConformanceSuiteChaosIT {
   /** Returns how many cases that passed differ once all answers to a request are changed. */
   private long changed(String call, UnaryOperator<WireAnswer> change) {
     return transcripts.stream()
-        .filter(transcript -> judge.judge(transcript).comparison().outcome() == Outcome.SAME)
+        .filter(transcript -> judge.judge(transcript).comparison().outcome() == CaseStatus.SAME)
         .map(transcript -> with(transcript, call, change))
         .filter(transcript -> !judge.judge(transcript).passed())
         .count();
@@ -209,12 +209,12 @@ class ConformanceSuiteChaosIT {
 
   private static Transcript with(
       Transcript transcript, String call, UnaryOperator<WireAnswer> change) {
-    List<Transcript.Entry> entries =
+    List<Transcript.StepResult> entries =
         transcript.entries().stream()
             .map(
                 entry ->
                     entry.step().call().equals(call)
-                        ? new Transcript.Entry(
+                        ? new Transcript.StepResult(
                             entry.step(),
                             new Observation(
                                 entry.observation().outcome(),

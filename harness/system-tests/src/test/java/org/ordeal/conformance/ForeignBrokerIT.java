@@ -18,7 +18,7 @@ import org.ordeal.faults.NodeState;
 /** A broker that Ordeal knows only as a command: the reference broker's own start script. */
 class ForeignBrokerIT {
 
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   @TempDir private Path directory;
 
@@ -36,7 +36,7 @@ class ForeignBrokerIT {
       broker.kill();
       assertThat(broker.state()).isEqualTo(NodeState.GONE);
       broker.start();
-      assertThat(broker.awaitServing(PATIENCE)).isTrue();
+      assertThat(broker.awaitServing(TIMEOUT)).isTrue();
       ConformanceSuite suite = ConformanceSuite.of(List.of("reply"));
       List<Transcript> transcripts = new ArrayList<>();
       suite.run(target, suite.cases().subList(0, 1), tried -> transcripts.add(tried.transcript()));

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 class ArchitectureTest {
 
   private static final Path HOME = Path.of(System.getProperty("ordeal.home"));
-  private static final int MOST_CLASSES_IN_A_PACKAGE = 28;
+  private static final int MAX_CLASSES_IN_A_PACKAGE = 28;
   private static final int MAX_LINES_OF_MAIN_CODE = 100_000;
 
   /** Matches the start of a blank line, a comment, an import or a package declaration. */
@@ -117,6 +117,16 @@ class ArchitectureTest {
   }
 
   @Test
+  void shouldGiveEachTypeOfTheHarnessItsOwnName() {
+    assertThat(
+            HARNESS.stream()
+                .filter(type -> type.isTopLevelClass() || type.isMemberClass())
+                .map(JavaClass::getSimpleName)
+                .filter(name -> !name.equals("package-info")))
+        .doesNotHaveDuplicates();
+  }
+
+  @Test
   void shouldKeepPackagesSmall() {
     Map<String, Long> classes =
         Stream.concat(HARNESS.stream(), BROKER.stream())
@@ -126,7 +136,7 @@ class ArchitectureTest {
     assertThat(classes)
         .allSatisfy(
             (name, count) ->
-                assertThat(count).as(name).isLessThanOrEqualTo(MOST_CLASSES_IN_A_PACKAGE));
+                assertThat(count).as(name).isLessThanOrEqualTo(MAX_CLASSES_IN_A_PACKAGE));
   }
 
   @Test

@@ -68,7 +68,7 @@ class BenchmarkTest {
         new Testbed(
             new Output() {
               @Override
-              public void say(String line) {}
+              public void log(String line) {}
 
               @Override
               public void result(String text) {}
@@ -146,7 +146,7 @@ class BenchmarkTest {
       Verdict verdict, String found, long reached, String outcome) {
     assertThat(
             DetectionOutcome.of(subject("m", "lost"), verdict, found.equals("lost"), reached)
-                .words())
+                .describe())
         .isEqualTo(outcome);
   }
 
@@ -198,7 +198,7 @@ class BenchmarkTest {
 
   @Test
   void shouldHaveAnOutcomeForEachCase() {
-    assertThat(Arrays.stream(DetectionOutcome.values()).map(DetectionOutcome::words))
+    assertThat(Arrays.stream(DetectionOutcome.values()).map(DetectionOutcome::describe))
         .doesNotHaveDuplicates();
   }
 

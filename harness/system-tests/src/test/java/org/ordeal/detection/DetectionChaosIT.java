@@ -20,7 +20,7 @@ import org.ordeal.faults.disk.FuseSupport;
  */
 class DetectionChaosIT {
 
-  /** On a busy machine a leader may be deposed before the fault is in force. */
+  /** On a busy machine a leader may be deposed before the fault is active. */
   private static final String ATTEMPTS = "4";
 
   @TempDir private Path directory;
@@ -29,12 +29,12 @@ class DetectionChaosIT {
   void shouldCatchLostMessagesAndStaleReads() {
 
     assumeThat(FuseSupport.probe().available()).as(FuseSupport.probe().reason()).isTrue();
-    StringWriter said = new StringWriter();
+    StringWriter output = new StringWriter();
 
     int code =
         Main.execute(
-            new PrintWriter(said, true),
-            new PrintWriter(said, true),
+            new PrintWriter(output, true),
+            new PrintWriter(output, true),
             "dev",
             "detect",
             "ack-before-fsync",
@@ -44,7 +44,7 @@ class DetectionChaosIT {
             "--dir",
             directory.toString());
 
-    assertThat(code).as(said.toString()).isZero();
+    assertThat(code).as(output.toString()).isZero();
   }
 
   @ParameterizedTest
@@ -61,8 +61,8 @@ class DetectionChaosIT {
     "reconnected-consumer-listed-twice, clients/connected-twice"
   })
   void shouldCatchAMutantByACaseOfConformance(String mutant, String id) {
-    StringWriter said = new StringWriter();
-    PrintWriter out = new PrintWriter(said, true);
+    StringWriter output = new StringWriter();
+    PrintWriter out = new PrintWriter(output, true);
 
     int code =
         Main.execute(
@@ -75,8 +75,8 @@ class DetectionChaosIT {
             "--store=" + directory);
 
     // A race may be lost in a minority of the tries.
-    assertThat(code).as(said.toString()).isBetween(1, id.startsWith("races/") ? 2 : 1);
-    assertThat(said.toString()).containsPattern("answer \\d+, ");
+    assertThat(code).as(output.toString()).isBetween(1, id.startsWith("races/") ? 2 : 1);
+    assertThat(output.toString()).containsPattern("answer \\d+, ");
   }
 
   @ParameterizedTest
@@ -87,8 +87,8 @@ class DetectionChaosIT {
   @CsvSource({"fsync-error-ignored", "ack-before-fsync", "disk-full-until-restart"})
   void shouldCatchAMutantByASequenceUnderFaultsOfDisks(String mutant) {
     assumeThat(FuseSupport.probe().available()).as(FuseSupport.probe().reason()).isTrue();
-    StringWriter said = new StringWriter();
-    PrintWriter out = new PrintWriter(said, true);
+    StringWriter output = new StringWriter();
+    PrintWriter out = new PrintWriter(output, true);
 
     int code =
         Main.execute(
@@ -99,6 +99,6 @@ class DetectionChaosIT {
             "--area=sequences",
             "--store=" + directory);
 
-    assertThat(code).as(said.toString()).isOne();
+    assertThat(code).as(output.toString()).isOne();
   }
 }

@@ -21,10 +21,10 @@ class ExploreChaosIT {
   private void explore(int exitCode, String... options) {
     List<String> words = new ArrayList<>(List.of("explore", "--store", store.toString()));
     words.addAll(List.of(options));
-    StringWriter said = new StringWriter();
-    PrintWriter out = new PrintWriter(said, true);
+    StringWriter output = new StringWriter();
+    PrintWriter out = new PrintWriter(output, true);
     int code = Main.execute(out, out, words.toArray(String[]::new));
-    assertThat(code).as(said.toString()).isEqualTo(exitCode);
+    assertThat(code).as(output.toString()).isEqualTo(exitCode);
   }
 
   @Test
@@ -44,15 +44,15 @@ class ExploreChaosIT {
     assumeThat(FuseSupport.probe().available()).as(FuseSupport.probe().reason()).isTrue();
 
     // The verdict depends on how far the search gets.
-    StringWriter said = new StringWriter();
-    PrintWriter out = new PrintWriter(said, true);
+    StringWriter output = new StringWriter();
+    PrintWriter out = new PrintWriter(output, true);
     var _ =
         Main.execute(
             out, out, "explore", "--store=" + store, "--time=5s", "--seed=1", "--system=rocketmq");
 
     ExplorationResults results = ExplorationResults.read(store.resolve("latest").toRealPath());
     assertThat(results.effort().classes())
-        .as(said.toString())
+        .as(output.toString())
         .anyMatch(each -> each.images() > each.byProcess());
   }
 }

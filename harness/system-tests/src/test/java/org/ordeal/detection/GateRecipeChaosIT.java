@@ -61,10 +61,10 @@ class GateRecipeChaosIT {
     List<String> words = new ArrayList<>(List.of(command.split(" ", -1)));
     words.add("--policy=" + scratch.resolve("policy.yaml"));
     words.add("--store=" + scratch.resolve("store"));
-    StringWriter said = new StringWriter();
-    PrintWriter out = new PrintWriter(said, true);
+    StringWriter output = new StringWriter();
+    PrintWriter out = new PrintWriter(output, true);
     int code = Main.execute(out, out, words.toArray(String[]::new));
-    assertThat(code).as(said.toString()).isEqualTo(exitCode);
-    return said.toString();
+    assertThat(code).as(output.toString()).isEqualTo(exitCode);
+    return output.toString();
   }
 }

@@ -44,12 +44,12 @@ class OperatorTutorialChaosIT {
                     .map(word -> word.equals("conf/") ? conf.toString() : word),
                 Stream.of("--events=power-all", "--store=" + scratch.resolve("store")))
             .toArray(String[]::new);
-    StringWriter said = new StringWriter();
-    PrintWriter out = new PrintWriter(said, true);
+    StringWriter output = new StringWriter();
+    PrintWriter out = new PrintWriter(output, true);
     int code = Main.execute(out, out, words);
 
-    assertThat(code).as(said.toString()).isZero();
-    assertThat(said.toString())
+    assertThat(code).as(output.toString()).isZero();
+    assertThat(output.toString())
         .contains("RocketMQ 5", "these settings permit", "+flushDiskType=SYNC_FLUSH")
         .containsPattern("kept +lost none of");
     assertThat(conf.resolve("broker.conf")).hasContent(FILE);

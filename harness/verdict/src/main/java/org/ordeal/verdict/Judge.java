@@ -18,9 +18,9 @@ import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.checks.log.EarlierReads;
 import org.ordeal.checks.metadata.FinalStateCheck;
 import org.ordeal.history.CheckResult;
-import org.ordeal.history.Doubt;
 import org.ordeal.history.FaultProof;
 import org.ordeal.history.HistoryFormatException;
+import org.ordeal.history.InconclusiveReason;
 import org.ordeal.history.MessageCounts;
 import org.ordeal.history.Obligations;
 import org.ordeal.history.Results;
@@ -36,9 +36,9 @@ import org.ordeal.model.run.RunInfo;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.verdict.evidence.Accounts;
 import org.ordeal.verdict.evidence.Proofs;
-import org.ordeal.verdict.findings.KnownFindings;
-import org.ordeal.verdict.promise.WaiverTally;
-import org.ordeal.verdict.promise.Waivers;
+import org.ordeal.verdict.findings.KnownDefects;
+import org.ordeal.verdict.guarantee.WaiverTally;
+import org.ordeal.verdict.guarantee.Waivers;
 
 /**
  * Reaches the verdict of a run or an audit from its directory alone: {@code run.json} has the
@@ -83,7 +83,8 @@ public final class Judge {
 
   private static RunEvidence unfinished() {
     String why = "The run has no evidence.json: it ended before its queues were read.";
-    return RunEvidence.of(List.of(), List.of(new Doubt(Doubt.Kind.NOT_DRAINED, why)));
+    return RunEvidence.of(
+        List.of(), List.of(new InconclusiveReason(InconclusiveReason.Kind.NOT_DRAINED, why)));
   }
 
   /**
@@ -95,17 +96,19 @@ public final class Judge {
     try {
       return sum(read(), budget); // No local variable keeps the history while the heap is full.
     } catch (IOException | HistoryFormatException | OutOfMemoryError unreadable) {
-      List<Doubt> doubts = new ArrayList<>(evidence.doubts());
+      List<InconclusiveReason> inconclusive = new ArrayList<>(evidence.inconclusive());
       String why =
           unreadable instanceof OutOfMemoryError ? History.TOO_LARGE : unreadable.getMessage();
-      doubts.add(new Doubt(Doubt.Kind.HARNESS, "The history cannot be read: " + why));
+      inconclusive.add(
+          new InconclusiveReason(
+              InconclusiveReason.Kind.HARNESS, "The history cannot be read: " + why));
       Judgement judgement =
           Judgement.of(
               Waivers.of(info, evidence.faults()),
               Map.of(),
               evidence.nodes().unrecovered(),
               List.of(),
-              doubts);
+              inconclusive);
       return results(
           judgement, "", MessageCounts.of(Map.of()), Obligations.NONE, List.of(), List.of());
     }
@@ -147,7 +150,7 @@ public final class Judge {
                 results.checks(),
                 results.unrecovered(),
                 List.of(),
-                results.doubts())
+                results.inconclusive())
             .verdict()
         == Verdict.PASS;
   }
@@ -172,81 +175,85 @@ public final class Judge {
     FaultTimeline timeline = FaultTimeline.of(history);
     WaiverTally ofLiveness = new WaiverTally(timeline.effective(evidence.faults()));
     LivenessCheck liveness = new LivenessCheck(history, evidence.faults(), ofLiveness);
-    // If the load never began, the harness's doubts explain more than the checks could.
+    // If the load never began, the harness's inconclusive reasons explain more than the checks
+    // could.
     Map<String, CheckResult> found =
         new TreeMap<>(
-            liveness.isEmpty() && !evidence.doubts().isEmpty() ? Map.of() : checking.get());
-    long floor = info.criteria().floor();
-    Proofs proofs = new Proofs(evidence.faults(), timeline, floor, info.topology().elects());
+            liveness.isEmpty() && !evidence.inconclusive().isEmpty() ? Map.of() : checking.get());
+    long minSamples = info.criteria().floor();
+    Proofs proofs = new Proofs(evidence.faults(), timeline, minSamples, info.topology().elects());
     Waivers waivers =
         Waivers.of(info, evidence.faults()).in(timeline.roles().groups(), proofs.sparedLeaders());
     Accounts accounts = new Accounts(history, waivers);
     accounts.add(found.values(), proofs);
-    WaiverTally ofState = WaiverTally.ofFinalState(timeline, waivers.promise());
+    WaiverTally ofState = WaiverTally.ofFinalState(timeline, waivers.guarantee());
     FinalStateCheck finalState = new FinalStateCheck(history, ofState);
     finalState.result().ifPresent(one -> found.put(one.check(), one.withWaived(ofState.counts())));
     found.replaceAll(
         (name, result) ->
-            waivers.review(
-                result, lag -> checks.judgeOrDoubt(name, EarlierReads.of(history, lag), budget)));
+            waivers.apply(
+                result, lag -> checks.judgeOrUnknown(name, EarlierReads.of(history, lag), budget)));
     List<String> unrecovered = new ArrayList<>(evidence.nodes().unrecovered());
-    List<Doubt> doubts = new ArrayList<>(evidence.doubts());
-    // A stall is the cluster's doing: unlike the other doubts, it must waive no failure.
-    List<Doubt> stalls = doubts.stream().filter(d -> d.kind() == Doubt.Kind.NOT_SERVING).toList();
-    doubts.removeAll(stalls);
-    Map<String, String> unrouted = doubts.isEmpty() ? finalState.unrouted() : Map.of();
+    List<InconclusiveReason> inconclusive = new ArrayList<>(evidence.inconclusive());
+    // A stall is the cluster's doing: unlike the other inconclusive reasons, it must waive no
+    // failure.
+    List<InconclusiveReason> stalls =
+        inconclusive.stream().filter(d -> d.kind() == InconclusiveReason.Kind.NOT_SERVING).toList();
+    inconclusive.removeAll(stalls);
+    Map<String, String> unrouted = inconclusive.isEmpty() ? finalState.unrouted() : Map.of();
     unrecovered.addAll(unrouted.keySet());
-    List<String> needNoDrain = new ArrayList<>(evidence.nodes().withoutMessages());
-    needNoDrain.addAll(unrecovered);
-    doubts.addAll(liveness.gaps(evidence.acknowledged(), needNoDrain));
+    List<String> needNoFinalRead = new ArrayList<>(evidence.nodes().withoutMessages());
+    needNoFinalRead.addAll(unrecovered);
+    inconclusive.addAll(liveness.gaps(evidence.acknowledged(), needNoFinalRead));
     List<String> behind = unrecovered.stream().filter(liveness::isUpAndBehind).toList();
     unrecovered.removeAll(behind);
     liveness
         .failure(
             behind,
-            !doubts.isEmpty() || info.audit() != null,
+            !inconclusive.isEmpty() || info.audit() != null,
             !unrecovered.isEmpty()
                 || found.values().stream().anyMatch(one -> one.verdict() == Verdict.FAIL))
         .or(() -> Optional.of(liveness.passed()).filter(_ -> !ofLiveness.counts().isEmpty()))
         .ifPresent(one -> found.put(one.check(), one.withWaived(ofLiveness.counts())));
-    // Each reason for doubt would cause the later ones too.
+    // Each inconclusive reason would cause the later ones too.
     // Behind an endpoint, nobody knows when no fault was active; that audit has its own floor.
     boolean unseen = info.audit() != null && info.audit().throughEndpoint();
-    if (doubts.isEmpty() && !unseen) {
-      doubts.addAll(liveness.doubts(floor, checks.names().contains(CONSUMPTION)));
+    if (inconclusive.isEmpty() && !unseen) {
+      inconclusive.addAll(liveness.inconclusive(minSamples, checks.names().contains(CONSUMPTION)));
     }
-    doubts.addAll(stalls);
-    List<Doubt> ofFaults = List.of();
-    if (doubts.isEmpty()
+    inconclusive.addAll(stalls);
+    List<InconclusiveReason> ofFaults = List.of();
+    if (inconclusive.isEmpty()
         && found.values().stream().noneMatch(one -> one.verdict() == Verdict.UNKNOWN)) {
       accounts
-          .doubt(floor)
+          .inconclusive(minSamples)
           .or(
               () ->
                   info.audit() == null
-                      ? liveness.unread(evidence.queues(), brokers(), needNoDrain)
+                      ? liveness.unread(evidence.queues(), brokers(), needNoFinalRead)
                       : Optional.empty())
-          .ifPresent(doubts::add);
-      unexercised(found).ifPresent(doubts::add);
-      ofFaults = doubts.isEmpty() ? proofs.doubts() : ofFaults;
-      doubts.addAll(ofFaults);
+          .ifPresent(inconclusive::add);
+      unexercised(found).ifPresent(inconclusive::add);
+      ofFaults = inconclusive.isEmpty() ? proofs.inconclusive() : ofFaults;
+      inconclusive.addAll(ofFaults);
     }
-    if (!found.isEmpty() || !doubts.isEmpty()) {
+    if (!found.isEmpty() || !inconclusive.isEmpty()) {
       // Only beside other checks: a correct disk proves nothing about the system that runs on it.
       evidence.proofs().forEach(proof -> found.put(proof.check(), proof));
     }
-    Judgement judgement = Judgement.of(waivers, found, unrecovered, accounts.lapses(), doubts);
-    List<Long> failedAt = judgement.failedBeside(accounts.lapses());
-    List<Doubt> ofRun = new ArrayList<>(judgement.doubts());
+    Judgement judgement =
+        Judgement.of(waivers, found, unrecovered, accounts.violations(), inconclusive);
+    List<Long> failedAt = judgement.failedBeside(accounts.violations());
+    List<InconclusiveReason> ofRun = new ArrayList<>(judgement.inconclusive());
     ofRun.removeAll(ofFaults);
-    ofRun.removeIf(doubt -> doubt.kind() == Doubt.Kind.FAULT_WITHOUT_EVIDENCE);
+    ofRun.removeIf(reason -> reason.kind() == InconclusiveReason.Kind.FAULT_WITHOUT_EVIDENCE);
     List<FaultProof> proven =
         proofs.proven(
             judgement.verdict() == Verdict.FAIL,
             failedAt,
             ofRun.isEmpty()
                 && failedAt.isEmpty()
-                && accounts.lapses().stream().allMatch(Accounts.Lapse::attributed));
+                && accounts.violations().stream().allMatch(Accounts.Violation::attributed));
     MessageCounts messages = accounts.messages(found.values());
     return results(
         judgement,
@@ -266,39 +273,39 @@ public final class Judge {
       Obligations obligations,
       List<FaultProof> proven,
       List<Unavailability> unavailability) {
-    List<String> sentences = new ArrayList<>(List.of(judgement.reason()));
+    List<String> descriptions = new ArrayList<>(List.of(judgement.reason()));
     // A permitted loss is the news.
-    sentences.add(obligations.count(Obligations.State.WAIVED) > 0 ? 1 : 0, summary);
+    descriptions.add(obligations.count(Obligations.ObligationState.WAIVED) > 0 ? 1 : 0, summary);
     if (info.spec().cluster().proxies() > 0) {
-      sentences.add("The load used Apache's gRPC client, through Apache's proxy.");
+      descriptions.add("The load used Apache's gRPC client, through Apache's proxy.");
     }
-    sentences.add(features());
-    sentences.removeIf(String::isEmpty);
-    sentences.add("System under test: %s.".formatted(info.traits().title()));
+    descriptions.add(features());
+    descriptions.removeIf(String::isEmpty);
+    descriptions.add("System under test: %s.".formatted(info.traits().title()));
     List<String> unrecovered = judgement.unrecovered();
     if (judgement.verdict() == Verdict.FAIL && !unrecovered.isEmpty()) {
-      sentences.addAll(evidence.nodes().reasons());
+      descriptions.addAll(evidence.nodes().reasons());
     }
     Results results =
         new Results(
             judgement.verdict(),
             judgement.verdict().exitCode(),
-            String.join(" ", sentences),
+            String.join(" ", descriptions),
             messages,
-            judgement.verdict() == Verdict.FAIL ? obligations : obligations.inDoubt(),
+            judgement.verdict() == Verdict.FAIL ? obligations : obligations.inconclusive(),
             proven,
             unrecovered,
             unavailability,
             judgement.checks(),
             evidence.faults(),
             judgement.failures(),
-            judgement.doubts(),
+            judgement.inconclusive(),
             evidence.notes());
-    return KnownFindings.recognise(info, results, evidence.nodes());
+    return KnownDefects.recognise(info, results, evidence.nodes());
   }
 
-  /** Returns a doubt if a feature was on, and no check saw it at work. */
-  private Optional<Doubt> unexercised(Map<String, CheckResult> found) {
+  /** Returns an inconclusive reason if a feature was on, and no check saw it at work. */
+  private Optional<InconclusiveReason> unexercised(Map<String, CheckResult> found) {
     List<String> idle =
         info.criteria().features().stream()
             .filter(label -> !Feature.named(label).wasExercised(found))
@@ -306,7 +313,8 @@ public final class Judge {
     String why =
         "These features were on and never exercised: %s. Give a longer --time, or leave them out with --features."
             .formatted(String.join(", ", idle));
-    return Optional.of(new Doubt(Doubt.Kind.NOTHING_AT_STAKE, why)).filter(_ -> !idle.isEmpty());
+    return Optional.of(new InconclusiveReason(InconclusiveReason.Kind.NOTHING_AT_STAKE, why))
+        .filter(_ -> !idle.isEmpty());
   }
 
   /** Says which features were on, if the workload has a choice. */

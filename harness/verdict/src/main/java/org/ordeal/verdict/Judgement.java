@@ -9,40 +9,41 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
-import org.ordeal.history.Doubt;
 import org.ordeal.history.FaultRecord;
-import org.ordeal.history.Obligations.State;
+import org.ordeal.history.InconclusiveReason;
+import org.ordeal.history.Obligations.ObligationState;
 import org.ordeal.history.Operation;
 import org.ordeal.history.Results.Failure;
 import org.ordeal.history.Verdict;
 import org.ordeal.verdict.evidence.Accounts;
 import org.ordeal.verdict.evidence.Causes;
 import org.ordeal.verdict.evidence.DiskFacts;
-import org.ordeal.verdict.promise.Ruling;
-import org.ordeal.verdict.promise.Waivers;
+import org.ordeal.verdict.guarantee.Ruling;
+import org.ordeal.verdict.guarantee.Waivers;
 
 /**
  * The verdict of a run, with its reasons.
  *
- * <p>A failure outweighs a doubt, which outweighs a pass, unless a fault disk did what no local
- * disk does: then there is no verdict. Two things soften that. A check whose findings all have a
- * waiver passes, and says so. Where the drain did not reach the end for a reason of the harness,
- * what was not read is not lost: a check that found nothing but missing messages is in doubt.
+ * <p>A failure outweighs an inconclusive reason, which outweighs a pass, unless a fault disk did
+ * what no local disk does: then there is no verdict. Two things soften that. A check whose findings
+ * all have a waiver passes, and says so. Where the final read did not reach the end for a reason of
+ * the harness, what was not read is not lost: a check that found nothing but missing messages is in
+ * doubt.
  *
  * @param reason why, in a sentence or a few
- * @param checks the checks, with the verdicts that they have in the light of the promise
+ * @param checks the checks, with the verdicts that they have in the light of the guarantee
  * @param failures the violated guarantees, one for each cause
- * @param doubts every reason why the run proves nothing, also where a failure outweighs them
+ * @param inconclusive every reason why the run proves nothing, also where a failure outweighs them
  */
 public record Judgement(
     Verdict verdict,
     String reason,
     Map<String, CheckResult> checks,
     List<Failure> failures,
-    List<Doubt> doubts) {
+    List<InconclusiveReason> inconclusive) {
 
-  /** Anomalies that an incomplete drain causes although the messages exist. */
-  private static final Set<AnomalyKind> CAUSED_BY_INCOMPLETE_DRAIN =
+  /** Anomalies that an incomplete final read causes although the messages exist. */
+  private static final Set<AnomalyKind> CAUSED_BY_INCOMPLETE_READ =
       EnumSet.of(
           AnomalyKind.LOST,
           AnomalyKind.UNREADABLE,
@@ -53,16 +54,16 @@ public record Judgement(
           AnomalyKind.COMMITTED_MISSING,
           AnomalyKind.NEVER_ASKED);
 
-  private static final Set<Doubt.Kind> NOT_READ =
-      EnumSet.of(Doubt.Kind.NOT_DRAINED, Doubt.Kind.INCOMPLETE_HISTORY);
+  private static final Set<InconclusiveReason.Kind> NOT_READ =
+      EnumSet.of(InconclusiveReason.Kind.NOT_DRAINED, InconclusiveReason.Kind.INCOMPLETE_HISTORY);
 
   public Judgement {
     checks = Map.copyOf(checks);
     failures = List.copyOf(failures);
-    doubts = List.copyOf(doubts);
+    inconclusive = List.copyOf(inconclusive);
     assert verdict != Verdict.FAIL || !failures.isEmpty();
-    assert verdict != Verdict.UNKNOWN || !doubts.isEmpty();
-    assert verdict != Verdict.PASS || (failures.isEmpty() && doubts.isEmpty());
+    assert verdict != Verdict.UNKNOWN || !inconclusive.isEmpty();
+    assert verdict != Verdict.PASS || (failures.isEmpty() && inconclusive.isEmpty());
   }
 
   /**
@@ -71,23 +72,25 @@ public record Judgement(
    * @param waivers findings that violate no guarantee
    * @param results of the checks that must hold, by name
    * @param unrecovered nodes and groups that never came back
-   * @param lapses obligations that did not hold
+   * @param violations obligations that did not hold
    * @param ofHarness reasons why the run proves nothing, beside those of the checks and faults
    */
   public static Judgement of(
       Waivers waivers,
       Map<String, CheckResult> results,
       List<String> unrecovered,
-      List<Accounts.Lapse> lapses,
-      List<Doubt> ofHarness) {
+      List<Accounts.Violation> violations,
+      List<InconclusiveReason> ofHarness) {
     Map<String, CheckResult> checks = new TreeMap<>();
     List<CheckResult> failed = new ArrayList<>();
     List<CheckResult> waived = new ArrayList<>();
     Set<String> reasons = new LinkedHashSet<>();
     Set<String> facts = new LinkedHashSet<>();
-    // The harness's own doubts come first: the doubts of checks are often their consequence.
-    List<Doubt> doubts = new ArrayList<>(ofHarness);
-    boolean read = doubts.stream().map(Doubt::kind).noneMatch(NOT_READ::contains);
+    // The harness's own inconclusive reasons come first: the inconclusive reasons of checks are
+    // often their consequence.
+    List<InconclusiveReason> inconclusive = new ArrayList<>(ofHarness);
+    boolean read =
+        inconclusive.stream().map(InconclusiveReason::kind).noneMatch(NOT_READ::contains);
     for (var entry : new TreeMap<>(results).entrySet()) {
       String name = entry.getKey();
       CheckResult result = entry.getValue();
@@ -96,12 +99,12 @@ public record Judgement(
       if (result.verdict() == Verdict.FAIL && !found.isEmpty()) {
         Ruling ruling = waivers.rule(result, found);
         if (!read
-            && CAUSED_BY_INCOMPLETE_DRAIN.containsAll(unwaived(result, waivers).violations())) {
+            && CAUSED_BY_INCOMPLETE_READ.containsAll(unwaived(result, waivers).violations())) {
           judged = unread(result);
-        } else if (ruling.state() == Ruling.State.UNDECIDED) {
+        } else if (ruling.state() == Ruling.RulingKind.UNDECIDED) {
           judged =
               result.with(Verdict.UNKNOWN, "%s (%s)".formatted(ruling.fact(), result.reason()));
-        } else if (ruling.state() == Ruling.State.WAIVED) {
+        } else if (ruling.state() == Ruling.RulingKind.WAIVED) {
           judged = permitted(result, ruling.fact());
           waived.add(result);
           reasons.add(ruling.fact());
@@ -113,52 +116,58 @@ public record Judgement(
       if (judged.verdict() == Verdict.FAIL) {
         failed.add(unwaived(judged, waivers));
       } else if (judged.verdict() == Verdict.UNKNOWN) {
-        doubts.add(
-            new Doubt(Doubt.Kind.UNDECIDED_CHECK, name + ": " + Causes.sentence(judged.reason())));
+        inconclusive.add(
+            new InconclusiveReason(
+                InconclusiveReason.Kind.UNDECIDED_CHECK,
+                name + ": " + Causes.message(judged.reason())));
       }
-      checks.put(name, judged.ending(null));
+      checks.put(name, judged.status(null));
     }
     List<FaultRecord> faults = waivers.faults();
     faults.stream()
-        .filter(fault -> !fault.took())
-        .forEach(fault -> doubts.add(withoutEvidence(fault)));
-    if (checks.isEmpty() && doubts.isEmpty()) {
-      doubts.add(new Doubt(Doubt.Kind.UNDECIDED_CHECK, "No check was run."));
+        .filter(fault -> !fault.tookEffect())
+        .forEach(fault -> inconclusive.add(withoutEvidence(fault)));
+    if (checks.isEmpty() && inconclusive.isEmpty()) {
+      inconclusive.add(
+          new InconclusiveReason(InconclusiveReason.Kind.UNDECIDED_CHECK, "No check was run."));
     }
-    Causes causes = new Causes(faults, lapses);
+    Causes causes = new Causes(faults, violations);
     // Findings about messages come first: an unrecovered node may be their consequence.
     List<Failure> failures = new ArrayList<>(causes.of(failed));
     failures.addAll(causes.ofUnrecovered(unrecovered));
     if (failures.isEmpty()) {
       // No cause was described, but it is still a failure.
-      failed.forEach(check -> failures.add(new Failure(Causes.sentence(check.reason()), Map.of())));
+      failed.forEach(check -> failures.add(new Failure(Causes.message(check.reason()), Map.of())));
     }
-    List<Doubt> unlikeReality = DiskFacts.doubts(faults);
-    doubts.addAll(unlikeReality);
+    List<InconclusiveReason> unlikeReality = DiskFacts.inconclusive(faults);
+    inconclusive.addAll(unlikeReality);
     if (!failures.isEmpty() && unlikeReality.isEmpty()) {
-      String reason = (sentences(failures) + " " + String.join(" ", facts).strip()).strip();
-      return new Judgement(Verdict.FAIL, reason, checks, failures, doubts);
+      String reason = (messages(failures) + " " + String.join(" ", facts).strip()).strip();
+      return new Judgement(Verdict.FAIL, reason, checks, failures, inconclusive);
     }
-    if (doubts.isEmpty()
-        && lapses.stream().anyMatch(lapse -> lapse.count().state() == State.BROKEN)) {
-      doubts.add(
-          new Doubt(Doubt.Kind.UNDECIDED_CHECK, "An obligation is broken, and no check failed."));
+    if (inconclusive.isEmpty()
+        && violations.stream()
+            .anyMatch(violation -> violation.count().state() == ObligationState.BROKEN)) {
+      inconclusive.add(
+          new InconclusiveReason(
+              InconclusiveReason.Kind.UNDECIDED_CHECK,
+              "An obligation is broken, and no check failed."));
     }
-    if (!doubts.isEmpty()) {
+    if (!inconclusive.isEmpty()) {
       return new Judgement(
           Verdict.UNKNOWN,
           "The run proves nothing: "
-              + String.join(" ", doubts.stream().map(Doubt::sentence).toList()),
+              + String.join(" ", inconclusive.stream().map(InconclusiveReason::message).toList()),
           checks,
           List.of(),
-          doubts);
+          inconclusive);
     }
     String reason =
         waived.isEmpty()
-            ? waivers.promise().sentence()
+            ? waivers.guarantee().message()
             : "%s This is waived: %s"
-                .formatted(sentences(causes.of(waived)), String.join(" ", reasons));
-    return new Judgement(Verdict.PASS, reason, checks, failures, doubts);
+                .formatted(messages(causes.of(waived)), String.join(" ", reasons));
+    return new Judgement(Verdict.PASS, reason, checks, failures, inconclusive);
   }
 
   /** Returns the nodes and groups whose absence fails the run. */
@@ -167,15 +176,15 @@ public record Judgement(
   }
 
   /** Returns when each failure showed that broke no obligation; the end of time if not known. */
-  List<Long> failedBeside(List<Accounts.Lapse> lapses) {
+  List<Long> failedBeside(List<Accounts.Violation> violations) {
     return failures.stream()
         .filter(
             failure ->
-                lapses.stream()
+                violations.stream()
                     .noneMatch(
-                        lapse ->
-                            lapse.anomaly() != null
-                                && failure.anomalies().containsKey(lapse.anomaly())))
+                        violation ->
+                            violation.anomaly() != null
+                                && failure.anomalies().containsKey(violation.anomaly())))
         .map(
             failure ->
                 checks.values().stream()
@@ -191,15 +200,15 @@ public record Judgement(
   /** Leaves out what is permitted beside a failure. Missing messages are reported together. */
   private static CheckResult unwaived(CheckResult result, Waivers waivers) {
     Set<AnomalyKind> wrong = result.violations();
-    wrong.removeIf(kind -> waivers.rule(result, Set.of(kind)).state() == Ruling.State.WAIVED);
+    wrong.removeIf(kind -> waivers.rule(result, Set.of(kind)).state() == Ruling.RulingKind.WAIVED);
     boolean ofOneLoss =
         result.count(AnomalyKind.LOST) + result.count(AnomalyKind.UNREADABLE) > 0
-            && wrong.stream().anyMatch(CAUSED_BY_INCOMPLETE_DRAIN::contains);
+            && wrong.stream().anyMatch(CAUSED_BY_INCOMPLETE_READ::contains);
     return wrong.isEmpty() || ofOneLoss ? result : result.only(wrong);
   }
 
-  private static String sentences(List<Failure> failures) {
-    return String.join(" ", failures.stream().map(Failure::sentence).toList());
+  private static String messages(List<Failure> failures) {
+    return String.join(" ", failures.stream().map(Failure::message).toList());
   }
 
   private static CheckResult unread(CheckResult result) {
@@ -211,20 +220,20 @@ public record Judgement(
 
   /** Marks the findings as permitted; an incomplete check may have missed further findings. */
   private static CheckResult permitted(CheckResult result, String waiver) {
-    String found = "%s This is waived: %s".formatted(Causes.sentence(result.reason()), waiver);
-    String doubt = result.doubt();
-    return doubt == null
+    String found = "%s This is waived: %s".formatted(Causes.message(result.reason()), waiver);
+    String why = result.inconclusive();
+    return why == null
         ? result.with(Verdict.PASS, found)
-        : result.with(Verdict.UNKNOWN, "%s (%s)".formatted(Causes.sentence(doubt), found));
+        : result.with(Verdict.UNKNOWN, "%s (%s)".formatted(Causes.message(why), found));
   }
 
-  private static Doubt withoutEvidence(FaultRecord fault) {
+  private static InconclusiveReason withoutEvidence(FaultRecord fault) {
     String seen =
         fault.evidence().isEmpty()
             ? ""
             : " (" + fault.evidence().getLast().observation().replaceAll("\\.$", "") + ")";
-    return new Doubt(
-        Doubt.Kind.FAULT_WITHOUT_EVIDENCE,
+    return new InconclusiveReason(
+        InconclusiveReason.Kind.FAULT_WITHOUT_EVIDENCE,
         "There is no evidence that the planned fault %s:%s took effect%s."
             .formatted(fault.fault(), fault.target(), seen));
   }

@@ -160,7 +160,8 @@ final class RoundRange {
       return line.withValue(unjudged(poll).map(Sighting::pair).toList());
     }
     return closes(op)
-        ? line.withName(op instanceof ScanOp ? LogOperations.DRAIN : LogOperations.DRAIN_END)
+        ? line.withName(
+            op instanceof ScanOp ? LogOperations.FINAL_READ : LogOperations.FINAL_READ_END)
         : line;
   }
 

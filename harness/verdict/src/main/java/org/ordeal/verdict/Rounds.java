@@ -18,8 +18,8 @@ import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.HistoryCheck;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
-import org.ordeal.history.Doubt;
 import org.ordeal.history.FaultProof;
+import org.ordeal.history.InconclusiveReason;
 import org.ordeal.history.MessageCounts;
 import org.ordeal.history.Obligations;
 import org.ordeal.history.Operation;
@@ -32,7 +32,7 @@ import org.ordeal.model.run.RunInfo;
 
 /**
  * The verdicts of the rounds of a series. The {@link Judge} judges the messages of each round as a
- * run of its own, under its own promise, so that no fault excuses what another has lost. What only
+ * run of its own, under its own guarantee, so that no fault waives what another has lost. What only
  * the whole history shows, such as the findings of other checks, goes to the round of the fault
  * that the judge of the whole history names. Immutable.
  */
@@ -44,9 +44,9 @@ public record Rounds(
 
   private static final String ONLY_MEASURES = "availability";
 
-  /** Doubts about the whole run that hold for a round that had ended before, too. */
-  private static final Set<Doubt.Kind> SHARED =
-      Set.of(Doubt.Kind.SATURATED, Doubt.Kind.INCOMPLETE_HISTORY);
+  /** Inconclusive reasons about the whole run that hold for a round that had ended before, too. */
+  private static final Set<InconclusiveReason.Kind> SHARED =
+      Set.of(InconclusiveReason.Kind.SATURATED, InconclusiveReason.Kind.INCOMPLETE_HISTORY);
 
   /** Returns the results of the last round; empty if the workload's checks need the whole run. */
   public Optional<Results> last() throws IOException {
@@ -64,12 +64,12 @@ public record Rounds(
   }
 
   /** Returns the sentences of the faults of a round, or else its reason. */
-  public static String sentence(Results round) {
+  public static String message(Results round) {
     List<FaultProof> decisive =
         round.proven().stream().filter(proof -> proof.verdict() == round.verdict()).toList();
     return decisive.isEmpty() || round.verdict() == Verdict.UNKNOWN
         ? round.reason()
-        : decisive.stream().map(FaultProof::sentence).collect(Collectors.joining(" "));
+        : decisive.stream().map(FaultProof::message).collect(Collectors.joining(" "));
   }
 
   /** Judges the rounds from one on, each alone; none if no check of the workload can. */
@@ -80,7 +80,7 @@ public record Rounds(
       return judged;
     }
     // Where these checks see only a part of what was acknowledged, the whole history has the floor.
-    long floor = names.equals(info.criteria().checks()) ? info.criteria().floor() : 1;
+    long minSamples = names.equals(info.criteria().checks()) ? info.criteria().floor() : 1;
     History logs = history.withoutHeld();
     Map<String, NavigableMap<Long, IndexedMessage>> served = new HashMap<>();
     long after = Long.MIN_VALUE;
@@ -88,7 +88,8 @@ public record Rounds(
       RunEvidence.Round round = evidence.rounds().get(i);
       RoundRange range = new RoundRange(logs, after, round, served);
       if (i >= from) {
-        RunInfo alone = info.with(info.spec(), new RunInfo.Criteria(round.promise(), names, floor));
+        RunInfo alone =
+            info.with(info.spec(), new RunInfo.Criteria(round.guarantee(), names, minSamples));
         WorkloadChecks checks = new WorkloadChecks(names, known);
         judged.add(new Judge(alone, evidence(round), range.asRun(), checks).judge(budget));
       }
@@ -107,7 +108,9 @@ public record Rounds(
                 List.of(), List.of(), List.of(), evidence.nodes().traces(), Map.of()),
         0,
         evidence.proofs(),
-        evidence.doubts().stream().filter(doubt -> last || SHARED.contains(doubt.kind())).toList(),
+        evidence.inconclusive().stream()
+            .filter(why -> last || SHARED.contains(why.kind()))
+            .toList(),
         List.of());
   }
 
@@ -126,10 +129,12 @@ public record Rounds(
             && (seen.isEmpty() || unaccounted || !seen.containsAll(whole.broken()));
     boolean named = whole.proven().stream().anyMatch(proof -> proof.verdict() == Verdict.FAIL);
     boolean covered = OF_A_ROUND.containsAll(info.criteria().checks()) && !alone.isEmpty();
-    // A review reads only what is new. A cluster that stays down cannot be read, and has failed.
-    boolean undrained =
+    // A per-round read reads only what is new. A cluster that stays down cannot be read, and has
+    // failed.
+    boolean notReadToEnd =
         whole.unrecovered().isEmpty()
-            && whole.doubts().stream().anyMatch(doubt -> doubt.kind() == Doubt.Kind.NOT_DRAINED);
+            && whole.inconclusive().stream()
+                .anyMatch(why -> why.kind() == InconclusiveReason.Kind.NOT_DRAINED);
     List<Results> rounds = new ArrayList<>();
     for (RunEvidence.Round round : evidence.rounds()) {
       Results own = alone.isEmpty() ? null : alone.get(rounds.size());
@@ -145,7 +150,7 @@ public record Rounds(
         reason =
             "%d messages were served after their own faults and are gone at the end: it is not known which fault took them."
                 .formatted(gone(List.of(whole)) - gone(alone));
-      } else if (undrained) {
+      } else if (notReadToEnd) {
         verdict = Verdict.UNKNOWN;
         reason = "The queues were not read again in the end, so older messages may be gone.";
       } else if (!covered
@@ -174,7 +179,7 @@ public record Rounds(
 
   /** A round does not judge messages that brokers hold back. */
   private static boolean isGone(Obligations.Count count) {
-    return count.kind() == Obligations.Kind.SEND
+    return count.kind() == Obligations.Category.SEND
         && Set.of(AnomalyKind.LOST.id(), AnomalyKind.UNREADABLE.id()).contains(count.reason());
   }
 
@@ -211,7 +216,7 @@ public record Rounds(
         round.of(evidence.faults()),
         verdict == Verdict.FAIL ? base.failures() : List.of(),
         verdict == Verdict.UNKNOWN
-            ? List.of(new Doubt(Doubt.Kind.UNDECIDED_CHECK, reason))
+            ? List.of(new InconclusiveReason(InconclusiveReason.Kind.UNDECIDED_CHECK, reason))
             : List.of(),
         List.of());
   }
@@ -225,12 +230,12 @@ public record Rounds(
     List<FaultProof> proven = new ArrayList<>();
     rounds.stream()
         .flatMap(round -> round.proven().stream())
-        .forEach(proof -> proven.add(proof.with(proven.size(), proof.verdict(), proof.sentence())));
+        .forEach(proof -> proven.add(proof.with(proven.size(), proof.verdict(), proof.message())));
     whole.proven().stream().skip(proven.size()).forEach(proven::add);
     Results worst = whole;
     Map<List<?>, Results.Failure> failures = new LinkedHashMap<>();
     whole.failures().forEach(one -> failures.merge(identity(one, whole), one, Rounds::either));
-    Set<Doubt> doubts = new LinkedHashSet<>(whole.doubts());
+    Set<InconclusiveReason> inconclusive = new LinkedHashSet<>(whole.inconclusive());
     for (int i = 0; i < rounds.size(); i++) {
       Results round = rounds.get(i);
       // A gate accepts a known failure, so one failure must not hide another.
@@ -242,9 +247,9 @@ public record Rounds(
       if (!told) {
         round.failures().forEach(one -> failures.merge(identity(one, round), one, Rounds::either));
       }
-      round.doubts().stream()
-          .filter(doubt -> !doubt.sentence().equals(whole.reason()))
-          .forEach(doubts::add);
+      round.inconclusive().stream()
+          .filter(why -> !why.message().equals(whole.reason()))
+          .forEach(inconclusive::add);
       worst = round.verdict().compareTo(worst.verdict()) > 0 ? round : worst;
     }
     Map<String, CheckResult> checks = new HashMap<>(whole.checks());
@@ -263,7 +268,7 @@ public record Rounds(
         checks,
         whole.faults(),
         List.copyOf(failures.values()),
-        Stream.concat(doubts.stream(), worst.doubts().stream()).distinct().toList(),
+        Stream.concat(inconclusive.stream(), worst.inconclusive().stream()).distinct().toList(),
         whole.notes());
   }
 
@@ -290,7 +295,7 @@ public record Rounds(
     Map<AnomalyKind, Long> all = new HashMap<>(one.anomalies());
     other.anomalies().forEach((kind, count) -> all.merge(kind, count, Math::max));
     return new Results.Failure(
-        one.sentence(),
+        one.message(),
         all,
         one.unrecovered(),
         one.acknowledged(),

@@ -15,7 +15,7 @@ import org.ordeal.history.HistoryFormatException;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.format.HistorySource;
 import org.ordeal.history.typed.History;
-import org.ordeal.verdict.promise.WaiverTally;
+import org.ordeal.verdict.guarantee.WaiverTally;
 
 /**
  * The checks that a workload names.
@@ -28,7 +28,7 @@ public record WorkloadChecks(List<String> names, Map<String, HistoryCheck> known
   /** Runs every check; one that cannot judge the history is unknown and says why. */
   public Map<String, CheckResult> judge(HistorySource history, CheckBudget budget) {
     Map<String, CheckResult> results = new TreeMap<>();
-    names.forEach(name -> results.put(name, judgeOrDoubt(name, history, budget)));
+    names.forEach(name -> results.put(name, judgeOrUnknown(name, history, budget)));
     return withTags(results, history, budget);
   }
 
@@ -46,7 +46,7 @@ public record WorkloadChecks(List<String> names, Map<String, HistoryCheck> known
     return results;
   }
 
-  CheckResult judgeOrDoubt(String name, HistorySource history, CheckBudget budget) {
+  CheckResult judgeOrUnknown(String name, HistorySource history, CheckBudget budget) {
     try {
       return judge(name, history, budget);
     } catch (IOException | HistoryFormatException | IllegalArgumentException corrupt) {
@@ -100,7 +100,7 @@ public record WorkloadChecks(List<String> names, Map<String, HistoryCheck> known
         || result.count(AnomalyKind.CONSUMED_THEN_LOST) > 0;
   }
 
-  /** Returns whether a check found acknowledged messages that no drain returned. */
+  /** Returns whether a check found acknowledged messages that no final read returned. */
   public static boolean missesMessages(CheckResult result) {
     return result.count(AnomalyKind.LOST) > 0 || result.count(AnomalyKind.UNREADABLE) > 0;
   }

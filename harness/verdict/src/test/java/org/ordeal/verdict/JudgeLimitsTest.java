@@ -20,13 +20,13 @@ import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.checks.explanation.Risk;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultTarget;
-import org.ordeal.history.OlderFaults;
 import org.ordeal.history.Results;
+import org.ordeal.history.SampleFaults;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.typed.History;
 import org.ordeal.model.run.RunEvidence;
 import org.ordeal.model.store.RunDirectory;
-import org.ordeal.verdict.promise.WaiverTally;
+import org.ordeal.verdict.guarantee.WaiverTally;
 
 /** Tests the judge with faults that must waive nothing, and with too little memory. */
 class JudgeLimitsTest {
@@ -49,20 +49,20 @@ class JudgeLimitsTest {
 
   @ParameterizedTest
   @CsvSource({"true, PASS", "false, FAIL"})
-  void shouldWaiveAnExitOnlyAfterAFaultThatTookEffect(boolean took, Verdict verdict) {
+  void shouldWaiveAnExitOnlyAfterAFaultThatTookEffect(boolean tookEffect, Verdict verdict) {
     Script script = new Script().sent("a", 0);
     script.nemesis(INVOKE, FAULT, stage("inject")).nemesis(INFO, FAULT, stage("healed"));
     script.nemesis(INFO, "start");
     FaultRecord fault =
         new FaultRecord(
             FAULT,
-            OlderFaults.traits(FAULT, Map.of()),
+            SampleFaults.traits(FAULT, Map.of()),
             FaultTarget.ONE,
             List.of("n0"),
             Map.of(),
             2_000_000,
             3_000_000L,
-            took,
+            tookEffect,
             List.of());
 
     assertThat(judge(script, List.of(fault), Map.of()).checks())

@@ -14,8 +14,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.checks.CheckBudget;
-import org.ordeal.history.OlderFaults;
 import org.ordeal.history.Results;
+import org.ordeal.history.SampleFaults;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.store.RunDirectory;
 
@@ -48,7 +48,7 @@ class JudgeOfTraitsTest {
   }
 
   @Test
-  void shouldLeaveItOpenAlsoWhereThePromiseWasToKeep() throws IOException {
+  void shouldLeaveItOpenAlsoWhereTheGuaranteeWasToKeep() throws IOException {
     Results results =
         judge("gc-pause", text -> text.replace("\"keeps\" : false", "\"keeps\" : true"));
 
@@ -90,7 +90,7 @@ class JudgeOfTraitsTest {
   @ParameterizedTest
   @ValueSource(strings = {"latency", "bandwidth", "slow-fsync", "disk-slow", "disk-full", "pause"})
   void shouldPermitALossInAFailOverWhateverFaultCausedIt(String fault) throws IOException {
-    String traits = String.join("\",\"", OlderFaults.traits(fault, Map.of()).labels());
+    String traits = String.join("\",\"", SampleFaults.traits(fault, Map.of()).labels());
     Results results =
         judge("latency", text -> text.replace("latency", fault).replace("slows-network", traits));
 

@@ -16,8 +16,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.history.ClusterEvent.LogRead;
-import org.ordeal.history.Doubt;
 import org.ordeal.history.HistoryFormatException;
+import org.ordeal.history.InconclusiveReason;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationStream;
 import org.ordeal.history.Results;
@@ -142,7 +142,8 @@ class JudgeTest {
   void shouldKeepADoubtThatNoCheckCanClear() throws IOException {
     Path run = healthy();
     assertThat(judge(run, CheckBudget.standard()).verdict()).isEqualTo(Verdict.PASS);
-    Doubt full = new Doubt(Doubt.Kind.HARNESS, "The machine's disk was full.");
+    InconclusiveReason full =
+        new InconclusiveReason(InconclusiveReason.Kind.HARNESS, "The machine's disk was full.");
     new RunDirectory(run).write(RunEvidence.of(List.of(), List.of(full)));
     Results judgement = judge(run, CheckBudget.standard());
     assertThat(judgement.verdict()).isEqualTo(Verdict.UNKNOWN);
@@ -213,7 +214,7 @@ class JudgeTest {
     return Judge.of(RunDirectory.existing(run)).judge(budget);
   }
 
-  /** Makes a run of which every promise held: sends that a drain returned. */
+  /** Makes a run of which every guarantee held: sends that a final read returned. */
   private Path healthy() throws IOException {
     Path run = copy("copy-lost-concurrent-quiet");
     List<String> lines = new ArrayList<>();

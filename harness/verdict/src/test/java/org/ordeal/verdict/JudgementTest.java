@@ -15,17 +15,17 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
-import org.ordeal.history.Doubt;
 import org.ordeal.history.Explanation;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultTarget;
+import org.ordeal.history.InconclusiveReason;
 import org.ordeal.history.LossCause;
-import org.ordeal.history.OlderFaults;
+import org.ordeal.history.SampleFaults;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.anomaly.AnomalyDetails;
-import org.ordeal.model.run.Promise;
+import org.ordeal.model.run.Guarantee;
 import org.ordeal.model.run.SampleRuns;
-import org.ordeal.verdict.promise.Waivers;
+import org.ordeal.verdict.guarantee.Waivers;
 
 /** Tests the limits of permitted losses. */
 class JudgementTest {
@@ -33,7 +33,7 @@ class JudgementTest {
   private static final FaultRecord CUT =
       new FaultRecord(
           "power-loss",
-          OlderFaults.traits("power-loss", Map.of()),
+          SampleFaults.traits("power-loss", Map.of()),
           FaultTarget.ONE,
           List.of("n0"),
           Map.of(),
@@ -42,9 +42,9 @@ class JudgementTest {
           true,
           List.of());
 
-  private static final Promise MAY = new Promise(false, "It may lose.");
-  private static final Promise KEEPS = new Promise(true, "It keeps.");
-  private static final Promise WAIVED = new Promise(false, true, Set.of(), "Waived.");
+  private static final Guarantee MAY = new Guarantee(false, "It may lose.");
+  private static final Guarantee KEEPS = new Guarantee(true, "It keeps.");
+  private static final Guarantee WAIVED = new Guarantee(false, true, Set.of(), "Waived.");
 
   @Test
   void shouldPermitALostTailWhereLossesArePermittedOnly() {
@@ -102,16 +102,16 @@ class JudgementTest {
   }
 
   @Test
-  void shouldExcuseOnlyWhatTheConfigurationMayLoseToThatFault() {
+  void shouldWaiveOnlyWhatTheConfigurationMayLoseToThatFault() {
     Map<String, Long> lost = Map.of("lost", 3L);
-    Promise toTheFirst = new Promise(false, false, Set.of(0), "To the first fault.");
-    Promise toTheSecond = new Promise(false, false, Set.of(1), "To the second fault.");
+    Guarantee toTheFirst = new Guarantee(false, false, Set.of(0), "To the first fault.");
+    Guarantee toTheSecond = new Guarantee(false, false, Set.of(1), "To the second fault.");
     assertThat(verdict(toTheFirst, lost, lost)).isEqualTo(Verdict.PASS);
     assertThat(verdict(toTheSecond, lost, lost)).isEqualTo(Verdict.FAIL);
   }
 
   @Test
-  void shouldExcuseNothingByAFaultOfWhichTheRunHasNoRecord() {
+  void shouldWaiveNothingByAFaultOfWhichTheRunHasNoRecord() {
     Map<String, Long> lost = Map.of("lost", 3L);
     assertThat(judgement(MAY, lost, lost, List.of(), List.of()).verdict()).isEqualTo(Verdict.FAIL);
   }
@@ -126,23 +126,25 @@ class JudgementTest {
 
   @Test
   void shouldNotCallLostWhatWasNotRead() {
-    Doubt unread = new Doubt(Doubt.Kind.NOT_DRAINED, "The drain broke off.");
+    InconclusiveReason unread =
+        new InconclusiveReason(InconclusiveReason.Kind.NOT_DRAINED, "The drain broke off.");
     Judgement judgement = judgement(KEEPS, Map.of("lost", 3L), Map.of(), List.of(unread));
     assertThat(judgement.verdict()).isEqualTo(Verdict.UNKNOWN);
-    assertThat(judgement.doubts())
-        .extracting(Doubt::kind)
-        .containsExactly(Doubt.Kind.NOT_DRAINED, Doubt.Kind.UNDECIDED_CHECK);
+    assertThat(judgement.inconclusive())
+        .extracting(InconclusiveReason::kind)
+        .containsExactly(
+            InconclusiveReason.Kind.NOT_DRAINED, InconclusiveReason.Kind.UNDECIDED_CHECK);
     assertThat(judgement(KEEPS, Map.of("duplicate", 3L), Map.of(), List.of(unread)).verdict())
         .isEqualTo(Verdict.FAIL);
   }
 
-  /** An excuse covers what was found, not what the check had no time to look for. */
+  /** A waiver covers what was found, not what the check had no time to look for. */
   @ParameterizedTest
   @CsvSource(
       nullValues = "none",
       value = {"none, PASS", "The time of 30 s was used up., UNKNOWN"})
-  void shouldExcuseNothingThatACheckDidNotJudge(@Nullable String doubt, Verdict verdict) {
-    CheckResult check = check(Map.of("lost", 3L), Map.of("lost", 3L)).inDoubt(doubt);
+  void shouldWaiveNothingThatACheckDidNotJudge(@Nullable String reason, Verdict verdict) {
+    CheckResult check = check(Map.of("lost", 3L), Map.of("lost", 3L)).inconclusive(reason);
     Judgement judgement = judgement(MAY, check, List.of(), List.of(CUT));
     assertThat(judgement.verdict()).as(judgement.reason()).isEqualTo(verdict);
     assertThat(judgement(KEEPS, check, List.of(), List.of(CUT)).verdict()).isEqualTo(Verdict.FAIL);
@@ -151,9 +153,10 @@ class JudgementTest {
   @Test
   void shouldNotCountAPermittedLossAmongTheFailures() {
     Map<String, Long> counts = Map.of("lost", 3L, "divergence", 1L);
-    for (Promise promise : List.of(MAY, KEEPS)) {
-      assertThat(judgement(promise, counts, Map.of("lost", 3L), List.of(), List.of(CUT)).failures())
-          .hasSize(promise.keeps() ? 2 : 1);
+    for (Guarantee guarantee : List.of(MAY, KEEPS)) {
+      assertThat(
+              judgement(guarantee, counts, Map.of("lost", 3L), List.of(), List.of(CUT)).failures())
+          .hasSize(guarantee.keeps() ? 2 : 1);
     }
   }
 
@@ -161,34 +164,38 @@ class JudgementTest {
   void shouldLeaveOutPermittedRepeatsBesideMessagesThatNeverCame() {
     Map<String, Long> repeats = Map.of("redelivered", 9L);
     Map<String, Long> counts = Map.of("redelivered", 9L, "never-delivered", 2L);
-    List<Doubt> unread = List.of(new Doubt(Doubt.Kind.NOT_DRAINED, "Not read."));
+    List<InconclusiveReason> unread =
+        List.of(new InconclusiveReason(InconclusiveReason.Kind.NOT_DRAINED, "Not read."));
 
     assertThat(judgement(MAY, counts, repeats).failures()).hasSize(1);
     assertThat(judgement(MAY, counts, repeats, unread).verdict()).isEqualTo(Verdict.UNKNOWN);
   }
 
   private static Verdict verdict(
-      Promise promise, Map<String, Long> counts, Map<String, Long> explained) {
-    return judgement(promise, counts, explained).verdict();
+      Guarantee guarantee, Map<String, Long> counts, Map<String, Long> explained) {
+    return judgement(guarantee, counts, explained).verdict();
   }
 
   private static Judgement judgement(
-      Promise promise, Map<String, Long> counts, Map<String, Long> explained) {
-    return judgement(promise, counts, explained, List.of());
+      Guarantee guarantee, Map<String, Long> counts, Map<String, Long> explained) {
+    return judgement(guarantee, counts, explained, List.of());
   }
 
   private static Judgement judgement(
-      Promise promise, Map<String, Long> counts, Map<String, Long> explained, List<Doubt> doubts) {
-    return judgement(promise, counts, explained, doubts, List.of(CUT));
-  }
-
-  private static Judgement judgement(
-      Promise promise,
+      Guarantee guarantee,
       Map<String, Long> counts,
       Map<String, Long> explained,
-      List<Doubt> doubts,
+      List<InconclusiveReason> inconclusive) {
+    return judgement(guarantee, counts, explained, inconclusive, List.of(CUT));
+  }
+
+  private static Judgement judgement(
+      Guarantee guarantee,
+      Map<String, Long> counts,
+      Map<String, Long> explained,
+      List<InconclusiveReason> inconclusive,
       List<FaultRecord> faults) {
-    return judgement(promise, check(counts, explained), doubts, faults);
+    return judgement(guarantee, check(counts, explained), inconclusive, faults);
   }
 
   private static CheckResult check(Map<String, Long> counts, Map<String, Long> explained) {
@@ -204,8 +211,8 @@ class JudgementTest {
                             name,
                             List.of(),
                             AnomalyDetails.NONE)));
-    Explanation.Candidate fault =
-        new Explanation.Candidate(
+    Explanation.Suspect fault =
+        new Explanation.Suspect(
             LossCause.UNSYNCED,
             "power-loss",
             0,
@@ -233,12 +240,15 @@ class JudgementTest {
   }
 
   private static Judgement judgement(
-      Promise promise, CheckResult check, List<Doubt> doubts, List<FaultRecord> faults) {
+      Guarantee guarantee,
+      CheckResult check,
+      List<InconclusiveReason> inconclusive,
+      List<FaultRecord> faults) {
     return Judgement.of(
-        Waivers.of(SampleRuns.audit(promise), faults),
+        Waivers.of(SampleRuns.audit(guarantee), faults),
         Map.of("durability", check),
         List.of(),
         List.of(),
-        doubts);
+        inconclusive);
   }
 }

@@ -20,7 +20,7 @@ import org.ordeal.history.Verdict;
 import org.ordeal.history.format.HistorySource;
 import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.configuration.SystemTraits;
-import org.ordeal.model.run.Promise;
+import org.ordeal.model.run.Guarantee;
 import org.ordeal.model.run.RunEvidence;
 import org.ordeal.model.run.RunInfo;
 import org.ordeal.model.run.RunSpec;
@@ -65,15 +65,15 @@ class LateReadsTest {
     done(2, LogOperations.READ, Arrays.asList(1L, null), Arrays.asList(1L, null));
     nowMillis += 5_000;
     done(2, LogOperations.MAX_OFFSET, null, 2L);
-    done(3, LogOperations.DRAIN, 0L, List.of(List.of(0L, "0.0"), List.of(1L, "1.0")));
-    done(3, LogOperations.DRAIN_END, List.of(0L, 2L), List.of(0L, 2L));
+    done(3, LogOperations.FINAL_READ, 0L, List.of(List.of(0L, "0.0"), List.of(1L, "1.0")));
+    done(3, LogOperations.FINAL_READ_END, List.of(0L, 2L), List.of(0L, 2L));
     return HistorySource.of("test", operations);
   }
 
   private static Results judge(HistorySource history, String system, Requirement require) {
     RunSpec spec = RunSpec.of("log").withSystem(system).withRequirement(require);
     RunInfo info =
-        SampleRuns.info(spec, new Promise(true, "It keeps all."), "log", "linearizable-log");
+        SampleRuns.info(spec, new Guarantee(true, "It keeps all."), "log", "linearizable-log");
     if (system.startsWith("exec:")) {
       info =
           new RunInfo(
@@ -101,13 +101,13 @@ class LateReadsTest {
 
   @ParameterizedTest
   @CsvSource({"reference, DOCUMENTED", "rocketmq:5.5.0, KEEPS"})
-  void shouldFailWhoPromisesMore(String system, Requirement require) {
+  void shouldFailWhoGuaranteesMore(String system, Requirement require) {
     assertThat(judge(missedAfter(300), system, require).verdict()).isEqualTo(Verdict.FAIL);
   }
 
   @ParameterizedTest
   @CsvSource({"300, DOCUMENTED, UNKNOWN", "300, KEEPS, FAIL", "3000, DOCUMENTED, FAIL"})
-  void shouldNotGuessWhetherAnUndeclaredSystemPromisesMoreThanApache(
+  void shouldNotGuessWhetherAnUndeclaredSystemGuaranteesMoreThanApache(
       long millis, Requirement require, Verdict verdict) {
     assertThat(judge(missedAfter(millis), "exec:./broker", require).verdict()).isEqualTo(verdict);
   }
@@ -125,8 +125,8 @@ class LateReadsTest {
     done(2, LogOperations.MAX_OFFSET, null, 0L);
     done(2, LogOperations.READ, Arrays.asList(0L, null), Arrays.asList(0L, null));
     nowMillis += 5_000;
-    done(3, LogOperations.DRAIN, 0L, List.of(List.of(0L, "0.0")));
-    done(3, LogOperations.DRAIN_END, List.of(0L, 1L), List.of(0L, 1L));
+    done(3, LogOperations.FINAL_READ, 0L, List.of(List.of(0L, "0.0")));
+    done(3, LogOperations.FINAL_READ_END, List.of(0L, 1L), List.of(0L, 1L));
     HistorySource history = HistorySource.of("test", operations);
 
     assertThat(judge(history, "rocketmq:5.5.0", Requirement.DOCUMENTED).verdict())
@@ -137,8 +137,8 @@ class LateReadsTest {
   @Test
   void shouldDoubtApacheWhereTheRestIsUndecided() {
     missedAfter(300);
-    event(4, OperationType.INVOKE, LogOperations.DRAIN_END, List.of(0L, 2L));
-    event(4, OperationType.FAIL, LogOperations.DRAIN_END, List.of(0L, 2L));
+    event(4, OperationType.INVOKE, LogOperations.FINAL_READ_END, List.of(0L, 2L));
+    event(4, OperationType.FAIL, LogOperations.FINAL_READ_END, List.of(0L, 2L));
     HistorySource history = HistorySource.of("test", operations);
 
     assertThat(judge(history, "rocketmq:5.5.0", Requirement.DOCUMENTED).verdict())

@@ -28,7 +28,7 @@ import org.ordeal.history.FaultTarget;
 import org.ordeal.history.FaultTraits;
 import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.LogOperations;
-import org.ordeal.history.Obligations.State;
+import org.ordeal.history.Obligations.ObligationState;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.Results;
@@ -63,7 +63,7 @@ class ProofsTest {
   void shouldSayWhoWasHitWhoTookOverAndWhatHeld() throws IOException {
     fault(KILL, 5_000, 6_000);
     role(5_500, "n1", BrokerRole.LEADER);
-    Results results = sends(_ -> true).drained().judge();
+    Results results = sends(_ -> true).readToEnd().judge();
 
     assertThat(results.verdict()).as(results.reason()).isEqualTo(Verdict.PASS);
     assertThat(results.reason())
@@ -82,8 +82,8 @@ class ProofsTest {
     fault(KILL, 5_000, 7_000);
     role(8_000, "n0", BrokerRole.LEADER);
 
-    assertThat(sends(_ -> true).drained().judge().proven())
-        .map(proof -> proof.sentence().contains("n0 took over"))
+    assertThat(sends(_ -> true).readToEnd().judge().proven())
+        .map(proof -> proof.message().contains("n0 took over"))
         .containsExactly(false, true);
   }
 
@@ -93,7 +93,7 @@ class ProofsTest {
     fault(KILL, "c0", 5_200, 7_000);
     role(5_500, "n1", BrokerRole.LEADER);
 
-    assertThat(sends(_ -> true).drained().judge().proven())
+    assertThat(sends(_ -> true).readToEnd().judge().proven())
         .map(FaultProof::leaderChanged)
         .containsExactly(true, false);
   }
@@ -107,7 +107,7 @@ class ProofsTest {
     role(6_000, "n0", BrokerRole.FOLLOWER);
     fault(KILL, "ns0", 10_000, 12_000);
     role(11_000, "n0", BrokerRole.LEADER);
-    Results results = sends(_ -> true).drained().judge();
+    Results results = sends(_ -> true).readToEnd().judge();
 
     assertThat(results.proven())
         .map(FaultProof::leaderChanged)
@@ -118,7 +118,7 @@ class ProofsTest {
   @Test
   void shouldPassAKillAfterWhichTheLeaderStayedAndCallItNoFailOver() throws IOException {
     fault(KILL, 5_000, 6_000);
-    Results results = sends(_ -> true).drained().judge();
+    Results results = sends(_ -> true).readToEnd().judge();
 
     assertThat(results.verdict()).isEqualTo(Verdict.PASS);
     assertThat(results.proven().getFirst().failedOver()).isFalse();
@@ -128,14 +128,14 @@ class ProofsTest {
   @Test
   void shouldDoubtAFaultThatCanOnlyReplaceTheLeaderAndDoesNot() throws IOException {
     fault(FaultTraits.of(Trait.DEPOSES_LEADER), 5_000, 6_000);
-    assertThat(sends(_ -> true).drained().judge().verdict()).isEqualTo(Verdict.UNKNOWN);
+    assertThat(sends(_ -> true).readToEnd().judge().verdict()).isEqualTo(Verdict.UNKNOWN);
   }
 
   @Test
   void shouldDoubtAFaultWithNothingExposedAndLeaveTheOtherItsPass() throws IOException {
     fault(KILL, 3_000, 4_000);
     fault(KILL, 10_000, 11_000);
-    Results results = sends(millis -> millis < 8_000 || millis > 12_000).drained().judge();
+    Results results = sends(millis -> millis < 8_000 || millis > 12_000).readToEnd().judge();
 
     assertThat(results.verdict()).isEqualTo(Verdict.UNKNOWN);
     assertThat(verdicts(results)).containsExactly(Verdict.PASS, Verdict.UNKNOWN);
@@ -145,7 +145,7 @@ class ProofsTest {
   void shouldNotDoubtTheRunOverAFaultInTheOutageOfAnother() throws IOException {
     fault(KILL, 3_000, 8_000);
     fault(KILL, 6_000, 9_000);
-    Results results = sends(millis -> millis < 3_000 || millis > 12_000).drained().judge();
+    Results results = sends(millis -> millis < 3_000 || millis > 12_000).readToEnd().judge();
 
     assertThat(results.verdict()).isEqualTo(Verdict.PASS);
     assertThat(verdicts(results)).containsExactly(Verdict.PASS, Verdict.UNKNOWN);
@@ -155,7 +155,7 @@ class ProofsTest {
   void shouldDoubtARunWhoseOnlyPowerLossHadNothingUnsynced() throws IOException {
     fault(KILL, 3_000, 8_000);
     fault(CUT, 6_000, 9_000);
-    Results results = sends(millis -> millis < 3_000 || millis > 7_000).drained().judge();
+    Results results = sends(millis -> millis < 3_000 || millis > 7_000).readToEnd().judge();
 
     assertThat(results.verdict()).isEqualTo(Verdict.UNKNOWN);
     assertThat(results.reason()).contains("Nothing unsynced was at stake");
@@ -166,9 +166,9 @@ class ProofsTest {
     fault(KILL, 3_000, 4_000);
     fault(CUT, 20_000, 20_100);
     sends(_ -> true).stored.removeLast();
-    Results results = drained().judge();
+    Results results = readToEnd().judge();
 
-    assertThat(results.obligations().count(State.BROKEN))
+    assertThat(results.obligations().count(ObligationState.BROKEN))
         .isEqualTo(results.messages().lost())
         .isOne();
     assertThat(verdicts(results).getFirst()).isNotEqualTo(Verdict.FAIL);
@@ -178,7 +178,7 @@ class ProofsTest {
   @Test
   void shouldNotPassAWorkloadWhoseChecksEndNoObligation() throws IOException {
     checks = List.of("availability");
-    Results results = sends(_ -> true).drained().judge();
+    Results results = sends(_ -> true).readToEnd().judge();
 
     assertThat(results.verdict()).isEqualTo(Verdict.UNKNOWN);
     assertThat(results.messages().undecided()).isEqualTo(500);
@@ -187,8 +187,8 @@ class ProofsTest {
   @Test
   void shouldNameAReplicaThatIsUpAndLacksMessages() throws IOException {
     unrecovered = List.of("n1");
-    sends(_ -> true).drain("n0", 500, null);
-    drain("n1", 490, LogOperations.ENDS_SHORT + "n1 ends the queue at offset 490.");
+    sends(_ -> true).finalRead("n0", 500, null);
+    finalRead("n1", 490, LogOperations.ENDS_SHORT + "n1 ends the queue at offset 490.");
     Results results = judge();
 
     assertThat(results.broken()).containsExactly("divergence");
@@ -203,7 +203,7 @@ class ProofsTest {
   @Test
   void shouldFailABrokerThatEndedByItself() throws IOException {
     history.add(new ClusterEvent.NodeStarted("n0", null).at(0, 25_000 * MILLI));
-    Results results = sends(_ -> true).drained().judge();
+    Results results = sends(_ -> true).readToEnd().judge();
     assertThat(results.broken()).containsExactly("not-serving");
     assertThat(results.checks().values())
         .flatMap(check -> check.anomalies())
@@ -212,10 +212,10 @@ class ProofsTest {
   }
 
   @Test
-  void shouldNotLetAChangeOfLeaderExcuseAnExit() throws IOException {
+  void shouldNotLetAChangeOfLeaderWaiveAnExit() throws IOException {
     fault(FaultTraits.of(Trait.DEPOSES_LEADER), 5_000, 6_000);
     history.add(new ClusterEvent.NodeStarted("n0", null).at(0, 25_000 * MILLI));
-    assertThat(sends(_ -> true).drained().judge().broken()).containsExactly("not-serving");
+    assertThat(sends(_ -> true).readToEnd().judge().broken()).containsExactly("not-serving");
   }
 
   @ParameterizedTest
@@ -223,22 +223,22 @@ class ProofsTest {
   void shouldLetABrokerStopWhoseDiskFails(Trait failing) throws IOException {
     fault(FaultTraits.of(failing), 5_000, 6_000);
     history.add(new ClusterEvent.NodeStarted("n0", null).at(0, 25_000 * MILLI));
-    assertThat(sends(_ -> true).drained().judge().verdict()).isEqualTo(Verdict.PASS);
+    assertThat(sends(_ -> true).readToEnd().judge().verdict()).isEqualTo(Verdict.PASS);
   }
 
   @Test
-  void shouldNotLetAFailingDiskExcuseAnEarlierExit() throws IOException {
+  void shouldNotLetAFailingDiskWaiveAnEarlierExit() throws IOException {
     history.add(new ClusterEvent.NodeStarted("n0", null).at(0, 3_000 * MILLI));
     fault(FaultTraits.of(Trait.FAILS_SYNCS), 5_000, 6_000);
-    assertThat(sends(_ -> true).drained().judge().broken()).containsExactly("not-serving");
+    assertThat(sends(_ -> true).readToEnd().judge().broken()).containsExactly("not-serving");
   }
 
   @Test
-  void shouldNotLetAFullDiskExcuseAnExitAfterTheRecovery() throws IOException {
+  void shouldNotLetAFullDiskWaiveAnExitAfterTheRecovery() throws IOException {
     fault(FaultTraits.of(Trait.FILLS_DISK), 5_000, 6_000);
     history.add(new ClusterEvent.RecoveryEnded(true, List.of(), null).at(0, 7_000 * MILLI));
     history.add(new ClusterEvent.NodeStarted("n0", null).at(0, 25_000 * MILLI));
-    assertThat(sends(_ -> true).drained().judge().broken()).containsExactly("not-serving");
+    assertThat(sends(_ -> true).readToEnd().judge().broken()).containsExactly("not-serving");
   }
 
   @ParameterizedTest
@@ -251,7 +251,7 @@ class ProofsTest {
       done(millis, "send", "n0", "r" + millis, "r" + millis, "no route");
     }
 
-    assertThat(sends(at -> at < 5_000 || at > learned).drained().judge().verdict())
+    assertThat(sends(at -> at < 5_000 || at > learned).readToEnd().judge().verdict())
         .isEqualTo(verdict);
   }
 
@@ -262,7 +262,7 @@ class ProofsTest {
       done(millis, "poll", "n1", 0L, 0L, error);
     }
 
-    assertThat(sends(_ -> true).drained().judge().verdict()).isEqualTo(verdict);
+    assertThat(sends(_ -> true).readToEnd().judge().verdict()).isEqualTo(verdict);
   }
 
   private static List<Verdict> verdicts(Results results) {
@@ -281,7 +281,7 @@ class ProofsTest {
   private void fault(FaultTraits traits, String node, long from, long to) {
     List<String> nodes = List.of(node);
     var fault =
-        new ClusterEvent.Fault(
+        new ClusterEvent.FaultInfo(
             "f", faults.size(), traits, FaultTarget.LEADER, nodes, Map.of(), null);
     history.add(new ClusterEvent.FaultChanged(fault, Stage.BEGINNING, null).at(0, from * MILLI));
     history.add(new ClusterEvent.FaultChanged(fault, Stage.HEALED, null).at(0, to * MILLI));
@@ -309,13 +309,13 @@ class ProofsTest {
     return this;
   }
 
-  private ProofsTest drained() {
-    drain("n0", stored.size(), null);
-    drain("n1", stored.size(), null);
+  private ProofsTest readToEnd() {
+    finalRead("n0", stored.size(), null);
+    finalRead("n1", stored.size(), null);
     return this;
   }
 
-  private void drain(String node, int end, @Nullable String error) {
+  private void finalRead(String node, int end, @Nullable String error) {
     done(30_000, "drain", node, 0L, stored.subList(0, end), null);
     done(30_010, "drain-end", node, null, List.of(0L, (long) end), error);
   }

@@ -27,17 +27,17 @@ import org.ordeal.history.ClusterEvent.LogRead;
 import org.ordeal.history.ClusterEvent.Stage;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultTarget;
-import org.ordeal.history.OlderFaults;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.Results;
+import org.ordeal.history.SampleFaults;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.format.HistoryWriter;
 import org.ordeal.history.messages.MessageSet;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.UsageException;
-import org.ordeal.model.run.Promise;
+import org.ordeal.model.run.Guarantee;
 import org.ordeal.model.run.RunEvidence;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.run.SampleRuns;
@@ -45,7 +45,7 @@ import org.ordeal.model.store.RunDirectory;
 
 /**
  * Tests which losses the measured facts waive. Each run begins with n0 as the leader and the
- * messages 0 to 99, ten a second. Its plan had promised nothing, which must not matter.
+ * messages 0 to 99, ten a second. Its plan had guaranteed nothing, which must not matter.
  */
 class WaiversTest {
 
@@ -95,7 +95,7 @@ class WaiversTest {
   @CsvSource({"89, PASS", "60, UNKNOWN"})
   void shouldNotBelieveAReaderThatOverlooksMessages(int seen, Verdict verdict) throws IOException {
     begin("single", "async", 1, "");
-    ClusterEvent.Fault cut = inject("power-loss", List.of("n0"));
+    ClusterEvent.FaultInfo cut = inject("power-loss", List.of("n0"));
     add(new LogRead("n0", true, messages(0, seen), new MessageSet(), null));
     heal(cut);
 
@@ -105,7 +105,7 @@ class WaiversTest {
   @Test
   void shouldNotWaiveWhatWasSentAfterTheCut() throws IOException {
     begin("single", "async", 1, "");
-    ClusterEvent.Fault cut = inject("power-loss", List.of("n0"));
+    ClusterEvent.FaultInfo cut = inject("power-loss", List.of("n0"));
     read("n0", true, 100);
     send(5);
     heal(cut);
@@ -125,7 +125,7 @@ class WaiversTest {
   void shouldWaiveWhatTheNewMasterLackedAndNoMore(
       String fault, String settings, int had, int served, Verdict verdict) throws IOException {
     begin("controller", "sync", 3, settings.isEmpty() ? "" : HARDENED);
-    ClusterEvent.Fault failOver = inject(fault, List.of("n0"));
+    ClusterEvent.FaultInfo failOver = inject(fault, List.of("n0"));
     elect("n1");
     read("n1", false, had);
     read("n2", false, 10); // it lags, and was not elected
@@ -139,7 +139,7 @@ class WaiversTest {
   void shouldWaiveWhatTheDeposedMasterAloneWentOnAcknowledging(String node, Verdict verdict)
       throws IOException {
     begin("controller", "sync", 3, "");
-    ClusterEvent.Fault partition = inject("partition", List.of("n0"));
+    ClusterEvent.FaultInfo partition = inject("partition", List.of("n0"));
     role("n1", BrokerRole.LEADER);
     read("n1", false, 100);
     leader = node;
@@ -154,7 +154,7 @@ class WaiversTest {
   @Test
   void shouldNotTakeTheClaimOfAThawedMasterForAFailOver() throws IOException {
     begin("controller", "sync", 3, "");
-    ClusterEvent.Fault pause = inject("pause", List.of("n0"));
+    ClusterEvent.FaultInfo pause = inject("pause", List.of("n0"));
     elect("n1");
     read("n1", false, 100);
     send(5);
@@ -183,7 +183,7 @@ class WaiversTest {
 
   @ParameterizedTest
   @CsvSource({"1, PASS", "3, FAIL"})
-  void shouldPromiseByTheRealSizeOfTheGroup(int size, Verdict verdict) throws IOException {
+  void shouldGuaranteeByTheRealSizeOfTheGroup(int size, Verdict verdict) throws IOException {
     begin("dledger", "sync", size, "");
     takeDown("disk-loss", Map.of("n0", 0));
 
@@ -204,7 +204,7 @@ class WaiversTest {
 
   @ParameterizedTest
   @CsvSource({"0, PASS", "200, FAIL"})
-  void shouldPromiseByTheTimesAtWhichFaultsHappened(int sendsBetween, Verdict verdict)
+  void shouldGuaranteeByTheTimesAtWhichFaultsHappened(int sendsBetween, Verdict verdict)
       throws IOException {
     begin("sync-master", "async", 2, WAITS);
     takeDown("power-loss", Map.of("n1", 90));
@@ -217,7 +217,7 @@ class WaiversTest {
 
   @ParameterizedTest
   @CsvSource({"false, FAIL", "true, UNKNOWN"})
-  void shouldNotExcuseAMasterByAFaultOfItsSlave(boolean blind, Verdict verdict) throws IOException {
+  void shouldNotWaiveAMasterByAFaultOfItsSlave(boolean blind, Verdict verdict) throws IOException {
     begin("async-master", "async", 2, "");
     takeDown("power-loss", Map.of("n0", 100));
     send(500);
@@ -247,7 +247,7 @@ class WaiversTest {
     add(new ClusterEvent.LogsUnread(Duration.ofSeconds(2)));
     begin("single", "async", 1, "");
     new RunDirectory(directory)
-        .write(SampleRuns.audit(new Promise(false, "It may."), "durability"));
+        .write(SampleRuns.audit(new Guarantee(false, "It may."), "durability"));
     takeDown("power-loss", Map.of("n0", -1));
 
     assertThat(judge(served, verdict).reason()).contains(why);
@@ -284,7 +284,7 @@ class WaiversTest {
     role("n4", BrokerRole.FOLLOWER);
     begin("controller", "sync", 3, "");
     read("n0", false, 100);
-    ClusterEvent.Fault kill = inject("kill", List.of(hit));
+    ClusterEvent.FaultInfo kill = inject("kill", List.of(hit));
     role(hit, BrokerRole.DOWN);
     role(next, BrokerRole.LEADER);
     leader = hit.equals("n0") ? next : leader;
@@ -302,8 +302,8 @@ class WaiversTest {
 
   private void begin(String topology, String flush, int size, String properties)
       throws IOException {
-    RunSpec.Cluster cluster =
-        new RunSpec.Cluster(
+    RunSpec.Servers cluster =
+        new RunSpec.Servers(
             UsageException.parse("topology", Topology.class, topology),
             UsageException.parse("flush", Flush.class, flush),
             size,
@@ -315,7 +315,7 @@ class WaiversTest {
                 .readerForMapOf(String.class)
                 .<Map<String, String>>readValue("{" + properties + "}"));
     RunSpec spec = RunSpec.of("durability").withSystem("rocketmq:5.5.0").withCluster(cluster);
-    Promise mayLose = new Promise(false, false, Set.of(), "It may lose.");
+    Guarantee mayLose = new Guarantee(false, false, Set.of(), "It may lose.");
     new RunDirectory(directory).write(SampleRuns.info(spec, mayLose, "durability", check));
     nodes = size;
     for (int i = 0; i < size; i++) {
@@ -335,15 +335,16 @@ class WaiversTest {
 
   /** Injects and heals a fault that leaves so many messages on each node; -1 is not measured. */
   private void takeDown(String name, Map<String, Integer> kept) {
-    ClusterEvent.Fault fault = inject(name, kept.keySet().stream().sorted().toList());
+    ClusterEvent.FaultInfo fault = inject(name, kept.keySet().stream().sorted().toList());
     fault.nodes().forEach(node -> read(node, true, kept.getOrDefault(node, -1)));
     heal(fault);
   }
 
-  private ClusterEvent.Fault inject(String name, List<String> hit) {
-    var traits = OlderFaults.traits(name, Map.of());
+  private ClusterEvent.FaultInfo inject(String name, List<String> hit) {
+    var traits = SampleFaults.traits(name, Map.of());
     var fault =
-        new ClusterEvent.Fault(name, faults.size(), traits, FaultTarget.ONE, hit, Map.of(), null);
+        new ClusterEvent.FaultInfo(
+            name, faults.size(), traits, FaultTarget.ONE, hit, Map.of(), null);
     add(new FaultChanged(fault, Stage.BEGINNING, null));
     add(new FaultChanged(fault, Stage.IN_FORCE, null));
     long end = nanos + 1_000_000_000;
@@ -352,7 +353,7 @@ class WaiversTest {
     return fault;
   }
 
-  private void heal(ClusterEvent.Fault fault) {
+  private void heal(ClusterEvent.FaultInfo fault) {
     nanos += 1_000_000_000;
     add(new FaultChanged(fault, Stage.HEALING, null));
     add(new FaultChanged(fault, Stage.HEALED, null));

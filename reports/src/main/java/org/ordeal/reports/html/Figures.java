@@ -92,10 +92,10 @@ public final class Figures {
   }
 
   /** A text cut where it would make a page unwieldy. */
-  public static String brief(String text, int most) {
-    return text.length() <= most
+  public static String brief(String text, int max) {
+    return text.length() <= max
         ? text
-        : text.substring(0, most) + "\u2026 (" + count(text.length()) + " characters)";
+        : text.substring(0, max) + "\u2026 (" + count(text.length()) + " characters)";
   }
 
   /** A percentage of a width, for SVG. */

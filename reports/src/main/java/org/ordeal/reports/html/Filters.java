@@ -78,7 +78,7 @@ final class Filters extends AbstractExtension {
     filters.put(
         "cut",
         new Simple<Object, Long>(
-            (text, most) -> Figures.brief(String.valueOf(text), most.intValue())));
+            (text, max) -> Figures.brief(String.valueOf(text), max.intValue())));
     filters.put("limit", new Simple<>(Filters::limit));
     filters.put("groupBy", new Simple<>(Filters::groupBy));
     filters.put("where", new Simple<>(Filters::where));
@@ -86,9 +86,9 @@ final class Filters extends AbstractExtension {
   }
 
   /** Returns the first elements of a list, or the first entries of a map. */
-  private static List<?> limit(Object all, long most) {
+  private static List<?> limit(Object all, long max) {
     return (all instanceof Map<?, ?> map ? map.entrySet() : (Collection<?>) all)
-        .stream().limit(most).toList();
+        .stream().limit(max).toList();
   }
 
   /** Groups elements by a property, in the order in which its values come. */

@@ -25,7 +25,7 @@ import java.util.regex.Pattern;
 public final class Templates {
 
   /** Longer than the longest curve of a chart; nobody could read such a text. */
-  private static final int MOST_TEXT = 16_000;
+  private static final int MAX_TEXT = 16_000;
 
   /**
    * Characters that XML cannot hold, or that would change how their surroundings read: controls,
@@ -52,7 +52,7 @@ public final class Templates {
         .strictVariables(true)
         .defaultLocale(Locale.ROOT)
         .addEscapingStrategy(
-            "markup", text -> escape(IN_MARKUP, Figures.brief(text, MOST_TEXT), ENTITIES))
+            "markup", text -> escape(IN_MARKUP, Figures.brief(text, MAX_TEXT), ENTITIES))
         .defaultEscapingStrategy("markup")
         .extension(new Filters())
         .build();

@@ -75,9 +75,9 @@ public record Chart(List<Curve> curves, List<Level> levels) {
     /** Returns a scale that begins at a microsecond or later. */
     static LogScale over(LongStream values) {
       LongSummaryStatistics range = values.map(value -> Math.max(1_000, value)).summaryStatistics();
-      double most = Math.max(1_000, range.getMax());
-      int from = (int) Math.floor(Math.log10(Math.min((double) range.getMin(), most)));
-      return new LogScale(from, Math.max(from + 1, (int) Math.ceil(Math.log10(most) - 0.001)));
+      double max = Math.max(1_000, range.getMax());
+      int from = (int) Math.floor(Math.log10(Math.min((double) range.getMin(), max)));
+      return new LogScale(from, Math.max(from + 1, (int) Math.ceil(Math.log10(max) - 0.001)));
     }
 
     Point point(double x, long nanos) {

@@ -22,8 +22,8 @@ import org.ordeal.reports.html.Figures;
  * one pass; its size does not grow with the history.
  */
 public final class HistorySummary {
-  private static final int MOST_KINDS = 20;
-  private static final int MOST_SPANS = 5_000;
+  private static final int MAX_KINDS = 20;
+  private static final int MAX_SPANS = 5_000;
 
   private final TimeBins bins = new TimeBins();
   private final Map<String, Map<OperationType, Long>> totals = new TreeMap<>();
@@ -84,7 +84,7 @@ public final class HistorySummary {
       operations++;
       return;
     }
-    if (!totals.containsKey(operation.f()) && totals.size() >= MOST_KINDS) {
+    if (!totals.containsKey(operation.f()) && totals.size() >= MAX_KINDS) {
       return;
     }
     var counts = totals.computeIfAbsent(operation.f(), _ -> new EnumMap<>(OperationType.class));
@@ -118,7 +118,7 @@ public final class HistorySummary {
   }
 
   private void close(RoleSpan span, long to) {
-    if (spans.size() < MOST_SPANS) {
+    if (spans.size() < MAX_SPANS) {
       spans.add(new RoleSpan(span.node(), span.group(), span.role(), span.term(), span.from(), to));
     }
   }

@@ -26,8 +26,8 @@ import org.ordeal.reports.timeline.Chart.LogScale;
  */
 public final class LatencySummary {
   static final List<String> PHASES = List.of("before", "during", "after", "all");
-  private static final int MOST_POINTS = 240;
-  private static final int MOST_KINDS = 20;
+  private static final int MAX_POINTS = 240;
+  private static final int MAX_KINDS = 20;
 
   /** 99.999 %, as the number of nines. */
   private static final double NINES = 5;
@@ -49,7 +49,7 @@ public final class LatencySummary {
    *
    * @param nanos middle of the interval, since the start of the run
    */
-  record Point(long nanos, long p50, long p99, long max) {
+  record Percentiles(long nanos, long p50, long p99, long max) {
     /** Returns it as the page's script reads it. */
     List<Object> data() {
       return List.of(
@@ -85,7 +85,7 @@ public final class LatencySummary {
     String phase =
         dash > 0 && PHASES.contains(tag.substring(dash + 1)) ? tag.substring(dash + 1) : "all";
     String kind = phase.equals("all") ? tag : tag.substring(0, dash);
-    if (!byPhase.containsKey(kind) && byPhase.size() >= MOST_KINDS) {
+    if (!byPhase.containsKey(kind) && byPhase.size() >= MAX_KINDS) {
       return;
     }
     byPhase
@@ -98,7 +98,7 @@ public final class LatencySummary {
     long at = (long) (start > 0 && from >= start - 60_000 ? from - start : from);
     Map<Long, Histogram> times = overTime.computeIfAbsent(kind, _ -> new TreeMap<>());
     times.computeIfAbsent(at / intervalMillis, _ -> new Histogram(2)).add(histogram);
-    if (times.size() > MOST_POINTS) {
+    if (times.size() > MAX_POINTS) {
       widen();
     }
   }
@@ -165,14 +165,14 @@ public final class LatencySummary {
   }
 
   /** Percentiles of an operation over time. */
-  List<Point> points(String kind) {
-    List<Point> points = new ArrayList<>();
+  List<Percentiles> points(String kind) {
+    List<Percentiles> points = new ArrayList<>();
     overTime
         .getOrDefault(kind, Map.of())
         .forEach(
             (at, histogram) ->
                 points.add(
-                    new Point(
+                    new Percentiles(
                         (at * intervalMillis + intervalMillis / 2) * 1_000_000,
                         histogram.getValueAtPercentile(50),
                         histogram.getValueAtPercentile(99),

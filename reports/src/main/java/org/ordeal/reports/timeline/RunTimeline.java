@@ -20,13 +20,13 @@ import org.ordeal.history.Results.Unavailability;
 import org.ordeal.reports.html.Figures;
 import org.ordeal.reports.timeline.Chart.Curve;
 import org.ordeal.reports.timeline.Chart.LogScale;
-import org.ordeal.reports.timeline.LatencySummary.Point;
+import org.ordeal.reports.timeline.LatencySummary.Percentiles;
 
 /** Everything of a run that has a time, over one axis. Times are nanoseconds since its start. */
 public final class RunTimeline {
 
   /** Kinds of operation that get charts. */
-  private static final int MOST_KINDS = 3;
+  private static final int MAX_KINDS = 3;
 
   private static final int TICKS = 8;
 
@@ -48,7 +48,7 @@ public final class RunTimeline {
                     .map(fault -> Objects.requireNonNullElse(fault.endNanos(), fault.startNanos())),
                 latencies.kinds().stream()
                     .flatMap(kind -> latencies.points(kind).stream())
-                    .map(Point::nanos))
+                    .map(Percentiles::nanos))
             .reduce(Math.max(start + 1_000_000_000L, history.endNanos()), Math::max);
   }
 
@@ -103,7 +103,7 @@ public final class RunTimeline {
   public List<RateChart> rates() {
     double step = (double) history.binNanos() / (end - start);
     return history.kinds().stream()
-        .limit(MOST_KINDS)
+        .limit(MAX_KINDS)
         .map(
             kind -> RateChart.of(kind, history.rates(kind, true), history.rates(kind, false), step))
         .toList();
@@ -111,15 +111,15 @@ public final class RunTimeline {
 
   /** Returns the kinds of operation that get a chart of their latency. */
   public List<String> latencyKinds() {
-    return latencies.kinds(history.kinds()).stream().limit(MOST_KINDS).toList();
+    return latencies.kinds(history.kinds()).stream().limit(MAX_KINDS).toList();
   }
 
   /** Returns the highest, the 99th and the 50th percentile of an operation's latency over time. */
   public Chart latency(String kind) {
-    List<Point> points = latencies.points(kind);
+    List<Percentiles> points = latencies.points(kind);
     LogScale scale =
         LogScale.over(points.stream().flatMapToLong(one -> LongStream.of(one.p50(), one.max())));
-    BiFunction<String, ToLongFunction<Point>, Curve> curve =
+    BiFunction<String, ToLongFunction<Percentiles>, Curve> curve =
         (style, value) ->
             Curve.through(
                 style,
@@ -128,9 +128,9 @@ public final class RunTimeline {
                     .toList());
     return new Chart(
         List.of(
-            curve.apply("line top", Point::max),
-            curve.apply("line p99", Point::p99),
-            curve.apply("line p50", Point::p50)),
+            curve.apply("line top", Percentiles::max),
+            curve.apply("line p99", Percentiles::p99),
+            curve.apply("line p50", Percentiles::p50)),
         scale.levels());
   }
 
@@ -142,14 +142,14 @@ public final class RunTimeline {
     data.put("bin", history.binNanos() / 1e9);
     Map<String, Object> rates = new LinkedHashMap<>();
     history.kinds().stream()
-        .limit(MOST_KINDS)
+        .limit(MAX_KINDS)
         .forEach(
             kind ->
                 rates.put(kind, Map.of("ok", rounded(kind, true), "bad", rounded(kind, false))));
     data.put("rates", rates);
     Map<String, Object> points = new LinkedHashMap<>();
     for (String kind : latencyKinds()) {
-      points.put(kind, latencies.points(kind).stream().map(Point::data).toList());
+      points.put(kind, latencies.points(kind).stream().map(Percentiles::data).toList());
     }
     data.put("latency", points);
     data.put(

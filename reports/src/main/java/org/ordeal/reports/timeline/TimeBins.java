@@ -9,7 +9,7 @@ import java.util.TreeMap;
  * last bin, neighbours are merged and bins become twice as wide.
  */
 final class TimeBins {
-  static final int MOST_BINS = 400;
+  static final int MAX_BINS = 400;
   private static final long FIRST_WIDTH_NANOS = 50_000_000L;
 
   private final Map<String, long[]> series = new TreeMap<>();
@@ -19,21 +19,21 @@ final class TimeBins {
   /** Counts one in a series. What is beyond {@value #MOST_SERIES} series is not counted. */
   void count(String name, long nanos) {
     long at = Math.max(0, nanos);
-    while (at / widthNanos >= MOST_BINS) {
+    while (at / widthNanos >= MAX_BINS) {
       merge();
     }
     endNanos = Math.max(endNanos, at);
-    long[] bins = series.computeIfAbsent(name, _ -> new long[MOST_BINS]);
+    long[] bins = series.computeIfAbsent(name, _ -> new long[MAX_BINS]);
     bins[(int) (at / widthNanos)]++;
   }
 
   private void merge() {
     widthNanos *= 2;
     for (long[] bins : series.values()) {
-      for (int i = 0; i < MOST_BINS / 2; i++) {
+      for (int i = 0; i < MAX_BINS / 2; i++) {
         bins[i] = bins[2 * i] + bins[2 * i + 1];
       }
-      Arrays.fill(bins, MOST_BINS / 2, MOST_BINS, 0);
+      Arrays.fill(bins, MAX_BINS / 2, MAX_BINS, 0);
     }
   }
 

@@ -20,7 +20,7 @@ final class TimeBinsTest {
     double b = Arrays.stream(bins.rates("b")).sum() * bins.widthNanos() / 1e9;
     assertThat(Math.round(a)).isEqualTo(33_334);
     assertThat(Math.round(b)).isEqualTo(66_666);
-    assertThat(bins.rates("a")).hasSizeLessThanOrEqualTo(TimeBins.MOST_BINS);
+    assertThat(bins.rates("a")).hasSizeLessThanOrEqualTo(TimeBins.MAX_BINS);
     assertThat(bins.rates("none")).containsOnly(0);
   }
 

@@ -40,8 +40,8 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.history.messaging.MessageType;
 import org.ordeal.history.messaging.Subscription;
 import org.ordeal.workloads.client.ClientEnvironment;
-import org.ordeal.workloads.client.Outcome;
 import org.ordeal.workloads.client.Outcomes;
+import org.ordeal.workloads.client.SendOutcome;
 import org.ordeal.workloads.client.Sender;
 import org.ordeal.workloads.client.WholeMessage;
 import org.ordeal.workloads.control.Layout;
@@ -66,7 +66,7 @@ public final class ClassicLibrary implements ClientLibrary {
 
   /** Opens it; see {@link ClientLibrary.Factory}. */
   public ClassicLibrary(
-      ClientEnvironment environment, Request.Load load, Function<Received, Decision> checker)
+      ClientEnvironment environment, Request.Load load, Function<Received, LocalDecision> checker)
       throws MQClientException {
     this.environment = environment;
     this.load = load;
@@ -77,7 +77,7 @@ public final class ClassicLibrary implements ClientLibrary {
         new TransactionListener() {
           @Override
           public LocalTransactionState executeLocalTransaction(Message half, Object local) {
-            return state((Decision) ((Supplier<?>) local).get());
+            return state((LocalDecision) ((Supplier<?>) local).get());
           }
 
           @Override
@@ -91,7 +91,7 @@ public final class ClassicLibrary implements ClientLibrary {
     }
   }
 
-  private static LocalTransactionState state(Decision decision) {
+  private static LocalTransactionState state(LocalDecision decision) {
     return switch (decision) {
       case COMMIT -> LocalTransactionState.COMMIT_MESSAGE;
       case ROLLBACK -> LocalTransactionState.ROLLBACK_MESSAGE;
@@ -131,7 +131,7 @@ public final class ClassicLibrary implements ClientLibrary {
   }
 
   @Override
-  public Outcome transact(String topic, WholeMessage message, Supplier<Decision> local) {
+  public SendOutcome transact(String topic, WholeMessage message, Supplier<LocalDecision> local) {
     try {
       return Outcomes.of(
           transactions.sendMessageInTransaction(message.to(topic), local).getSendStatus());
@@ -143,8 +143,8 @@ public final class ClassicLibrary implements ClientLibrary {
   @Override
   public AutoCloseable join(Subscription subscription, String client, Predicate<Received> listener)
       throws MQClientException {
-    if (subscription.kind() == Subscription.Kind.ORDERLY_POP) {
-      List<OrderedPops.Source> sources = new ArrayList<>();
+    if (subscription.kind() == Subscription.ConsumerKind.ORDERLY_POP) {
+      List<OrderedPops.PopSource> sources = new ArrayList<>();
       for (String topic : subscription.topics()) {
         for (String brokers : load.layout().groups()) {
           sources.add((attempt, millis) -> pop(subscription, topic, brokers, millis, attempt));
@@ -167,8 +167,8 @@ public final class ClassicLibrary implements ClientLibrary {
                     message.getBrokerName(),
                     message.getProperty(MessageConst.PROPERTY_RETRY_TOPIC) == null
                         && message.getProperty(MessageConst.PROPERTY_POP_CK) == null
-                        && subscription.kind() != Subscription.Kind.PUSH_POP));
-    if (subscription.kind() == Subscription.Kind.LITE_PULL) {
+                        && subscription.kind() != Subscription.ConsumerKind.PUSH_POP));
+    if (subscription.kind() == Subscription.ConsumerKind.LITE_PULL) {
       DefaultLitePullConsumer consumer = new DefaultLitePullConsumer(subscription.group());
       configure(consumer, client);
       consumer.setConsumeFromWhere(from);
@@ -202,7 +202,7 @@ public final class ClassicLibrary implements ClientLibrary {
     DefaultMQPushConsumer consumer = new DefaultMQPushConsumer(subscription.group());
     configure(consumer, client);
     consumer.setConsumeFromWhere(from);
-    consumer.setClientRebalance(subscription.kind() != Subscription.Kind.PUSH_POP);
+    consumer.setClientRebalance(subscription.kind() != Subscription.ConsumerKind.PUSH_POP);
     consumer.setPopInvisibleTime(10_000);
     consumer.setSuspendCurrentQueueTimeMillis(100);
     if (subscription.retries() != Subscription.ENDLESS) {
@@ -211,7 +211,7 @@ public final class ClassicLibrary implements ClientLibrary {
     for (String topic : subscription.topics()) {
       consumer.subscribe(topic, selector);
     }
-    if (subscription.kind() == Subscription.Kind.ORDERLY) {
+    if (subscription.kind() == Subscription.ConsumerKind.ORDERLY) {
       consumer.registerMessageListener(
           (MessageListenerOrderly)
               (messages, _) ->
@@ -277,13 +277,14 @@ public final class ClassicLibrary implements ClientLibrary {
     header.setInitMode(ConsumeInitMode.MIN);
     header.setExpType(selector(subscription).getExpressionType());
     header.setExp(subscription.filter().expression());
-    Answer answer = new Answer();
+    AsyncAnswer answer = new AsyncAnswer();
     requests()
         .popMessageAsync(brokers, master, header, POLL_MILLIS + load.sendTimeoutMillis(), answer);
     List<MessageExt> found = ((PopResult) answer.await()).getMsgFoundList();
     return (found == null ? List.<MessageExt>of() : found)
         .stream()
-            .<Popped>map(message -> new Receipt(subscription.group(), brokers, master, message))
+            .<Popped>map(
+                message -> new ClassicReceipt(subscription.group(), brokers, master, message))
             .toList();
   }
 
@@ -299,7 +300,7 @@ public final class ClassicLibrary implements ClientLibrary {
     return environment.sender().requests();
   }
 
-  private final class Receipt implements Popped {
+  private final class ClassicReceipt implements Popped {
     private final String group;
     private final String brokers;
     private final String servedBy;
@@ -307,7 +308,7 @@ public final class ClassicLibrary implements ClientLibrary {
     private final String topic;
     private String proof;
 
-    Receipt(String group, String brokers, String servedBy, MessageExt message) {
+    ClassicReceipt(String group, String brokers, String servedBy, MessageExt message) {
       this.group = group;
       this.brokers = brokers;
       this.servedBy = servedBy;
@@ -333,7 +334,7 @@ public final class ClassicLibrary implements ClientLibrary {
     @Override
     public void acknowledge() throws Exception {
       if (message.getQueueOffset() % 3 == 0) {
-        Answer answer = new Answer();
+        AsyncAnswer answer = new AsyncAnswer();
         requests()
             .batchAckMessageAsync(
                 master(brokers),
@@ -357,7 +358,7 @@ public final class ClassicLibrary implements ClientLibrary {
       header.setQueueId(ExtraInfoUtil.getQueueId(ExtraInfoUtil.split(proof)));
       header.setOffset(ExtraInfoUtil.getQueueOffset(ExtraInfoUtil.split(proof)));
       header.setExtraInfo(proof);
-      Answer answer = new Answer();
+      AsyncAnswer answer = new AsyncAnswer();
       requests().ackMessageAsync(master(brokers), load.sendTimeoutMillis(), answer, header);
       answer.await();
     }
@@ -371,7 +372,7 @@ public final class ClassicLibrary implements ClientLibrary {
       header.setOffset(ExtraInfoUtil.getQueueOffset(ExtraInfoUtil.split(proof)));
       header.setExtraInfo(proof);
       header.setInvisibleTime(millis);
-      Answer answer = new Answer();
+      AsyncAnswer answer = new AsyncAnswer();
       requests()
           .changeInvisibleTimeAsync(
               brokers, master(brokers), header, load.sendTimeoutMillis(), answer);
@@ -380,7 +381,7 @@ public final class ClassicLibrary implements ClientLibrary {
   }
 
   /** The answer to one request, from another thread. */
-  private static final class Answer implements PopCallback, AckCallback {
+  private static final class AsyncAnswer implements PopCallback, AckCallback {
     private final CompletableFuture<Object> result = new CompletableFuture<>();
     private volatile boolean refused;
 

@@ -7,7 +7,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.messaging.Subscription;
 import org.ordeal.workloads.client.ClientEnvironment;
-import org.ordeal.workloads.client.Outcome;
+import org.ordeal.workloads.client.SendOutcome;
 import org.ordeal.workloads.client.Sender;
 import org.ordeal.workloads.client.WholeMessage;
 import org.ordeal.workloads.control.Layout;
@@ -29,12 +29,12 @@ public interface ClientLibrary extends AutoCloseable {
      * @param checker answers the broker's question about a half message
      */
     ClientLibrary open(
-        ClientEnvironment environment, Request.Load load, Function<Received, Decision> checker)
+        ClientEnvironment environment, Request.Load load, Function<Received, LocalDecision> checker)
         throws Exception;
   }
 
   /** The end of a local transaction. */
-  enum Decision {
+  enum LocalDecision {
     COMMIT,
     ROLLBACK,
     /** None yet: the broker is to ask. */
@@ -67,7 +67,7 @@ public interface ClientLibrary extends AutoCloseable {
    *
    * @return the outcome of the half message
    */
-  Outcome transact(String topic, WholeMessage message, Supplier<Decision> local);
+  SendOutcome transact(String topic, WholeMessage message, Supplier<LocalDecision> local);
 
   /**
    * Starts a member of a group of any kind but {@code POP}. Closing it leaves the group.

@@ -189,17 +189,18 @@ public final class Consumers implements AutoCloseable {
         Objects.requireNonNullElseGet(idle.poll(), environment.recorder()::newProcess);
     List<Object> held = List.of(message.offset(), message.value());
     process.invoke(DeliveryOperations.CONSUME, subscription.key(message.place()), null, held);
-    int fate =
-        Filter.draw(
+    int outcome =
+        Filter.generate(
             seed + message.value(),
             3,
-            subscription.kind() == Subscription.Kind.ORDERLY_POP ? 8 : 30);
+            subscription.kind() == Subscription.ConsumerKind.ORDERLY_POP ? 8 : 30);
     if (subscription.kind().isOrderly()) {
       // A queue that changes its owner too early is then in two hands for long enough to be seen.
-      LockSupport.parkNanos(Duration.ofMillis(fate == 2 ? 200 : 1).toNanos());
+      LockSupport.parkNanos(Duration.ofMillis(outcome == 2 ? 200 : 1).toNanos());
     }
-    boolean poison = fate == 0 && subscription.retries() != Subscription.ENDLESS;
-    boolean fails = poison || (fate == 1 && message.retries() == 0 && groups.fails(subscription));
+    boolean poison = outcome == 0 && subscription.retries() != Subscription.ENDLESS;
+    boolean fails =
+        poison || (outcome == 1 && message.retries() == 0 && groups.fails(subscription));
     if (fails) {
       process.fail(null, held, "given back");
     } else {
@@ -241,15 +242,17 @@ public final class Consumers implements AutoCloseable {
   private void finish(
       RecordedProcess process, String key, Popped popped, Received message, long longer)
       throws Exception {
-    int fate =
-        message.retries() > 1 ? -1 : Filter.draw(seed + message.value(), 4 + message.retries(), 12);
-    if ((fate == 0 || fate == 2) && groups.features().contains(Feature.INVISIBLE_TIME)) {
+    int outcome =
+        message.retries() > 1
+            ? -1
+            : Filter.generate(seed + message.value(), 4 + message.retries(), 12);
+    if ((outcome == 0 || outcome == 2) && groups.features().contains(Feature.INVISIBLE_TIME)) {
       List<Object> asked = List.of(message.value(), longer);
       process.invoke(DeliveryOperations.HIDE, key, popped.node(), asked);
       popped.hide(longer);
       process.ok(popped.node(), asked);
     }
-    if (fate != 0 && fate != 1) {
+    if (outcome != 0 && outcome != 1) {
       process.invoke(DeliveryOperations.ACKNOWLEDGE, key, popped.node(), message.value());
       popped.acknowledge();
       process.ok(popped.node(), message.value());

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.history.messaging.Feature;
 import org.ordeal.history.messaging.MessageType;
 import org.ordeal.history.messaging.Subscription;
+import org.ordeal.history.messaging.Subscription.ConsumerKind;
 import org.ordeal.history.messaging.Subscription.Filter;
-import org.ordeal.history.messaging.Subscription.Kind;
 import org.ordeal.workloads.client.ClientEnvironment;
 import org.ordeal.workloads.control.Layout;
 
@@ -29,7 +29,7 @@ public record Groups(ClientEnvironment environment, Layout layout, Set<Feature> 
   private static final long FIRST_RETRY_MILLIS = 10_000;
 
   private static final long INVISIBLE_MILLIS = 3_000;
-  private static final int MOST_RETRIES = 10_000;
+  private static final int MAX_RETRIES = 10_000;
   private static final long REQUEST_MILLIS = 5_000;
 
   /** Returns the subscription of each feature that has a group. */
@@ -46,20 +46,22 @@ public record Groups(ClientEnvironment environment, Layout layout, Set<Feature> 
     int retries = features.contains(Feature.RETRIES) ? 1 : Subscription.ENDLESS;
     String group = feature.group();
     // The push consumer of the gRPC client always pops.
-    Kind push = environment.config().speaksGrpc() ? Kind.PUSH_POP : Kind.PUSH;
-    Kind orderly = environment.config().speaksGrpc() ? Kind.ORDERLY_POP : Kind.ORDERLY;
+    ConsumerKind push =
+        environment.config().speaksGrpc() ? ConsumerKind.PUSH_POP : ConsumerKind.PUSH;
+    ConsumerKind orderly =
+        environment.config().speaksGrpc() ? ConsumerKind.ORDERLY_POP : ConsumerKind.ORDERLY;
     return switch (feature) {
       case PUSH ->
           new Subscription(group, push, all, Filter.ALL, false, retries, FIRST_RETRY_MILLIS);
       case POP ->
           new Subscription(
-              group, Kind.POP, all, popped, false, Subscription.ENDLESS, INVISIBLE_MILLIS);
+              group, ConsumerKind.POP, all, popped, false, Subscription.ENDLESS, INVISIBLE_MILLIS);
       case FIFO -> plain(feature, orderly, topics(MessageType.FIFO), Filter.ALL);
-      case FIFO_POP -> plain(feature, Kind.ORDERLY_POP, topics(MessageType.FIFO), popped);
+      case FIFO_POP -> plain(feature, ConsumerKind.ORDERLY_POP, topics(MessageType.FIFO), popped);
       case TAG_FILTERS -> plain(feature, push, all, Filter.TAGS);
       case SQL_FILTERS -> plain(feature, push, normal, Filter.SQL);
-      case LITE_PULL -> plain(feature, Kind.LITE_PULL, normal, Filter.ALL);
-      case PUSH_POP -> plain(feature, Kind.PUSH_POP, normal, Filter.ALL);
+      case LITE_PULL -> plain(feature, ConsumerKind.LITE_PULL, normal, Filter.ALL);
+      case PUSH_POP -> plain(feature, ConsumerKind.PUSH_POP, normal, Filter.ALL);
       case REBALANCING, START_AT_END, RESETS -> plain(feature, push, normal, Filter.ALL);
       case SENDS,
           BATCHES,
@@ -75,7 +77,7 @@ public record Groups(ClientEnvironment environment, Layout layout, Set<Feature> 
   }
 
   private static Subscription plain(
-      Feature feature, Kind kind, List<String> topics, Filter filter) {
+      Feature feature, ConsumerKind kind, List<String> topics, Filter filter) {
     return new Subscription(
         feature.group(),
         kind,
@@ -94,7 +96,7 @@ public record Groups(ClientEnvironment environment, Layout layout, Set<Feature> 
   boolean fails(Subscription subscription) {
     return subscription.kind().isOrderly()
         || subscription.retries() != Subscription.ENDLESS
-        || ((subscription.kind() == Kind.PUSH_POP || subscription.filter() != Filter.ALL)
+        || ((subscription.kind() == ConsumerKind.PUSH_POP || subscription.filter() != Filter.ALL)
             && features.contains(Feature.RETRIES));
   }
 
@@ -117,7 +119,9 @@ public record Groups(ClientEnvironment environment, Layout layout, Set<Feature> 
           continue;
         }
         for (String topic :
-            subscription.kind() == Kind.PUSH_POP ? subscription.topics() : List.<String>of()) {
+            subscription.kind() == ConsumerKind.PUSH_POP
+                ? subscription.topics()
+                : List.<String>of()) {
           requests()
               .setMessageRequestMode(
                   master(brokers),
@@ -136,7 +140,7 @@ public record Groups(ClientEnvironment environment, Layout layout, Set<Feature> 
     SubscriptionGroupConfig config = new SubscriptionGroupConfig();
     config.setGroupName(subscription.group());
     config.setConsumeMessageOrderly(subscription.kind().isOrderly());
-    config.setRetryMaxTimes(Math.min(subscription.retries(), MOST_RETRIES));
+    config.setRetryMaxTimes(Math.min(subscription.retries(), MAX_RETRIES));
     // A message becomes a dead letter when it is popped after its last delay, so that is short.
     long[] delays = {
       Math.max(subscription.retryMillis(), subscription.kind().isOrderly() ? 100 : 1_000), 1_000

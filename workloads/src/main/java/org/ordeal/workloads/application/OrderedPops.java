@@ -22,7 +22,7 @@ final class OrderedPops implements AutoCloseable {
   private static final long PAUSE_MILLIS = 1_000;
 
   /** One topic of one broker group. */
-  interface Source {
+  interface PopSource {
     /** Pops in order. An attempt that is repeated gets the messages that its lost answer had. */
     List<Popped> pop(String attempt, long hiddenMillis) throws Exception;
   }
@@ -31,12 +31,12 @@ final class OrderedPops implements AutoCloseable {
   private final List<Thread> threads;
   private volatile boolean closed;
 
-  OrderedPops(List<Source> sources, Predicate<Received> listener) {
+  OrderedPops(List<PopSource> sources, Predicate<Received> listener) {
     this.listener = listener;
     this.threads = sources.stream().map(one -> Thread.startVirtualThread(() -> run(one))).toList();
   }
 
-  private void run(Source source) {
+  private void run(PopSource source) {
     String attempt = UUID.randomUUID().toString();
     while (!closed) {
       try {

@@ -9,11 +9,11 @@ import java.util.function.Function;
 import org.ordeal.checks.delivery.BatchCheck;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.messaging.DeliveryOperations;
-import org.ordeal.workloads.application.ClientLibrary.Decision;
+import org.ordeal.workloads.application.ClientLibrary.LocalDecision;
 import org.ordeal.workloads.application.ClientLibrary.Received;
 import org.ordeal.workloads.client.MessageSizes;
 import org.ordeal.workloads.client.Operations;
-import org.ordeal.workloads.client.Outcome;
+import org.ordeal.workloads.client.SendOutcome;
 import org.ordeal.workloads.client.Sender;
 import org.ordeal.workloads.client.WholeMessage;
 import org.ordeal.workloads.control.Layout;
@@ -82,7 +82,7 @@ public final class Producers {
     WholeMessage message =
         begin(process, queue.key(), sizes.message(delayMillis + "ms-" + process.uniqueValue()));
     Sender.Sent sent = library.sendLater(queue, message, delayMillis, level);
-    if (sent.outcome().kind() == Outcome.Kind.ACKNOWLEDGED) {
+    if (sent.outcome().kind() == SendOutcome.Certainty.ACKNOWLEDGED) {
       process.ok(sent.node(), message.value());
     } else {
       Operations.complete(process, message.value(), sent);
@@ -95,12 +95,13 @@ public final class Producers {
    *
    * @param later whether nothing is decided until the broker asks
    */
-  public void transact(RecordedProcess process, String topic, Decision decision, boolean later) {
+  public void transact(
+      RecordedProcess process, String topic, LocalDecision decision, boolean later) {
     String value = (later ? LATER : "") + word(decision) + "-" + process.uniqueValue();
-    Decision now = later ? Decision.UNKNOWN : decision;
+    LocalDecision now = later ? LocalDecision.UNKNOWN : decision;
     List<Object> told = List.of(value, word(now));
     boolean[] decided = {false};
-    Outcome outcome =
+    SendOutcome outcome =
         library.transact(
             topic,
             begin(process, topic, sizes.message(value)),
@@ -122,14 +123,16 @@ public final class Producers {
    *
    * @param topics of the load: answers about the messages of a warm-up are not recorded
    */
-  public static Function<Received, Decision> checker(Recorder recorder, List<String> topics) {
+  public static Function<Received, LocalDecision> checker(Recorder recorder, List<String> topics) {
     RecordedProcess process = recorder.newProcess();
     return half -> {
       String fate = half.value().replace(LATER, "");
-      Decision decision =
+      LocalDecision decision =
           fate.startsWith(DeliveryOperations.COMMIT)
-              ? Decision.COMMIT
-              : fate.startsWith(DeliveryOperations.ROLLBACK) ? Decision.ROLLBACK : Decision.UNKNOWN;
+              ? LocalDecision.COMMIT
+              : fate.startsWith(DeliveryOperations.ROLLBACK)
+                  ? LocalDecision.ROLLBACK
+                  : LocalDecision.UNKNOWN;
       List<Object> told = List.of(half.value(), word(decision));
       if (topics.contains(half.topic())) {
         synchronized (process) {
@@ -141,7 +144,7 @@ public final class Producers {
     };
   }
 
-  private static String word(Decision decision) {
+  private static String word(LocalDecision decision) {
     return decision.name().toLowerCase(Locale.ROOT);
   }
 }

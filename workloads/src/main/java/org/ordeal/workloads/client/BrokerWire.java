@@ -124,7 +124,7 @@ public final class BrokerWire implements AutoCloseable {
    * @param min first offset that it holds
    * @param max one past its last offset
    * @param messages in order of offset; maybe none
-   * @param linearizable see {@link End#linearizable()}
+   * @param linearizable see {@link QueueEnd#linearizable()}
    */
   public record Pulled(
       int code,
@@ -153,7 +153,7 @@ public final class BrokerWire implements AutoCloseable {
    *     if it does not say, as Apache's brokers. What a leader answered that was deposed a moment
    *     later can be judged only by this.
    */
-  public record End(long offset, @Nullable Boolean linearizable) {}
+  public record QueueEnd(long offset, @Nullable Boolean linearizable) {}
 
   /** All clusters and brokers that a NameServer knows. */
   public ClusterInfo cluster(String nameServer, long timeoutMillis)
@@ -294,7 +294,7 @@ public final class BrokerWire implements AutoCloseable {
   }
 
   /** The end of a queue on one node. */
-  End end(String address, Layout.Queue queue, long timeoutMillis)
+  QueueEnd end(String address, Layout.Queue queue, long timeoutMillis)
       throws RemotingException, MQBrokerException, InterruptedException {
     GetMaxOffsetRequestHeader header = new GetMaxOffsetRequestHeader();
     header.setTopic(queue.topic());
@@ -302,7 +302,7 @@ public final class BrokerWire implements AutoCloseable {
     RemotingCommand request = RemotingCommand.createRequestCommand(GET_MAX_OFFSET, header);
     request.addExtField(LINEARIZABLE, "?");
     RemotingCommand response = invoke(address, request, timeoutMillis);
-    return new End(
+    return new QueueEnd(
         header(address, response, GetMaxOffsetResponseHeader.class).getOffset(),
         linearizable(response));
   }

@@ -47,7 +47,7 @@ public final class ClientNode implements AutoCloseable {
   private final Leaders leaders;
   private final Sender sender;
   private final TopicSetup topics;
-  private final ReviewMarks marks = new ReviewMarks();
+  private final ReadMarks marks = new ReadMarks();
   private final CountDownLatch shutdown = new CountDownLatch(1);
 
   /** Null for a node inside the harness's own process. */
@@ -123,7 +123,7 @@ public final class ClientNode implements AutoCloseable {
                 config.name(),
                 ProcessHandle.current().pid(),
                 MQVersion.getVersionDesc(MQVersion.CURRENT_VERSION));
-        case Request.Setup setup -> {
+        case Request.CreateTopics setup -> {
           ClientProgram program = program(setup.workload());
 
           topics.create(setup.layout(), program.consumerGroups(), setup.timeoutMillis());
@@ -134,22 +134,23 @@ public final class ClientNode implements AutoCloseable {
             topics.probe(probe.groups(), Duration.ofMillis(probe.timeoutMillis()));
         case Request.Load wanted -> startLoad(wanted);
         case Request.WarmUp warmUp -> startWarmUp(warmUp.load());
-        case Request.Progress() -> running().progress();
+        case Request.GetProgress() -> running().progress();
         case Request.Stop stop -> stopLoad(stop.graceMillis());
         case Request.Hold hold -> {
           running().hold(hold.held());
           yield new Reply.Done();
         }
-        case Request.Review review ->
-            new Drainer(wire, recorder, topics, marks.next(review.old())).drain(review.drain());
+        case Request.RoundRead roundRead ->
+            new FinalReader(wire, recorder, topics, marks.next(roundRead.old()))
+                .finalRead(roundRead.finalRead());
         case Request.Follow follow -> follow(follow.layout());
-        case Request.Drain drain -> {
+        case Request.FinalRead finalRead -> {
           endFollowing();
-          program(drain.workload()).settle(drain);
-          yield new Drainer(wire, recorder, topics, null).drain(drain);
+          program(finalRead.workload()).settle(finalRead);
+          yield new FinalReader(wire, recorder, topics, null).finalRead(finalRead);
         }
         case Request.Inspect inspect -> inspect(inspect);
-        case Request.End() -> {
+        case Request.EndLoad() -> {
           endLoad();
           running.values().forEach(ClientProgram::close);
           running.clear();
@@ -245,7 +246,7 @@ public final class ClientNode implements AutoCloseable {
   }
 
   private Reply stopLoad(long graceMillis) throws InterruptedException, IOException {
-    Reply.Progress progress = running().stop(graceMillis);
+    Reply.LoadProgress progress = running().stop(graceMillis);
     endWarmUp();
     return progress;
   }

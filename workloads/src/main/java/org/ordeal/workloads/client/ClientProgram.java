@@ -28,7 +28,7 @@ public interface ClientProgram {
    * Creates what the program needs beyond topics and consumer groups, which exist when this is
    * called.
    */
-  default void setUp(Request.Setup setup) throws Exception {}
+  default void setUp(Request.CreateTopics setup) throws Exception {}
 
   /**
    * Begins the load.
@@ -42,7 +42,7 @@ public interface ClientProgram {
    * Waits, bounded, until the system has nothing left to do; called after the load and the recovery
    * and before the final read, on one client node. What {@link #traffic} began goes on meanwhile.
    */
-  default void settle(Request.Drain drain) throws Exception {}
+  default void settle(Request.FinalRead finalRead) throws Exception {}
 
   /** Ends what outlives a load. A client node keeps one program for all loads of a run. */
   default void close() {}
@@ -59,7 +59,7 @@ public interface ClientProgram {
     List<Integer> lanes();
 
     /** Generates the next step. */
-    Draw next();
+    LaneStep next();
 
     /** Background readers that run beside the generated steps, by name; each has its own thread. */
     default Map<String, Background> background() {
@@ -76,11 +76,11 @@ public interface ClientProgram {
    * @param lane number of the lane
    * @param step what to do
    */
-  record Draw(int lane, Step step) {}
+  record LaneStep(int lane, LoadStep step) {}
 
   /** One operation. */
   @FunctionalInterface
-  interface Step {
+  interface LoadStep {
 
     /**
      * Invokes the operation, waits for its end and records both.

@@ -13,19 +13,19 @@ import org.apache.rocketmq.remoting.exception.RemotingException;
  * <p>An offset is dead if two pulls of it alone fail, and after each the node answers a pull beyond
  * the end of the same queue. A queue with more than a few is not readable. Thread-safe.
  */
-final class DeadOffsets implements QueueReader.Source {
+final class DeadOffsets implements QueueReader.PullSource {
 
-  private static final int MOST = 3;
+  private static final int MAX = 3;
   private static final int TRIES = 2;
   private static final long BEYOND_ANY_END = 1L << 40;
 
-  private final QueueReader.Source node;
+  private final QueueReader.PullSource node;
   private final Set<Long> dead = ConcurrentHashMap.newKeySet();
 
   /** Offsets in front of this one are pulled one by one, since a batch of them has failed. */
   private volatile long singlyUntil;
 
-  DeadOffsets(QueueReader.Source node) {
+  DeadOffsets(QueueReader.PullSource node) {
     this.node = node;
   }
 
@@ -43,7 +43,7 @@ final class DeadOffsets implements QueueReader.Source {
         return node.pull(offset, asked);
       } catch (RemotingException | MQBrokerException failed) {
         node.pull(BEYOND_ANY_END, 1);
-        if (dead.size() >= MOST) {
+        if (dead.size() >= MAX) {
           throw failed;
         } else if (asked > 1) {
           singlyUntil = offset + asked;

@@ -35,11 +35,11 @@ final class EndWatch {
    *
    * @param endsShort whether the node has said all that it has to say, and another replica has more
    */
-  record Doubt(String reason, boolean endsShort) {}
+  record UncertainEnd(String reason, boolean endsShort) {}
 
-  private record Held(Ends ends, long sinceNanos) {}
+  private record StableEnds(Ends ends, long sinceNanos) {}
 
-  private final Map<String, Map<String, Held>> held = new HashMap<>();
+  private final Map<String, Map<String, StableEnds>> held = new HashMap<>();
   private final Map<String, String> silent = new HashMap<>();
   private long lookedNanos;
 
@@ -57,13 +57,13 @@ final class EndWatch {
     held.keySet().retainAll(told.keySet());
     told.forEach(
         (node, ends) -> {
-          Map<String, Held> before = held.computeIfAbsent(node, any -> new HashMap<>());
+          Map<String, StableEnds> before = held.computeIfAbsent(node, any -> new HashMap<>());
           before.keySet().retainAll(ends.keySet());
           ends.forEach(
               (queue, end) ->
                   before.merge(
                       queue,
-                      new Held(end, nanos),
+                      new StableEnds(end, nanos),
                       (old, now) -> old.ends.equals(now.ends) ? old : now));
         });
   }
@@ -75,14 +75,14 @@ final class EndWatch {
             .allMatch(
                 node ->
                     node.getValue().keySet().stream()
-                        .allMatch(queue -> doubt(node.getKey(), queue) == null));
+                        .allMatch(queue -> inconclusive(node.getKey(), queue) == null));
   }
 
   /** Returns the reason not to trust a node's end of a queue; null where it is trusted. */
-  @Nullable Doubt doubt(String node, String queue) {
-    Held own = held.getOrDefault(node, Map.of()).get(queue);
+  @Nullable UncertainEnd inconclusive(String node, String queue) {
+    StableEnds own = held.getOrDefault(node, Map.of()).get(queue);
     if (own == null) {
-      return new Doubt(
+      return new UncertainEnd(
           silent.getOrDefault(node, "%s did not report the end of %s.".formatted(node, queue)),
           false);
     }
@@ -94,7 +94,7 @@ final class EndWatch {
             .orElse(0);
     long stillNanos = lookedNanos - own.sinceNanos;
     if (own.ends.served < furthest) {
-      return new Doubt(
+      return new UncertainEnd(
           "%s ends queue %s at offset %d, another node of its group at %d."
               .formatted(node, queue, own.ends.served, furthest),
           stillNanos >= UNSERVED_STABLE_MILLIS * 1_000_000L);
@@ -102,6 +102,7 @@ final class EndWatch {
     int stable = own.ends.served == own.ends.named ? STABLE_MILLIS : UNSERVED_STABLE_MILLIS;
     return stillNanos >= stable * 1_000_000L
         ? null
-        : new Doubt("The end of queue %s on %s kept changing.".formatted(queue, node), false);
+        : new UncertainEnd(
+            "The end of queue %s on %s kept changing.".formatted(queue, node), false);
   }
 }

@@ -57,7 +57,7 @@ final class Inspector {
 
   private final BrokerWire wire;
   private final RecordedProcess process;
-  private final Request.Drain cluster;
+  private final Request.FinalRead cluster;
   private long indexedNanos;
 
   /**
@@ -65,41 +65,42 @@ final class Inspector {
    *
    * @param wire one that has no connection yet
    */
-  Inspector(BrokerWire wire, RecordedProcess process, Request.Drain cluster) {
+  Inspector(BrokerWire wire, RecordedProcess process, Request.FinalRead cluster) {
     this.wire = wire;
     this.process = process;
     this.cluster = cluster;
   }
 
   /** Waits, within the request's bound, until each NameServer has every route. */
-  Reply.Drained routes(List<String> nameServers) throws InterruptedException {
+  Reply.ReadResult routes(List<String> nameServers) throws InterruptedException {
     long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(cluster.timeoutMillis());
-    List<Reply.NodeDrain> answers = new ArrayList<>();
+    List<Reply.NodeRead> answers = new ArrayList<>();
     for (String address : nameServers) {
       String node = ClientEnvironment.nodeAt(address);
       process.invoke(LogOperations.ROUTES, null, node, null);
-      String amiss = null;
+      String problem = null;
       while (process.isOpen()) {
         boolean last = System.nanoTime() > deadline;
         try {
-          amiss = missingRoute(address);
-          if (amiss == null) {
+          problem = missingRoute(address);
+          if (problem == null) {
             process.ok(node, null);
           } else if (last) {
-            process.fail(node, null, amiss);
+            process.fail(node, null, problem);
           }
         } catch (RemotingException | MQBrokerException unanswered) {
-          amiss = Outcomes.text(unanswered);
+          problem = Outcomes.text(unanswered);
           if (last) {
-            process.fail(node, null, LogOperations.UNANSWERED + amiss);
+            process.fail(node, null, LogOperations.UNANSWERED + problem);
           }
         }
         Thread.sleep(process.isOpen() ? RETRY_MILLIS : 0);
       }
-      Reply.Outcome outcome = amiss == null ? Reply.Outcome.COMPLETE : Reply.Outcome.UNRECOVERED;
-      answers.add(new Reply.NodeDrain(node, outcome, 0, amiss));
+      Reply.ReadStatus outcome =
+          problem == null ? Reply.ReadStatus.COMPLETE : Reply.ReadStatus.UNRECOVERED;
+      answers.add(new Reply.NodeRead(node, outcome, 0, problem));
     }
-    return new Reply.Drained(answers);
+    return new Reply.ReadResult(answers);
   }
 
   /** Names a topic of a leader that a NameServer does not route to that group's leader. */

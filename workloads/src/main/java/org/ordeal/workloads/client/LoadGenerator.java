@@ -39,7 +39,7 @@ public final class LoadGenerator implements RunningLoad {
 
   private static final Logger log = LoggerFactory.getLogger(LoadGenerator.class);
 
-  private record Due(ClientProgram.Step step, long atNanos) {}
+  private record Due(ClientProgram.LoadStep step, long atNanos) {}
 
   /** Wakes a process that waits for an operation, at the end of the load. */
   private static final Due END = new Due(_ -> {}, 0);
@@ -88,7 +88,7 @@ public final class LoadGenerator implements RunningLoad {
    * Runs a number of operations as fast as the system carries them, and returns their counts. The
    * load's rate is ignored.
    */
-  public static Reply.Progress burst(
+  public static Reply.LoadProgress burst(
       Recorder recorder, Request.Load load, ClientProgram.Traffic traffic, int operations)
       throws InterruptedException {
     LoadGenerator generator = new LoadGenerator(recorder, load, traffic, true);
@@ -142,7 +142,7 @@ public final class LoadGenerator implements RunningLoad {
       for (long left; !stopped && (left = due - recorder.now()) > 0; ) {
         LockSupport.parkNanos(left);
       }
-      ClientProgram.Draw draw = traffic.next();
+      ClientProgram.LaneStep draw = traffic.next();
       if (!stopped) {
         lanes.get(draw.lane()).add(new Due(draw.step(), due));
       }
@@ -155,7 +155,7 @@ public final class LoadGenerator implements RunningLoad {
     long end = recorder.now() + TimeUnit.MILLISECONDS.toNanos(load.durationMillis());
     try {
       while (!stopped && recorder.now() < end && remaining-- > 0) {
-        ClientProgram.Draw draw = traffic.next();
+        ClientProgram.LaneStep draw = traffic.next();
         boolean taken = false;
         while (!stopped && !taken) {
           taken =
@@ -197,7 +197,7 @@ public final class LoadGenerator implements RunningLoad {
   }
 
   /** Runs a step; returns whether to go on. An operation left open has an unknown outcome. */
-  static boolean attempt(ClientProgram.Step step, RecordedProcess process) {
+  static boolean attempt(ClientProgram.LoadStep step, RecordedProcess process) {
     boolean goOn = true;
     String failure = "the step returned without an outcome";
     try {
@@ -222,13 +222,13 @@ public final class LoadGenerator implements RunningLoad {
   }
 
   @Override
-  public Reply.Progress progress() {
+  public Reply.LoadProgress progress() {
     long waiting = lanes.stream().mapToLong(BlockingQueue::size).sum();
     return tally.progress(pacing, waiting, skipped.sum());
   }
 
   @Override
-  public Reply.Progress stop(long graceMillis) throws InterruptedException {
+  public Reply.LoadProgress stop(long graceMillis) throws InterruptedException {
     stopped = true;
     LockSupport.unpark(pacer);
     pacer.join();

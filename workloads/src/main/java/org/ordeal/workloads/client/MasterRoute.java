@@ -26,7 +26,7 @@ public record MasterRoute(@Nullable String address, long timeoutMillis) {
   }
 
   /** The requests of an operation. */
-  public interface Exchange {
+  public interface MasterCall {
     /** Sends them, and returns the value with which the operation is {@code ok}. */
     @Nullable Object with(String address)
         throws RemotingException, MQBrokerException, InterruptedException, UnusableAnswer;
@@ -64,7 +64,7 @@ public record MasterRoute(@Nullable String address, long timeoutMillis) {
       String key,
       @Nullable Object value,
       OnFailure onFailure,
-      Exchange exchange)
+      MasterCall exchange)
       throws InterruptedException {
     String node = address == null ? null : ClientEnvironment.nodeAt(address);
     process.invoke(f, key, node, value);

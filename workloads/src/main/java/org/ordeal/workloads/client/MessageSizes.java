@@ -10,11 +10,11 @@ import java.util.SplittableRandom;
  * is longer, up to the limit. Within each class, every order of magnitude is equally likely. With a
  * limit of 4 MB the two longer classes add about 300 kB a second.
  *
- * @param least shortest body, in bytes
- * @param most longest body, in bytes
+ * @param min shortest body, in bytes
+ * @param max longest body, in bytes
  * @param perSecond messages a second of the whole load
  */
-public record MessageSizes(int least, int most, double perSecond, long seed) {
+public record MessageSizes(int min, int max, double perSecond, long seed) {
 
   private static final int SHORT_BYTES = 512;
   private static final int MEDIUM_BYTES = 16 << 10;
@@ -22,9 +22,9 @@ public record MessageSizes(int least, int most, double perSecond, long seed) {
   private static final double LONG_PER_SECOND = 0.2;
 
   public MessageSizes {
-    if (least < 1 || most < least || !(perSecond > 0)) {
+    if (min < 1 || max < min || !(perSecond > 0)) {
       throw new IllegalArgumentException(
-          "Messages cannot have %d to %d bytes at %s a second.".formatted(least, most, perSecond));
+          "Messages cannot have %d to %d bytes at %s a second.".formatted(min, max, perSecond));
     }
   }
 
@@ -36,8 +36,7 @@ public record MessageSizes(int least, int most, double perSecond, long seed) {
   /** Returns the lengths of messages of which so many are sent in one request. */
   public MessageSizes inBatchOf(int messages) {
     // Half is left for the properties.
-    return new MessageSizes(
-        least, Math.max(least, most / messages / 2), perSecond * messages, seed);
+    return new MessageSizes(min, Math.max(min, max / messages / 2), perSecond * messages, seed);
   }
 
   /** Returns the message that carries a value. */
@@ -48,13 +47,13 @@ public record MessageSizes(int least, int most, double perSecond, long seed) {
     double bytes;
     if (kind < Math.min(0.02, LONG_PER_SECOND / perSecond)) {
       // Beyond the limit now and then, so that the limit itself is sent.
-      bytes = between(random, MEDIUM_BYTES, most * 1.5);
+      bytes = between(random, MEDIUM_BYTES, max * 1.5);
     } else if (kind < Math.min(0.15, MEDIUM_PER_SECOND / perSecond)) {
       bytes = between(random, SHORT_BYTES, MEDIUM_BYTES);
     } else {
       bytes = between(random, 2, SHORT_BYTES);
     }
-    return new WholeMessage(value, Math.clamp(Math.round(bytes), least, most));
+    return new WholeMessage(value, Math.clamp(Math.round(bytes), min, max));
   }
 
   private static double between(SplittableRandom random, double from, double to) {

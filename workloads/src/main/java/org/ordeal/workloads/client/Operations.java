@@ -11,7 +11,7 @@ import org.apache.rocketmq.remoting.exception.RemotingException;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.LogOperations;
-import org.ordeal.workloads.client.MasterRoute.Exchange;
+import org.ordeal.workloads.client.MasterRoute.MasterCall;
 import org.ordeal.workloads.client.MasterRoute.OnFailure;
 import org.ordeal.workloads.client.MasterRoute.UnusableAnswer;
 import org.ordeal.workloads.control.Layout;
@@ -58,7 +58,7 @@ public final class Operations {
 
   /** Records what became of a send; returns the offset where it was acknowledged. */
   public static @Nullable Long complete(RecordedProcess process, String value, Sender.Sent sent) {
-    Outcome outcome = sent.outcome();
+    SendOutcome outcome = sent.outcome();
     switch (outcome.kind()) {
       case ACKNOWLEDGED -> {
         Long offset = sent.offset();
@@ -90,7 +90,7 @@ public final class Operations {
       throws InterruptedException {
     MasterRoute route = MasterRoute.of(environment, queue.group(), oldRoute, timeoutMillis);
     List<@Nullable Object> asked = Arrays.asList(offset, null);
-    Exchange pull =
+    MasterCall pull =
         master -> {
           var pulled = environment.wire().pull(master, queue, offset, 1, route.timeoutMillis());
           if (pulled.found() && !pulled.messages().isEmpty()) {
@@ -137,9 +137,9 @@ public final class Operations {
   public void maxOffset(RecordedProcess process, Layout.Queue queue, boolean oldRoute)
       throws InterruptedException {
     MasterRoute route = MasterRoute.of(environment, queue.group(), oldRoute, timeoutMillis);
-    Exchange ask =
+    MasterCall ask =
         master -> {
-          BrokerWire.End end = environment.wire().end(master, queue, route.timeoutMillis());
+          BrokerWire.QueueEnd end = environment.wire().end(master, queue, route.timeoutMillis());
           if (vouches(master, end.linearizable(), route.timeoutMillis())) {
             return end.offset();
           }
@@ -213,7 +213,7 @@ public final class Operations {
     try {
       BrokerWire.Pulled pulled =
           environment.wire().pull(address, queue, offset, BrokerWire.PULL_MESSAGES, atMostMillis);
-      List<Object> pairs = Drainer.pairs(pulled.messages(), queue);
+      List<Object> pairs = FinalReader.pairs(pulled.messages(), queue);
       // A new reader begins behind what has expired. A later jump could hide messages.
       long next =
           offset == 0 && pulled.code() == ResponseCode.PULL_OFFSET_MOVED
@@ -243,7 +243,7 @@ public final class Operations {
   public boolean commit(RecordedProcess process, Layout.Queue queue, String group, long offset)
       throws InterruptedException {
     String master = environment.leaders().of(queue.group());
-    Exchange commit =
+    MasterCall commit =
         address -> {
           environment.wire().updateConsumerOffset(address, group, queue, offset, timeoutMillis);
           return offset;

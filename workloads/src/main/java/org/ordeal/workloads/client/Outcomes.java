@@ -10,7 +10,7 @@ import org.apache.rocketmq.client.producer.SendStatus;
 import org.apache.rocketmq.remoting.exception.RemotingConnectException;
 import org.apache.rocketmq.remoting.exception.RemotingTooMuchRequestException;
 import org.jspecify.annotations.Nullable;
-import org.ordeal.workloads.client.Outcome.Kind;
+import org.ordeal.workloads.client.SendOutcome.Certainty;
 import org.ordeal.workloads.recorder.RecordedProcess;
 
 /**
@@ -102,69 +102,69 @@ public final class Outcomes {
   private Outcomes() {}
 
   /** Returns the outcome that a send result proves. */
-  public static Outcome of(SendStatus status) {
+  public static SendOutcome of(SendStatus status) {
     return switch (status) {
-      case SEND_OK -> new Outcome(Kind.ACKNOWLEDGED, status.name());
+      case SEND_OK -> new SendOutcome(Certainty.ACKNOWLEDGED, status.name());
       case FLUSH_DISK_TIMEOUT, FLUSH_SLAVE_TIMEOUT, SLAVE_NOT_AVAILABLE ->
-          new Outcome(Kind.WEAKER, status.name());
+          new SendOutcome(Certainty.WEAKER, status.name());
     };
   }
 
   /** Returns the outcome that an exception from {@code send} proves. */
-  public static Outcome of(Throwable failure) {
+  public static SendOutcome of(Throwable failure) {
     return switch (failure) {
       case MQBrokerException e -> ofCode(e.getResponseCode(), e.getErrorMessage());
-      case RemotingConnectException e -> new Outcome(Kind.FAILED, text(e));
-      case RemotingTooMuchRequestException e -> new Outcome(Kind.FAILED, text(e));
+      case RemotingConnectException e -> new SendOutcome(Certainty.FAILED, text(e));
+      case RemotingTooMuchRequestException e -> new SendOutcome(Certainty.FAILED, text(e));
       case MQClientException e -> ofClient(e);
-      default -> new Outcome(Kind.INDETERMINATE, text(failure));
+      default -> new SendOutcome(Certainty.INDETERMINATE, text(failure));
     };
   }
 
   /** Returns the outcome that an exception from a send of the gRPC client proves. */
-  public static Outcome ofGrpc(Throwable failure) {
+  public static SendOutcome ofGrpc(Throwable failure) {
     Matcher answer = PROXY_ANSWER.matcher(String.valueOf(failure.getMessage()));
     if (!answer.find()) {
       Throwable cause = failure.getCause();
       return cause != null
           ? ofGrpc(cause)
-          : new Outcome(
-              failure instanceof ConnectException ? Kind.FAILED : Kind.INDETERMINATE,
+          : new SendOutcome(
+              failure instanceof ConnectException ? Certainty.FAILED : Certainty.INDETERMINATE,
               text(failure));
     }
     int code = Integer.parseInt(answer.group(1));
     String remark = answer.group(2);
-    Kind kind =
+    Certainty kind =
         switch (code) {
-          case 40_800 -> Kind.INDETERMINATE;
-          case 50_002, 50_401, 50_402 -> Kind.WEAKER;
+          case 40_800 -> Certainty.INDETERMINATE;
+          case 50_002, 50_401, 50_402 -> Certainty.WEAKER;
           default ->
               remark.startsWith(NOT_STORED)
                       || (code / 10_000 == 4 && !remark.startsWith(OUTCOME_UNKNOWN))
-                  ? Kind.FAILED
-                  : Kind.INDETERMINATE;
+                  ? Certainty.FAILED
+                  : Certainty.INDETERMINATE;
         };
-    return new Outcome(kind, shorten(code + " " + remark));
+    return new SendOutcome(kind, shorten(code + " " + remark));
   }
 
   /** Ends an operation that threw: with {@code fail} if it had no effect, else {@code info}. */
   public static void complete(
       RecordedProcess process, @Nullable String node, @Nullable Object value, Exception failure) {
-    Outcome outcome = of(failure);
-    if (outcome.kind() == Kind.FAILED) {
+    SendOutcome outcome = of(failure);
+    if (outcome.kind() == Certainty.FAILED) {
       process.fail(node, value, outcome.reason());
     } else {
       process.info(node, value, outcome.reason());
     }
   }
 
-  private static Outcome ofClient(MQClientException failure) {
+  private static SendOutcome ofClient(MQClientException failure) {
     Throwable cause = failure.getCause();
     if (cause == null) {
-      return new Outcome(Kind.FAILED, text(failure));
+      return new SendOutcome(Certainty.FAILED, text(failure));
     }
-    Outcome ofCause = of(cause);
-    return new Outcome(ofCause.kind(), shorten(text(failure) + ": " + ofCause.reason()));
+    SendOutcome ofCause = of(cause);
+    return new SendOutcome(ofCause.kind(), shorten(text(failure) + ": " + ofCause.reason()));
   }
 
   /**
@@ -172,19 +172,19 @@ public final class Outcomes {
    *
    * @param code code of the response
    */
-  public static Outcome ofCode(int code, @Nullable String remark) {
+  public static SendOutcome ofCode(int code, @Nullable String remark) {
     if (remark != null && remark.startsWith(NOT_STORED)) {
-      return new Outcome(Kind.FAILED, shorten(code + " " + remark));
+      return new SendOutcome(Certainty.FAILED, shorten(code + " " + remark));
     }
     if (remark != null && remark.startsWith(OUTCOME_UNKNOWN)) {
-      return new Outcome(Kind.INDETERMINATE, shorten(code + " " + remark));
+      return new SendOutcome(Certainty.INDETERMINATE, shorten(code + " " + remark));
     }
     String certain = CERTAIN_FAILURES.get(code);
     if (certain != null) {
-      return new Outcome(Kind.FAILED, shorten(code + " " + certain + ": " + remark));
+      return new SendOutcome(Certainty.FAILED, shorten(code + " " + certain + ": " + remark));
     }
     String name = INDETERMINATE_NAMES.getOrDefault(code, "code");
-    return new Outcome(Kind.INDETERMINATE, shorten(code + " " + name + ": " + remark));
+    return new SendOutcome(Certainty.INDETERMINATE, shorten(code + " " + name + ": " + remark));
   }
 
   /** An exception in one short line. */

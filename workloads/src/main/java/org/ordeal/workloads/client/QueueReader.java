@@ -22,7 +22,7 @@ public final class QueueReader {
 
   /** Pulls from the node; see {@link BrokerWire#pull}. */
   @FunctionalInterface
-  public interface Source {
+  public interface PullSource {
     /** Pulls at most so many messages, beginning at an offset. */
     BrokerWire.Pulled pull(long offset, int messages)
         throws RemotingException, MQBrokerException, InterruptedException;
@@ -30,16 +30,16 @@ public final class QueueReader {
 
   private static final int OFFSETS_AT_ONCE = 256;
   private static final int REQUESTS_AT_ONCE = 16;
-  private static final int MOST_BYTES = 8 << 20;
+  private static final int MAX_BYTES = 8 << 20;
   private static final long PAUSE_MILLIS = 50;
 
-  private final Source source;
+  private final PullSource source;
 
   /** Pauses left: a message that is being made readable gets this much time, once per queue. */
   private int pauses = 20;
 
   /** Reads from one node. */
-  public QueueReader(Source source) {
+  public QueueReader(PullSource source) {
     this.source = source;
   }
 
@@ -47,14 +47,14 @@ public final class QueueReader {
    * Appends messages to a list, in order of offset.
    *
    * @param end one past the last offset that is wanted
-   * @param most stop once the list has so many messages, or 8 MiB of bodies were added
+   * @param max stop once the list has so many messages, or 8 MiB of bodies were added
    * @return the offset at which to go on
    */
-  public long read(List<MessageExt> into, long from, long end, int most)
+  public long read(List<MessageExt> into, long from, long end, int max)
       throws RemotingException, MQBrokerException, InterruptedException {
     long offset = from;
     long bytes = 0;
-    while (offset < end && into.size() < most && bytes < MOST_BYTES) {
+    while (offset < end && into.size() < max && bytes < MAX_BYTES) {
       long before = offset;
       for (MessageExt message : source.pull(offset, BrokerWire.PULL_MESSAGES).messages()) {
         // A batch that came twice must not look like a message that is stored twice.

@@ -52,7 +52,7 @@ public final class Sender implements AutoCloseable {
    * @param offset the queue offset that the broker named, or null
    * @param node the node that the client addressed; null where it had no route
    */
-  public record Sent(Outcome outcome, @Nullable Long offset, @Nullable String node) {}
+  public record Sent(SendOutcome outcome, @Nullable Long offset, @Nullable String node) {}
 
   /**
    * Sends one message.
@@ -69,15 +69,15 @@ public final class Sender implements AutoCloseable {
     return send(queue, target -> producer.send(batch, target, timeoutMillis));
   }
 
-  private interface Attempt {
+  private interface SendCall {
     SendResult to(MessageQueue queue) throws Exception;
   }
 
-  private Sent send(Layout.Queue queue, Attempt attempt) {
+  private Sent send(Layout.Queue queue, SendCall attempt) {
     MessageQueue target = new MessageQueue(queue.topic(), queue.group(), queue.id());
     try {
       SendResult result = attempt.to(target);
-      Outcome outcome = Outcomes.of(result.getSendStatus());
+      SendOutcome outcome = Outcomes.of(result.getSendStatus());
       return new Sent(outcome, result.getQueueOffset(), addressed.takeNode());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

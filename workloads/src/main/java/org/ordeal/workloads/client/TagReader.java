@@ -15,14 +15,14 @@ import org.apache.rocketmq.remoting.exception.RemotingException;
  *
  * @param source pulls from the node
  */
-record TagReader(Source source) {
+record TagReader(TagSource source) {
 
   /** Skipped messages that one call names at most; each costs two more pulls. */
-  private static final int MOST_SKIPPED = 64;
+  private static final int MAX_SKIPPED = 64;
 
   /** Pulls with a subscription; see {@link BrokerWire#pull}. */
   @FunctionalInterface
-  interface Source {
+  interface TagSource {
     BrokerWire.Pulled pull(String subscription, long offset, int messages)
         throws RemotingException, MQBrokerException, InterruptedException;
   }
@@ -40,7 +40,7 @@ record TagReader(Source source) {
       messages.stream()
           .filter(message -> tag.equals(message.getTags()))
           .forEach(message -> due.add(message.getQueueOffset()));
-      while (!due.isEmpty() && skipped.size() < MOST_SKIPPED) {
+      while (!due.isEmpty() && skipped.size() < MAX_SKIPPED) {
         long first = due.getFirst();
         source
             .pull(tag, first, Math.min(due.size(), BrokerWire.PULL_MESSAGES))

@@ -133,11 +133,11 @@ record TopicSetup(
     }
   }
 
-  private interface Attempt {
+  private interface AdminCall {
     void run() throws RemotingException, MQBrokerException, InterruptedException;
   }
 
-  private static void retry(long deadline, Attempt attempt)
+  private static void retry(long deadline, AdminCall attempt)
       throws IOException, InterruptedException {
     try {
       BrokerCalls.retrying(
@@ -169,7 +169,7 @@ record TopicSetup(
               new Message(access.probeTopic(), MessageBody.of(Request.Probe.VALUE, 0)),
               REQUEST_MILLIS);
 
-      if (sent.outcome().kind() == Outcome.Kind.ACKNOWLEDGED) {
+      if (sent.outcome().kind() == SendOutcome.Certainty.ACKNOWLEDGED) {
 
         return;
       }

@@ -48,7 +48,7 @@ public sealed interface Reply {
    * @param skipped never begun because they were overdue beyond the bound: the load fell short of
    *     its rate by these
    */
-  record Progress(
+  record LoadProgress(
       boolean running,
       long attempted,
       long ok,
@@ -65,20 +65,20 @@ public sealed interface Reply {
    *
    * @param nodes one entry for each node that was asked for
    */
-  record Drained(List<NodeDrain> nodes) implements Reply {
+  record ReadResult(List<NodeRead> nodes) implements Reply {
 
-    public Drained {
+    public ReadResult {
       nodes = List.copyOf(nodes);
     }
 
     /** Returns whether every node was read to a stable end. */
     public boolean complete() {
-      return nodes.stream().allMatch(node -> node.outcome() == Outcome.COMPLETE);
+      return nodes.stream().allMatch(node -> node.outcome() == ReadStatus.COMPLETE);
     }
   }
 
   /** End of the final read of one node. */
-  enum Outcome {
+  enum ReadStatus {
     /** Every queue was read to an end that all nodes of the group agreed on and that held still. */
     COMPLETE,
     /** The node did not answer, or never came to a stable end: the system's failure. */
@@ -95,7 +95,7 @@ public sealed interface Reply {
    * @param messages how many messages it returned
    * @param reason why it is not complete, one sentence; null where it is
    */
-  record NodeDrain(String node, Outcome outcome, long messages, @Nullable String reason) {}
+  record NodeRead(String node, ReadStatus outcome, long messages, @Nullable String reason) {}
 
   /**
    * The request could not be carried out.

@@ -22,19 +22,19 @@ public sealed interface Request {
    * @param layout topics, groups and queues
    * @param timeoutMillis how long to try
    */
-  record Setup(String workload, Layout layout, long timeoutMillis) implements Request {}
+  record CreateTopics(String workload, Layout layout, long timeoutMillis) implements Request {}
 
   /**
-   * Send to the probe topic of each group (created by {@link Setup}) until each has acknowledged
-   * one message. Says whether the cluster can be written to: after the start, and after healing.
-   * Answered by {@link Reply.Probed}.
+   * Send to the probe topic of each group (created by {@link CreateTopics}) until each has
+   * acknowledged one message. Says whether the cluster can be written to: after the start, and
+   * after healing. Answered by {@link Reply.Probed}.
    *
    * @param groups broker names
    * @param timeoutMillis how long to try
    */
   record Probe(List<String> groups, long timeoutMillis) implements Request {
 
-    /** The value in each message that is sent to a probe topic, also by {@link Setup}. */
+    /** The value in each message that is sent to a probe topic, also by {@link CreateTopics}. */
     public static final String VALUE = "probe";
 
     public Probe {
@@ -46,7 +46,7 @@ public sealed interface Request {
    * Start the load; answered by {@link Reply.Done} as soon as it is under way.
    *
    * @param workload name of the workload
-   * @param layout topics, groups and queues, as in {@link Setup}
+   * @param layout topics, groups and queues, as in {@link CreateTopics}
    * @param seed seed of the run; the client node mixes its own name in
    * @param ratePerSecond operations a second of this client node
    * @param processesPerQueue most operations outstanding on one queue
@@ -81,11 +81,11 @@ public sealed interface Request {
    */
   record WarmUp(Load load) implements Request {}
 
-  /** Asks for the progress of the load; answered by {@link Reply.Progress}. */
-  record Progress() implements Request {}
+  /** Asks for the progress of the load; answered by {@link Reply.LoadProgress}. */
+  record GetProgress() implements Request {}
 
   /**
-   * Begin no more operations, and wait for those under way. Answered by {@link Reply.Progress}.
+   * Begin no more operations, and wait for those under way. Answered by {@link Reply.LoadProgress}.
    * Operations that have not ended then stay open in the history.
    *
    * @param graceMillis how long to wait
@@ -94,20 +94,20 @@ public sealed interface Request {
 
   /**
    * Read every queue from its first offset to its end from each of these nodes, into the history.
-   * Answered by {@link Reply.Drained}, also where nodes could not be read.
+   * Answered by {@link Reply.ReadResult}, also where nodes could not be read.
    *
    * @param workload name of the workload
    * @param layout topics, groups and queues
    * @param nodes every node that ought to serve reads, of all groups
    * @param timeoutMillis how long a node may take to come to a stable end
    */
-  record Drain(String workload, Layout layout, List<ServingNode> nodes, long timeoutMillis)
+  record FinalRead(String workload, Layout layout, List<ServingNode> nodes, long timeoutMillis)
       implements Request {
 
     /** Longest time for which a workload finishes its own work before the queues are read. */
     public static final Duration SETTLING = Duration.ofSeconds(60);
 
-    public Drain {
+    public FinalRead {
       nodes = List.copyOf(nodes);
     }
   }
@@ -120,23 +120,23 @@ public sealed interface Request {
 
   /**
    * Read what is new since the last per-round read, while the load is held. Answered by {@link
-   * Reply.Drained}.
+   * Reply.ReadResult}.
    *
    * @param old whether to read the older messages again, too
    */
-  record Review(Drain drain, boolean old) implements Request {}
+  record RoundRead(FinalRead finalRead, boolean old) implements Request {}
 
   /**
-   * Poll every queue from its beginning until the next {@link Drain}, which records that the
+   * Poll every queue from its beginning until the next {@link FinalRead}, which records that the
    * clients have waited ({@code settle}). Answered by {@link Reply.Done}.
    */
   record Follow(Layout layout) implements Request {}
 
   /**
    * Ask what a new client would ask, over new connections and into the history. Answered by {@link
-   * Reply.Drained}, with an entry for each NameServer that was asked.
+   * Reply.ReadResult}, with an entry for each NameServer that was asked.
    */
-  record Inspect(Drain cluster, Set<Part> parts) implements Request {
+  record Inspect(FinalRead cluster, Set<Part> parts) implements Request {
 
     /** The things that can be inspected. */
     public enum Part {
@@ -150,7 +150,7 @@ public sealed interface Request {
   }
 
   /** Stop the load for good, with its consumers. Answered by {@link Reply.Done}. */
-  record End() implements Request {}
+  record EndLoad() implements Request {}
 
   /** Close everything and exit with code 0. Answered by {@link Reply.Done} just before. */
   record Shutdown() implements Request {}

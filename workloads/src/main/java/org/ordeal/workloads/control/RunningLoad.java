@@ -9,7 +9,7 @@ public interface RunningLoad {
    *
    * @throws IOException if the client itself has failed
    */
-  Reply.Progress progress() throws IOException, InterruptedException;
+  Reply.LoadProgress progress() throws IOException, InterruptedException;
 
   /**
    * Begins no more operations, waits for those under way, and returns the final counts.
@@ -17,5 +17,5 @@ public interface RunningLoad {
    * @param graceMillis how long to wait; what has not ended then stays open
    * @throws IOException if the client itself has failed
    */
-  Reply.Progress stop(long graceMillis) throws IOException, InterruptedException;
+  Reply.LoadProgress stop(long graceMillis) throws IOException, InterruptedException;
 }

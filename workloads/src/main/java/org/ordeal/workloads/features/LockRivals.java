@@ -34,7 +34,7 @@ public final class LockRivals {
   private static final long PAUSE_MILLIS = 250;
   private static final long TIMEOUT_MILLIS = 1_000;
 
-  private enum Answer {
+  private enum LockAnswer {
     GRANTED,
     REFUSED,
     NONE
@@ -61,12 +61,12 @@ public final class LockRivals {
   public void run(RecordedProcess process) throws InterruptedException {
     while (!Thread.currentThread().isInterrupted()) {
       long asked = System.nanoTime();
-      Answer answer = ask(process, DeliveryOperations.LOCK, HOLDER);
-      if (answer == Answer.GRANTED) {
+      LockAnswer answer = ask(process, DeliveryOperations.LOCK, HOLDER);
+      if (answer == LockAnswer.GRANTED) {
         compete(process, asked);
         continue;
       }
-      if (answer == Answer.REFUSED) {
+      if (answer == LockAnswer.REFUSED) {
         ask(process, DeliveryOperations.UNLOCK, RIVAL);
       }
       Thread.sleep(PAUSE_MILLIS);
@@ -80,22 +80,23 @@ public final class LockRivals {
   private void compete(RecordedProcess process, long heldSinceNanos) throws InterruptedException {
     while (true) {
       Thread.sleep(PAUSE_MILLIS);
-      Answer answer = ask(process, DeliveryOperations.LOCK, RIVAL);
-      if (answer == Answer.GRANTED) {
+      LockAnswer answer = ask(process, DeliveryOperations.LOCK, RIVAL);
+      if (answer == LockAnswer.GRANTED) {
         ask(process, DeliveryOperations.UNLOCK, RIVAL);
         return;
       }
-      Duration limit = answer == Answer.REFUSED ? RENEWAL : EXPIRY;
+      Duration limit = answer == LockAnswer.REFUSED ? RENEWAL : EXPIRY;
       if (System.nanoTime() - heldSinceNanos >= limit.toNanos()) {
         return;
       }
     }
   }
 
-  private Answer ask(RecordedProcess process, String f, String owner) throws InterruptedException {
+  private LockAnswer ask(RecordedProcess process, String f, String owner)
+      throws InterruptedException {
     String master = environment.leaders().of(queue.group());
     if (master == null) {
-      return Answer.NONE;
+      return LockAnswer.NONE;
     }
     String node = ClientEnvironment.nodeAt(master);
     process.invoke(f, queue.key(), node, List.of(group, owner));
@@ -103,16 +104,16 @@ public final class LockRivals {
       boolean locks = f.equals(DeliveryOperations.LOCK);
       RemotingCommand response =
           environment.wire().invoke(master, request(locks, owner), timeoutMillis);
-      Answer answer = locks ? read(response) : Answer.REFUSED;
-      if (answer == Answer.NONE) {
+      LockAnswer answer = locks ? read(response) : LockAnswer.REFUSED;
+      if (answer == LockAnswer.NONE) {
         process.info(node, null, "the answer has no list of locked queues");
       } else {
-        process.ok(node, answer == Answer.GRANTED);
+        process.ok(node, answer == LockAnswer.GRANTED);
       }
       return answer;
     } catch (RemotingException | MQBrokerException e) {
       process.info(node, null, Outcomes.text(e));
-      return Answer.NONE;
+      return LockAnswer.NONE;
     }
   }
 
@@ -133,13 +134,13 @@ public final class LockRivals {
     return new MessageQueue(queue.topic(), queue.group(), queue.id());
   }
 
-  private Answer read(RemotingCommand response) {
+  private LockAnswer read(RemotingCommand response) {
     byte[] json = response.getBody();
     LockBatchResponseBody body =
         json == null ? null : RemotingSerializable.decode(json, LockBatchResponseBody.class);
     if (body == null || body.getLockOKMQSet() == null) {
-      return Answer.NONE;
+      return LockAnswer.NONE;
     }
-    return body.getLockOKMQSet().contains(wanted()) ? Answer.GRANTED : Answer.REFUSED;
+    return body.getLockOKMQSet().contains(wanted()) ? LockAnswer.GRANTED : LockAnswer.REFUSED;
   }
 }

@@ -42,8 +42,8 @@ import org.ordeal.history.messaging.Subscription;
 import org.ordeal.workloads.application.ClientLibrary;
 import org.ordeal.workloads.application.GrpcEndpoint;
 import org.ordeal.workloads.client.ClusterAccess.Credentials;
-import org.ordeal.workloads.client.Outcome;
 import org.ordeal.workloads.client.Outcomes;
+import org.ordeal.workloads.client.SendOutcome;
 import org.ordeal.workloads.client.Sender;
 import org.ordeal.workloads.client.WholeMessage;
 import org.ordeal.workloads.control.Layout;
@@ -61,7 +61,8 @@ public final class GrpcLibrary implements ClientLibrary {
   private static final Duration POLL = Duration.ofSeconds(5);
 
   private static final Duration RECONNECT = Duration.ofSeconds(1);
-  private static final Outcome ACKNOWLEDGED = new Outcome(Outcome.Kind.ACKNOWLEDGED, "OK");
+  private static final SendOutcome ACKNOWLEDGED =
+      new SendOutcome(SendOutcome.Certainty.ACKNOWLEDGED, "OK");
 
   private final ClientServiceProvider provider = new ClientServiceProviderImpl();
   private final ClientConfiguration configuration;
@@ -72,7 +73,8 @@ public final class GrpcLibrary implements ClientLibrary {
   private final Map<String, OnDemand<SimpleConsumer>> poppers = new ConcurrentHashMap<>();
 
   /** Opens it; see {@link GrpcEndpoint#open}. */
-  public GrpcLibrary(GrpcEndpoint endpoint, Layout layout, Function<Received, Decision> checker) {
+  public GrpcLibrary(
+      GrpcEndpoint endpoint, Layout layout, Function<Received, LocalDecision> checker) {
     ClientConfigurationBuilder builder =
         ClientConfiguration.newBuilder()
             .setEndpoints(endpoint.addresses())
@@ -106,7 +108,7 @@ public final class GrpcLibrary implements ClientLibrary {
     }
   }
 
-  private static TransactionResolution resolution(Decision decision) {
+  private static TransactionResolution resolution(LocalDecision decision) {
     return switch (decision) {
       case COMMIT -> TransactionResolution.COMMIT;
       case ROLLBACK -> TransactionResolution.ROLLBACK;
@@ -140,17 +142,17 @@ public final class GrpcLibrary implements ClientLibrary {
     }
   }
 
-  private static Outcome outcome(Exception failure) {
+  private static SendOutcome outcome(Exception failure) {
     if (failure.getCause() instanceof InterruptedException) {
       Thread.currentThread().interrupt();
     }
     return failure instanceof NotStarted
-        ? new Outcome(Outcome.Kind.FAILED, String.valueOf(failure.getMessage()))
+        ? new SendOutcome(SendOutcome.Certainty.FAILED, String.valueOf(failure.getMessage()))
         : Outcomes.ofGrpc(failure);
   }
 
   @Override
-  public Outcome transact(String topic, WholeMessage message, Supplier<Decision> local) {
+  public SendOutcome transact(String topic, WholeMessage message, Supplier<LocalDecision> local) {
     Transaction transaction;
     try {
       transaction = producer.get().beginTransaction();
@@ -158,7 +160,7 @@ public final class GrpcLibrary implements ClientLibrary {
     } catch (NotStarted | ClientException | RuntimeException e) {
       return outcome(e);
     }
-    Decision decision = local.get();
+    LocalDecision decision = local.get();
     try {
       switch (decision) {
         case COMMIT -> transaction.commit();
@@ -243,11 +245,11 @@ public final class GrpcLibrary implements ClientLibrary {
     SimpleConsumer consumer =
         poppers.computeIfAbsent(subscription.key(topic), _ -> new OnDemand<>(start)).get();
     return consumer.receive(POP_MESSAGES, Duration.ofMillis(hiddenMillis)).stream()
-        .<Popped>map(view -> new Receipt(consumer, view, received(view)))
+        .<Popped>map(view -> new GrpcReceipt(consumer, view, received(view)))
         .toList();
   }
 
-  private record Receipt(SimpleConsumer consumer, MessageView view, Received message)
+  private record GrpcReceipt(SimpleConsumer consumer, MessageView view, Received message)
       implements Popped {
 
     @Override

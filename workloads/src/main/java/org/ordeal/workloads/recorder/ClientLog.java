@@ -19,10 +19,10 @@ import org.ordeal.history.format.HistoryWriter;
  * The operation log of one incarnation of a client node: a history in JSON lines, in which each
  * value is the pair of when the operation was due and its own value. Closes its file at the end.
  */
-final class ClientLog implements Iterator<ClientLog.Event> {
+final class ClientLog implements Iterator<ClientLog.LogEntry> {
 
   /** An operation, and when it was due if it is a client's invocation; else -1. */
-  record Event(Operation operation, long intendedNanos) {}
+  record LogEntry(Operation operation, long intendedNanos) {}
 
   private final HistoryReader reader;
 
@@ -73,9 +73,9 @@ final class ClientLog implements Iterator<ClientLog.Event> {
   }
 
   @Override
-  public Event next() {
+  public LogEntry next() {
     Operation line = reader.next();
     List<?> pair = (List<?>) Objects.requireNonNull(line.value());
-    return new Event(with(line, line.index(), line.time(), pair.get(1)), (Long) pair.get(0));
+    return new LogEntry(with(line, line.index(), line.time(), pair.get(1)), (Long) pair.get(0));
   }
 }

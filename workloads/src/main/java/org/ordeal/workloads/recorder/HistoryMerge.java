@@ -16,7 +16,7 @@ import java.util.stream.StreamSupport;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.format.HistoryReader;
-import org.ordeal.workloads.recorder.ClientLog.Event;
+import org.ordeal.workloads.recorder.ClientLog.LogEntry;
 
 /**
  * The operation logs of all client nodes and the fault runner's events as one history: in order of
@@ -29,7 +29,7 @@ import org.ordeal.workloads.recorder.ClientLog.Event;
  */
 public final class HistoryMerge implements Iterator<Operation> {
 
-  private record Head(Event event, Iterator<Event> rest, int source) {}
+  private record Head(LogEntry event, Iterator<LogEntry> rest, int source) {}
 
   private final PriorityQueue<Head> heads =
       new PriorityQueue<>(
@@ -39,7 +39,7 @@ public final class HistoryMerge implements Iterator<Operation> {
   private long index;
   private long intendedNanos = -1;
 
-  private HistoryMerge(List<Iterator<Event>> sources) {
+  private HistoryMerge(List<Iterator<LogEntry>> sources) {
     for (int i = 0; i < sources.size(); i++) {
       advance(sources.get(i), i);
     }
@@ -55,13 +55,13 @@ public final class HistoryMerge implements Iterator<Operation> {
    */
   public static HistoryMerge open(List<Path> clientDirectories, Iterator<Operation> others)
       throws IOException {
-    List<Iterator<Event>> sources = new ArrayList<>();
+    List<Iterator<LogEntry>> sources = new ArrayList<>();
     for (Path file : files(clientDirectories)) {
       sources.add(new ClientLog(HistoryReader.open(file)));
     }
     sources.add(
         StreamSupport.stream(Spliterators.spliteratorUnknownSize(others, 0), false)
-            .map(other -> new Event(other, -1))
+            .map(other -> new LogEntry(other, -1))
             .iterator());
     return new HistoryMerge(sources);
   }
@@ -78,7 +78,7 @@ public final class HistoryMerge implements Iterator<Operation> {
       ends.put(file, Files.size(file));
     }
     return () -> {
-      List<Iterator<Event>> sources = new ArrayList<>();
+      List<Iterator<LogEntry>> sources = new ArrayList<>();
       for (Path file : files(clientDirectories)) {
         sources.add(new ClientLog(HistoryReader.tail(file, ends.getOrDefault(file, 0L))));
       }
@@ -90,7 +90,7 @@ public final class HistoryMerge implements Iterator<Operation> {
     return clientDirectories.stream().flatMap(each -> ClientLog.files(each).stream()).toList();
   }
 
-  private void advance(Iterator<Event> source, int number) {
+  private void advance(Iterator<LogEntry> source, int number) {
     if (source.hasNext()) {
       heads.add(new Head(source.next(), source, number));
     }

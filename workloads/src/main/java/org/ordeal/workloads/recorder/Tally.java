@@ -25,9 +25,9 @@ public final class Tally {
   }
 
   /** Returns the counts of one moment, with those parts of a progress that only the load knows. */
-  public synchronized Reply.Progress progress(boolean running, long waiting, long skipped) {
+  public synchronized Reply.LoadProgress progress(boolean running, long waiting, long skipped) {
     long outstanding = attempted - ok - failed - indeterminate;
-    return new Reply.Progress(
+    return new Reply.LoadProgress(
         running, attempted, ok, acknowledged, failed, indeterminate, outstanding, waiting, skipped);
   }
 }

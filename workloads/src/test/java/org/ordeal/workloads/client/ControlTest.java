@@ -33,19 +33,19 @@ import org.ordeal.workloads.control.ServingNode;
 class ControlTest {
 
   private static final Layout LAYOUT = Layout.of("t", 2, List.of("b0", "b1"), 2);
-  private static final Duration BOUND = Duration.ofSeconds(20);
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
   static Stream<Request> requests() {
     List<ServingNode> nodes = List.of(new ServingNode("n0", "b0", "n0:10911"));
     return Stream.of(
         new Request.Hello(),
-        new Request.Setup("durability", LAYOUT, 1000),
+        new Request.CreateTopics("durability", LAYOUT, 1000),
         new Request.Probe(List.of("b0"), 1000),
         new Request.Load(
             "log", LAYOUT, 7, 12.5, 8, 99, 1000, 3000, Map.of("reads", 0.5, "bodyBytes", 64)),
-        new Request.Progress(),
+        new Request.GetProgress(),
         new Request.Stop(5),
-        new Request.Drain("log", LAYOUT, nodes, 1000),
+        new Request.FinalRead("log", LAYOUT, nodes, 1000),
         new Request.Shutdown());
   }
 
@@ -63,9 +63,9 @@ class ControlTest {
         new Reply.Ready("c0", 12, "V5_5_0"),
         new Reply.Done(),
         new Reply.Probed(Map.of("b1", "no answer")),
-        new Reply.Progress(true, 1, 2, 3, 4, 5, 6, 7, 8),
-        new Reply.Drained(
-            List.of(new Reply.NodeDrain("n0", Reply.Outcome.UNRECOVERED, 7, "no answer"))),
+        new Reply.LoadProgress(true, 1, 2, 3, 4, 5, 6, 7, 8),
+        new Reply.ReadResult(
+            List.of(new Reply.NodeRead("n0", Reply.ReadStatus.UNRECOVERED, 7, "no answer"))),
         new Reply.Failed("no"));
   }
 
@@ -85,14 +85,14 @@ class ControlTest {
 
   @Test
   void shouldAnswerAQuestionWhileALongRequestIsUnderWay() throws Exception {
-    CountDownLatch drain = new CountDownLatch(1);
+    CountDownLatch finalRead = new CountDownLatch(1);
     try (ControlServer server =
             ControlServer.listen(
                 "127.0.0.1:0",
                 request -> {
                   if (request instanceof Request.Stop) {
                     try {
-                      drain.await();
+                      finalRead.await();
                     } catch (InterruptedException e) {
                       Thread.currentThread().interrupt();
                     }
@@ -101,12 +101,13 @@ class ControlTest {
                       ? new Reply.Ready("c0", 1, "v")
                       : new Reply.Done();
                 });
-        ClientControl control = ClientControl.dial("c0", addressOf(server), BOUND)) {
+        ClientControl control = ClientControl.dial("c0", addressOf(server), TIMEOUT)) {
       CompletableFuture<Reply> slow = control.send(new Request.Stop(1));
 
-      assertThat(control.ask(new Request.Hello(), Reply.Ready.class, BOUND).name()).isEqualTo("c0");
+      assertThat(control.ask(new Request.Hello(), Reply.Ready.class, TIMEOUT).name())
+          .isEqualTo("c0");
       assertThat(slow).isNotDone();
-      drain.countDown();
+      finalRead.countDown();
       assertThat(slow.join()).isEqualTo(new Reply.Done());
     }
   }
@@ -119,9 +120,10 @@ class ControlTest {
                 request -> {
                   throw new IllegalStateException("no load was ever started");
                 });
-        ClientControl control = ClientControl.dial("c0", addressOf(server), BOUND)) {
+        ClientControl control = ClientControl.dial("c0", addressOf(server), TIMEOUT)) {
 
-      assertThatThrownBy(() -> control.ask(new Request.Progress(), Reply.Progress.class, BOUND))
+      assertThatThrownBy(
+              () -> control.ask(new Request.GetProgress(), Reply.LoadProgress.class, TIMEOUT))
           .isInstanceOf(IOException.class)
           .hasMessageContaining("c0")
           .hasMessageContaining("no load was ever started");
@@ -133,13 +135,13 @@ class ControlTest {
     try (java.net.ServerSocket server =
         new java.net.ServerSocket(0, 1, java.net.InetAddress.getLoopbackAddress())) {
       try (ClientControl control =
-          ClientControl.dial("c0", (InetSocketAddress) server.getLocalSocketAddress(), BOUND)) {
+          ClientControl.dial("c0", (InetSocketAddress) server.getLocalSocketAddress(), TIMEOUT)) {
         java.net.Socket accepted = server.accept();
         CompletableFuture<Reply> open = control.send(new Request.Hello());
         accepted.close();
 
         await().untilAsserted(() -> assertThat(open).isCompletedExceptionally());
-        assertThatThrownBy(() -> control.ask(new Request.Hello(), Reply.Ready.class, BOUND))
+        assertThatThrownBy(() -> control.ask(new Request.Hello(), Reply.Ready.class, TIMEOUT))
             .isInstanceOf(IOException.class)
             .hasMessageContaining("c0");
       }

@@ -17,9 +17,9 @@ class EndWatchTest {
     return Map.of("q0", new Ends(0, first, first), "q1", new Ends(0, second, second));
   }
 
-  private @Nullable String doubt(String node, String queue) {
-    EndWatch.Doubt doubt = watch.doubt(node, queue);
-    return doubt == null ? null : doubt.reason();
+  private @Nullable String inconclusive(String node, String queue) {
+    EndWatch.UncertainEnd reason = watch.inconclusive(node, queue);
+    return reason == null ? null : reason.reason();
   }
 
   private void look(double second, Map<String, Ends> n0, Map<String, Ends> n1) {
@@ -32,7 +32,7 @@ class EndWatchTest {
     assertThat(watch.settled()).isFalse();
     look(8, ends(5, 9), ends(5, 9));
     assertThat(watch.settled()).isTrue();
-    assertThat(doubt("n1", "q0")).isNull();
+    assertThat(inconclusive("n1", "q0")).isNull();
   }
 
   @Test
@@ -40,10 +40,10 @@ class EndWatchTest {
     look(7, ends(5, 9), ends(5, 7));
     look(8, ends(5, 9), ends(5, 7));
     assertThat(watch.settled()).isFalse();
-    assertThat(doubt("n1", "q1"))
+    assertThat(inconclusive("n1", "q1"))
         .isEqualTo("n1 ends queue q1 at offset 7, another node of its group at 9.");
-    assertThat(doubt("n1", "q0")).isNull();
-    assertThat(doubt("n0", "q1")).isNull();
+    assertThat(inconclusive("n1", "q0")).isNull();
+    assertThat(inconclusive("n0", "q1")).isNull();
   }
 
   @Test
@@ -52,8 +52,8 @@ class EndWatchTest {
     look(7.9, ends(5, 9), ends(5, 9));
     assertThat(watch.settled()).isFalse();
     look(8.5, ends(5, 10), ends(5, 10));
-    assertThat(doubt("n0", "q0")).isNull();
-    assertThat(doubt("n0", "q1")).contains("kept changing");
+    assertThat(inconclusive("n0", "q0")).isNull();
+    assertThat(inconclusive("n0", "q1")).contains("kept changing");
     look(9.5, ends(5, 10), ends(5, 10));
     assertThat(watch.settled()).isTrue();
   }
@@ -63,41 +63,45 @@ class EndWatchTest {
     look(7, ends(5, 9), ends(5, 9));
     watch.look(8 * SECOND, Map.of("n0", ends(5, 9)), Map.of("n1", "n1 is silent."));
     assertThat(watch.settled()).isFalse();
-    assertThat(doubt("n1", "q0")).isEqualTo("n1 is silent.");
-    assertThat(doubt("n0", "q0")).isNull();
+    assertThat(inconclusive("n1", "q0")).isEqualTo("n1 is silent.");
+    assertThat(inconclusive("n0", "q0")).isNull();
     look(9, ends(5, 9), ends(5, 9));
-    assertThat(doubt("n1", "q0")).contains("kept changing");
+    assertThat(inconclusive("n1", "q0")).contains("kept changing");
   }
 
   @Test
   void shouldBelieveWhatIsServedNotWhatIsNamed() {
     Map<String, Ends> truncated = Map.of("q0", new Ends(0, 9, 5));
-    Map<String, Ends> sound = Map.of("q0", new Ends(0, 5, 5));
-    look(7, truncated, sound);
-    look(8, truncated, sound);
-    assertThat(doubt("n1", "q0")).isNull();
-    assertThat(doubt("n0", "q0")).contains("kept changing");
-    look(12, truncated, sound);
+    Map<String, Ends> valid = Map.of("q0", new Ends(0, 5, 5));
+    look(7, truncated, valid);
+    look(8, truncated, valid);
+    assertThat(inconclusive("n1", "q0")).isNull();
+    assertThat(inconclusive("n0", "q0")).contains("kept changing");
+    look(12, truncated, valid);
     assertThat(watch.settled()).isTrue();
   }
 
   @Test
   void shouldDoubtANodeThatServesLessThanAnother() {
     Map<String, Ends> truncated = Map.of("q0", new Ends(0, 9, 5));
-    Map<String, Ends> sound = Map.of("q0", new Ends(0, 7, 7));
-    look(7, truncated, sound);
-    look(13, truncated, sound);
-    assertThat(doubt("n0", "q0"))
+    Map<String, Ends> valid = Map.of("q0", new Ends(0, 7, 7));
+    look(7, truncated, valid);
+    look(13, truncated, valid);
+    assertThat(inconclusive("n0", "q0"))
         .isEqualTo("n0 ends queue q0 at offset 5, another node of its group at 7.");
-    assertThat(doubt("n1", "q0")).isNull();
+    assertThat(inconclusive("n1", "q0")).isNull();
   }
 
   @Test
   void shouldKnowThatANodeHasNoMoreOnceItsEndHeldStill() {
     look(7, ends(5, 9), ends(5, 7));
     look(9, ends(5, 9), ends(5, 8));
-    assertThat(watch.doubt("n1", "q1")).extracting(EndWatch.Doubt::endsShort).isEqualTo(false);
+    assertThat(watch.inconclusive("n1", "q1"))
+        .extracting(EndWatch.UncertainEnd::endsShort)
+        .isEqualTo(false);
     look(14, ends(5, 9), ends(5, 8));
-    assertThat(watch.doubt("n1", "q1")).extracting(EndWatch.Doubt::endsShort).isEqualTo(true);
+    assertThat(watch.inconclusive("n1", "q1"))
+        .extracting(EndWatch.UncertainEnd::endsShort)
+        .isEqualTo(true);
   }
 }

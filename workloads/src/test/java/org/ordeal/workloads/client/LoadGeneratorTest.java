@@ -34,7 +34,8 @@ class LoadGeneratorTest {
         "test", new Layout(List.of("t"), List.of("b"), 2), 1, rate, 1, 0, millis, 1_000, Map.of());
   }
 
-  private static ClientProgram.Traffic traffic(ClientProgram.Step even, ClientProgram.Step odd) {
+  private static ClientProgram.Traffic traffic(
+      ClientProgram.LoadStep even, ClientProgram.LoadStep odd) {
     AtomicInteger count = new AtomicInteger();
     return new ClientProgram.Traffic() {
       @Override
@@ -43,9 +44,9 @@ class LoadGeneratorTest {
       }
 
       @Override
-      public ClientProgram.Draw next() {
+      public ClientProgram.LaneStep next() {
         int lane = count.getAndIncrement() % 2;
-        return new ClientProgram.Draw(lane, lane == 0 ? even : odd);
+        return new ClientProgram.LaneStep(lane, lane == 0 ? even : odd);
       }
     };
   }
@@ -74,13 +75,13 @@ class LoadGeneratorTest {
                     free.incrementAndGet();
                   }));
       await().until(() -> free.get() >= 50);
-      Reply.Progress during = generator.progress();
+      Reply.LoadProgress during = generator.progress();
       assertThat(during.outstanding()).isPositive();
       assertThat(during.waiting()).isPositive();
       assertThat(stalled).hasValue(0);
       stall.countDown();
       await().until(() -> stalled.get() >= 40);
-      Reply.Progress stopped = generator.stop(5_000);
+      Reply.LoadProgress stopped = generator.stop(5_000);
       assertThat(stopped.outstanding()).isZero();
       assertThat(stopped.attempted()).isEqualTo(stopped.ok());
     }
@@ -125,7 +126,7 @@ class LoadGeneratorTest {
                   thrown.get() >= 2
                       && generator.progress().outstanding() >= 1
                       && generator.progress().indeterminate() >= 2);
-      Reply.Progress stopped = generator.stop(2_000);
+      Reply.LoadProgress stopped = generator.stop(2_000);
       assertThat(stopped.outstanding()).isEqualTo(1);
       assertThat(stopped.indeterminate()).isGreaterThanOrEqualTo(2);
 
@@ -142,12 +143,12 @@ class LoadGeneratorTest {
   @Test
   void shouldRunExactlyTheOperationsOfABurst() throws Exception {
     try (Recorder recorder = recorder()) {
-      ClientProgram.Step step =
+      ClientProgram.LoadStep step =
           process -> {
             process.invoke("send", "k", null, "v");
             process.ok("n", "v");
           };
-      Reply.Progress counts =
+      Reply.LoadProgress counts =
           LoadGenerator.burst(recorder, load(1, 3_600_000), traffic(step, step), 101);
       assertThat(counts.acknowledged() + counts.skipped()).isEqualTo(101);
     }
@@ -156,7 +157,7 @@ class LoadGeneratorTest {
   @Test
   void shouldEndByItselfWhenItsTimeIsOver() throws Exception {
     try (Recorder recorder = recorder()) {
-      ClientProgram.Step step =
+      ClientProgram.LoadStep step =
           process -> {
             process.invoke("send", "k", null, "v");
             process.ok("n", "v");
@@ -164,7 +165,7 @@ class LoadGeneratorTest {
       LoadGenerator generator = LoadGenerator.start(recorder, load(100, 200), traffic(step, step));
 
       await().until(() -> !generator.progress().running());
-      Reply.Progress stopped = generator.stop(5_000);
+      Reply.LoadProgress stopped = generator.stop(5_000);
 
       assertThat(stopped.attempted() + stopped.skipped()).isEqualTo(20);
     }

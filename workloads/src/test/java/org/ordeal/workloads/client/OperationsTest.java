@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 import org.ordeal.workloads.control.Layout;
-import org.ordeal.workloads.features.Names;
+import org.ordeal.workloads.features.MetadataChurn;
 import org.ordeal.workloads.recorder.HistoryMerge;
 import org.ordeal.workloads.recorder.RecordedProcess;
 import org.ordeal.workloads.recorder.Recorder;
@@ -165,7 +165,7 @@ class OperationsTest {
   }
 
   @Test
-  void shouldNotLetALeaderExcuseItsAnswers() throws Exception {
+  void shouldNotLetALeaderWaiveItsAnswers() throws Exception {
     node.linearizable = "false";
     node.configuration = "brokerRole=SYNC_MASTER\nbrokerId=0\n";
     assertThat(maxOffset().value()).isEqualTo(152L);
@@ -217,8 +217,8 @@ class OperationsTest {
   void shouldGiveNewTopicsAMessageTypeAndOthersNone() throws Exception {
     try (Recorder recorder = Recorder.open(directory, 0, 10, System.nanoTime())) {
       assertThat(
-              new Names(environment(recorder), "x-", 10_000)
-                  .create(recorder.newProcess(), "g0", Names.Kind.TOPIC))
+              new MetadataChurn(environment(recorder), "x-", 10_000)
+                  .create(recorder.newProcess(), "g0", MetadataChurn.NameKind.TOPIC))
           .startsWith("topic/x-");
     }
     assertThat(node.created).containsEntry("attributes", "+message.type=NORMAL");

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.ordeal.workloads.client.Outcome.Kind;
+import org.ordeal.workloads.client.SendOutcome.Certainty;
 
 class OutcomesTest {
 
@@ -33,7 +33,7 @@ class OutcomesTest {
     "50401, not flushed, WEAKER",
     "50402, not copied, WEAKER"
   })
-  void shouldKnowWhatTheCodesOfAProxyProve(int code, String remark, Kind kind) {
+  void shouldKnowWhatTheCodesOfAProxyProve(int code, String remark, Certainty kind) {
     String message = "[request-id=7, response-code=%d] %s".formatted(code, remark);
     assertThat(Outcomes.ofGrpc(new Exception(message)).kind()).isEqualTo(kind);
   }
@@ -41,86 +41,89 @@ class OutcomesTest {
   @Test
   void shouldTrustOnlyARefusedConnectionAmongTheErrorsOfGrpc() {
     assertThat(Outcomes.ofGrpc(new Exception("UNAVAILABLE", new ConnectException())).kind())
-        .isEqualTo(Kind.FAILED);
+        .isEqualTo(Certainty.FAILED);
     assertThat(Outcomes.ofGrpc(new Exception("UNAVAILABLE", new Exception("reset"))).kind())
-        .isEqualTo(Kind.INDETERMINATE);
+        .isEqualTo(Certainty.INDETERMINATE);
   }
 
   @Test
   void shouldAcknowledgeOnlySendOk() {
-    assertThat(Outcomes.of(SendStatus.SEND_OK).kind()).isEqualTo(Kind.ACKNOWLEDGED);
+    assertThat(Outcomes.of(SendStatus.SEND_OK).kind()).isEqualTo(Certainty.ACKNOWLEDGED);
   }
 
   @ParameterizedTest
   @EnumSource(value = SendStatus.class, names = "SEND_OK", mode = EnumSource.Mode.EXCLUDE)
   void shouldHoldEveryOtherStatusToBeWeaker(SendStatus status) {
-    assertThat(Outcomes.of(status)).isEqualTo(new Outcome(Kind.WEAKER, status.name()));
+    assertThat(Outcomes.of(status)).isEqualTo(new SendOutcome(Certainty.WEAKER, status.name()));
   }
 
   @ParameterizedTest
   @ValueSource(ints = {2, 3, 13, 16, 17, 26, 29, 215, 501, 1500})
   void shouldKnowTheCodesThatProveThatNothingWasStored(int code) {
-    assertThat(Outcomes.of(new MQBrokerException(code, "no")).kind()).isEqualTo(Kind.FAILED);
+    assertThat(Outcomes.of(new MQBrokerException(code, "no")).kind()).isEqualTo(Certainty.FAILED);
   }
 
   @ParameterizedTest
   @ValueSource(ints = {-1, 0, 1, 4, 10, 14, 15, 205, 1501, 2007, 99_999})
   void shouldNotTrustAnyOtherCode(int code) {
-    assertThat(Outcomes.of(new MQBrokerException(code, "hm")).kind()).isEqualTo(Kind.INDETERMINATE);
+    assertThat(Outcomes.of(new MQBrokerException(code, "hm")).kind())
+        .isEqualTo(Certainty.INDETERMINATE);
   }
 
   @Test
   void shouldTakeTheReferenceBrokersWordForWhatItKnows() {
     assertThat(Outcomes.ofCode(14, "[NOT_STORED] not leader: n1 leads").kind())
-        .isEqualTo(Kind.FAILED);
+        .isEqualTo(Certainty.FAILED);
     assertThat(Outcomes.ofCode(14, "service not available now").kind())
-        .isEqualTo(Kind.INDETERMINATE);
+        .isEqualTo(Certainty.INDETERMINATE);
     assertThat(Outcomes.ofCode(2, "[OUTCOME_UNKNOWN] leadership was lost").kind())
-        .isEqualTo(Kind.INDETERMINATE);
-    assertThat(Outcomes.ofCode(1, null).kind()).isEqualTo(Kind.INDETERMINATE);
+        .isEqualTo(Certainty.INDETERMINATE);
+    assertThat(Outcomes.ofCode(1, null).kind()).isEqualTo(Certainty.INDETERMINATE);
   }
 
   @Test
   void shouldKnowThatNothingWasSentWithoutAConnection() {
-    assertThat(Outcomes.of(new RemotingConnectException("n0:10911")).kind()).isEqualTo(Kind.FAILED);
+    assertThat(Outcomes.of(new RemotingConnectException("n0:10911")).kind())
+        .isEqualTo(Certainty.FAILED);
     assertThat(Outcomes.of(new RemotingTooMuchRequestException("call timeout")).kind())
-        .isEqualTo(Kind.FAILED);
+        .isEqualTo(Certainty.FAILED);
   }
 
   @Test
   void shouldNotKnowAfterATimeOutOrABrokenConnection() {
     assertThat(Outcomes.of(new RemotingTimeoutException("n0", 3000)).kind())
-        .isEqualTo(Kind.INDETERMINATE);
+        .isEqualTo(Certainty.INDETERMINATE);
     assertThat(
             Outcomes.of(new RemotingSendRequestException("n0", new IllegalStateException())).kind())
-        .isEqualTo(Kind.INDETERMINATE);
+        .isEqualTo(Certainty.INDETERMINATE);
     assertThat(Outcomes.of(new RemotingCommandException("odd answer")).kind())
-        .isEqualTo(Kind.INDETERMINATE);
-    assertThat(Outcomes.of(new InterruptedException()).kind()).isEqualTo(Kind.INDETERMINATE);
-    assertThat(Outcomes.of(new IllegalStateException("bug")).kind()).isEqualTo(Kind.INDETERMINATE);
+        .isEqualTo(Certainty.INDETERMINATE);
+    assertThat(Outcomes.of(new InterruptedException()).kind()).isEqualTo(Certainty.INDETERMINATE);
+    assertThat(Outcomes.of(new IllegalStateException("bug")).kind())
+        .isEqualTo(Certainty.INDETERMINATE);
   }
 
   @Test
   void shouldJudgeAClientExceptionByItsCause() {
     assertThat(Outcomes.of(new MQClientException("The broker[b] not exist", null)).kind())
-        .isEqualTo(Kind.FAILED);
+        .isEqualTo(Certainty.FAILED);
     assertThat(
             Outcomes.of(
                     new MQClientException(
                         "Send [1] times, still failed", new RemotingTimeoutException("n0", 3000)))
                 .kind())
-        .isEqualTo(Kind.INDETERMINATE);
+        .isEqualTo(Certainty.INDETERMINATE);
     assertThat(
             Outcomes.of(
                     new MQClientException(
                         "Send [1] times, still failed", new RemotingConnectException("n0")))
                 .kind())
-        .isEqualTo(Kind.FAILED);
+        .isEqualTo(Certainty.FAILED);
   }
 
   @Test
   void shouldKeepTheReasonShortAndOnOneLine() {
-    Outcome outcome = Outcomes.ofCode(1, "x".repeat(1000) + "\nsecond line");
+    SendOutcome outcome = Outcomes.ofCode(1, "x".repeat(1000) + "\nsecond line");
 
     assertThat(outcome.reason()).hasSizeLessThan(200).doesNotContain("\n").startsWith("1 SYSTEM");
   }

@@ -21,12 +21,12 @@ class QueueReaderTest {
   private final AtomicInteger pulls = new AtomicInteger();
 
   /** A node that serves the messages at these offsets, one pull at a time and never past a hole. */
-  private QueueReader.Source serving(LongStream offsets) {
+  private QueueReader.PullSource serving(LongStream offsets) {
     Set<Long> served = offsets.boxed().collect(Collectors.toSet());
-    return (offset, most) -> {
+    return (offset, max) -> {
       pulls.incrementAndGet();
       List<MessageExt> found = new ArrayList<>();
-      for (long at = offset; served.contains(at) && found.size() < most; at++) {
+      for (long at = offset; served.contains(at) && found.size() < max; at++) {
         MessageExt message = new MessageExt();
         message.setQueueOffset(at);
         found.add(message);
@@ -35,7 +35,7 @@ class QueueReaderTest {
     };
   }
 
-  private static List<Long> read(QueueReader.Source source, long end) throws Exception {
+  private static List<Long> read(QueueReader.PullSource source, long end) throws Exception {
     List<MessageExt> found = new ArrayList<>();
     long offset = new QueueReader(source).read(found, 0, end, Integer.MAX_VALUE);
     assertThat(offset).isEqualTo(end);
@@ -55,14 +55,14 @@ class QueueReaderTest {
   }
 
   /** Like a node on which each pull that would return one of these offsets times out. */
-  private QueueReader.Source hangingAt(LongPredicate dead) {
-    QueueReader.Source sound = serving(LongStream.range(0, 100));
+  private QueueReader.PullSource hangingAt(LongPredicate dead) {
+    QueueReader.PullSource valid = serving(LongStream.range(0, 100));
     return new DeadOffsets(
-        (offset, most) -> {
-          if (LongStream.range(offset, offset + most).anyMatch(dead)) {
+        (offset, max) -> {
+          if (LongStream.range(offset, offset + max).anyMatch(dead)) {
             throw new RemotingTimeoutException("no answer");
           }
-          return sound.pull(offset, most);
+          return valid.pull(offset, max);
         });
   }
 
@@ -96,7 +96,7 @@ class QueueReaderTest {
 
   @Test
   void shouldHoldFewLargeMessagesAtOnce() throws Exception {
-    QueueReader.Source small = serving(LongStream.range(0, 100));
+    QueueReader.PullSource small = serving(LongStream.range(0, 100));
     QueueReader reader =
         new QueueReader(
             (offset, _) -> {

@@ -24,8 +24,8 @@ class TagReaderTest {
 
   /** A node that holds some offsets, and has the right hash code of the tag for some. */
   private List<Long> skipped(LongPredicate held, LongPredicate intact) throws Exception {
-    TagReader.Source node =
-        (tag, from, most) -> {
+    TagReader.TagSource node =
+        (tag, from, max) -> {
           pulls.incrementAndGet();
           List<MessageExt> found =
               queue.stream()
@@ -35,7 +35,7 @@ class TagReaderTest {
                       m ->
                           tag.equals("*")
                               || (tag.equals(m.getTags()) && intact.test(m.getQueueOffset())))
-                  .limit(most)
+                  .limit(max)
                   .toList();
           return new BrokerWire.Pulled(0, from, 0, queue.size(), found, null);
         };

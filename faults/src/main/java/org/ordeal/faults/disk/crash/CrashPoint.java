@@ -19,16 +19,16 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.ordeal.faults.disk.crash.CrashImage.Tear;
-import org.ordeal.faults.disk.crash.UnsyncedWrite.Kind;
+import org.ordeal.faults.disk.crash.UnsyncedWrite.WriteKind;
 import org.ordeal.faults.disk.trace.Content;
 import org.ordeal.faults.disk.trace.DiskState;
-import org.ordeal.faults.disk.trace.DiskState.Commit;
 import org.ordeal.faults.disk.trace.DiskState.Durable;
 import org.ordeal.faults.disk.trace.DiskState.File;
+import org.ordeal.faults.disk.trace.DiskState.JournalCommit;
 import org.ordeal.faults.disk.trace.DiskState.Name;
 import org.ordeal.faults.disk.trace.DiskState.Naming;
 import org.ordeal.faults.disk.trace.DiskState.Node;
-import org.ordeal.faults.disk.trace.DiskState.Version;
+import org.ordeal.faults.disk.trace.DiskState.PageVersion;
 import org.ordeal.faults.disk.trace.Page;
 import org.ordeal.faults.disk.volume.PowerCut;
 import org.ordeal.faults.disk.volume.Volume;
@@ -46,7 +46,7 @@ import org.ordeal.history.anomaly.LostWrite.WriteDamage;
 public final class CrashPoint {
   private final int point;
   private final DiskState state;
-  private final List<Commit> commits;
+  private final List<JournalCommit> commits;
 
   /** The commits first, then the versions of each page, oldest first. */
   private final List<UnsyncedWrite> writes = new ArrayList<>();
@@ -55,7 +55,7 @@ public final class CrashPoint {
 
   /** An unsynced page, whose versions are the writes from {@code firstWrite} on. */
   private record DirtyPage(
-      long inode, File file, long number, int firstWrite, List<Version> versions) {}
+      long inode, File file, long number, int firstWrite, List<PageVersion> versions) {}
 
   CrashPoint(int point, DiskState state) {
     this.point = point;
@@ -69,7 +69,7 @@ public final class CrashPoint {
     return Objects.requireNonNull(state.nodes().get(inode));
   }
 
-  private void addCommit(Commit commit) {
+  private void addCommit(JournalCommit commit) {
     List<String> parts = new ArrayList<>();
     SortedMap<Integer, String> paths = new TreeMap<>();
     for (Naming naming : commit.namings()) {
@@ -87,12 +87,13 @@ public final class CrashPoint {
     Map.Entry<Integer, String> last = paths.lastEntry();
     String description = String.join(" with ", parts);
     writes.add(
-        new UnsyncedWrite(Kind.METADATA, last.getKey(), last.getValue(), -1, needs, description));
+        new UnsyncedWrite(
+            WriteKind.METADATA, last.getKey(), last.getValue(), -1, needs, description));
   }
 
   private void addPages(long inode, Node node) {
     File file = node.file();
-    Map<Long, Version> dirty = file == null ? Map.of() : file.dirty().entries();
+    Map<Long, PageVersion> dirty = file == null ? Map.of() : file.dirty().entries();
     if (file == null || dirty.isEmpty()) {
       return;
     }
@@ -100,7 +101,7 @@ public final class CrashPoint {
     int named = -1;
     int sized = -1;
     for (int i = commits.size() - 1; i >= 0; i--) {
-      Commit commit = commits.get(i);
+      JournalCommit commit = commits.get(i);
       boolean names = commit.namings().stream().anyMatch(n -> n.inodes().containsValue(inode));
       named = names && !durable ? i : named;
       sized = commit.inodes().contains(inode) ? i : sized;
@@ -109,7 +110,7 @@ public final class CrashPoint {
       return;
     }
     boolean journaled = state.metadata().journaled();
-    for (Map.Entry<Long, Version> page : dirty.entrySet()) {
+    for (Map.Entry<Long, PageVersion> page : dirty.entrySet()) {
       long number = page.getKey();
       long start = number * Page.BYTES;
       int needs = named;
@@ -117,8 +118,8 @@ public final class CrashPoint {
         boolean fits = start < reach(file.committed(), !journaled);
         needs = Math.max(named, fits ? sized : commits.size() - 1);
       }
-      List<Version> versions = new ArrayList<>();
-      for (Version v = page.getValue(); v != null; v = v.previous()) {
+      List<PageVersion> versions = new ArrayList<>();
+      for (PageVersion v = page.getValue(); v != null; v = v.previous()) {
         versions.add(v);
       }
       if (versions.size() == 1
@@ -127,10 +128,11 @@ public final class CrashPoint {
         continue;
       }
       pages.add(new DirtyPage(inode, file, number, writes.size(), versions.reversed()));
-      for (Version version : versions.reversed()) {
+      for (PageVersion version : versions.reversed()) {
         String description = "page " + number + " of " + node.path();
         writes.add(
-            new UnsyncedWrite(Kind.PAGE, version.event(), node.path(), number, needs, description));
+            new UnsyncedWrite(
+                WriteKind.PAGE, version.event(), node.path(), number, needs, description));
         needs = writes.size() - 1;
       }
     }
@@ -141,7 +143,7 @@ public final class CrashPoint {
   }
 
   /** Returns whether writing a version would change nothing, not even the size. */
-  private static boolean holds(Durable durable, long number, Version version) {
+  private static boolean holds(Durable durable, long number, PageVersion version) {
     return durable.content().page(number).hash() == version.page().hash()
         && durable.content().size() >= Math.min(durable.grownReach(), (number + 1) * Page.BYTES);
   }
@@ -167,7 +169,7 @@ public final class CrashPoint {
    * @param keep probability that all metadata survives, and for each page that a version does
    * @param torn probability that such a version is torn
    */
-  public CrashImage draw(RandomGenerator random, double keep, double torn) {
+  public CrashImage generate(RandomGenerator random, double keep, double torn) {
     List<Integer> lost = new ArrayList<>();
     List<Tear> tears = new ArrayList<>();
     if (!commits.isEmpty() && random.nextDouble() >= keep) {
@@ -178,7 +180,7 @@ public final class CrashPoint {
       }
     }
     for (DirtyPage page : pages) {
-      PowerCut.Part part = PowerCut.Part.draw(random, keep, torn);
+      PowerCut.PagePart part = PowerCut.PagePart.generate(random, keep, torn);
       int last = page.versions().size() - 1;
       int version = random.nextBoolean() ? last : random.nextInt(last + 1);
       if (part.to() == 0) {
@@ -201,7 +203,7 @@ public final class CrashPoint {
    * says.
    */
   public Set<Integer> lost(CrashImage image) {
-    return new TreeSet<>(new Outcome(image).lost.stream().boxed().toList());
+    return new TreeSet<>(new ImageContents(image).lost.stream().boxed().toList());
   }
 
   /**
@@ -210,12 +212,12 @@ public final class CrashPoint {
    * @throws IllegalArgumentException if the image is not one of this point
    */
   public CrashStore store(CrashImage image) {
-    return new CrashStore(new Outcome(image).entries());
+    return new CrashStore(new ImageContents(image).entries());
   }
 
   /** Describes an image, in one sentence without a full stop for each write that it names. */
   public List<LostWrite> describe(CrashImage image) {
-    BitSet lost = new Outcome(image).lost;
+    BitSet lost = new ImageContents(image).lost;
     List<LostWrite> described = new ArrayList<>();
     for (int write : image.lost()) {
       // A tear tells the fate of its page.
@@ -257,7 +259,8 @@ public final class CrashPoint {
   private Optional<Long> neighbour(int index, BitSet lost) {
     UnsyncedWrite write = writes.get(index);
     return pages.stream()
-        .filter(page -> write.kind() == Kind.PAGE && Math.abs(page.number() - write.page()) == 1)
+        .filter(
+            page -> write.kind() == WriteKind.PAGE && Math.abs(page.number() - write.page()) == 1)
         .filter(page -> writes.get(page.firstWrite()).path().equals(write.path()))
         .filter(page -> !lost.get(page.firstWrite() + page.versions().size() - 1))
         .map(page -> page.number())
@@ -265,14 +268,14 @@ public final class CrashPoint {
   }
 
   /** The names and contents after one image. */
-  private final class Outcome {
+  private final class ImageContents {
     private final BitSet lost = new BitSet();
     private final Map<Name, Long> names = new HashMap<>(state.names());
     private final Set<Long> committed = new HashSet<>();
     private final Map<Long, Content> contents = new HashMap<>();
     private final Map<Integer, Tear> tears = new HashMap<>();
 
-    Outcome(CrashImage image) {
+    ImageContents(CrashImage image) {
       image.lost().forEach(lost::set);
       image.torn().forEach(tear -> tears.put(tear.write(), tear));
       if (image.point() != point
@@ -326,7 +329,7 @@ public final class CrashPoint {
     }
 
     private void write(DirtyPage page, Durable durable, long reach, Tear part) {
-      Version version = page.versions().get(part.write() - page.firstWrite());
+      PageVersion version = page.versions().get(part.write() - page.firstWrite());
       boolean latest = part.write() == page.firstWrite() + page.versions().size() - 1;
       long end = latest ? reach : Math.min(reach, version.fileSize());
       long start = page.number() * Page.BYTES;
@@ -343,8 +346,8 @@ public final class CrashPoint {
       }
     }
 
-    SortedMap<String, CrashStore.Entry> entries() {
-      SortedMap<String, CrashStore.Entry> entries = new TreeMap<>();
+    SortedMap<String, CrashStore.StoreEntry> entries() {
+      SortedMap<String, CrashStore.StoreEntry> entries = new TreeMap<>();
       Map<Long, List<Map.Entry<Name, Long>>> directories =
           names.entrySet().stream().collect(Collectors.groupingBy(e -> e.getKey().directory()));
       collect(Volume.ROOT, "", directories, entries);
@@ -355,7 +358,7 @@ public final class CrashPoint {
         long directory,
         String prefix,
         Map<Long, List<Map.Entry<Name, Long>>> directories,
-        Map<String, CrashStore.Entry> entries) {
+        Map<String, CrashStore.StoreEntry> entries) {
       for (Map.Entry<Name, Long> name : directories.getOrDefault(directory, List.of())) {
         long inode = name.getValue();
         Node node = node(inode);
@@ -364,7 +367,7 @@ public final class CrashPoint {
         Content content =
             file == null ? null : contents.getOrDefault(inode, durable(inode, file).content());
         if (file != null || node.isDirectory() || node.target() != null) {
-          entries.put(path, new CrashStore.Entry(inode, content, node.target()));
+          entries.put(path, new CrashStore.StoreEntry(inode, content, node.target()));
           collect(inode, path + "/", directories, entries);
         }
       }

@@ -22,18 +22,18 @@ import org.ordeal.faults.disk.trace.Page;
 public final class CrashStore {
 
   /** A file with its content, a symbolic link with its target, or else a directory. */
-  record Entry(long inode, @Nullable Content content, @Nullable String target) {}
+  record StoreEntry(long inode, @Nullable Content content, @Nullable String target) {}
 
-  private final SortedMap<String, Entry> entries;
+  private final SortedMap<String, StoreEntry> entries;
 
-  CrashStore(SortedMap<String, Entry> entries) {
+  CrashStore(SortedMap<String, StoreEntry> entries) {
     this.entries = Collections.unmodifiableSortedMap(entries);
   }
 
   /** Returns a hash of 64 bits, equal for equal stores of any points and records. */
   public long hash() {
     long hash = 0;
-    for (Map.Entry<String, Entry> each : entries.entrySet()) {
+    for (Map.Entry<String, StoreEntry> each : entries.entrySet()) {
       Content content = each.getValue().content();
       String text = each.getKey() + '\0' + each.getValue().target();
       for (int i = 0; i < text.length(); i++) {
@@ -46,7 +46,7 @@ public final class CrashStore {
 
   /** Returns the part of the store whose paths a test accepts. */
   public CrashStore only(Predicate<String> paths) {
-    SortedMap<String, Entry> part = new TreeMap<>(entries);
+    SortedMap<String, StoreEntry> part = new TreeMap<>(entries);
     part.keySet().removeIf(paths.negate());
     return new CrashStore(part);
   }
@@ -55,8 +55,8 @@ public final class CrashStore {
   public void writeTo(Path directory) throws IOException {
     Files.createDirectories(directory);
     Map<Long, Path> written = new HashMap<>();
-    for (Map.Entry<String, Entry> each : entries.entrySet()) {
-      Entry entry = each.getValue();
+    for (Map.Entry<String, StoreEntry> each : entries.entrySet()) {
+      StoreEntry entry = each.getValue();
       Path path = directory.resolve(each.getKey());
       Path other = written.putIfAbsent(entry.inode(), path);
       if (entry.target() != null) {

@@ -12,9 +12,9 @@ import org.ordeal.faults.disk.trace.Page;
  * @param length the bytes of a write or an allocation
  */
 public record DiskEvent(
-    long nanos, Kind kind, String path, String detail, long offset, long length) {
+    long nanos, EventType kind, String path, String detail, long offset, long length) {
 
-  public enum Kind {
+  public enum EventType {
     CREATE,
     LINK,
     REMOVE,

@@ -8,15 +8,15 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.ordeal.faults.disk.crash.DiskEvent.Kind;
+import org.ordeal.faults.disk.crash.DiskEvent.EventType;
+import org.ordeal.faults.disk.trace.DiskOp;
 import org.ordeal.faults.disk.trace.DiskState;
-import org.ordeal.faults.disk.trace.Operation;
-import org.ordeal.faults.disk.trace.Recorder;
+import org.ordeal.faults.disk.trace.TraceWriter;
 import org.ordeal.faults.disk.volume.Replay;
 
 /**
  * What {@link org.ordeal.faults.disk.DiskControl#record} has recorded, replayed once. It needs at
- * most about twice {@link Recorder#LIMIT_BYTES} of heap. Immutable.
+ * most about twice {@link TraceWriter#LIMIT_BYTES} of heap. Immutable.
  */
 public final class DiskRecord {
   private final List<DiskEvent> events = new ArrayList<>();
@@ -32,8 +32,8 @@ public final class DiskRecord {
    */
   public static DiskRecord read(Path file) throws IOException {
     DiskRecord record = new DiskRecord();
-    try (MappingIterator<Recorder.Entry> entries = Recorder.read(file)) {
-      if (entries.hasNextValue() && entries.nextValue().what() instanceof Operation.Mount mount) {
+    try (MappingIterator<TraceWriter.TraceEntry> entries = TraceWriter.read(file)) {
+      if (entries.hasNextValue() && entries.nextValue().what() instanceof DiskOp.Mount mount) {
         try (Replay replay = new Replay(mount)) {
           while (entries.hasNextValue()) {
             record.add(entries.nextValue(), replay);
@@ -46,53 +46,54 @@ public final class DiskRecord {
     if (record.states.isEmpty()) {
       throw new IOException(
           "%s holds no complete store: a record has room for %d MiB."
-              .formatted(file, Recorder.LIMIT_BYTES >> 20));
+              .formatted(file, TraceWriter.LIMIT_BYTES >> 20));
     }
     return record;
   }
 
-  private void add(Recorder.Entry entry, Replay replay) throws IOException {
+  private void add(TraceWriter.TraceEntry entry, Replay replay) throws IOException {
     DiskEvent event = states.isEmpty() ? null : event(entry.nanos(), entry.what(), replay);
     replay.apply(entry.what(), events.size());
-    complete = entry.what() instanceof Operation.End;
+    complete = entry.what() instanceof DiskOp.End;
     if (event != null) {
       events.add(event);
     }
-    if (event != null || entry.what() instanceof Operation.Begin) {
+    if (event != null || entry.what() instanceof DiskOp.Begin) {
       states.add(replay.state());
     }
   }
 
-  private static @Nullable DiskEvent event(long nanos, Operation operation, Replay replay)
+  private static @Nullable DiskEvent event(long nanos, DiskOp operation, Replay replay)
       throws IOException {
     return switch (operation) {
-      case Operation.Mount _, Operation.Begin _, Operation.End _, Operation.Forget _ -> null;
-      case Operation.Mark o -> new DiskEvent(nanos, Kind.MARK, "", o.label(), 0, 0);
-      case Operation.Make o -> plain(nanos, Kind.CREATE, replay.path(o.directory(), o.name()));
-      case Operation.Link o -> plain(nanos, Kind.LINK, replay.path(o.directory(), o.name()));
-      case Operation.Remove o -> plain(nanos, Kind.REMOVE, replay.path(o.directory(), o.name()));
-      case Operation.Rename o -> {
+      case DiskOp.Mount _, DiskOp.Begin _, DiskOp.End _, DiskOp.Forget _ -> null;
+      case DiskOp.Mark o -> new DiskEvent(nanos, EventType.MARK, "", o.label(), 0, 0);
+      case DiskOp.Make o -> plain(nanos, EventType.CREATE, replay.path(o.directory(), o.name()));
+      case DiskOp.Link o -> plain(nanos, EventType.LINK, replay.path(o.directory(), o.name()));
+      case DiskOp.Remove o -> plain(nanos, EventType.REMOVE, replay.path(o.directory(), o.name()));
+      case DiskOp.Rename o -> {
         String from = replay.path(o.from(), o.fromName());
-        yield new DiskEvent(nanos, Kind.RENAME, replay.path(o.to(), o.toName()), from, 0, 0);
+        yield new DiskEvent(nanos, EventType.RENAME, replay.path(o.to(), o.toName()), from, 0, 0);
       }
-      case Operation.Write o ->
-          new DiskEvent(nanos, Kind.WRITE, replay.path(o.inode()), "", o.offset(), o.length());
-      case Operation.Allocate o ->
-          new DiskEvent(nanos, Kind.ALLOCATE, replay.path(o.inode()), "", o.offset(), o.length());
-      case Operation.SetAttributes(long inode, Long size) ->
+      case DiskOp.Write o ->
+          new DiskEvent(nanos, EventType.WRITE, replay.path(o.inode()), "", o.offset(), o.length());
+      case DiskOp.Allocate o ->
+          new DiskEvent(
+              nanos, EventType.ALLOCATE, replay.path(o.inode()), "", o.offset(), o.length());
+      case DiskOp.SetAttributes(long inode, Long size) ->
           size == null
-              ? plain(nanos, Kind.ATTRIBUTES, replay.path(inode))
-              : new DiskEvent(nanos, Kind.RESIZE, replay.path(inode), "", size, 0);
-      case Operation.Close o -> plain(nanos, Kind.CLOSE, replay.path(o.inode()));
-      case Operation.Sync o -> plain(nanos, Kind.SYNC, replay.path(o.inode()));
-      case Operation.FailedSync o -> plain(nanos, Kind.FAILED_SYNC, replay.path(o.inode()));
-      case Operation.SyncAll _ -> plain(nanos, Kind.SYNC, "");
-      case Operation.AgedCommit _ -> plain(nanos, Kind.WRITE_BACK, "");
-      case Operation.WriteBack o -> plain(nanos, Kind.WRITE_BACK, replay.path(o.inode()));
+              ? plain(nanos, EventType.ATTRIBUTES, replay.path(inode))
+              : new DiskEvent(nanos, EventType.RESIZE, replay.path(inode), "", size, 0);
+      case DiskOp.Close o -> plain(nanos, EventType.CLOSE, replay.path(o.inode()));
+      case DiskOp.Sync o -> plain(nanos, EventType.SYNC, replay.path(o.inode()));
+      case DiskOp.FailedSync o -> plain(nanos, EventType.FAILED_SYNC, replay.path(o.inode()));
+      case DiskOp.SyncAll _ -> plain(nanos, EventType.SYNC, "");
+      case DiskOp.AgedCommit _ -> plain(nanos, EventType.WRITE_BACK, "");
+      case DiskOp.WriteBack o -> plain(nanos, EventType.WRITE_BACK, replay.path(o.inode()));
     };
   }
 
-  private static DiskEvent plain(long nanos, Kind kind, String path) {
+  private static DiskEvent plain(long nanos, EventType kind, String path) {
     return new DiskEvent(nanos, kind, path, "", 0, 0);
   }
 

@@ -12,9 +12,9 @@ package org.ordeal.faults.disk.crash;
  * @param description a noun phrase, such as "page 2 of commitlog/0"
  */
 public record UnsyncedWrite(
-    Kind kind, int event, String path, long page, int needs, String description) {
+    WriteKind kind, int event, String path, long page, int needs, String description) {
 
-  public enum Kind {
+  public enum WriteKind {
     /** One version of a page. */
     PAGE,
     /** Changes of names, sizes and attributes that survive only together. */

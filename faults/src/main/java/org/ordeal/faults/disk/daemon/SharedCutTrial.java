@@ -14,7 +14,7 @@ import org.ordeal.faults.disk.DiskControl;
 import org.ordeal.faults.disk.DiskException;
 import org.ordeal.faults.disk.DiskOptions;
 import org.ordeal.faults.disk.PowerLoss;
-import org.ordeal.faults.disk.daemon.DiskCanary.Observation;
+import org.ordeal.faults.disk.daemon.DiskSelfTest.SelfTestStep;
 
 /**
  * The self-test's trial of several disks: that a cut of all is one instant. All are written to, one
@@ -24,9 +24,9 @@ import org.ordeal.faults.disk.daemon.DiskCanary.Observation;
  * writers' turns on the processors is not seen.)
  */
 final class SharedCutTrial {
-  private static final String FILE = CanaryTrial.DIRECTORY + "-shared";
+  private static final String FILE = SelfTestTrial.DIRECTORY + "-shared";
   private static final int WARM_UP = 16;
-  private static final long PATIENCE_SECONDS = 10;
+  private static final long TIMEOUT_SECONDS = 10;
 
   private SharedCutTrial() {}
 
@@ -68,10 +68,10 @@ final class SharedCutTrial {
     }
   }
 
-  static DiskCanary run(DiskControl control, List<String> disks)
+  static DiskSelfTest run(DiskControl control, List<String> disks)
       throws IOException, InterruptedException {
     List<Writer> writers = new ArrayList<>();
-    List<Observation> seen = new ArrayList<>();
+    List<SelfTestStep> seen = new ArrayList<>();
     try {
       for (String disk : disks) {
         Writer writer = new Writer(control.disk(disk).options());
@@ -79,16 +79,16 @@ final class SharedCutTrial {
         writer.thread.start();
       }
       for (Writer writer : writers) {
-        if (!writer.warm.await(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+        if (!writer.warm.await(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
           throw new DiskException(
               "The self-test's writes on disk " + writer.disk + " make no progress.");
         }
       }
       control.powerLoss(PowerLoss.of(disks));
       for (Writer writer : writers) {
-        writer.thread.join(TimeUnit.SECONDS.toMillis(PATIENCE_SECONDS));
+        writer.thread.join(TimeUnit.SECONDS.toMillis(TIMEOUT_SECONDS));
         seen.add(
-            new Observation(
+            new SelfTestStep(
                 System.nanoTime(),
                 writer.failed,
                 writer.failed
@@ -101,15 +101,15 @@ final class SharedCutTrial {
     } finally {
       for (Writer writer : writers) {
         writer.stop = true;
-        writer.thread.join(TimeUnit.SECONDS.toMillis(PATIENCE_SECONDS));
+        writer.thread.join(TimeUnit.SECONDS.toMillis(TIMEOUT_SECONDS));
         Files.deleteIfExists(writer.file);
         control.sync(writer.disk);
       }
     }
-    return DiskCanary.of(disks, seen);
+    return DiskSelfTest.of(disks, seen);
   }
 
-  private static Observation instant(List<Writer> writers) {
+  private static SelfTestStep instant(List<Writer> writers) {
     long lastSuccess = Long.MIN_VALUE;
     long firstFailure = Long.MAX_VALUE;
     long origin = writers.getFirst().lastSuccessBegan;
@@ -120,7 +120,7 @@ final class SharedCutTrial {
       }
     }
     boolean one = lastSuccess < firstFailure;
-    return new Observation(
+    return new SelfTestStep(
         System.nanoTime(),
         one,
         one

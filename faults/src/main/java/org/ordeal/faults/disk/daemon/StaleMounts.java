@@ -31,17 +31,17 @@ import org.ordeal.faults.disk.libc.PathCalls;
 public final class StaleMounts {
 
   /** Time within which a mount must answer; a slower one counts as served. */
-  private static final Duration ANSWER_BOUND = Duration.ofSeconds(2);
+  private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(2);
 
   private StaleMounts() {}
 
   /** A mount of ours. */
-  public record Mount(long daemon, String disk, Path mountPoint) {}
+  public record OwnMount(long daemon, String disk, Path mountPoint) {}
 
   /** A mount that nobody serves any more, and whether it could be taken away. */
-  public record Removal(Mount mount, boolean unmounted) {
+  public record StaleMount(OwnMount mount, boolean unmounted) {
     /** Returns the outcome, and the next step where the mount is still there. */
-    public String sentence() {
+    public String message() {
       return unmounted
           ? "Unmounted the fault disk %s at %s, left behind by process %d."
               .formatted(mount.disk(), mount.mountPoint(), mount.daemon())
@@ -51,8 +51,8 @@ public final class StaleMounts {
   }
 
   /** All mounts of ours, whoever serves them, innermost first. */
-  public static List<Mount> list() {
-    List<Mount> mounts = new ArrayList<>();
+  public static List<OwnMount> list() {
+    List<OwnMount> mounts = new ArrayList<>();
     try {
       for (String line : Files.readAllLines(Path.of("/proc/self/mountinfo"))) {
         parse(line, mounts);
@@ -64,7 +64,7 @@ public final class StaleMounts {
     return mounts;
   }
 
-  private static void parse(String line, List<Mount> mounts) {
+  private static void parse(String line, List<OwnMount> mounts) {
     String[] halves = line.split(" - ", 2);
     if (halves.length < 2) {
       return;
@@ -80,7 +80,7 @@ public final class StaleMounts {
         && source[1].matches("[0-9]{1,18}")) {
       // The kernel writes blanks and backslashes as octal escapes, as Java does.
       mounts.add(
-          new Mount(Long.parseLong(source[1]), source[2], Path.of(left[4].translateEscapes())));
+          new OwnMount(Long.parseLong(source[1]), source[2], Path.of(left[4].translateEscapes())));
     }
   }
 
@@ -90,21 +90,21 @@ public final class StaleMounts {
    *
    * @return one entry for each mount that was removed or could not be
    */
-  public static List<Removal> removeStale() {
+  public static List<StaleMount> removeStale() {
     return remove(mount -> !isDaemon(mount.daemon()) && isDeserted(mount.mountPoint()));
   }
 
   /** Unmounts, lazily, all mounts of one daemon that is known to have ended. */
   static List<String> sweepOf(long pid) {
-    return remove(mount -> mount.daemon() == pid).stream().map(Removal::sentence).toList();
+    return remove(mount -> mount.daemon() == pid).stream().map(StaleMount::message).toList();
   }
 
-  private static List<Removal> remove(Predicate<Mount> which) {
-    List<Removal> removals = new ArrayList<>();
-    for (Mount mount : list()) {
+  private static List<StaleMount> remove(Predicate<OwnMount> which) {
+    List<StaleMount> removals = new ArrayList<>();
+    for (OwnMount mount : list()) {
       // One at a time: a path leads to the uppermost of its mounts, which this may have removed.
       if (which.test(mount)) {
-        removals.add(new Removal(mount, Unmounting.lazily(mount.mountPoint())));
+        removals.add(new StaleMount(mount, Unmounting.lazily(mount.mountPoint())));
       }
     }
     return removals;
@@ -127,7 +127,7 @@ public final class StaleMounts {
                   }
                 });
     try {
-      return asking.join(ANSWER_BOUND)
+      return asking.join(ANSWER_TIMEOUT)
           && (error.get() == Errno.ENOTCONN || error.get() == Errno.ECONNABORTED);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

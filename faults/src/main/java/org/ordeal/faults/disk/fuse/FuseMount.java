@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.faults.disk.libc.Errno;
 import org.ordeal.faults.disk.libc.Libc;
 import org.ordeal.faults.disk.libc.MountCalls;
-import org.ordeal.faults.disk.libc.MountCalls.Handover;
+import org.ordeal.faults.disk.libc.MountCalls.PassedDescriptor;
 import org.ordeal.faults.disk.libc.PathBytes;
 
 /** Mounts: with mount(2) where this process may, else through {@code fusermount3}. */
@@ -62,7 +62,7 @@ public final class FuseMount {
 
   private static int through(Path helper, String source, Path mountPoint) throws IOException {
     String options = "fsname=" + source + ",subtype=" + TYPE + OPTIONS;
-    Handover handover =
+    PassedDescriptor handover =
         MountCalls.receiveDescriptor(
             List.of(
                 PathBytes.bytesOf(helper.toString()),

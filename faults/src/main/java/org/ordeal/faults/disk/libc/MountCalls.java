@@ -44,7 +44,7 @@ public final class MountCalls {
   }
 
   /** Descriptor that a helper handed over, and its exit status. */
-  public record Handover(int descriptor, int exitStatus) {}
+  public record PassedDescriptor(int descriptor, int exitStatus) {}
 
   /**
    * Runs a helper that sends one descriptor over a socket, whose number it finds in an environment
@@ -55,14 +55,14 @@ public final class MountCalls {
    * @param environment the rest of its environment
    * @return the descriptor, or a negated error number
    */
-  public static Handover receiveDescriptor(
+  public static PassedDescriptor receiveDescriptor(
       List<String> command, String variable, Map<String, String> environment) {
     try (Arena arena = Arena.ofConfined()) {
       MemorySegment pair = arena.allocate(8, 4);
 
       int made = Native.call("socketpair", AF_UNIX, SOCK_STREAM, 0, pair);
       if (made < 0) {
-        return new Handover(made, -1);
+        return new PassedDescriptor(made, -1);
       }
       int ours = pair.get(JAVA_INT, 0);
       int theirs = pair.get(JAVA_INT, 4);
@@ -86,13 +86,14 @@ public final class MountCalls {
       Libc.close(theirs);
       if (spawned != 0) {
         Libc.close(ours);
-        return new Handover(-spawned, -1);
+        return new PassedDescriptor(-spawned, -1);
       }
       int descriptor = receive(arena, ours);
       Libc.close(ours);
       MemorySegment status = arena.allocate(JAVA_INT);
       int waited = Native.call("waitpid", pid.get(JAVA_INT, 0), status, 0);
-      return new Handover(descriptor, waited < 0 ? -1 : (status.get(JAVA_INT, 0) >> 8) & 0xff);
+      return new PassedDescriptor(
+          descriptor, waited < 0 ? -1 : (status.get(JAVA_INT, 0) >> 8) & 0xff);
     }
   }
 

@@ -83,7 +83,7 @@ public final class DiskServer implements AutoCloseable {
   }
 
   private void handle(HttpExchange exchange) throws IOException {
-    RequestGuard.Refusal refusal = guard.check(exchange);
+    RequestGuard.HttpRefusal refusal = guard.check(exchange);
     if (refusal == null) {
       serve(exchange);
     } else {
@@ -129,8 +129,8 @@ public final class DiskServer implements AutoCloseable {
         : e.getMessage() == null ? e.toString() : e.getMessage();
   }
 
-  private static Map<String, Object> error(int status, String sentence) {
-    return Map.of("error", sentence, "status", status);
+  private static Map<String, Object> error(int status, String message) {
+    return Map.of("error", message, "status", status);
   }
 
   private Object route(String method, String[] path, HttpExchange exchange) throws IOException {
@@ -187,7 +187,7 @@ public final class DiskServer implements AutoCloseable {
         if (!file.isAbsolute() || file.normalize().startsWith(disk.options().mountPoint())) {
           throw new IllegalArgumentException("A record needs an absolute path outside its disk.");
         }
-        disk.drawFromKernel();
+        disk.fetchFromKernel();
         disk.volume().record(file);
         yield DONE;
       }

@@ -82,16 +82,16 @@ final class DiskService {
       disk.endRecord();
     }
     if (spec.keepData() > 0) {
-      hit.forEach(MountedDisk::drawFromKernel);
+      hit.forEach(MountedDisk::fetchFromKernel);
     }
-    List<PowerCut.Target> targets =
+    List<PowerCut.NamedVolume> targets =
         hit.stream()
             .map(
                 disk ->
-                    new PowerCut.Target(
+                    new PowerCut.NamedVolume(
                         disk.options().name(), disk.volume(), disk.toxics().waiting()))
             .toList();
-    PowerCut.Outcome outcome = PowerCut.cut(targets, spec);
+    PowerCut.CutResult outcome = PowerCut.cut(targets, spec);
     hit.forEach(MountedDisk::forgetNames);
     return new PowerLossReport(began, outcome.cutNanos(), System.nanoTime(), outcome.losses());
   }
@@ -99,7 +99,7 @@ final class DiskService {
   CorruptionReport corrupt(String name, Corruption corruption) throws IOException {
     MountedDisk disk = disk(name);
     disk.endRecord();
-    Damage.Outcome outcome = disk.damage().inflict(corruption);
+    Damage.DamageResult outcome = disk.damage().inflict(corruption);
     disk.forgetContents(outcome.inodes());
     return outcome.report();
   }

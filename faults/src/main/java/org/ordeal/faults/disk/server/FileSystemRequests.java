@@ -15,9 +15,9 @@ import org.ordeal.faults.disk.fuse.FuseRequest;
 import org.ordeal.faults.disk.libc.Errno;
 import org.ordeal.faults.disk.libc.ErrnoException;
 import org.ordeal.faults.disk.libc.PathBytes;
-import org.ordeal.faults.disk.toxic.Kind;
+import org.ordeal.faults.disk.toxic.IoKind;
 import org.ordeal.faults.disk.toxic.Toxics;
-import org.ordeal.faults.disk.toxic.Toxics.Outcome;
+import org.ordeal.faults.disk.toxic.Toxics.ToxicResult;
 import org.ordeal.faults.disk.volume.Inode;
 import org.ordeal.faults.disk.volume.Volume;
 
@@ -39,21 +39,21 @@ final class FileSystemRequests implements FuseHandler {
   private final DataPath data;
   private final NameRequests names;
   private final FileRequests files;
-  private final Map<Kind, LongAdder> counts = new EnumMap<>(Kind.class);
+  private final Map<IoKind, LongAdder> counts = new EnumMap<>(IoKind.class);
 
-  private final Consumer<@Nullable Inode> drawFromKernel;
+  private final Consumer<@Nullable Inode> fetchFromKernel;
 
   /**
-   * @param drawFromKernel fetches the dirty pages of the memory maps of all files but one
+   * @param fetchFromKernel fetches the dirty pages of the memory maps of all files but one
    */
   FileSystemRequests(
-      Volume volume, Toxics toxics, DataPath data, Consumer<@Nullable Inode> drawFromKernel) {
-    this.drawFromKernel = drawFromKernel;
+      Volume volume, Toxics toxics, DataPath data, Consumer<@Nullable Inode> fetchFromKernel) {
+    this.fetchFromKernel = fetchFromKernel;
     this.volume = volume;
     this.toxics = toxics;
     this.data = data;
     this.names = new NameRequests(volume);
-    for (Kind kind : Kind.values()) {
+    for (IoKind kind : IoKind.values()) {
       counts.put(kind, new LongAdder());
     }
     this.files = new FileRequests(volume, toxics);
@@ -82,20 +82,20 @@ final class FileSystemRequests implements FuseHandler {
       forget(request, opcode);
       return NO_ANSWER;
     }
-    Kind kind = kind(request, opcode);
+    IoKind kind = kind(request, opcode);
     long epoch = volume.epoch();
     if (kind != null) {
       Objects.requireNonNull(counts.get(kind)).increment();
       if (toxics.any()) {
         request.mayTakeLong();
-        Outcome outcome =
+        ToxicResult outcome =
             toxics.act(
                 request.unique(),
                 request.caller(),
                 kind,
                 () -> path(request, opcode),
                 bytes(request, opcode),
-                () -> forsake(request, epoch));
+                () -> abandon(request, epoch));
         if (outcome.errno() != 0) {
           return -outcome.errno();
         }
@@ -107,11 +107,11 @@ final class FileSystemRequests implements FuseHandler {
     return perform(request, kind, epoch);
   }
 
-  private int perform(FuseRequest request, @Nullable Kind kind, long epoch) {
+  private int perform(FuseRequest request, @Nullable IoKind kind, long epoch) {
     int opcode = request.opcode();
-    if ((kind == Kind.FSYNC || kind == Kind.FSYNC_DIRECTORY) && volume.isRecording()) {
+    if ((kind == IoKind.FSYNC || kind == IoKind.FSYNC_DIRECTORY) && volume.isRecording()) {
       request.mayTakeLong();
-      drawFromKernel.accept(volume.find(request.node()));
+      fetchFromKernel.accept(volume.find(request.node()));
     }
     try {
       if (opcode == READ || opcode == WRITE || opcode == FSYNC) {
@@ -121,11 +121,11 @@ final class FileSystemRequests implements FuseHandler {
         return dispatch(request, opcode);
       }
     } catch (ErrnoException e) {
-      if (kind == Kind.WRITE_MAPPED && e.errno() == Errno.ENOSPC) {
+      if (kind == IoKind.WRITE_MAPPED && e.errno() == Errno.ENOSPC) {
         toxics.countMappedWithoutSpace(request.u32(16));
       }
       int answer = stale(opcode, e);
-      if (kind == Kind.WRITE_MAPPED && e.errno() == Errno.ESTALE) {
+      if (kind == IoKind.WRITE_MAPPED && e.errno() == Errno.ESTALE) {
         // Nobody waits for it, and the kernel would report an error to the next syncfs of anybody:
         // no machine that has booted again has one.
         request.put32(0, request.u32(16));
@@ -164,26 +164,26 @@ final class FileSystemRequests implements FuseHandler {
   }
 
   /** Drops what a sync should have written. Of an earlier epoch's file there is nothing left. */
-  private int forsake(FuseRequest request, long epoch) {
+  private int abandon(FuseRequest request, long epoch) {
     try (var _ = volume.enter(epoch)) {
-      return volume.durability().forsake(volume.inode(request.node()));
+      return volume.durability().abandon(volume.inode(request.node()));
     } catch (ErrnoException late) {
       return 0;
     }
   }
 
-  private static @Nullable Kind kind(FuseRequest request, int opcode) {
+  private static @Nullable IoKind kind(FuseRequest request, int opcode) {
     return switch (opcode) {
-      case READ -> Kind.READ;
-      case WRITE -> request.writesMappedPages() ? Kind.WRITE_MAPPED : Kind.WRITE;
-      case FSYNC -> Kind.FSYNC;
-      case FSYNCDIR, SYNCFS -> Kind.FSYNC_DIRECTORY;
-      case OPEN, OPENDIR -> Kind.OPEN;
-      case CREATE, MKNOD -> Kind.CREATE;
-      case RENAME, RENAME2 -> Kind.RENAME;
+      case READ -> IoKind.READ;
+      case WRITE -> request.writesMappedPages() ? IoKind.WRITE_MAPPED : IoKind.WRITE;
+      case FSYNC -> IoKind.FSYNC;
+      case FSYNCDIR, SYNCFS -> IoKind.FSYNC_DIRECTORY;
+      case OPEN, OPENDIR -> IoKind.OPEN;
+      case CREATE, MKNOD -> IoKind.CREATE;
+      case RENAME, RENAME2 -> IoKind.RENAME;
       case SETATTR, SYMLINK, MKDIR, UNLINK, RMDIR, LINK, SETXATTR, REMOVEXATTR, FALLOCATE ->
-          Kind.METADATA;
-      case LOOKUP, GETATTR, READLINK, READDIR, GETXATTR, LISTXATTR -> Kind.LOOKUP;
+          IoKind.METADATA;
+      case LOOKUP, GETATTR, READLINK, READDIR, GETXATTR, LISTXATTR -> IoKind.LOOKUP;
       default -> null;
     };
   }

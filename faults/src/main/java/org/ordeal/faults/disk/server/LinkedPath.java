@@ -36,8 +36,8 @@ final class LinkedPath implements DataPath, AutoCloseable {
   private static final int HEADER = 20;
   private static final int ATTEMPT_AT = 0;
   private static final int CONNECT_MILLIS = 5_000;
-  private static final int MOST_IDLE = 8;
-  private static final int MOST_EARLY = 1_024;
+  private static final int MAX_IDLE = 8;
+  private static final int MAX_EARLY = 1_024;
 
   /** The kernel tells of a caller's first signal only: what follows must be looked at. */
   private static final long LOOK_MILLIS = 100;
@@ -46,8 +46,8 @@ final class LinkedPath implements DataPath, AutoCloseable {
   private final InetSocketAddress address;
   private final StorageEnd storage;
   private final ConcurrentLinkedDeque<Socket> pool = new ConcurrentLinkedDeque<>();
-  private final Map<Long, Call> calls = new ConcurrentHashMap<>();
-  private final BlockingQueue<Call> signalled = new LinkedBlockingQueue<>();
+  private final Map<Long, DiskCall> calls = new ConcurrentHashMap<>();
+  private final BlockingQueue<DiskCall> signalled = new LinkedBlockingQueue<>();
 
   /** Requests whose callers had a signal before they came here. */
   private final Set<Long> early = ConcurrentHashMap.newKeySet();
@@ -60,14 +60,14 @@ final class LinkedPath implements DataPath, AutoCloseable {
   private final LongAdder broken = new LongAdder();
 
   /** A request that somebody waits for. */
-  private static final class Call {
+  private static final class DiskCall {
     private final int caller;
     private final long began = System.nanoTime();
     private volatile @Nullable Socket socket;
     private volatile boolean dying;
     private volatile boolean done;
 
-    Call(int caller) {
+    DiskCall(int caller) {
       this.caller = caller;
     }
   }
@@ -95,7 +95,7 @@ final class LinkedPath implements DataPath, AutoCloseable {
   public int carry(FuseRequest request, long epoch) throws IOException {
     request.mayTakeLong();
     byte[] frame = frame(request, epoch);
-    Call call = new Call(request.caller());
+    DiskCall call = new DiskCall(request.caller());
     calls.put(request.unique(), call);
     try {
       if (early.remove(request.unique())) {
@@ -155,7 +155,8 @@ final class LinkedPath implements DataPath, AutoCloseable {
   }
 
   /** One request and its answer; null if the connection broke, or was broken for the caller. */
-  private @Nullable Integer exchange(Call call, Socket socket, byte[] frame, FuseRequest request) {
+  private @Nullable Integer exchange(
+      DiskCall call, Socket socket, byte[] frame, FuseRequest request) {
     long attempt = storage.expect();
     ByteBuffer.wrap(frame).putLong(ATTEMPT_AT, attempt);
     call.socket = socket;
@@ -193,7 +194,7 @@ final class LinkedPath implements DataPath, AutoCloseable {
   }
 
   private void keep(Socket socket) {
-    if (pool.size() < MOST_IDLE) {
+    if (pool.size() < MAX_IDLE) {
       pool.addFirst(socket);
     } else {
       close(socket);
@@ -205,7 +206,7 @@ final class LinkedPath implements DataPath, AutoCloseable {
     long now = System.nanoTime();
     int waiting = 0;
     long longest = 0;
-    for (Call call : calls.values()) {
+    for (DiskCall call : calls.values()) {
       waiting++;
       longest = Math.max(longest, now - call.began);
     }
@@ -223,12 +224,12 @@ final class LinkedPath implements DataPath, AutoCloseable {
   /** A signal ends a request only where it ends the caller: one that is stopped waits on. */
   @Override
   public void interrupted(long unique) {
-    Call call = calls.get(unique);
+    DiskCall call = calls.get(unique);
     if (call != null) {
       signalled.add(call);
       return;
     }
-    if (early.size() >= MOST_EARLY) {
+    if (early.size() >= MAX_EARLY) {
       early.clear();
     }
     early.add(unique);
@@ -240,10 +241,10 @@ final class LinkedPath implements DataPath, AutoCloseable {
 
   /** Breaks the connection of each request whose caller is about to go. */
   private void watchCallers() {
-    List<Call> watched = new ArrayList<>();
+    List<DiskCall> watched = new ArrayList<>();
     try {
       while (!storage.closed()) {
-        Call next =
+        DiskCall next =
             watched.isEmpty()
                 ? signalled.poll(1, TimeUnit.SECONDS)
                 : signalled.poll(LOOK_MILLIS, TimeUnit.MILLISECONDS);
@@ -257,7 +258,7 @@ final class LinkedPath implements DataPath, AutoCloseable {
     }
   }
 
-  private static boolean ended(Call call) {
+  private static boolean ended(DiskCall call) {
     if (call.done) {
       return true;
     }

@@ -18,7 +18,7 @@ import org.ordeal.faults.disk.fuse.FuseMount;
 import org.ordeal.faults.disk.fuse.FuseSession;
 import org.ordeal.faults.disk.libc.PathBytes;
 import org.ordeal.faults.disk.toxic.Toxics;
-import org.ordeal.faults.disk.trace.Operation;
+import org.ordeal.faults.disk.trace.DiskOp;
 import org.ordeal.faults.disk.volume.Counters;
 import org.ordeal.faults.disk.volume.Damage;
 import org.ordeal.faults.disk.volume.Volume;
@@ -45,7 +45,7 @@ final class MountedDisk {
         new Volume(
             PathBytes.bytesOf(backing.toString()),
             PathBytes.bytesOf(sibling(backing, "orphans")),
-            new Volume.Settings(
+            new Volume.VolumeSettings(
                 options.metadata(),
                 options.dataAgeMillis(),
                 options.metadataAgeMillis(),
@@ -159,7 +159,7 @@ final class MountedDisk {
    * Makes the kernel hand over the dirty pages of memory maps; gives up after a while if a fault
    * holds them back.
    */
-  boolean drawFromKernel() {
+  boolean fetchFromKernel() {
     return inBackground(() -> kernel.draw(null));
   }
 
@@ -168,23 +168,23 @@ final class MountedDisk {
     if (!volume.isRecording()) {
       throw new IllegalArgumentException("Disk " + options.name() + " is not being recorded.");
     }
-    if (!drawFromKernel()) {
+    if (!fetchFromKernel()) {
       throw new IOException(
           "The kernel did not hand over the dirty pages of " + options.name() + ".");
     }
     try (var _ = volume.enter(volume.epoch())) {
-      volume.note(new Operation.Mark(label));
+      volume.note(new DiskOp.Mark(label));
     }
   }
 
   /** Ends the record, if there is one, with what is in memory maps. */
   void endRecord() throws IOException {
     if (volume.isRecording()) {
-      drawFromKernel();
+      fetchFromKernel();
       try {
         volume.endRecord();
       } finally {
-        drawFromKernel(); // closes the files
+        fetchFromKernel(); // closes the files
       }
     }
   }
@@ -233,7 +233,7 @@ final class MountedDisk {
     } catch (IOException e) {
       System.err.println(e.getMessage());
     }
-    drawFromKernel();
+    fetchFromKernel();
     boolean gone =
         Unmounting.gently(options.mountPoint()) || Unmounting.byForce(options.mountPoint());
     session.awaitEnd(TimeUnit.SECONDS.toMillis(3));

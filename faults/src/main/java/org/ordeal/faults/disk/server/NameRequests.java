@@ -24,7 +24,7 @@ final class NameRequests {
 
   private final Volume volume;
   private final NameSpace names;
-  private final Map<Long, List<NameSpace.Entry>> openDirectories = new ConcurrentHashMap<>();
+  private final Map<Long, List<NameSpace.DirEntry>> openDirectories = new ConcurrentHashMap<>();
   private final AtomicLong handles = new AtomicLong();
 
   NameRequests(Volume volume) {
@@ -136,17 +136,17 @@ final class NameRequests {
     long handle = request.u64(0);
     long offset = request.u64(8);
     int room = Math.min(request.u32(16), FuseRequest.MAX_DATA);
-    List<NameSpace.Entry> entries = openDirectories.get(handle);
+    List<NameSpace.DirEntry> entries = openDirectories.get(handle);
     if (entries == null || offset == 0) {
       entries = new ArrayList<>();
-      entries.add(new NameSpace.Entry(".", directory));
-      entries.add(new NameSpace.Entry("..", names.parent(directory)));
+      entries.add(new NameSpace.DirEntry(".", directory));
+      entries.add(new NameSpace.DirEntry("..", names.parent(directory)));
       entries.addAll(names.list(directory));
       openDirectories.put(handle, entries);
     }
     int at = 0;
     for (int i = (int) offset; i < entries.size(); i++) {
-      NameSpace.Entry entry = entries.get(i);
+      NameSpace.DirEntry entry = entries.get(i);
       byte[] name = entry.name().getBytes(StandardCharsets.ISO_8859_1);
       int length = (DIRENT_BYTES + name.length + 7) & ~7;
       if (at + length > room) {

@@ -24,7 +24,7 @@ final class RequestGuard {
   private final Set<String> hosts;
 
   /** Reason for which a request is refused, with its HTTP status. */
-  record Refusal(int status, String reason) {}
+  record HttpRefusal(int status, String reason) {}
 
   /**
    * A guard of one port.
@@ -37,25 +37,25 @@ final class RequestGuard {
   }
 
   /** Returns why a request is refused, or null if it may be served. Does not read its body. */
-  @Nullable Refusal check(HttpExchange exchange) {
+  @Nullable HttpRefusal check(HttpExchange exchange) {
     Headers headers = exchange.getRequestHeaders();
     List<String> host = headers.getOrDefault("Host", List.of());
     if (host.size() != 1 || !hosts.contains(host.getFirst().toLowerCase(Locale.ROOT))) {
-      return new Refusal(
+      return new HttpRefusal(
           FORBIDDEN, "The Host header must name the address at which the disk daemon listens.");
     }
     if (headers.containsKey("Origin")) {
-      return new Refusal(FORBIDDEN, "The disk daemon takes no requests from web pages.");
+      return new HttpRefusal(FORBIDDEN, "The disk daemon takes no requests from web pages.");
     }
     List<String> given = headers.getOrDefault(ControlSecret.HEADER, List.of());
     if (given.size() != 1 || !secret.matches(given.getFirst())) {
-      return new Refusal(
+      return new HttpRefusal(
           UNAUTHORIZED,
           "The request lacks the secret of this disk daemon. It is the second line of the daemon's"
               + " standard output, a header to be sent with each request.");
     }
     return hasBody(headers) && !isJson(headers)
-        ? new Refusal(UNSUPPORTED_TYPE, "A body must have the content type application/json.")
+        ? new HttpRefusal(UNSUPPORTED_TYPE, "A body must have the content type application/json.")
         : null;
   }
 

@@ -34,11 +34,11 @@ final class StorageEnd implements AutoCloseable {
   private final String name;
   private final ServerSocket listener;
   private final Set<Socket> accepted = ConcurrentHashMap.newKeySet();
-  private final Map<Long, Attempt> attempts = new ConcurrentHashMap<>();
+  private final Map<Long, InFlight> attempts = new ConcurrentHashMap<>();
   private final SecureRandom numbers = new SecureRandom();
 
   /** A request on one connection; its lock is held while it is carried out. */
-  private static final class Attempt {
+  private static final class InFlight {
     private boolean givenUp;
   }
 
@@ -69,7 +69,7 @@ final class StorageEnd implements AutoCloseable {
     long number;
     do {
       number = numbers.nextLong();
-    } while (attempts.putIfAbsent(number, new Attempt()) != null);
+    } while (attempts.putIfAbsent(number, new InFlight()) != null);
     return number;
   }
 
@@ -78,7 +78,7 @@ final class StorageEnd implements AutoCloseable {
    * before the next attempt and not after.
    */
   void noLongerExpect(long number) {
-    Attempt attempt = attempts.remove(number);
+    InFlight attempt = attempts.remove(number);
     if (attempt != null) {
       synchronized (attempt) {
         attempt.givenUp = true;
@@ -114,7 +114,7 @@ final class StorageEnd implements AutoCloseable {
         long attempt = in.readLong();
         long epoch = in.readLong();
         request.receive(in);
-        Attempt wanted = attempts.get(attempt);
+        InFlight wanted = attempts.get(attempt);
         if (wanted == null) {
           return; // given up: nobody reads this connection any more
         }

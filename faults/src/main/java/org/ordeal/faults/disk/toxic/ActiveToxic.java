@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.faults.disk.DiskToxic;
 import org.ordeal.faults.disk.PathGlob;
 import org.ordeal.faults.disk.ToxicEvidence;
-import org.ordeal.faults.disk.ToxicEvidence.Sample;
+import org.ordeal.faults.disk.ToxicEvidence.HitSample;
 import org.ordeal.faults.disk.libc.Errno;
 
-/** A fault in force: its attributes understood, its state, its evidence. Thread-safe. */
+/** An active fault: its attributes understood, its state, its evidence. Thread-safe. */
 final class ActiveToxic {
   private static final Set<String> KNOWN =
       Set.of(
@@ -42,7 +42,7 @@ final class ActiveToxic {
   private final boolean persistent;
   final Set<Waiter> waiting = ConcurrentHashMap.newKeySet();
   private final String disk;
-  private final Set<Kind> kinds;
+  private final Set<IoKind> kinds;
   private final @Nullable PathMatcher matcher;
   private final Map<String, Long> owed = new ConcurrentHashMap<>();
   private final long addedNanos = System.nanoTime();
@@ -53,9 +53,9 @@ final class ActiveToxic {
   private long freeBytes;
   private long busyUntil;
   private @Nullable Long removedNanos;
-  private final Map<Kind, Long> delayed = new EnumMap<>(Kind.class);
-  private final Map<Kind, Long> failed = new EnumMap<>(Kind.class);
-  private final List<Sample> samples = new ArrayList<>();
+  private final Map<IoKind, Long> delayed = new EnumMap<>(IoKind.class);
+  private final Map<IoKind, Long> failed = new EnumMap<>(IoKind.class);
+  private final List<HitSample> samples = new ArrayList<>();
   private long interrupted;
   private long delayNanos;
   private long longestNanos;
@@ -115,7 +115,8 @@ final class ActiveToxic {
           "disk-full takes no operations: it fails whatever needs new space, and nothing else.");
     }
     boolean slow = spec.type().equals(DiskToxic.DISK_SLOW);
-    if (kinds.isEmpty() || (slow && !kinds.contains(Kind.READ) && !kinds.contains(Kind.WRITE))) {
+    if (kinds.isEmpty()
+        || (slow && !kinds.contains(IoKind.READ) && !kinds.contains(IoKind.WRITE))) {
       throw new IllegalArgumentException(
           "A fault of type "
               + spec.type()
@@ -140,12 +141,12 @@ final class ActiveToxic {
         "Attribute \"" + attribute + "\" must be a number, but is " + value + ".");
   }
 
-  private static Set<Kind> kinds(DiskToxic spec) {
-    Set<Kind> kinds = EnumSet.noneOf(Kind.class);
+  private static Set<IoKind> kinds(DiskToxic spec) {
+    Set<IoKind> kinds = EnumSet.noneOf(IoKind.class);
     Object operations = spec.attributes().get("operations");
     if (operations instanceof List<?> labels && !labels.isEmpty()) {
       for (Object label : labels) {
-        Set<Kind> named = EnumSet.allOf(Kind.class);
+        Set<IoKind> named = EnumSet.allOf(IoKind.class);
         named.removeIf(
             kind ->
                 !kind.label().equals(label)
@@ -162,7 +163,7 @@ final class ActiveToxic {
       throw new IllegalArgumentException(
           "Attribute \"operations\" must be a list, but is " + operations + ".");
     } else {
-      for (Kind kind : Kind.values()) {
+      for (IoKind kind : IoKind.values()) {
         boolean wanted =
             switch (spec.stream()) {
               case "upstream" -> kind.upstream();
@@ -180,13 +181,13 @@ final class ActiveToxic {
       }
     }
     if (spec.type().equals(DiskToxic.SLOW_FSYNC)) {
-      kinds.retainAll(EnumSet.of(Kind.FSYNC, Kind.FSYNC_DIRECTORY));
+      kinds.retainAll(EnumSet.of(IoKind.FSYNC, IoKind.FSYNC_DIRECTORY));
     }
     if (spec.type().equals(DiskToxic.DISK_SLOW) && operations == null) {
-      kinds.retainAll(EnumSet.of(Kind.READ, Kind.WRITE, Kind.WRITE_MAPPED));
+      kinds.retainAll(EnumSet.of(IoKind.READ, IoKind.WRITE, IoKind.WRITE_MAPPED));
     }
-    if (spec.type().equals(DiskToxic.DISK_SLOW) && kinds.contains(Kind.WRITE_MAPPED)) {
-      kinds.add(Kind.FSYNC);
+    if (spec.type().equals(DiskToxic.DISK_SLOW) && kinds.contains(IoKind.WRITE_MAPPED)) {
+      kinds.add(IoKind.FSYNC);
     }
     return kinds;
   }
@@ -195,16 +196,16 @@ final class ActiveToxic {
    * Returns whether it acts on operations of a kind. A failed write-back concerns the pages of
    * files, so that only a persistent error fails the sync of a directory.
    */
-  boolean selects(Kind kind) {
-    return kinds.contains(kind) && !(kind == Kind.FSYNC_DIRECTORY && reportsOnce(Kind.FSYNC));
+  boolean selects(IoKind kind) {
+    return kinds.contains(kind) && !(kind == IoKind.FSYNC_DIRECTORY && reportsOnce(IoKind.FSYNC));
   }
 
   /**
    * Returns whether a failed operation of this kind is reported once and its data dropped: the sync
    * of a file, as Linux does after a failed write-back.
    */
-  boolean reportsOnce(Kind kind) {
-    return spec.type().equals(DiskToxic.DISK_ERROR) && kind == Kind.FSYNC && !persistent;
+  boolean reportsOnce(IoKind kind) {
+    return spec.type().equals(DiskToxic.DISK_ERROR) && kind == IoKind.FSYNC && !persistent;
   }
 
   boolean isTrap() {
@@ -217,8 +218,8 @@ final class ActiveToxic {
   }
 
   /** Counts an operation for a trap; returns whether it is the one to be caught. */
-  synchronized boolean springsAt(Kind kind, Supplier<String> path) {
-    String suffix = kind == Kind.FSYNC_DIRECTORY ? "/." : ""; // counts with the files in it
+  synchronized boolean triggersAt(IoKind kind, Supplier<String> path) {
+    String suffix = kind == IoKind.FSYNC_DIRECTORY ? "/." : ""; // counts with the files in it
     return left > 0 && kinds.contains(kind) && matches(path.get() + suffix) && --left == 0;
   }
 
@@ -239,7 +240,7 @@ final class ActiveToxic {
    * hang until healed, or fail each time.
    */
   boolean refusesEverything() {
-    return refusesContent() && (kinds.contains(Kind.WRITE) || !reportsOnce(Kind.FSYNC));
+    return refusesContent() && (kinds.contains(IoKind.WRITE) || !reportsOnce(IoKind.FSYNC));
   }
 
   /**
@@ -250,7 +251,7 @@ final class ActiveToxic {
     if (isTrap()) {
       return isSprung();
     }
-    if (spec.toxicity() < 1 || !(kinds.contains(Kind.WRITE) || kinds.contains(Kind.FSYNC))) {
+    if (spec.toxicity() < 1 || !(kinds.contains(IoKind.WRITE) || kinds.contains(IoKind.FSYNC))) {
       return false;
     }
     return switch (spec.type()) {
@@ -341,7 +342,7 @@ final class ActiveToxic {
   }
 
   synchronized void countDelay(
-      Kind kind, String path, long size, long nanos, boolean wasInterrupted) {
+      IoKind kind, String path, long size, long nanos, boolean wasInterrupted) {
     delayed.merge(kind, 1L, Long::sum);
     delayNanos += nanos;
     longestNanos = Math.max(longestNanos, nanos);
@@ -353,22 +354,22 @@ final class ActiveToxic {
         "held back " + nanos / 1_000 + " us" + (wasInterrupted ? ", then its caller gave up" : ""));
   }
 
-  synchronized void countFailure(Kind kind, String path, long size, String outcome) {
+  synchronized void countFailure(IoKind kind, String path, long size, String outcome) {
     failed.merge(kind, 1L, Long::sum);
     hit(kind, path, size, outcome);
   }
 
-  synchronized void hit(Kind kind, String path, long size, String outcome) {
+  synchronized void hit(IoKind kind, String path, long size, String outcome) {
     long now = System.nanoTime();
     bytes += size;
     first = first == null ? now : first;
     last = now;
     if (samples.size() < ToxicEvidence.MAX_SAMPLES) {
-      samples.add(new Sample(now, kind.label(), path, outcome));
+      samples.add(new HitSample(now, kind.label(), path, outcome));
     }
   }
 
-  /** No longer in force: whatever it holds back goes on. */
+  /** No longer active: whatever it holds back goes on. */
   void remove() {
     synchronized (this) {
       removedNanos = System.nanoTime();
@@ -401,7 +402,7 @@ final class ActiveToxic {
         samples);
   }
 
-  private static Map<String, Long> labelled(Map<Kind, Long> counts) {
+  private static Map<String, Long> labelled(Map<IoKind, Long> counts) {
     Map<String, Long> labelled = new TreeMap<>();
     counts.forEach((kind, count) -> labelled.merge(kind.label(), count, Long::sum));
     return labelled;

@@ -24,10 +24,10 @@ public final class Toxics {
    *
    * @param afterwards to be run between the operation and its answer; may take long
    */
-  public record Outcome(int errno, Runnable afterwards) {
-    static final Outcome PASSED = new Outcome(0);
+  public record ToxicResult(int errno, Runnable afterwards) {
+    static final ToxicResult PASSED = new ToxicResult(0);
 
-    Outcome(int errno) {
+    ToxicResult(int errno) {
       this(errno, () -> {});
     }
   }
@@ -49,7 +49,7 @@ public final class Toxics {
   }
 
   /**
-   * Puts a fault in force.
+   * Activates a fault.
    *
    * @throws IllegalArgumentException if it is malformed or its name is taken
    */
@@ -94,7 +94,7 @@ public final class Toxics {
     return all;
   }
 
-  /** The faults in force. */
+  /** The active faults. */
   public List<DiskToxic> list() {
     return active.stream().map(t -> t.spec).toList();
   }
@@ -124,10 +124,10 @@ public final class Toxics {
    * @param drop drops what a sync should have written and says how many pages that were; asked only
    *     of syncs of files that are to fail
    */
-  public Outcome act(
-      long unique, int caller, Kind kind, Supplier<String> path, long bytes, IntSupplier drop) {
+  public ToxicResult act(
+      long unique, int caller, IoKind kind, Supplier<String> path, long bytes, IntSupplier drop) {
     if (active.isEmpty()) {
-      return Outcome.PASSED;
+      return ToxicResult.PASSED;
     }
     Set<ActiveToxic> passed = new HashSet<>();
     while (true) {
@@ -144,16 +144,16 @@ public final class Toxics {
         continue;
       }
       boolean slow = toxic.spec.type().equals(DiskToxic.DISK_SLOW);
-      boolean paysForMap = slow && kind == Kind.FSYNC;
+      boolean paysForMap = slow && kind == IoKind.FSYNC;
       long size = paysForMap ? toxic.takeOwed(where) : bytes;
       // The odds were rolled for the writes that a sync pays for.
       if (paysForMap ? size == 0 : !roll(toxic)) {
         continue;
       }
-      Outcome outcome = Outcome.PASSED;
+      ToxicResult outcome = ToxicResult.PASSED;
       if (toxic.spec.type().equals(DiskToxic.DISK_ERROR)) {
         outcome = fail(toxic, kind, where, size, drop);
-      } else if (kind != Kind.WRITE_MAPPED) {
+      } else if (kind != IoKind.WRITE_MAPPED) {
         outcome = delay(toxic, unique, caller, kind, where, size);
       } else if (slow) {
         toxic.owe(where, size);
@@ -166,38 +166,38 @@ public final class Toxics {
 
   /**
    * Lets the traps act on an operation that has passed all other faults. The pages of a memory map
-   * are never held, see {@link Kind#WRITE_MAPPED}; the sync that follows is.
+   * are never held, see {@link IoKind#WRITE_MAPPED}; the sync that follows is.
    */
-  private Outcome trap(long unique, int caller, Kind kind, Supplier<String> path) {
+  private ToxicResult trap(long unique, int caller, IoKind kind, Supplier<String> path) {
     for (ActiveToxic trap : active) {
-      boolean springs = trap.isTrap() && trap.springsAt(kind, path);
-      if (!springs && !(trap.isSprung() && kind.upstream())) {
+      boolean triggers = trap.isTrap() && trap.triggersAt(kind, path);
+      if (!triggers && !(trap.isSprung() && kind.upstream())) {
         continue;
       }
       String where = path.get();
-      Supplier<Outcome> hold =
+      Supplier<ToxicResult> hold =
           () -> {
-            if (springs) {
-              trap.hit(kind, where, 0, ToxicEvidence.Sample.TRAPPED);
+            if (triggers) {
+              trap.hit(kind, where, 0, ToxicEvidence.HitSample.TRAPPED);
             }
-            return kind == Kind.WRITE_MAPPED
-                ? Outcome.PASSED
+            return kind == IoKind.WRITE_MAPPED
+                ? ToxicResult.PASSED
                 : delay(trap, unique, caller, kind, where, 0);
           };
-      if (springs && Boolean.TRUE.equals(trap.spec.attributes().get("after"))) {
+      if (triggers && Boolean.TRUE.equals(trap.spec.attributes().get("after"))) {
         // Even a caller that is killed gets the true answer, or the kernel's caches would be wrong.
-        return new Outcome(
+        return new ToxicResult(
             0,
             () -> {
-              Outcome _ = hold.get();
+              ToxicResult _ = hold.get();
             });
       }
       return hold.get();
     }
-    return Outcome.PASSED;
+    return ToxicResult.PASSED;
   }
 
-  /** Of the faults in force at this moment, one that an operation has yet to pass. */
+  /** Of the active faults at this moment, one that an operation has yet to pass. */
   private @Nullable ActiveToxic next(Set<ActiveToxic> passed) {
     return active.stream().filter(toxic -> !passed.contains(toxic)).findFirst().orElse(null);
   }
@@ -207,24 +207,24 @@ public final class Toxics {
         || ThreadLocalRandom.current().nextDouble() < toxic.spec.toxicity();
   }
 
-  private static Outcome fail(
-      ActiveToxic toxic, Kind kind, String path, long bytes, IntSupplier drop) {
+  private static ToxicResult fail(
+      ActiveToxic toxic, IoKind kind, String path, long bytes, IntSupplier drop) {
     String outcome = "failed with " + Errno.name(toxic.errno);
     if (toxic.reportsOnce(kind)) {
       int dropped = toxic.failWriteBack(drop);
       if (dropped == 0) {
-        return Outcome.PASSED;
+        return ToxicResult.PASSED;
       }
       outcome += ", its " + dropped + " dirty pages dropped";
     } else if (!toxic.takeFailure()) {
-      return Outcome.PASSED;
+      return ToxicResult.PASSED;
     }
     toxic.countFailure(kind, path, bytes, outcome);
-    return new Outcome(toxic.errno);
+    return new ToxicResult(toxic.errno);
   }
 
-  private Outcome delay(
-      ActiveToxic toxic, long unique, int caller, Kind kind, String path, long bytes) {
+  private ToxicResult delay(
+      ActiveToxic toxic, long unique, int caller, IoKind kind, String path, long bytes) {
     boolean slow = toxic.spec.type().equals(DiskToxic.DISK_SLOW);
     boolean hang = !slow && toxic.latencyMillis == 0;
     long began = System.nanoTime();
@@ -250,7 +250,7 @@ public final class Toxics {
     }
 
     toxic.countDelay(kind, path, bytes, System.nanoTime() - began, interrupted);
-    return interrupted ? new Outcome(Errno.EINTR) : Outcome.PASSED;
+    return interrupted ? new ToxicResult(Errno.EINTR) : ToxicResult.PASSED;
   }
 
   private static long jitter(long millis) {
@@ -305,7 +305,7 @@ public final class Toxics {
       if (toxic.spec.type().equals(DiskToxic.DISK_FULL)) {
         String where = path.get();
         if (toxic.matches(where) && roll(toxic) && !toxic.takeSpace(bytes)) {
-          toxic.countFailure(Kind.WRITE, where, bytes, "failed with ENOSPC");
+          toxic.countFailure(IoKind.WRITE, where, bytes, "failed with ENOSPC");
           return false;
         }
       }
@@ -347,7 +347,7 @@ public final class Toxics {
         long left = toxic.freeBytes() / blockBytes;
         if (left == 0) {
           toxic.countFailure(
-              Kind.LOOKUP, "", 0, "asked for the room left, and told that there is none");
+              IoKind.LOOKUP, "", 0, "asked for the room left, and told that there is none");
         }
         room = Math.min(room, left);
       }

@@ -1,6 +1,6 @@
 /**
- * The faults in force on a disk: which operations they select, how they delay or fail them, and
- * what evidence they keep.
+ * The active faults on a disk: which operations they select, how they delay or fail them, and what
+ * evidence they keep.
  */
 @NullMarked
 package org.ordeal.faults.disk.toxic;

@@ -19,7 +19,7 @@ import org.ordeal.faults.disk.MetadataMode;
 public record DiskState(
     MetadataMode metadata,
     Map<Name, Long> names,
-    Supplier<List<Commit>> commits,
+    Supplier<List<JournalCommit>> commits,
     PageMap<Node> nodes) {
 
   /** A name in a directory, as text. */
@@ -42,7 +42,7 @@ public record DiskState(
   }
 
   /** Changes of names, and the inodes whose sizes and attributes are committed with them. */
-  public record Commit(List<Naming> namings, List<Long> inodes) {}
+  public record JournalCommit(List<Naming> namings, List<Long> inodes) {}
 
   /**
    * A file, directory or symbolic link.
@@ -61,7 +61,7 @@ public record DiskState(
    * @param committed what it is otherwise
    * @param dirty the latest version of each unsynced page
    */
-  public record File(Durable uncommitted, Durable committed, PageMap<Version> dirty) {}
+  public record File(Durable uncommitted, Durable committed, PageMap<PageVersion> dirty) {}
 
   /**
    * The durable content of a file.
@@ -79,5 +79,5 @@ public record DiskState(
    * @param fileSize the size of the file then
    * @param previous the unsynced version that it replaced
    */
-  public record Version(Page page, int event, long fileSize, @Nullable Version previous) {}
+  public record PageVersion(Page page, int event, long fileSize, @Nullable PageVersion previous) {}
 }

@@ -17,7 +17,7 @@ sealed interface Change {
   default Set<Inode> dependsOn() {
     return switch (this) {
       case Unlink u when u.inode.isDirectory() -> Set.of(u.directory, u.inode);
-      case Rename r when r.replaced != null && r.replaced.isDirectory() ->
+      case Move r when r.replaced != null && r.replaced.isDirectory() ->
           Set.copyOf(List.of(r.from, r.to, r.replaced));
       default -> directories();
     };
@@ -27,10 +27,10 @@ sealed interface Change {
   default List<Inode> objects() {
     return switch (this) {
       case Create c -> List.of(c.inode);
-      case Link l -> List.of(l.inode);
+      case HardLink l -> List.of(l.inode);
       case Unlink u -> List.of(u.inode);
-      case Rename r when r.replaced != null -> List.of(r.inode, r.replaced);
-      case Rename r -> List.of(r.inode);
+      case Move r when r.replaced != null -> List.of(r.inode, r.replaced);
+      case Move r -> List.of(r.inode);
       case Exchange e -> List.of(e.inode, e.other);
     };
   }
@@ -39,10 +39,9 @@ sealed interface Change {
   default List<DurableName> names() {
     return switch (this) {
       case Create c -> List.of(new DurableName(c.directory, c.name));
-      case Link l -> List.of(new DurableName(l.directory, l.name));
+      case HardLink l -> List.of(new DurableName(l.directory, l.name));
       case Unlink u -> List.of(new DurableName(u.directory, u.name));
-      case Rename r ->
-          List.of(new DurableName(r.from, r.fromName), new DurableName(r.to, r.toName));
+      case Move r -> List.of(new DurableName(r.from, r.fromName), new DurableName(r.to, r.toName));
       case Exchange e ->
           List.of(new DurableName(e.from, e.fromName), new DurableName(e.to, e.toName));
     };
@@ -53,7 +52,7 @@ sealed interface Change {
    * moved into itself.
    */
   default boolean movesDirectory() {
-    return (this instanceof Rename r && r.inode.isDirectory())
+    return (this instanceof Move r && r.inode.isDirectory())
         || (this instanceof Exchange e && (e.inode.isDirectory() || e.other.isDirectory()));
   }
 
@@ -61,13 +60,13 @@ sealed interface Change {
   record Create(Inode directory, String name, Inode inode) implements Change {}
 
   /** A further name for an object. */
-  record Link(Inode directory, String name, Inode inode) implements Change {}
+  record HardLink(Inode directory, String name, Inode inode) implements Change {}
 
   /** A name is gone, and with the last one the object. */
   record Unlink(Inode directory, String name, Inode inode) implements Change {}
 
   /** A name moves, over another one if that exists. */
-  record Rename(
+  record Move(
       Inode from, String fromName, Inode to, String toName, Inode inode, @Nullable Inode replaced)
       implements Change {}
 

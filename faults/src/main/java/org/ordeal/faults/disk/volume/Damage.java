@@ -45,7 +45,7 @@ public final class Damage {
   }
 
   /** Result of damaging a disk, with the inodes whose cached pages the kernel must forget. */
-  public record Outcome(CorruptionReport report, List<Long> inodes) {}
+  public record DamageResult(CorruptionReport report, List<Long> inodes) {}
 
   /** Keeps a copy of each durable file that matches; returns the copy's name. */
   public String snapshot(String glob) throws IOException {
@@ -72,10 +72,10 @@ public final class Damage {
    *
    * @throws IllegalArgumentException if it refers to a snapshot that was not taken
    */
-  public Outcome inflict(Corruption corruption) throws IOException {
+  public DamageResult inflict(Corruption corruption) throws IOException {
     try (var _ = Volume.hold(volume.epochLock.writeLock());
         var _ = Volume.hold(volume.names)) {
-      List<CorruptionReport.Damage> damages = new ArrayList<>();
+      List<CorruptionReport.DamagedRange> damages = new ArrayList<>();
       switch (corruption) {
         case Corruption.BitFlip flip -> flip(flip, damages);
         case Corruption.Truncate truncate -> truncate(truncate, damages);
@@ -83,7 +83,7 @@ public final class Damage {
       }
       Map<String, Inode> loaded = loaded();
       List<Long> inodes = new ArrayList<>();
-      for (CorruptionReport.Damage damage : damages) {
+      for (CorruptionReport.DamagedRange damage : damages) {
         String path = PathBytes.bytesOf(damage.path());
         Inode inode = loaded.get(path);
         if (inode != null) {
@@ -91,7 +91,7 @@ public final class Damage {
           inodes.add(inode.id());
         }
       }
-      return new Outcome(new CorruptionReport(System.nanoTime(), damages), inodes);
+      return new DamageResult(new CorruptionReport(System.nanoTime(), damages), inodes);
     }
   }
 
@@ -129,7 +129,7 @@ public final class Damage {
     }
   }
 
-  private void flip(Corruption.BitFlip flip, List<CorruptionReport.Damage> damages)
+  private void flip(Corruption.BitFlip flip, List<CorruptionReport.DamagedRange> damages)
       throws IOException {
     SplittableRandom random = new SplittableRandom(flip.seed());
     for (String path : matching(flip.path())) {
@@ -151,7 +151,7 @@ public final class Damage {
           one.set(ValueLayout.JAVA_BYTE, 0, (byte) after);
           check(Libc.pwrite(fd, one, 1, at), path);
           damages.add(
-              new CorruptionReport.Damage(
+              new CorruptionReport.DamagedRange(
                   PathBytes.display(path),
                   at,
                   1,
@@ -200,7 +200,7 @@ public final class Damage {
     return extents;
   }
 
-  private void truncate(Corruption.Truncate truncate, List<CorruptionReport.Damage> damages)
+  private void truncate(Corruption.Truncate truncate, List<CorruptionReport.DamagedRange> damages)
       throws IOException {
     for (String path : matching(truncate.path())) {
       int fd = open(volume.root() + "/" + path, Libc.O_RDWR);
@@ -211,7 +211,7 @@ public final class Damage {
         if (left < size) {
           check(Libc.ftruncate(fd, left), path);
           damages.add(
-              new CorruptionReport.Damage(
+              new CorruptionReport.DamagedRange(
                   PathBytes.display(path),
                   left,
                   size - left,
@@ -245,7 +245,7 @@ public final class Damage {
     return last;
   }
 
-  private void restore(Corruption.StaleRestore restore, List<CorruptionReport.Damage> damages)
+  private void restore(Corruption.StaleRestore restore, List<CorruptionReport.DamagedRange> damages)
       throws IOException {
     Map<String, String> copies = taken.get(restore.snapshot());
     if (copies == null) {
@@ -263,7 +263,7 @@ public final class Damage {
       copy(entry.getValue(), path);
       long after = PathCalls.lstat(path).size();
       damages.add(
-          new CorruptionReport.Damage(
+          new CorruptionReport.DamagedRange(
               PathBytes.display(entry.getKey()),
               0,
               Math.max(before, after),

@@ -23,21 +23,21 @@ final class DirtyPages {
   static final long LAST = Long.MAX_VALUE / PagePool.PAGE - 1;
 
   /** A run of pages that age together. */
-  static final class Chunk {
+  static final class DirtyChunk {
     final int[] slots = new int[CHUNK_PAGES];
-    final boolean[] forsaken = new boolean[CHUNK_PAGES];
+    final boolean[] abandoned = new boolean[CHUNK_PAGES];
     int pages;
     int dirty;
 
     /** Time at which its oldest dirty page became dirty; {@link System#nanoTime()}. */
     long sinceNanos;
 
-    Chunk() {
+    DirtyChunk() {
       Arrays.fill(slots, -1);
     }
   }
 
-  private final TreeMap<Long, Chunk> chunks = new TreeMap<>();
+  private final TreeMap<Long, DirtyChunk> chunks = new TreeMap<>();
   private final PagePool pool;
   private final LongAdder allDirty;
   private int pages;
@@ -67,13 +67,13 @@ final class DirtyPages {
 
   /** The slot of a page, or -1. */
   int slot(long page) {
-    Chunk chunk = chunks.get(page / CHUNK_PAGES);
+    DirtyChunk chunk = chunks.get(page / CHUNK_PAGES);
     return chunk == null ? -1 : chunk.slots[(int) (page % CHUNK_PAGES)];
   }
 
   /** Moves a page to another slot; the caller keeps the old one. */
   void replace(long page, int slot) {
-    Chunk chunk = chunks.get(page / CHUNK_PAGES);
+    DirtyChunk chunk = chunks.get(page / CHUNK_PAGES);
     if (chunk == null) {
       throw new IllegalStateException("page " + page + " is not in memory");
     }
@@ -82,7 +82,7 @@ final class DirtyPages {
 
   /** Adds a page, or marks it dirty again. */
   void dirty(long page, int slot, long now) {
-    Chunk chunk = chunks.computeIfAbsent(page / CHUNK_PAGES, k -> new Chunk());
+    DirtyChunk chunk = chunks.computeIfAbsent(page / CHUNK_PAGES, k -> new DirtyChunk());
     int index = (int) (page % CHUNK_PAGES);
     if (chunk.dirty == 0) {
       chunk.sinceNanos = now;
@@ -94,8 +94,8 @@ final class DirtyPages {
       chunk.dirty++;
       dirty++;
       allDirty.increment();
-    } else if (chunk.forsaken[index]) {
-      chunk.forsaken[index] = false;
+    } else if (chunk.abandoned[index]) {
+      chunk.abandoned[index] = false;
       chunk.dirty++;
       dirty++;
       allDirty.increment();
@@ -104,11 +104,11 @@ final class DirtyPages {
 
   /** Returns whether a test selects any of the dirty pages. */
   boolean anyDirty(LongPredicate selected) {
-    for (Map.Entry<Long, Chunk> entry : chunks.entrySet()) {
-      Chunk chunk = entry.getValue();
+    for (Map.Entry<Long, DirtyChunk> entry : chunks.entrySet()) {
+      DirtyChunk chunk = entry.getValue();
       for (int i = 0; i < CHUNK_PAGES; i++) {
         if (chunk.slots[i] >= 0
-            && !chunk.forsaken[i]
+            && !chunk.abandoned[i]
             && selected.test(entry.getKey() * CHUNK_PAGES + i)) {
           return true;
         }
@@ -118,23 +118,23 @@ final class DirtyPages {
   }
 
   /** All pages in order. */
-  void forEach(Visitor visitor) throws IOException {
+  void forEach(PageVisitor visitor) throws IOException {
     forEach(0, LAST, visitor);
   }
 
   /** Pages in order: {@code visitor} gets each page's number, slot and whether it is dirty. */
-  void forEach(long fromPage, long toPage, Visitor visitor) throws IOException {
+  void forEach(long fromPage, long toPage, PageVisitor visitor) throws IOException {
     if (pages == 0 || fromPage > toPage) {
       return;
     }
-    for (Map.Entry<Long, Chunk> entry :
+    for (Map.Entry<Long, DirtyChunk> entry :
         chunks.subMap(fromPage / CHUNK_PAGES, true, toPage / CHUNK_PAGES, true).entrySet()) {
       long first = entry.getKey() * CHUNK_PAGES;
-      Chunk chunk = entry.getValue();
+      DirtyChunk chunk = entry.getValue();
       for (int i = 0; i < CHUNK_PAGES; i++) {
         long page = first + i;
         if (chunk.slots[i] >= 0 && page >= fromPage && page <= toPage) {
-          visitor.page(page, chunk.slots[i], !chunk.forsaken[i]);
+          visitor.page(page, chunk.slots[i], !chunk.abandoned[i]);
         }
       }
     }
@@ -145,9 +145,9 @@ final class DirtyPages {
    */
   int removeIf(LongPredicate selected) {
     int removedDirty = 0;
-    for (Iterator<Map.Entry<Long, Chunk>> it = chunks.descendingMap().entrySet().iterator();
+    for (Iterator<Map.Entry<Long, DirtyChunk>> it = chunks.descendingMap().entrySet().iterator();
         it.hasNext(); ) {
-      Map.Entry<Long, Chunk> entry = it.next();
+      Map.Entry<Long, DirtyChunk> entry = it.next();
       removedDirty += removeFrom(entry.getKey() * CHUNK_PAGES, entry.getValue(), selected);
       if (entry.getValue().pages == 0) {
         it.remove();
@@ -156,7 +156,7 @@ final class DirtyPages {
     return removedDirty;
   }
 
-  private int removeFrom(long first, Chunk chunk, LongPredicate selected) {
+  private int removeFrom(long first, DirtyChunk chunk, LongPredicate selected) {
     int removedDirty = 0;
     for (int i = CHUNK_PAGES - 1; i >= 0; i--) {
       if (chunk.slots[i] >= 0 && selected.test(first + i)) {
@@ -164,8 +164,8 @@ final class DirtyPages {
         chunk.slots[i] = -1;
         chunk.pages--;
         pages--;
-        if (chunk.forsaken[i]) {
-          chunk.forsaken[i] = false;
+        if (chunk.abandoned[i]) {
+          chunk.abandoned[i] = false;
         } else {
           chunk.dirty--;
           dirty--;
@@ -178,12 +178,12 @@ final class DirtyPages {
   }
 
   /** Turns every dirty page into a forsaken one. Returns how many. */
-  int forsake() {
+  int abandon() {
     int count = 0;
-    for (Chunk chunk : chunks.values()) {
+    for (DirtyChunk chunk : chunks.values()) {
       for (int i = 0; i < CHUNK_PAGES; i++) {
-        if (chunk.slots[i] >= 0 && !chunk.forsaken[i]) {
-          chunk.forsaken[i] = true;
+        if (chunk.slots[i] >= 0 && !chunk.abandoned[i]) {
+          chunk.abandoned[i] = true;
           count++;
         }
       }
@@ -195,9 +195,9 @@ final class DirtyPages {
   }
 
   /** Returns whether a page in memory will never be written. */
-  boolean isForsaken(long page) {
-    Chunk chunk = chunks.get(page / CHUNK_PAGES);
-    return chunk != null && chunk.forsaken[(int) (page % CHUNK_PAGES)];
+  boolean isAbandoned(long page) {
+    DirtyChunk chunk = chunks.get(page / CHUNK_PAGES);
+    return chunk != null && chunk.abandoned[(int) (page % CHUNK_PAGES)];
   }
 
   /** Each chunk that has dirty pages. */
@@ -211,7 +211,7 @@ final class DirtyPages {
   }
 
   /** Callback of {@link #forEach}. */
-  interface Visitor {
+  interface PageVisitor {
     void page(long page, int slot, boolean dirty) throws IOException;
   }
 }

@@ -6,11 +6,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.ordeal.faults.disk.MetadataMode;
-import org.ordeal.faults.disk.trace.Operation;
-import org.ordeal.faults.disk.volume.PendingMetadata.Span;
+import org.ordeal.faults.disk.trace.DiskOp;
+import org.ordeal.faults.disk.volume.PendingMetadata.ChangeRange;
 
 /**
- * Decides when data becomes durable: on {@code fsync}, by age ({@link WriteBack}), or with other
+ * Decides when data becomes durable: on {@code fsync}, by age ({@link Flusher}), or with other
  * commits. Thread-safe, between {@link Volume#enter} and {@link Volume#exit}.
  */
 public final class Durability {
@@ -18,7 +18,7 @@ public final class Durability {
 
   private final Volume volume;
 
-  private final Map<Inode, Span> metadataPending = new ConcurrentHashMap<>();
+  private final Map<Inode, ChangeRange> metadataPending = new ConcurrentHashMap<>();
 
   private volatile long pendingSince;
 
@@ -71,7 +71,9 @@ public final class Durability {
     }
     long changes = volume.journal.added();
     metadataPending.merge(
-        inode, new Span(changes, changes), (old, now) -> new Span(old.first(), now.last()));
+        inode,
+        new ChangeRange(changes, changes),
+        (old, now) -> new ChangeRange(old.first(), now.last()));
   }
 
   /** Returns a copy of what is pending; under the name-space lock. */
@@ -148,7 +150,7 @@ public final class Durability {
       }
     }
     volume.counters.syncs.increment();
-    volume.note(new Operation.Sync(inode.id(), dataOnly));
+    volume.note(new DiskOp.Sync(inode.id(), dataOnly));
   }
 
   /**
@@ -226,7 +228,7 @@ public final class Durability {
    * @throws IOException if the host refused any; the others are committed
    */
   public void commitMetadata() throws IOException {
-    volume.note(new Operation.AgedCommit());
+    volume.note(new DiskOp.AgedCommit());
     commit().throwAny();
   }
 
@@ -261,14 +263,14 @@ public final class Durability {
    */
   private void commitPending(Inode inode) throws IOException {
     // Before the commit, so that what is changed meanwhile is noted anew.
-    Span span = metadataPending.remove(inode);
+    ChangeRange span = metadataPending.remove(inode);
     boolean committed = false;
     try {
       commitInode(inode);
       committed = true;
     } finally {
       if (!committed && span != null) {
-        metadataPending.merge(inode, span, (now, old) -> new Span(old.first(), now.last()));
+        metadataPending.merge(inode, span, (now, old) -> new ChangeRange(old.first(), now.last()));
       }
     }
   }
@@ -276,7 +278,7 @@ public final class Durability {
   /**
    * Commits what is older than a change that becomes durable without a commit of its own: growth,
    * filled holes and punched ones are journaled by ext4, so none survives without all that was
-   * journaled before it. In strict mode nothing is promised.
+   * journaled before it. In strict mode nothing is guaranteed.
    */
   Refusals commitEarlier() {
     return volume.settings.metadata().journaled() ? commit() : new Refusals();
@@ -299,9 +301,9 @@ public final class Durability {
   }
 
   /** An {@code fsync} that fails and drops what it should have written; returns how many pages. */
-  public int forsake(Inode inode) {
-    volume.note(new Operation.FailedSync(inode.id()));
-    return inode.isRegular() ? inode.file().forsake() : 0;
+  public int abandon(Inode inode) {
+    volume.note(new DiskOp.FailedSync(inode.id()));
+    return inode.isRegular() ? inode.file().abandon() : 0;
   }
 
   /**
@@ -321,7 +323,7 @@ public final class Durability {
       }
     }
     refusals.throwAny();
-    volume.note(new Operation.SyncAll());
+    volume.note(new DiskOp.SyncAll());
   }
 
   private void flush(Inode inode) throws IOException {

@@ -22,7 +22,7 @@ import org.ordeal.faults.disk.volume.Inode.DurableName;
  *
  * <p>Guarded by the volume's name-space lock. Paths have one char for each byte.
  */
-final class DurableTree implements Journal.Commit {
+final class DurableTree implements Journal.CommitSink {
   private final String orphans;
   private final BackingPaths paths;
   private final Descriptors descriptors = Descriptors.ofThisProcess();
@@ -102,8 +102,8 @@ final class DurableTree implements Journal.Commit {
   public void apply(Change change) throws IOException {
     switch (change) {
       case Change.Create c -> materialize(c.directory());
-      case Change.Link l -> materialize(l.directory());
-      case Change.Rename r -> materialize(r.to());
+      case Change.HardLink l -> materialize(l.directory());
+      case Change.Move r -> materialize(r.to());
       case Change.Unlink u -> {}
       case Change.Exchange e -> {}
     }
@@ -115,9 +115,9 @@ final class DurableTree implements Journal.Commit {
   private void make(Change change) throws IOException {
     switch (change) {
       case Change.Create c -> name(c.directory(), c.name(), c.inode());
-      case Change.Link l -> name(l.directory(), l.name(), l.inode());
+      case Change.HardLink l -> name(l.directory(), l.name(), l.inode());
       case Change.Unlink u -> unlink(u.directory(), u.name(), u.inode());
-      case Change.Rename r -> rename(r);
+      case Change.Move r -> rename(r);
       case Change.Exchange e -> exchange(e);
     }
   }
@@ -284,7 +284,7 @@ final class DurableTree implements Journal.Commit {
     return false;
   }
 
-  private void rename(Change.Rename r) throws IOException {
+  private void rename(Change.Move r) throws IOException {
     DurableName source = new DurableName(r.from(), r.fromName());
     DurableName target = new DurableName(r.to(), r.toName());
     String from = paths.of(source);

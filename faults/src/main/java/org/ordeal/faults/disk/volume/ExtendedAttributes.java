@@ -6,7 +6,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.faults.disk.libc.Errno;
 import org.ordeal.faults.disk.libc.ErrnoException;
-import org.ordeal.faults.disk.trace.Operation;
+import org.ordeal.faults.disk.trace.DiskOp;
 
 /** Extended attributes of inodes. Thread-safe by the volume's name-space lock. */
 public record ExtendedAttributes(Volume volume) {
@@ -56,7 +56,7 @@ public record ExtendedAttributes(Volume volume) {
         inode.ctime = Volume.now();
       }
       volume.durability().pending(inode);
-      volume.note(new Operation.SetAttributes(inode.id(), null));
+      volume.note(new DiskOp.SetAttributes(inode.id(), null));
     }
   }
 

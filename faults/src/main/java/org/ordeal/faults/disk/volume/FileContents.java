@@ -6,8 +6,8 @@ import java.lang.foreign.MemorySegment;
 import org.ordeal.faults.disk.libc.Errno;
 import org.ordeal.faults.disk.libc.ErrnoException;
 import org.ordeal.faults.disk.libc.Libc;
-import org.ordeal.faults.disk.trace.Operation;
-import org.ordeal.faults.disk.trace.Recorder;
+import org.ordeal.faults.disk.trace.DiskOp;
+import org.ordeal.faults.disk.trace.TraceWriter;
 
 /**
  * Contents and attributes of files as their users see them: nothing here is durable before {@link
@@ -72,7 +72,7 @@ public record FileContents(Volume volume) {
   public void released(Inode inode) {
     if (inode.isRegular() && inode.file().closeRewritten() && volume.settings.flushOnReplace()) {
       volume.durability().flushWithMetadata(inode);
-      volume.note(new Operation.Close(inode.id()));
+      volume.note(new DiskOp.Close(inode.id()));
     }
     closed(inode);
   }
@@ -99,7 +99,7 @@ public record FileContents(Volume volume) {
   public void write(Inode inode, long offset, int length, MemorySegment from, boolean dropSetId)
       throws IOException {
     put(inode, offset, length, from, dropSetId);
-    Recorder recorder = volume.recorder;
+    TraceWriter recorder = volume.recorder;
     if (recorder != null && length > 0) {
       recorder.write(inode.id(), offset, from.asSlice(0, length));
     }
@@ -188,7 +188,7 @@ public record FileContents(Volume volume) {
       volume.durability().pending(inode);
     }
     touch(inode);
-    volume.note(new Operation.Allocate(inode.id(), mode, offset, length));
+    volume.note(new DiskOp.Allocate(inode.id(), mode, offset, length));
   }
 
   private void zero(Inode inode, long offset, long end) throws IOException {
@@ -277,7 +277,7 @@ public record FileContents(Volume volume) {
       inode.attributesPending = true;
     }
     volume.durability().pending(inode);
-    volume.note(new Operation.SetAttributes(inode.id(), size));
+    volume.note(new DiskOp.SetAttributes(inode.id(), size));
   }
 
   private static void dropSetId(Inode inode) {

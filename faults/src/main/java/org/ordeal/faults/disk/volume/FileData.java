@@ -385,7 +385,7 @@ final class FileData {
           }
         });
     run.write();
-    int written = pages.removeIf(p -> p >= from && p <= to && !pages.isForsaken(p));
+    int written = pages.removeIf(p -> p >= from && p <= to && !pages.isAbandoned(p));
     started.forget(p -> p >= from && p <= to);
     return written;
   }
@@ -394,17 +394,17 @@ final class FileData {
    * A sync fails: what it should have written stays visible while memory lasts, and is never
    * written.
    */
-  synchronized int forsake() {
+  synchronized int abandon() {
     started.clear();
     rewritten = false;
-    return pages.forsake();
+    return pages.abandon();
   }
 
   /** Forgets forsaken pages, as a page cache under pressure does. */
-  synchronized int evictForsaken() {
+  synchronized int evictAbandoned() {
     int before = pages.pages();
     if (before > pages.dirty()) {
-      pages.removeIf(pages::isForsaken);
+      pages.removeIf(pages::isAbandoned);
     }
     return before - pages.pages();
   }
@@ -468,7 +468,7 @@ final class FileData {
           if (!dirty) {
             return;
           }
-          PowerCut.Part part = survivors.draw();
+          PowerCut.PagePart part = survivors.generate();
           int from = part.from();
           int to = (int) Math.min(part.to(), limit - page * PAGE);
           if (from < to) {

@@ -21,7 +21,7 @@ final class Journal {
   private volatile long added;
 
   /** Receiver of committed changes. */
-  interface Commit {
+  interface CommitSink {
     void apply(Change change) throws IOException;
   }
 
@@ -67,7 +67,7 @@ final class Journal {
   }
 
   /** Commits everything, in order; see {@link #commitFirst}. */
-  Refusals commitAll(Commit commit) {
+  Refusals commitAll(CommitSink commit) {
     return commitFirst(changes.size(), commit);
   }
 
@@ -75,7 +75,7 @@ final class Journal {
    * Commits the oldest changes, in order. What the host refuses stays, and so does what needs it;
    * all else is committed.
    */
-  Refusals commitFirst(int count, Commit commit) {
+  Refusals commitFirst(int count, CommitSink commit) {
     Refusals refusals = new Refusals();
     List<Change> kept = new ArrayList<>();
     for (int i = 0; i < count; i++) {
@@ -115,7 +115,7 @@ final class Journal {
         continue;
       }
       changes.remove(i);
-      if (change instanceof Change.Rename rename && rename.replaced() != null) {
+      if (change instanceof Change.Move rename && rename.replaced() != null) {
         Change removal = new Change.Unlink(rename.to(), rename.toName(), rename.replaced());
         removal.objects().forEach(object -> object.journaled++);
         changes.add(i, removal);
@@ -147,7 +147,7 @@ final class Journal {
   }
 
   /** Commits what is {@linkplain #committedWith committed with} a directory. */
-  void commitDirectory(Inode directory, Commit commit) throws IOException {
+  void commitDirectory(Inode directory, CommitSink commit) throws IOException {
     Set<Change> done = Collections.newSetFromMap(new IdentityHashMap<>());
     try {
       for (Change change : committedWith(directory, changes)) {

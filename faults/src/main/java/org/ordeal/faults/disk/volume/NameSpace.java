@@ -10,7 +10,7 @@ import org.ordeal.faults.disk.MetadataMode;
 import org.ordeal.faults.disk.libc.Errno;
 import org.ordeal.faults.disk.libc.ErrnoException;
 import org.ordeal.faults.disk.libc.PathCalls;
-import org.ordeal.faults.disk.trace.Operation;
+import org.ordeal.faults.disk.trace.DiskOp;
 
 /**
  * Operations on names: what processes see changes at once, and a {@link Change} for the backing
@@ -28,7 +28,7 @@ public record NameSpace(Volume volume) {
   private static final int INLINE_SYMLINK = 60;
 
   /** One name in a directory. */
-  public record Entry(String name, Inode inode) {}
+  public record DirEntry(String name, Inode inode) {}
 
   /**
    * The inode of a name, or null. With {@code counted} the kernel now knows it, until {@link
@@ -45,10 +45,10 @@ public record NameSpace(Volume volume) {
     }
   }
 
-  public List<Entry> list(Inode directory) throws IOException {
+  public List<DirEntry> list(Inode directory) throws IOException {
     try (var _ = Volume.hold(volume.names)) {
-      List<Entry> entries = new ArrayList<>();
-      children(directory).forEach((name, inode) -> entries.add(new Entry(name, inode)));
+      List<DirEntry> entries = new ArrayList<>();
+      children(directory).forEach((name, inode) -> entries.add(new DirEntry(name, inode)));
       return entries;
     }
   }
@@ -118,7 +118,7 @@ public record NameSpace(Volume volume) {
       place(inode, directory, name, children);
       inode.lookups.incrementAndGet();
       volume.journal.add(new Change.Create(directory, name, inode));
-      volume.note(new Operation.Make(directory.id(), name, inode.id(), mode, target));
+      volume.note(new DiskOp.Make(directory.id(), name, inode.id(), mode, target));
       return inode;
     }
   }
@@ -144,8 +144,8 @@ public record NameSpace(Volume volume) {
       place(inode, directory, name, children);
       inode.lookups.incrementAndGet();
       changed(inode);
-      volume.journal.add(new Change.Link(directory, name, inode));
-      volume.note(new Operation.Link(directory.id(), name, inode.id()));
+      volume.journal.add(new Change.HardLink(directory, name, inode));
+      volume.note(new DiskOp.Link(directory.id(), name, inode.id()));
     }
   }
 
@@ -168,7 +168,7 @@ public record NameSpace(Volume volume) {
       volume.contents().touch(directory);
       dropLink(directory, inode);
       volume.journal.add(new Change.Unlink(directory, name, inode));
-      volume.note(new Operation.Remove(directory.id(), name, isDirectory));
+      volume.note(new DiskOp.Remove(directory.id(), name, isDirectory));
       idle(inode);
     }
   }
@@ -210,7 +210,7 @@ public record NameSpace(Volume volume) {
       } else {
         move(from, fromName, to, toName, inode, other);
       }
-      volume.note(new Operation.Rename(from.id(), fromName, to.id(), toName, flags));
+      volume.note(new DiskOp.Rename(from.id(), fromName, to.id(), toName, flags));
     }
   }
 
@@ -241,7 +241,7 @@ public record NameSpace(Volume volume) {
       to.links++;
     }
     changed(inode);
-    volume.journal.add(new Change.Rename(from, fromName, to, toName, inode, replaced));
+    volume.journal.add(new Change.Move(from, fromName, to, toName, inode, replaced));
     if (replaced != null) {
       idle(replaced);
     }
@@ -321,7 +321,7 @@ public record NameSpace(Volume volume) {
         volume.dirtyFiles.remove(inode);
       }
       if (volume.inodes.remove(inode.id(), inode)) {
-        volume.note(new Operation.Forget(inode.id()));
+        volume.note(new DiskOp.Forget(inode.id()));
       }
       BackingPaths.release(inode);
       volume.durability().forget(inode);

@@ -13,10 +13,10 @@ import java.util.Map;
  * @param changes the changes of names, oldest first
  * @param spans the inodes whose size or attributes have changed
  */
-record PendingMetadata(long before, List<Change> changes, Map<Inode, Span> spans) {
+record PendingMetadata(long before, List<Change> changes, Map<Inode, ChangeRange> spans) {
 
   /** Numbers of the first and last change of names before which an inode was changed. */
-  record Span(long first, long last) {}
+  record ChangeRange(long first, long last) {}
 
   /** Changes of names, and inodes by their numbers, that are committed together. */
   record Commit(List<Change> changes, List<Inode> inodes) {}
@@ -31,7 +31,7 @@ record PendingMetadata(long before, List<Change> changes, Map<Inode, Span> spans
     long reached;
     do {
       reached = end;
-      for (Span span : spans.values()) {
+      for (ChangeRange span : spans.values()) {
         end = span.first() <= end ? Math.max(end, span.last()) : end;
       }
     } while (end > reached);

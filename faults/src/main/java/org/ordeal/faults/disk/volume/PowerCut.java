@@ -33,10 +33,10 @@ public final class PowerCut {
    * @param cutNanos the instant, by {@link System#nanoTime()}
    * @param losses one for each volume, in the order given
    */
-  public record Outcome(long cutNanos, List<Loss> losses) {}
+  public record CutResult(long cutNanos, List<Loss> losses) {}
 
   /** A volume and how it is called. */
-  public record Target(String disk, Volume volume, long requestsInFlight) {}
+  public record NamedVolume(String disk, Volume volume, long requestsInFlight) {}
 
   /**
    * Cuts.
@@ -44,28 +44,28 @@ public final class PowerCut {
    * @param targets in the order in which all cuts take their locks: by name
    * @throws IOException if a backing directory can not be read any more
    */
-  public static Outcome cut(List<Target> targets, PowerLoss spec) throws IOException {
+  public static CutResult cut(List<NamedVolume> targets, PowerLoss spec) throws IOException {
     PowerCut cut = new PowerCut(spec);
     int locked = 0;
     try {
-      for (Target target : targets) {
+      for (NamedVolume target : targets) {
         target.volume().epochLock.writeLock().lock();
         locked++;
       }
       long instant = System.nanoTime();
       List<Loss> losses = new ArrayList<>();
-      for (Target target : targets) {
+      for (NamedVolume target : targets) {
         losses.add(cut.one(target));
       }
-      return new Outcome(instant, losses);
+      return new CutResult(instant, losses);
     } finally {
-      for (Target target : targets.subList(0, locked)) {
+      for (NamedVolume target : targets.subList(0, locked)) {
         target.volume().epochLock.writeLock().unlock();
       }
     }
   }
 
-  private Loss one(Target target) throws IOException {
+  private Loss one(NamedVolume target) throws IOException {
     Volume volume = target.volume();
     try (var _ = Volume.hold(volume.names)) {
       long pending = volume.pendingMetadata();
@@ -78,7 +78,7 @@ public final class PowerCut {
         volume.durability().commit();
       }
       long lostMetadata = volume.pendingMetadata();
-      Tally tally = new Tally();
+      PageCounts tally = new PageCounts();
       List<Inode> files = new ArrayList<>(volume.inodes.values());
       files.removeIf(inode -> !inode.isRegular());
       files.sort(Comparator.comparingLong(Inode::id));
@@ -110,7 +110,7 @@ public final class PowerCut {
     return allMetadataSurvives || !mode.journaled();
   }
 
-  private static final class Tally {
+  private static final class PageCounts {
     long lost;
     long kept;
     long torn;
@@ -147,7 +147,8 @@ public final class PowerCut {
     }
   }
 
-  private void file(Volume volume, Inode inode, boolean growth, Tally tally) throws IOException {
+  private void file(Volume volume, Inode inode, boolean growth, PageCounts tally)
+      throws IOException {
     FileData data = inode.file();
     boolean durable = !inode.durableNames.isEmpty();
     int dirty = data.dirtyPages();
@@ -175,18 +176,18 @@ public final class PowerCut {
   }
 
   /** The bytes {@code [from, to)} of a page that reach the platter. */
-  public record Part(int from, int to) {
+  public record PagePart(int from, int to) {
 
     /** Draws nothing, the whole page, or its first or its last sectors; see {@link PowerLoss}. */
-    public static Part draw(RandomGenerator random, double keep, double torn) {
+    public static PagePart generate(RandomGenerator random, double keep, double torn) {
       if (random.nextDouble() >= keep) {
-        return new Part(0, 0);
+        return new PagePart(0, 0);
       }
       if (random.nextDouble() >= torn) {
-        return new Part(0, PagePool.PAGE);
+        return new PagePart(0, PagePool.PAGE);
       }
       int sector = random.nextInt(1, SECTORS) * SECTOR;
-      return random.nextBoolean() ? new Part(0, sector) : new Part(sector, PagePool.PAGE);
+      return random.nextBoolean() ? new PagePart(0, sector) : new PagePart(sector, PagePool.PAGE);
     }
   }
 
@@ -195,8 +196,8 @@ public final class PowerCut {
     private long kept;
     private long torn;
 
-    Part draw() {
-      return Part.draw(random, spec.keepData(), spec.torn());
+    PagePart generate() {
+      return PagePart.generate(random, spec.keepData(), spec.torn());
     }
 
     /** Notes that some of a page survived. */

@@ -23,15 +23,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.faults.disk.PowerLoss;
 import org.ordeal.faults.disk.libc.PathBytes;
+import org.ordeal.faults.disk.trace.DiskOp;
 import org.ordeal.faults.disk.trace.DiskState;
 import org.ordeal.faults.disk.trace.DiskState.Name;
 import org.ordeal.faults.disk.trace.DiskState.Naming;
 import org.ordeal.faults.disk.trace.DiskState.Node;
-import org.ordeal.faults.disk.trace.DiskState.Version;
-import org.ordeal.faults.disk.trace.Operation;
+import org.ordeal.faults.disk.trace.DiskState.PageVersion;
 import org.ordeal.faults.disk.trace.Page;
 import org.ordeal.faults.disk.trace.PageMap;
-import org.ordeal.faults.disk.trace.Recorder;
+import org.ordeal.faults.disk.trace.TraceWriter;
 
 /**
  * Repeats recorded operations on a {@link Volume} of its own, and tells its state after each. The
@@ -50,49 +50,50 @@ public final class Replay implements AutoCloseable {
 
   private final IdentityHashMap<Change, Naming> namings = new IdentityHashMap<>();
   private PendingMetadata pending = new PendingMetadata(0, List.of(), Map.of());
-  private Supplier<List<DiskState.Commit>> commits = List::of;
+  private Supplier<List<DiskState.JournalCommit>> commits = List::of;
   private Map<Name, Long> names = Map.of();
   private PageMap<Node> nodes = new PageMap<>();
 
   /** Makes an empty volume with the rules of the recorded one. */
-  public Replay(Operation.Mount mount) throws IOException {
+  public Replay(DiskOp.Mount mount) throws IOException {
     scratch = Files.createTempDirectory("ordeal-replay");
-    Volume.Settings settings =
-        new Volume.Settings(mount.metadata(), -1, -1, DIRTY_BYTES, mount.flushOnReplace(), false);
+    Volume.VolumeSettings settings =
+        new Volume.VolumeSettings(
+            mount.metadata(), -1, -1, DIRTY_BYTES, mount.flushOnReplace(), false);
     String root = PathBytes.bytesOf(Files.createDirectory(scratch.resolve("root")).toString());
     volume = new Volume(root, root + ".orphans", settings, true);
     inodes.put(Volume.ROOT, volume.inode(Volume.ROOT));
   }
 
   /** Records the operations that rebuild the store of a volume on which nothing is pending. */
-  static void recordStore(Volume volume, Recorder recorder) throws IOException {
+  static void recordStore(Volume volume, TraceWriter recorder) throws IOException {
     recordTree(volume, volume.inode(Volume.ROOT), new HashSet<>(), recorder);
     for (Inode inode : volume.inodes.values()) {
       if (inode.links == 0) {
         // A program may go on to use a file that it has removed.
         String name = "removed-" + UUID.randomUUID();
-        recorder.add(new Operation.Make(Volume.ROOT, name, inode.id(), inode.mode, inode.target));
-        recorder.add(new Operation.Remove(Volume.ROOT, name, inode.isDirectory()));
+        recorder.add(new DiskOp.Make(Volume.ROOT, name, inode.id(), inode.mode, inode.target));
+        recorder.add(new DiskOp.Remove(Volume.ROOT, name, inode.isDirectory()));
       }
     }
-    recorder.add(new Operation.SyncAll());
-    recorder.add(new Operation.Begin());
+    recorder.add(new DiskOp.SyncAll());
+    recorder.add(new DiskOp.Begin());
   }
 
-  private static void recordTree(Volume volume, Inode directory, Set<Inode> seen, Recorder recorder)
-      throws IOException {
-    for (NameSpace.Entry entry : volume.names().list(directory)) {
+  private static void recordTree(
+      Volume volume, Inode directory, Set<Inode> seen, TraceWriter recorder) throws IOException {
+    for (NameSpace.DirEntry entry : volume.names().list(directory)) {
       Inode inode = entry.inode();
       if (!seen.add(inode)) {
-        recorder.add(new Operation.Link(directory.id(), entry.name(), inode.id()));
+        recorder.add(new DiskOp.Link(directory.id(), entry.name(), inode.id()));
         continue;
       }
       recorder.add(
-          new Operation.Make(directory.id(), entry.name(), inode.id(), inode.mode, inode.target));
+          new DiskOp.Make(directory.id(), entry.name(), inode.id(), inode.mode, inode.target));
       if (inode.isDirectory()) {
         recordTree(volume, inode, seen, recorder);
       } else if (inode.isRegular()) {
-        recorder.add(new Operation.SetAttributes(inode.id(), inode.file().durableSize()));
+        recorder.add(new DiskOp.SetAttributes(inode.id(), inode.file().durableSize()));
         volume.contents().openedForWriteBack(inode);
         try (Arena arena = Arena.ofConfined()) {
           inode
@@ -139,12 +140,12 @@ public final class Replay implements AutoCloseable {
    *
    * @param event the number by which states refer to it
    */
-  public void apply(Operation operation, int event) throws IOException {
+  public void apply(DiskOp operation, int event) throws IOException {
     Set<Inode> affected = new HashSet<>();
     Inode subject = perform(operation);
-    if (operation instanceof Operation.Rename || operation instanceof Operation.SyncAll) {
+    if (operation instanceof DiskOp.Rename || operation instanceof DiskOp.SyncAll) {
       affected.addAll(volume.inodes.values());
-    } else if (!(operation instanceof Operation.Write || operation instanceof Operation.Mark)) {
+    } else if (!(operation instanceof DiskOp.Write || operation instanceof DiskOp.Mark)) {
       affected.addAll(pending.spans().keySet());
     }
     affected.remove(subject);
@@ -162,12 +163,12 @@ public final class Replay implements AutoCloseable {
   }
 
   /** Returns the inode that the operation was about, if there is one. */
-  private @Nullable Inode perform(Operation operation) throws IOException {
+  private @Nullable Inode perform(DiskOp operation) throws IOException {
     NameSpace space = volume.names();
     Inode inode = null;
     switch (operation) {
-      case Operation.Mount _, Operation.Begin _, Operation.End _, Operation.Mark _ -> {}
-      case Operation.Make o -> {
+      case DiskOp.Mount _, DiskOp.Begin _, DiskOp.End _, DiskOp.Mark _ -> {}
+      case DiskOp.Make o -> {
         // Whoever replays must be able to remove what it makes, and may make no devices.
         int type = o.mode() & Inode.S_IFMT;
         boolean plain = type == Inode.S_IFDIR || type == Inode.S_IFREG || type == Inode.S_IFLNK;
@@ -176,46 +177,46 @@ public final class Replay implements AutoCloseable {
         inode = space.make(in, checked(o.name()), mode, 0, in.uid, in.gid, o.target());
         inodes.put(o.inode(), inode);
       }
-      case Operation.Link o -> {
+      case DiskOp.Link o -> {
         inode = inode(o.inode());
         space.link(inode, inode(o.directory()), checked(o.name()));
       }
-      case Operation.Remove o -> space.remove(inode(o.directory()), o.name(), o.isDirectory());
-      case Operation.Rename o ->
+      case DiskOp.Remove o -> space.remove(inode(o.directory()), o.name(), o.isDirectory());
+      case DiskOp.Rename o ->
           space.rename(
               inode(o.from()), o.fromName(), inode(o.to()), checked(o.toName()), o.flags());
-      case Operation.Write o -> {
+      case DiskOp.Write o -> {
         byte[] bytes = o.bytes().length == 0 ? new byte[o.length()] : o.bytes();
         inode = inode(o.inode());
         volume.contents().write(inode, o.offset(), o.length(), MemorySegment.ofArray(bytes), false);
       }
-      case Operation.SetAttributes o -> {
+      case DiskOp.SetAttributes o -> {
         inode = inode(o.inode());
         volume
             .contents()
             .change(inode, new AttributeChange(null, null, null, o.size(), null, null, false));
       }
-      case Operation.Allocate o -> {
+      case DiskOp.Allocate o -> {
         inode = inode(o.inode());
         volume.contents().fallocate(inode, o.mode(), o.offset(), o.length());
       }
-      case Operation.Close o -> {
+      case DiskOp.Close o -> {
         inode = inode(o.inode());
         volume.contents().opened(inode);
         volume.contents().released(inode);
       }
-      case Operation.Forget o -> space.forget(inode(o.inode()), inode(o.inode()).lookups.get());
-      case Operation.Sync o -> {
+      case DiskOp.Forget o -> space.forget(inode(o.inode()), inode(o.inode()).lookups.get());
+      case DiskOp.Sync o -> {
         inode = inode(o.inode());
         volume.durability().sync(inode, o.dataOnly());
       }
-      case Operation.FailedSync o -> {
+      case DiskOp.FailedSync o -> {
         inode = inode(o.inode());
-        volume.durability().forsake(inode);
+        volume.durability().abandon(inode);
       }
-      case Operation.SyncAll _ -> volume.durability().syncAll();
-      case Operation.AgedCommit _ -> volume.durability().commitMetadata();
-      case Operation.WriteBack o -> {
+      case DiskOp.SyncAll _ -> volume.durability().syncAll();
+      case DiskOp.AgedCommit _ -> volume.durability().commitMetadata();
+      case DiskOp.WriteBack o -> {
         inode = inode(o.inode());
         volume.writeBack().write(inode, o.chunk());
       }
@@ -232,13 +233,13 @@ public final class Replay implements AutoCloseable {
   }
 
   /** Takes down an inode anew; {@code operation} is null if it was about another one. */
-  private void update(Inode inode, @Nullable Operation operation, int event) throws IOException {
+  private void update(Inode inode, @Nullable DiskOp operation, int event) throws IOException {
     Node old = nodes.get(inode.id());
     DiskState.File file = null;
     if (inode.isRegular()) {
       DiskState.Durable now = inode.file().durable(false);
       boolean commits = volume.durability().pendingInodes().contains(inode);
-      PageMap<Version> dirty =
+      PageMap<PageVersion> dirty =
           old == null || old.file() == null
               ? new PageMap<>()
               : versions(inode.file(), old.file(), now, operation, event);
@@ -255,37 +256,37 @@ public final class Replay implements AutoCloseable {
    * Returns the versions of the dirty pages. Only a write adds to those of a page; they begin anew
    * when the size is set or the page reaches the disk, since no earlier one can arrive after that.
    */
-  private static PageMap<Version> versions(
+  private static PageMap<PageVersion> versions(
       FileData data,
       DiskState.File old,
       DiskState.Durable now,
-      @Nullable Operation operation,
+      @Nullable DiskOp operation,
       int event)
       throws IOException {
-    PageMap<Version> versions = old.dirty();
-    if (operation instanceof Operation.Write write) {
+    PageMap<PageVersion> versions = old.dirty();
+    if (operation instanceof DiskOp.Write write) {
       for (long n = write.offset() / PAGE; n * PAGE < write.offset() + write.length(); n++) {
-        Version last = versions.get(n);
+        PageVersion last = versions.get(n);
         Page page = data.page(n, last == null ? Page.ZEROS : last.page());
         if (last == null || page != last.page()) {
-          versions = versions.with(n, new Version(page, event, data.size(), last));
+          versions = versions.with(n, new PageVersion(page, event, data.size(), last));
         }
       }
       return versions;
     }
     boolean resized =
-        operation instanceof Operation.Allocate
-            || (operation instanceof Operation.SetAttributes set && set.size() != null);
+        operation instanceof DiskOp.Allocate
+            || (operation instanceof DiskOp.SetAttributes set && set.size() != null);
     Set<Long> dirty = data.dirtyNumbers();
     for (long n : versions.entries().keySet()) {
       versions = dirty.contains(n) ? versions : versions.with(n, null);
     }
     for (long n : dirty) {
-      Version last = versions.get(n);
+      PageVersion last = versions.get(n);
       if (last == null || resized || now.content().page(n) != old.uncommitted().content().page(n)) {
         Page page = data.page(n, last == null ? Page.ZEROS : last.page());
         int written = last != null && page == last.page() ? last.event() : event;
-        versions = versions.with(n, new Version(page, written, data.size(), null));
+        versions = versions.with(n, new PageVersion(page, written, data.size(), null));
       }
     }
     return dirty.isEmpty() ? new PageMap<>() : versions;
@@ -314,7 +315,7 @@ public final class Replay implements AutoCloseable {
             now.parts(journaled).stream()
                 .map(
                     part ->
-                        new DiskState.Commit(
+                        new DiskState.JournalCommit(
                             part.changes().stream()
                                 .map(c -> Objects.requireNonNull(all.get(c)))
                                 .toList(),
@@ -326,9 +327,9 @@ public final class Replay implements AutoCloseable {
     long inode = change.objects().getFirst().id();
     List<Long> results =
         switch (change) {
-          case Change.Create _, Change.Link _ -> List.of(inode);
+          case Change.Create _, Change.HardLink _ -> List.of(inode);
           case Change.Unlink _ -> List.of(Naming.REMOVED);
-          case Change.Rename _ -> List.of(Naming.REMOVED, inode);
+          case Change.Move _ -> List.of(Naming.REMOVED, inode);
           case Change.Exchange e -> List.of(e.other().id(), inode);
         };
     Map<Name, Long> changed = new HashMap<>();
@@ -341,9 +342,9 @@ public final class Replay implements AutoCloseable {
     String description =
         switch (change) {
           case Change.Create _ -> "the creation of " + paths.getFirst();
-          case Change.Link _ -> "the link " + paths.getFirst();
+          case Change.HardLink _ -> "the link " + paths.getFirst();
           case Change.Unlink _ -> "the removal of " + paths.getFirst();
-          case Change.Rename _ -> "the renaming of " + String.join(" to ", paths);
+          case Change.Move _ -> "the renaming of " + String.join(" to ", paths);
           case Change.Exchange _ -> "the exchange of " + String.join(" and ", paths);
         };
     return new Naming(event, paths.getLast(), description, Map.copyOf(changed));
@@ -352,7 +353,7 @@ public final class Replay implements AutoCloseable {
   @Override
   public void close() throws IOException {
     try {
-      PowerCut.cut(List.of(new PowerCut.Target("", volume, 0)), PowerLoss.of(List.of()));
+      PowerCut.cut(List.of(new PowerCut.NamedVolume("", volume, 0)), PowerLoss.of(List.of()));
       volume.close();
     } finally {
       try (Stream<Path> files = Files.walk(scratch)) {

@@ -61,7 +61,7 @@ final class StartedFlush {
    * @return the slot to write to: the old one stays as it is if the flush has to write it
    */
   int written(long page, int slot, DirtyPages pages, PagePool.Reservation reserved) {
-    if (pages.slot(page) < 0 || pages.isForsaken(page)) {
+    if (pages.slot(page) < 0 || pages.isAbandoned(page)) {
       writtenSince.put(page, NONE);
       return slot;
     }
@@ -95,7 +95,7 @@ final class StartedFlush {
   /** Forgets the pages that still hold what {@link #write} has written. */
   void complete(DirtyPages pages) {
     if (exists()) {
-      pages.removeIf(page -> isCurrent(page) && !pages.isForsaken(page));
+      pages.removeIf(page -> isCurrent(page) && !pages.isAbandoned(page));
     }
     clear();
   }

@@ -22,8 +22,8 @@ import org.ordeal.faults.disk.libc.PathBytes;
 import org.ordeal.faults.disk.libc.PathCalls;
 import org.ordeal.faults.disk.toxic.Toxics;
 import org.ordeal.faults.disk.trace.Content;
-import org.ordeal.faults.disk.trace.Operation;
-import org.ordeal.faults.disk.trace.Recorder;
+import org.ordeal.faults.disk.trace.DiskOp;
+import org.ordeal.faults.disk.trace.TraceWriter;
 import org.ordeal.faults.disk.volume.Inode.DurableName;
 
 /**
@@ -45,7 +45,7 @@ public final class Volume implements AutoCloseable {
    * @param dataAgeMillis age at which data is written back, -1 never
    * @param metadataAgeMillis age at which metadata is committed, -1 never
    */
-  public record Settings(
+  public record VolumeSettings(
       MetadataMode metadata,
       long dataAgeMillis,
       long metadataAgeMillis,
@@ -59,7 +59,7 @@ public final class Volume implements AutoCloseable {
     void close();
   }
 
-  final Settings settings;
+  final VolumeSettings settings;
   final Counters counters = new Counters();
   final PagePool pool;
   final DurableTree tree;
@@ -72,7 +72,7 @@ public final class Volume implements AutoCloseable {
   private final Map<Long, Inode> hardLinked = new ConcurrentHashMap<>();
   private final AtomicLong ids = new AtomicLong(ROOT);
   private final String root;
-  private final WriteBack writeBack;
+  private final Flusher writeBack;
   private final NameSpace nameSpace;
   private final ExtendedAttributes extendedAttributes;
   private final FileContents contents;
@@ -85,7 +85,7 @@ public final class Volume implements AutoCloseable {
   private final boolean replayed;
 
   /** Changed only under the exclusive epoch lock. */
-  volatile @Nullable Recorder recorder;
+  volatile @Nullable TraceWriter recorder;
 
   /** Held by each operation while they are recorded, so that their order is that of the record. */
   private final ReentrantLock recordLock = new ReentrantLock();
@@ -97,12 +97,13 @@ public final class Volume implements AutoCloseable {
    * @param orphans a directory for what is durable without a name; on the same file system, emptied
    *     now
    */
-  public Volume(String root, String orphans, Settings settings) throws IOException {
+  public Volume(String root, String orphans, VolumeSettings settings) throws IOException {
     this(root, orphans, settings, false);
   }
 
   /** With {@code replayed}, the durable content of new files is kept in memory. */
-  Volume(String root, String orphans, Settings settings, boolean replayed) throws IOException {
+  Volume(String root, String orphans, VolumeSettings settings, boolean replayed)
+      throws IOException {
     this.replayed = replayed;
     this.root = root;
     this.settings = settings;
@@ -114,7 +115,7 @@ public final class Volume implements AutoCloseable {
     this.contents = new FileContents(this);
     this.durability = new Durability(this);
     loadRoot();
-    this.writeBack = new WriteBack(this);
+    this.writeBack = new Flusher(this);
   }
 
   /** Operations on names. */
@@ -136,7 +137,7 @@ public final class Volume implements AutoCloseable {
     return durability;
   }
 
-  WriteBack writeBack() {
+  Flusher writeBack() {
     return writeBack;
   }
 
@@ -202,10 +203,10 @@ public final class Volume implements AutoCloseable {
       }
       durability.syncAll();
       // What a failed sync has dropped is not in the copy, so no later write may bring it back.
-      dirtyFiles.forEach(inode -> inode.file().evictForsaken());
-      Recorder begun = new Recorder(file);
+      dirtyFiles.forEach(inode -> inode.file().evictAbandoned());
+      TraceWriter begun = new TraceWriter(file);
       try {
-        begun.add(new Operation.Mount(settings.metadata(), settings.flushOnReplace()));
+        begun.add(new DiskOp.Mount(settings.metadata(), settings.flushOnReplace()));
         Replay.recordStore(this, begun);
         recorder = begun;
       } finally {
@@ -222,8 +223,8 @@ public final class Volume implements AutoCloseable {
   }
 
   /** Adds an operation to the record, if there is one; between {@link #enter} and {@link #exit}. */
-  public void note(Operation operation) {
-    Recorder present = recorder;
+  public void note(DiskOp operation) {
+    TraceWriter present = recorder;
     if (present != null) {
       present.add(operation);
     }
@@ -232,7 +233,7 @@ public final class Volume implements AutoCloseable {
   /** Ends the record, if there is one. */
   public void endRecord() throws IOException {
     try (var _ = hold(epochLock.writeLock())) {
-      Recorder ended = recorder;
+      TraceWriter ended = recorder;
       recorder = null;
       if (ended != null) {
         ended.end();

@@ -16,9 +16,10 @@ public final class Toxic {
   private final ToxicType type;
   private final String stream;
   private final Direction direction;
-  private volatile Settings settings;
+  private volatile ToxicSettings settings;
 
-  public Toxic(String name, ToxicType type, String stream, Direction direction, Settings settings) {
+  public Toxic(
+      String name, ToxicType type, String stream, Direction direction, ToxicSettings settings) {
     this.name = name;
     this.type = type;
     this.stream = stream;
@@ -33,7 +34,7 @@ public final class Toxic {
    * @param attributes values in the order of {@link ToxicType#attributes()}; not to be changed
    */
   @SuppressWarnings("ArrayRecordComponent") // never compared, never handed out
-  public record Settings(float toxicity, long[] attributes) {}
+  public record ToxicSettings(float toxicity, long[] attributes) {}
 
   public String name() {
     return name;
@@ -47,11 +48,11 @@ public final class Toxic {
     return direction;
   }
 
-  public Settings settings() {
+  public ToxicSettings settings() {
     return settings;
   }
 
-  public void change(Settings changed) {
+  public void change(ToxicSettings changed) {
     settings = changed;
   }
 
@@ -60,14 +61,14 @@ public final class Toxic {
    * spares the connection.
    */
   StageBehaviour roll(ToxicStage stage) {
-    Settings current = settings;
+    ToxicSettings current = settings;
     return ThreadLocalRandom.current().nextFloat() < current.toxicity()
         ? type.behave(stage, current.attributes())
         : new StageBehaviour(stage);
   }
 
   public ObjectNode json() {
-    Settings current = settings;
+    ToxicSettings current = settings;
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     ObjectNode attributes = json.putObject("attributes");
     for (int i = 0; i < current.attributes().length; i++) {

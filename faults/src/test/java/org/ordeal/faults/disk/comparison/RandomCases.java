@@ -24,10 +24,10 @@ final class RandomCases {
 
   /** Returns the case of a seed: the same one each time. */
   static CrashCase of(long seed) {
-    return new CrashCase("random " + seed, new RandomCases(seed).draw());
+    return new CrashCase("random " + seed, new RandomCases(seed).generate());
   }
 
-  private List<Step> draw() {
+  private List<Step> generate() {
     List<Step> steps = new ArrayList<>();
     for (int i = 0; i < CHANGES; i++) {
       steps.add(change());

@@ -25,7 +25,7 @@ record TreeState(SortedMap<String, String> lines) {
   private static final int DIRECTORY = 0040000;
   private static final int SYMLINK = 0120000;
   private static final Pattern RUN = Pattern.compile("(\\w)\\*([0-9]+)");
-  private static final int MOST_RUNS = 12;
+  private static final int MAX_RUNS = 12;
 
   /** Times before this were set by a case, later ones are the clock's. */
   private static final long CLOCK_SECONDS = 1_000_000_000L;
@@ -87,7 +87,7 @@ record TreeState(SortedMap<String, String> lines) {
       while (to < content.length && content[to] == content[from]) {
         to++;
       }
-      if (count == MOST_RUNS) {
+      if (count == MAX_RUNS) {
         return runs.append(" ...").toString();
       }
       runs.append(runs.isEmpty() ? "" : " ");

@@ -70,8 +70,8 @@ class StaleMountsIT {
     return StaleMounts.list().stream().anyMatch(mount -> mount.mountPoint().equals(mountPoint));
   }
 
-  private static boolean names(List<String> sentences, Path mountPoint) {
-    return sentences.stream().anyMatch(sentence -> sentence.contains(mountPoint.toString()));
+  private static boolean names(List<String> messages, Path mountPoint) {
+    return messages.stream().anyMatch(message -> message.contains(mountPoint.toString()));
   }
 
   /** Serves the attributes of the root, and nothing else. */
@@ -112,7 +112,7 @@ class StaleMountsIT {
       session.start();
       assertThat(
               names(
-                  StaleMounts.removeStale().stream().map(StaleMounts.Removal::sentence).toList(),
+                  StaleMounts.removeStale().stream().map(StaleMounts.StaleMount::message).toList(),
                   mountPoint))
           .isFalse();
       assertThat(isMounted(mountPoint)).isTrue();
@@ -129,7 +129,7 @@ class StaleMountsIT {
       session.start();
       assertThat(
               names(
-                  StaleMounts.removeStale().stream().map(StaleMounts.Removal::sentence).toList(),
+                  StaleMounts.removeStale().stream().map(StaleMounts.StaleMount::message).toList(),
                   mountPoint))
           .isFalse();
       assertThat(isMounted(mountPoint)).isTrue();
@@ -148,7 +148,7 @@ class StaleMountsIT {
         .untilAsserted(
             () -> {
               List<String> said =
-                  StaleMounts.removeStale().stream().map(StaleMounts.Removal::sentence).toList();
+                  StaleMounts.removeStale().stream().map(StaleMounts.StaleMount::message).toList();
               assertThat(isMounted(mountPoint)).as("%s", said).isFalse();
             });
   }
@@ -163,7 +163,7 @@ class StaleMountsIT {
     assertThat(Files.isDirectory(mountPoint)).isTrue();
     assertThat(
             names(
-                StaleMounts.removeStale().stream().map(StaleMounts.Removal::sentence).toList(),
+                StaleMounts.removeStale().stream().map(StaleMounts.StaleMount::message).toList(),
                 mountPoint))
         .isFalse();
     daemon.process().destroyForcibly();
@@ -171,7 +171,7 @@ class StaleMountsIT {
     assertThat(Files.isDirectory(mountPoint)).as("still remembered").isTrue();
     // Whoever starts a disk daemon on this machine in the meantime sweeps as well.
     List<String> said =
-        StaleMounts.removeStale().stream().map(StaleMounts.Removal::sentence).toList();
+        StaleMounts.removeStale().stream().map(StaleMounts.StaleMount::message).toList();
     assertThat(isMounted(mountPoint)).as("%s", said).isFalse();
     daemon.close();
   }

@@ -55,7 +55,7 @@ class OpenDirectoryTest {
         new Volume(
             PathBytes.bytesOf(root.toString()),
             PathBytes.bytesOf(directory.resolve("orphans").toString()),
-            new Volume.Settings(MetadataMode.EXT4, -1, -1, 4 << 20, false, false))) {
+            new Volume.VolumeSettings(MetadataMode.EXT4, -1, -1, 4 << 20, false, false))) {
       FileSystemRequests requests =
           new FileSystemRequests(volume, new Toxics("d"), new DirectPath(volume), _ -> {});
       Inode lost = volume.names().make(volume.inode(Volume.ROOT), "lost", DIRECTORY, 0, 0, 0);
@@ -64,7 +64,7 @@ class OpenDirectoryTest {
       long handle = request.answer().get(JAVA_LONG_UNALIGNED, 0);
       assertThat(names(serve(requests, Opcode.READDIR, lost.id(), handle, 0))).contains("inside");
 
-      PowerCut.cut(List.of(new PowerCut.Target("d", volume, 0)), PowerLoss.of(List.of("d")));
+      PowerCut.cut(List.of(new PowerCut.NamedVolume("d", volume, 0)), PowerLoss.of(List.of("d")));
       assertThat(serve(requests, Opcode.RELEASEDIR, lost.id(), handle, 0)).isZero();
 
       // The kernel would not read on by a handle that it has let go.

@@ -50,8 +50,8 @@ class ToxicsTest {
     }
   }
 
-  private Toxics.Outcome sync(int dirtyPages) {
-    return toxics.act(1, 0, Kind.FSYNC, () -> "f", 0, () -> dirtyPages);
+  private Toxics.ToxicResult sync(int dirtyPages) {
+    return toxics.act(1, 0, IoKind.FSYNC, () -> "f", 0, () -> dirtyPages);
   }
 
   /** Names and sizes of such a disk go on being committed; contents are not written. */
@@ -67,9 +67,9 @@ class ToxicsTest {
   @Test
   void shouldReportAFailedWriteBackOnce() {
     toxics.add(DiskToxic.error("t", "fsync"));
-    assertThat(sync(0)).as("nothing to write").isEqualTo(Toxics.Outcome.PASSED);
+    assertThat(sync(0)).as("nothing to write").isEqualTo(Toxics.ToxicResult.PASSED);
     assertThat(sync(2).errno()).isEqualTo(Errno.EIO);
-    assertThat(sync(0)).as("tried again").isEqualTo(Toxics.Outcome.PASSED);
+    assertThat(sync(0)).as("tried again").isEqualTo(Toxics.ToxicResult.PASSED);
     assertThat(sync(1).errno()).as("something new to write").isEqualTo(Errno.EIO);
     assertThat(toxics.remove("t").pagesDropped()).isEqualTo(3);
   }
@@ -80,7 +80,7 @@ class ToxicsTest {
     for (int attempt = 0; attempt < 3; attempt++) {
       assertThat(sync(0).errno()).isEqualTo(Errno.EIO);
     }
-    assertThat(toxics.act(1, 0, Kind.FSYNC_DIRECTORY, () -> "d", 0, () -> 0).errno())
+    assertThat(toxics.act(1, 0, IoKind.FSYNC_DIRECTORY, () -> "d", 0, () -> 0).errno())
         .isEqualTo(Errno.EIO);
     assertThat(toxics.remove("t").pagesDropped()).isZero();
   }

@@ -34,7 +34,7 @@ import org.ordeal.faults.disk.crash.DiskRecord;
 import org.ordeal.faults.disk.crash.UnsyncedWrite;
 import org.ordeal.faults.disk.libc.ErrnoException;
 import org.ordeal.faults.disk.libc.Libc;
-import org.ordeal.faults.disk.trace.Operation;
+import org.ordeal.faults.disk.trace.DiskOp;
 import org.ordeal.history.anomaly.LostWrite;
 import org.ordeal.history.anomaly.LostWrite.WriteDamage;
 
@@ -95,7 +95,7 @@ class CrashImagesTest {
         }
         case 10 -> {
           switch (random.nextInt(3)) {
-            case 0 -> volume.durability().forsake(file);
+            case 0 -> volume.durability().abandon(file);
             case 1 -> volume.durability().commitMetadata();
             default -> volume.writeBack().write(file, 0);
           }
@@ -157,7 +157,7 @@ class CrashImagesTest {
     List<Integer> free = new ArrayList<>();
     for (int i = 0; i < writes.size(); i++) {
       int needs = writes.get(i).needs();
-      if (needs < 0 || writes.get(needs).kind() != UnsyncedWrite.Kind.PAGE) {
+      if (needs < 0 || writes.get(needs).kind() != UnsyncedWrite.WriteKind.PAGE) {
         free.add(i);
       }
     }
@@ -222,7 +222,7 @@ class CrashImagesTest {
         DiskRecord record = DiskRecord.read(home.resolve("record"));
         CrashPoint point = record.at(record.events().size());
 
-        if (record.events().stream().noneMatch(e -> e.kind() == DiskEvent.Kind.FAILED_SYNC)) {
+        if (record.events().stream().noneMatch(e -> e.kind() == DiskEvent.EventType.FAILED_SYNC)) {
           assertThat(tree(written(point.store(point.losing(List.of())))))
               .as("seed %d", seed)
               .isEqualTo(tree(home.resolve("root")));
@@ -246,7 +246,7 @@ class CrashImagesTest {
         end += length;
         if (random.nextBoolean()) {
           disk.volume.durability().sync(log, true);
-          disk.volume.note(new Operation.Mark("" + end));
+          disk.volume.note(new DiskOp.Mark("" + end));
         }
       }
       disk.volume.endRecord();
@@ -255,9 +255,9 @@ class CrashImagesTest {
     int synced = 0;
     for (int at = 1; at <= record.events().size(); at++) {
       DiskEvent last = record.events().get(at - 1);
-      synced = last.kind() == DiskEvent.Kind.MARK ? Integer.parseInt(last.detail()) : synced;
+      synced = last.kind() == DiskEvent.EventType.MARK ? Integer.parseInt(last.detail()) : synced;
       CrashPoint point = record.at(at);
-      for (CrashImage image : List.of(point.losingAll(), point.draw(random, 0.6, 0.5))) {
+      for (CrashImage image : List.of(point.losingAll(), point.generate(random, 0.6, 0.5))) {
         byte[] log = Files.readAllBytes(written(point.store(image)).resolve("log"));
         assertThat(Arrays.copyOf(log, synced)).as("%s", image).isEqualTo(bytes(synced, 1));
       }
@@ -307,7 +307,7 @@ class CrashImagesTest {
     SplittableRandom random = new SplittableRandom(1);
     Set<Long> hashes = new HashSet<>();
     for (int i = 0; i < 12_000; i++) {
-      hashes.add(point.store(point.draw(random, 1, 1)).hash());
+      hashes.add(point.store(point.generate(random, 1, 1)).hash());
     }
     for (int seed = 0; seed < 3; seed++) {
       try (SmallDisk disk = new SmallDisk(fresh(), MetadataMode.EXT4)) {
@@ -316,7 +316,7 @@ class CrashImagesTest {
         disk.sync(queue);
         disk.write(queue, 0, bytes(2 * PAGE, 2));
         PowerCut.cut(
-            List.of(new PowerCut.Target("d", disk.volume, 0)),
+            List.of(new PowerCut.NamedVolume("d", disk.volume, 0)),
             new PowerLoss(List.of("d"), 1, 1, 0, seed));
         assertThat(hashes.contains(hashOf(disk.volume))).isTrue();
       }

@@ -27,7 +27,7 @@ class FailedWriteTest {
         new Volume(
             PathBytes.bytesOf(root.toString()),
             PathBytes.bytesOf(directory.resolve("orphans").toString()),
-            new Volume.Settings(MetadataMode.EXT4, -1, -1, 4 << 20, false, false))) {
+            new Volume.VolumeSettings(MetadataMode.EXT4, -1, -1, 4 << 20, false, false))) {
       Inode file =
           Objects.requireNonNull(volume.names().lookup(volume.inode(Volume.ROOT), "f", false));
       FileData data = file.file();

@@ -25,7 +25,7 @@ class FirstLostByteTest {
       disk.sync(log);
       disk.write(log, 5_000, "b".repeat(7_288).getBytes(UTF_8));
       if (append.equals("failed")) {
-        disk.volume.durability().forsake(log);
+        disk.volume.durability().abandon(log);
         disk.write(log, 12_288, new byte[] {1}); // durable, behind the hole
       }
       if (!append.equals("unsynced")) {
@@ -34,7 +34,7 @@ class FirstLostByteTest {
 
       var cut =
           PowerCut.cut(
-              List.of(new PowerCut.Target("n0", disk.volume, 0)),
+              List.of(new PowerCut.NamedVolume("n0", disk.volume, 0)),
               new PowerLoss(List.of("n0"), 0, 0, 0, 1));
 
       assertThat(

@@ -44,7 +44,7 @@ final class SmallDisk implements AutoCloseable {
         new Volume(
             PathBytes.bytesOf(root.toString()),
             PathBytes.bytesOf(directory.resolve("orphans").toString()),
-            new Volume.Settings(mode, ageMillis, ageMillis, 4 << 20, flushOnReplace, false));
+            new Volume.VolumeSettings(mode, ageMillis, ageMillis, 4 << 20, flushOnReplace, false));
   }
 
   private Inode root() throws IOException {
@@ -104,7 +104,7 @@ final class SmallDisk implements AutoCloseable {
 
   void cut(double keepData, double keepMetadata, long seed) throws IOException {
     PowerCut.cut(
-        List.of(new PowerCut.Target("d", volume, 0)),
+        List.of(new PowerCut.NamedVolume("d", volume, 0)),
         new PowerLoss(List.of("d"), keepData, 0, keepMetadata, seed));
   }
 

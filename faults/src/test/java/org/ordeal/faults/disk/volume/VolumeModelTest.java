@@ -214,7 +214,8 @@ class VolumeModelTest {
     void run(List<Step> steps) throws IOException {
       Path directory = Files.createTempDirectory("ordeal-volume");
       Path root = Files.createDirectory(directory.resolve("root"));
-      Volume.Settings settings = new Volume.Settings(mode, -1, -1, DIRTY_BYTES, false, false);
+      Volume.VolumeSettings settings =
+          new Volume.VolumeSettings(mode, -1, -1, DIRTY_BYTES, false, false);
       try (Volume volume =
           new Volume(
               PathBytes.bytesOf(root.toString()),
@@ -339,7 +340,7 @@ class VolumeModelTest {
     }
 
     private void cut(Volume volume) throws IOException {
-      PowerCut.cut(List.of(new PowerCut.Target("d", volume, 0)), PowerLoss.of(List.of("d")));
+      PowerCut.cut(List.of(new PowerCut.NamedVolume("d", volume, 0)), PowerLoss.of(List.of("d")));
       Map<ModelFile, ModelFile> reborn = new HashMap<>();
       seen = new TreeMap<>();
       durable.forEach(
@@ -363,7 +364,7 @@ class VolumeModelTest {
     private void compare(Volume volume) throws IOException {
       Inode root = volume.inode(Volume.ROOT);
       assertThat(volume.names().list(root))
-          .extracting(NameSpace.Entry::name)
+          .extracting(NameSpace.DirEntry::name)
           .containsExactlyElementsOf(seen.keySet());
       try (Arena arena = Arena.ofConfined()) {
         MemorySegment buffer = arena.allocate(64 << 10);

@@ -1,5 +1,6 @@
 package org.ordeal.campaigns.events;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,26 +20,26 @@ import org.ordeal.reports.html.Figures;
  * @param what what became of the messages, or why that is not known
  * @param writes what producers saw; empty where that was not measured
  * @param missing acknowledged messages that the master's consumers do not get
- * @param promised whether every message was read as guaranteed, and no known defect takes any
+ * @param guaranteed whether every message was read as guaranteed, and no known defect takes any
  * @param outageNanos time in which the cluster took no writes
  * @param advice for each failure: which known finding it is and what to do, or that it is new
  * @param remedy the properties that the known findings among the failures ask for
  * @param report the page of its run, relative to the store; empty where there is none
  */
 public record EventResult(
-    Event event,
-    Outcome outcome,
+    TestEvent event,
+    EventStatus outcome,
     String what,
     String writes,
     long missing,
-    boolean promised,
+    @JsonProperty("promised") boolean guaranteed,
     long outageNanos,
     List<String> advice,
     Map<String, String> remedy,
     String report) {
 
   /** The classes of results; the first four from best to worst. */
-  public enum Outcome {
+  public enum EventStatus {
     KEPT("kept", "good", Verdict.PASS),
     /** Nothing was lost this time, but the settings permit a loss, or a defect causes some. */
     AT_RISK("at risk", "unsure", Verdict.PASS),
@@ -55,7 +56,7 @@ public record EventResult(
 
     public final Verdict verdict;
 
-    Outcome(String word, String tone, Verdict verdict) {
+    EventStatus(String word, String tone, Verdict verdict) {
       this.word = word;
       this.tone = tone;
       this.verdict = verdict;
@@ -68,20 +69,20 @@ public record EventResult(
   }
 
   /** Returns the result of an event of which nothing is known. */
-  static EventResult open(Event event, Outcome outcome, String why, String report) {
+  static EventResult open(TestEvent event, EventStatus outcome, String why, String report) {
     return new EventResult(event, outcome, why, "", 0, false, 0, List.of(), Map.of(), report);
   }
 
   /**
    * Reads the results of an event's round.
    *
-   * @param promised whether the settings guarantee to keep every message under the event
+   * @param guaranteed whether the settings guarantee to keep every message under the event
    * @param elects whether another broker could take the master's place
    */
   static EventResult of(
-      Event event, Results round, boolean promised, boolean elects, String report) {
+      TestEvent event, Results round, boolean guaranteed, boolean elects, String report) {
     if (round.verdict() == Verdict.UNKNOWN) {
-      return open(event, Outcome.UNPROVEN, round.reason(), report);
+      return open(event, EventStatus.UNPROVEN, round.reason(), report);
     }
     long missing = round.messages().lost() + round.messages().unreadable() + round.followerOnly();
     boolean allRead =
@@ -90,11 +91,11 @@ public record EventResult(
             && !round.broken().contains(AnomalyKind.UNREADABLE.id())
             && !round.broken().contains(AnomalyKind.GONE_AFTER_RESTART.id());
     String all = Figures.count(round.messages().acknowledged());
-    Outcome outcome = promised ? Outcome.KEPT : Outcome.AT_RISK;
+    EventStatus outcome = guaranteed ? EventStatus.KEPT : EventStatus.AT_RISK;
     String what =
-        "lost none of " + all + (promised ? "" : " this time, but these settings permit a loss");
+        "lost none of " + all + (guaranteed ? "" : " this time, but these settings permit a loss");
     if (round.verdict() == Verdict.FAIL) {
-      outcome = Outcome.FAILED;
+      outcome = EventStatus.FAILED;
       List<Headline> kinds = Headline.all(round);
       what = kinds.getFirst().what();
       what += kinds.size() == 1 ? "" : " (and %d more in the report)".formatted(kinds.size() - 1);
@@ -104,22 +105,22 @@ public record EventResult(
         what += "; lost none of " + all;
       }
     } else if (round.messages().lost() > 0) {
-      outcome = Outcome.LOST;
+      outcome = EventStatus.LOST;
       what =
           "lost %s of %s, as these settings permit"
               .formatted(Figures.count(round.messages().lost()), all);
-    } else if (missing > 0 || round.obligations().count(Obligations.State.WAIVED) > 0) {
-      outcome = missing > 0 ? Outcome.LOST : Outcome.AT_RISK;
+    } else if (missing > 0 || round.obligations().count(Obligations.ObligationState.WAIVED) > 0) {
+      outcome = missing > 0 ? EventStatus.LOST : EventStatus.AT_RISK;
       what = Headline.of(round).what();
     }
     List<String> writes = new ArrayList<>();
     List<WritesAfterFault> outages = WritesAfterFault.of(round);
-    if (!elects && event != Event.RESTART && event != Event.CUT_OFF) {
+    if (!elects && event != TestEvent.RESTART && event != TestEvent.CUT_OFF) {
       outages = List.of(); // They measure only how soon Ordeal starts the master again.
       writes.add("no fail-over: its group takes no writes until the master is back");
     }
     outages.stream().map(WritesAfterFault::words).filter(w -> !w.isEmpty()).forEach(writes::add);
-    boolean deposes = elects && event != Event.RESTART && event != Event.POWER_ALL;
+    boolean deposes = elects && event != TestEvent.RESTART && event != TestEvent.POWER_ALL;
     if (deposes && round.proven().stream().noneMatch(FaultProof::leaderChanged)) {
       writes.add("no other broker took over");
     }
@@ -136,7 +137,7 @@ public record EventResult(
         what,
         String.join("; ", writes),
         missing,
-        promised && allRead,
+        guaranteed && allRead,
         outage,
         round.recognition(),
         remedy,
@@ -146,30 +147,30 @@ public record EventResult(
   /**
    * Returns the result as at risk if it was kept, although defects are known that lose messages.
    */
-  EventResult despite(List<Results.KnownDefect> risks) {
+  EventResult despite(List<Results.DefectMatch> risks) {
     if (risks.isEmpty()) {
       return this;
     }
-    if (outcome != Outcome.KEPT) {
+    if (outcome != EventStatus.KEPT) {
       return new EventResult(
           event, outcome, what, writes, missing, false, outageNanos, advice, remedy, report);
     }
     return new EventResult(
         event,
-        Outcome.AT_RISK,
+        EventStatus.AT_RISK,
         what + " this time, but this release can lose some",
         writes,
         missing,
         false,
         outageNanos,
-        risks.stream().map(Results.KnownDefect::sentence).toList(),
+        risks.stream().map(Results.DefectMatch::message).toList(),
         risks.getFirst().properties(),
         report);
   }
 
   /** Returns whether the event did harm, or may do so another time. */
   boolean unsafe() {
-    return outcome != Outcome.KEPT && outcome.verdict != Verdict.UNKNOWN;
+    return outcome != EventStatus.KEPT && outcome.verdict != Verdict.UNKNOWN;
   }
 
   /**
@@ -177,13 +178,13 @@ public record EventResult(
    * happen again is no improvement; a smaller one counts if it is less than half.
    */
   boolean betterThan(EventResult before) {
-    boolean harmed = outcome == Outcome.LOST || outcome == Outcome.FAILED;
+    boolean harmed = outcome == EventStatus.LOST || outcome == EventStatus.FAILED;
     // A lost disk takes as many messages as its cluster happens to have.
     boolean fewer =
         missing == 0
-            ? promised && before.missing > 0
-            : event != Event.DISK && missing < before.missing / 2;
-    return before.unsafe() && (outcome == Outcome.KEPT || (harmed && fewer));
+            ? guaranteed && before.missing > 0
+            : event != TestEvent.DISK && missing < before.missing / 2;
+    return before.unsafe() && (outcome == EventStatus.KEPT || (harmed && fewer));
   }
 
   /** Returns the result in a line, and below it a line for each piece of advice. */
@@ -192,7 +193,7 @@ public record EventResult(
     lines.add(
         "  %-22s %-9s %s%s"
             .formatted(label, outcome.word, what, writes.isEmpty() ? "" : "; " + writes));
-    advice.forEach(sentence -> lines.add(" ".repeat(35) + sentence));
+    advice.forEach(message -> lines.add(" ".repeat(35) + message));
     return lines;
   }
 }

@@ -13,7 +13,7 @@ import org.ordeal.campaigns.Campaign;
 import org.ordeal.campaigns.Job;
 import org.ordeal.campaigns.JobOutcome;
 import org.ordeal.campaigns.Testbed;
-import org.ordeal.campaigns.events.EventResult.Outcome;
+import org.ordeal.campaigns.events.EventResult.EventStatus;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.ImpossibleException;
@@ -36,24 +36,24 @@ public record EventSuite(Testbed testbed, Invocation invocation) {
    * @param events one for each event that was asked for
    * @param cost as the first cluster measured it; null where none ran
    */
-  public record Tested(List<EventResult> events, @Nullable RunCost cost) {
-    public Tested {
+  public record SuiteResult(List<EventResult> events, @Nullable RunCost cost) {
+    public SuiteResult {
       events = List.copyOf(events);
     }
 
     /** Returns the results for brokers whose stores go with their containers; ours stay. */
-    public Tested withoutVolumes() {
+    public SuiteResult withoutVolumes() {
       EventResult rollout =
           EventResult.open(
-              Event.RESTART,
-              Outcome.UNPROVEN,
+              TestEvent.RESTART,
+              EventStatus.UNPROVEN,
               "your stores are on no persistent volume, so new containers begin with empty disks",
               "");
-      return new Tested(
+      return new SuiteResult(
           events.stream()
               .map(
                   one ->
-                      one.event() == Event.RESTART && one.outcome().verdict == Verdict.PASS
+                      one.event() == TestEvent.RESTART && one.outcome().verdict == Verdict.PASS
                           ? rollout
                           : one)
               .toList(),
@@ -75,11 +75,11 @@ public record EventSuite(Testbed testbed, Invocation invocation) {
    * @param cluster a run without faults
    * @throws EnvironmentException where the first cluster cannot be started
    */
-  public Tested run(RunSpec cluster, Collection<Event> events) {
-    Map<Event, EventResult> results = new EnumMap<>(Event.class);
+  public SuiteResult run(RunSpec cluster, Collection<TestEvent> events) {
+    Map<TestEvent, EventResult> results = new EnumMap<>(TestEvent.class);
     List<RunOutcome> runs = new ArrayList<>();
     List<Job<EventResult>> jobs = new ArrayList<>();
-    for (Event event : new TreeSet<>(events)) {
+    for (TestEvent event : new TreeSet<>(events)) {
       try {
         RunPlan plan = event.plan(cluster);
         jobs.add(
@@ -94,7 +94,8 @@ public record EventSuite(Testbed testbed, Invocation invocation) {
       } catch (ImpossibleException | EnvironmentException cannot) {
         results.put(
             event,
-            EventResult.open(event, Outcome.NOT_TRIED, String.valueOf(cannot.getMessage()), ""));
+            EventResult.open(
+                event, EventStatus.NOT_TRIED, String.valueOf(cannot.getMessage()), ""));
       }
     }
     String ended = "The cluster did not get as far as its first event.";
@@ -111,37 +112,37 @@ public record EventSuite(Testbed testbed, Invocation invocation) {
       }
       ended = String.valueOf(cannot.getMessage());
     }
-    for (Event event : events) {
-      results.putIfAbsent(event, EventResult.open(event, Outcome.NOT_TRIED, ended, ""));
+    for (TestEvent event : events) {
+      results.putIfAbsent(event, EventResult.open(event, EventStatus.NOT_TRIED, ended, ""));
     }
-    return new Tested(
+    return new SuiteResult(
         List.copyOf(results.values()),
         runs.isEmpty() ? null : RunCost.of(runs.getFirst().directory(), runs.getFirst().results()));
   }
 
   /** Prints the result at once, since the next cluster takes minutes. */
-  private EventResult result(Event event, RunPlan plan, JobOutcome outcome) {
+  private EventResult result(TestEvent event, RunPlan plan, JobOutcome outcome) {
     EventResult result =
         EventResult.of(
                 event,
                 outcome.results(),
-                plan.promise().keeps(),
+                plan.guarantee().keeps(),
                 plan.canFailOver(),
                 report(outcome.run().directory()))
             .despite(event.risks(plan));
-    testbed.output().say(result.lines(event.title()).getFirst().strip());
+    testbed.output().log(result.lines(event.title()).getFirst().strip());
     return result;
   }
 
   /** Runs the events with a fix; a cluster that cannot start does not void the earlier results. */
-  public static Tested orNotTried(Tested before, Supplier<Tested> after) {
+  public static SuiteResult orNotTried(SuiteResult before, Supplier<SuiteResult> after) {
     try {
       return after.get();
     } catch (ImpossibleException | EnvironmentException cannot) {
       String why = String.valueOf(cannot.getMessage());
-      return new Tested(
+      return new SuiteResult(
           before.events.stream()
-              .map(one -> EventResult.open(one.event(), Outcome.NOT_TRIED, why, ""))
+              .map(one -> EventResult.open(one.event(), EventStatus.NOT_TRIED, why, ""))
               .toList(),
           null);
     }

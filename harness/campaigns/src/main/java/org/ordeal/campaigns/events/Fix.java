@@ -13,7 +13,7 @@ import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.runner.plan.RunPlan;
-import org.ordeal.verdict.findings.KnownFindings;
+import org.ordeal.verdict.findings.KnownDefects;
 
 /**
  * A change of settings against the harm that a test saw. It has the settings that the table of
@@ -35,14 +35,14 @@ public record Fix(Map<String, String> settings) {
 
   /** Returns the change for the results of a cluster. */
   public static Fix of(RunSpec cluster, List<EventResult> results) {
-    Set<Event> unsafe = EnumSet.noneOf(Event.class);
+    Set<TestEvent> unsafe = EnumSet.noneOf(TestEvent.class);
     results.stream().filter(EventResult::unsafe).forEach(result -> unsafe.add(result.event()));
     RunPlan plan = Testbed.plan(cluster);
     List<Map<String, String>> steps = steps(plan);
-    long best = join(steps).promised(cluster, unsafe);
+    long best = join(steps).guaranteed(cluster, unsafe);
     for (Map<String, String> step : List.copyOf(steps)) {
       List<Map<String, String>> fewer = steps.stream().filter(s -> !s.equals(step)).toList();
-      steps = join(fewer).promised(cluster, unsafe) == best ? fewer : steps;
+      steps = join(fewer).guaranteed(cluster, unsafe) == best ? fewer : steps;
     }
     Map<String, String> settings = new TreeMap<>(join(steps).settings);
     results.forEach(result -> settings.putAll(result.remedy()));
@@ -56,8 +56,8 @@ public record Fix(Map<String, String> settings) {
     List<Map<String, String>> steps = new ArrayList<>();
     Configuration synced = new Configuration(now.topology(), Flush.SYNC, now.properties());
     if (!now.sync()
-        && KnownFindings.of(plan.traits(), synced).stream()
-            .noneMatch(finding -> finding.id().equals("dledger-unsynced"))) {
+        && KnownDefects.of(plan.traits(), synced).stream()
+            .noneMatch(defect -> defect.id().equals("dledger-unsynced"))) {
       steps.add(Map.of(FLUSH, Flush.SYNC.property()));
     }
     if (RunPlan.groups(plan.spec()).getFirst().size() > 1) {
@@ -86,18 +86,18 @@ public record Fix(Map<String, String> settings) {
     return new Fix(all);
   }
 
-  private long promised(RunSpec cluster, Set<Event> events) {
-    return events.stream().filter(event -> event.plan(apply(cluster)).promise().keeps()).count();
+  private long guaranteed(RunSpec cluster, Set<TestEvent> events) {
+    return events.stream().filter(event -> event.plan(apply(cluster)).guarantee().keeps()).count();
   }
 
   /** Returns a run with the change. */
   public RunSpec apply(RunSpec run) {
-    RunSpec.Cluster old = run.cluster();
+    RunSpec.Servers old = run.cluster();
     Map<String, String> properties = new TreeMap<>(old.properties());
     properties.putAll(settings);
     properties.keySet().removeAll(Set.of(ROLE, FLUSH));
     return run.withCluster(
-        new RunSpec.Cluster(
+        new RunSpec.Servers(
             settings.containsKey(ROLE) ? Topology.SYNC_MASTER : old.topology(),
             settings.containsKey(FLUSH) ? Flush.SYNC : old.flush(),
             old.nodes(),
@@ -109,7 +109,7 @@ public record Fix(Map<String, String> settings) {
   }
 
   /** Returns the settings in a line, sorted. */
-  public String words() {
+  public String describe() {
     return new TreeMap<>(settings)
         .entrySet().stream().map(Object::toString).collect(Collectors.joining(", "));
   }

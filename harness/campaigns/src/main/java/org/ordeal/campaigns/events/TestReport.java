@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.ordeal.campaigns.events.EventResult.Outcome;
-import org.ordeal.campaigns.events.EventSuite.Tested;
+import org.ordeal.campaigns.events.EventResult.EventStatus;
+import org.ordeal.campaigns.events.EventSuite.SuiteResult;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.text.Plurals;
 import org.ordeal.model.store.RunCost;
@@ -25,7 +25,11 @@ import org.ordeal.reports.html.Templates;
  * @param after the results with the fix; null where it was not run
  */
 public record TestReport(
-    Subject subject, Tested before, Fix fix, List<String> diff, @Nullable Tested after) {
+    TestedCluster subject,
+    SuiteResult before,
+    Fix fix,
+    List<String> diff,
+    @Nullable SuiteResult after) {
 
   /**
    * The cluster under test.
@@ -35,7 +39,7 @@ public record TestReport(
    * @param broken whether its files have errors, which the test's own cluster does not have
    * @param caveats mistakes in the files, and reasons why the results may not hold for them
    */
-  public record Subject(String title, String command, boolean broken, List<String> caveats) {}
+  public record TestedCluster(String title, String command, boolean broken, List<String> caveats) {}
 
   /** Returns the verdict of the settings as they are; files with errors never pass. */
   @JsonProperty
@@ -47,16 +51,16 @@ public record TestReport(
   @JsonProperty
   public String headline() {
     List<String> parts = new ArrayList<>();
-    count(parts, "violated a guarantee", Outcome.FAILED);
-    count(parts, "lost messages, as these settings permit", Outcome.LOST);
-    count(parts, "may lose messages", Outcome.AT_RISK);
-    count(parts, "proved nothing", Outcome.UNPROVEN);
-    count(parts, "could not be tried", Outcome.NOT_TRIED);
+    count(parts, "violated a guarantee", EventStatus.FAILED);
+    count(parts, "lost messages, as these settings permit", EventStatus.LOST);
+    count(parts, "may lose messages", EventStatus.AT_RISK);
+    count(parts, "proved nothing", EventStatus.UNPROVEN);
+    count(parts, "could not be tried", EventStatus.NOT_TRIED);
     if (subject.broken) {
       parts.add("the files have errors");
     }
     int tried = before.events().size();
-    int known = Event.values().length;
+    int known = TestEvent.values().length;
     String none =
         "no acknowledged message was lost"
             + (tried < known
@@ -66,7 +70,7 @@ public record TestReport(
     return Character.toUpperCase(all.charAt(0)) + all.substring(1) + ".";
   }
 
-  private void count(List<String> parts, String words, Outcome outcome) {
+  private void count(List<String> parts, String text, EventStatus outcome) {
     long count = before.events().stream().filter(one -> one.outcome() == outcome).count();
     int all = before.events().size();
     if (count > 0) {
@@ -74,7 +78,7 @@ public record TestReport(
           parts.isEmpty()
               ? count + " of " + Plurals.counted(all, "event")
               : Plurals.counted(count, "event");
-      parts.add(events + " " + words);
+      parts.add(events + " " + text);
     }
   }
 
@@ -88,7 +92,7 @@ public record TestReport(
       return List.of(
           fix.settings().isEmpty()
               ? "No setting is known that makes one of these lines better."
-              : "To keep more: %s.  Try it: %s --fix".formatted(fix.words(), subject.command));
+              : "To keep more: %s.  Try it: %s --fix".formatted(fix.describe(), subject.command));
     }
     List<EventResult> now = after.events();
     List<String> better =
@@ -99,10 +103,13 @@ public record TestReport(
     List<String> lines = new ArrayList<>();
     lines.add(
         better.isEmpty()
-            ? "%s made no line better in this test.".formatted(fix.words())
-            : "Better with %s: %s.".formatted(fix.words(), String.join(", ", better)));
+            ? "%s made no line better in this test.".formatted(fix.describe())
+            : "Better with %s: %s.".formatted(fix.describe(), String.join(", ", better)));
     List<String> left =
-        now.stream().filter(r -> r.outcome() != Outcome.KEPT).map(r -> r.event().title()).toList();
+        now.stream()
+            .filter(r -> r.outcome() != EventStatus.KEPT)
+            .map(r -> r.event().title())
+            .toList();
     if (!left.isEmpty()) {
       lines.add("Not shown to be safe with it: %s.".formatted(String.join(", ", left)));
     }
@@ -112,14 +119,14 @@ public record TestReport(
     return lines;
   }
 
-  private static List<Event> decided(Tested tested) {
+  private static List<TestEvent> decided(SuiteResult tested) {
     return tested.events().stream()
         .filter(one -> one.outcome().verdict != Verdict.UNKNOWN)
         .map(EventResult::event)
         .toList();
   }
 
-  private static String cost(Tested before, Tested after) {
+  private static String cost(SuiteResult before, SuiteResult after) {
     String cost =
         "Cost, in one run on this machine: "
             + (outage(before) + outage(after) == 0
@@ -148,7 +155,7 @@ public record TestReport(
                 .formatted(old.carriedPerSecond(), now.carriedPerSecond());
   }
 
-  private static long outage(Tested tested) {
+  private static long outage(SuiteResult tested) {
     return tested.events().stream().mapToLong(EventResult::outageNanos).max().orElse(0);
   }
 
@@ -166,11 +173,11 @@ public record TestReport(
 
   /** Writes the page; its links to runs work if it lies directly in their store. */
   public Path write(Path file) throws IOException {
-    Outcome worst =
-        Stream.of(Outcome.FAILED, Outcome.LOST, Outcome.AT_RISK)
+    EventStatus worst =
+        Stream.of(EventStatus.FAILED, EventStatus.LOST, EventStatus.AT_RISK)
             .filter(bad -> before.events().stream().anyMatch(one -> one.outcome() == bad))
             .findFirst()
-            .orElse(verdict() == Verdict.PASS ? Outcome.KEPT : Outcome.UNPROVEN);
+            .orElse(verdict() == Verdict.PASS ? EventStatus.KEPT : EventStatus.UNPROVEN);
     long longest = Math.max(outage(before), after == null ? 0 : outage(after));
     return Templates.write(
         file,

@@ -7,80 +7,83 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.ordeal.campaigns.gate.Gate.Finding;
+import org.ordeal.campaigns.gate.Gate.RuleResult;
 import org.ordeal.explore.results.ExplorationResults;
 import org.ordeal.explore.results.FailureGroup;
-import org.ordeal.explore.results.FailureGroup.Standing;
+import org.ordeal.explore.results.FailureGroup.Confirmation;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
-import org.ordeal.history.Doubt;
+import org.ordeal.history.InconclusiveReason;
 import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
 
 /**
- * Decides whether a single run or exploration closes the gate, whether or not a demand is about it.
+ * Decides whether a single run or exploration closes the gate, whether or not a rule is about it.
  *
  * @param today the day on which the gate decides
  */
-record Admission(Policy policy, LocalDate today, Tested release, Tested baseline) {
+record Admission(Policy policy, LocalDate today, BuildResults release, BuildResults baseline) {
 
-  private static final Set<Doubt.Kind> OF_NODES_THAT_STAY_DOWN =
+  private static final Set<InconclusiveReason.Kind> OF_NODES_THAT_STAY_DOWN =
       Set.of(
-          Doubt.Kind.NOTHING_AT_STAKE,
-          Doubt.Kind.NOT_HEALED,
-          Doubt.Kind.NOT_DRAINED,
-          Doubt.Kind.UNDECIDED_CHECK,
-          Doubt.Kind.FAULT_WITHOUT_EVIDENCE);
+          InconclusiveReason.Kind.NOTHING_AT_STAKE,
+          InconclusiveReason.Kind.NOT_HEALED,
+          InconclusiveReason.Kind.NOT_DRAINED,
+          InconclusiveReason.Kind.UNDECIDED_CHECK,
+          InconclusiveReason.Kind.FAULT_WITHOUT_EVIDENCE);
 
   private static final Set<AnomalyKind> LOSSES =
       Set.of(AnomalyKind.LOST, AnomalyKind.NEVER_DELIVERED, AnomalyKind.COMMITTED_MISSING);
 
   /** Returns what stands against the release, and its accepted failures. */
-  List<Finding> review() {
-    List<Finding> findings = new ArrayList<>();
+  List<RuleResult> evaluate() {
+    List<RuleResult> findings = new ArrayList<>();
     for (StoredRun run : release.unsettled()) {
       if (release.runs().stream().noneMatch(judged -> judged.info().equals(run.info()))) {
-        String sentence = "A run has no history, so it may hide a failure; run it again.";
-        findings.add(new Finding(0, Status.UNMET, sentence, run.path().toString()));
+        String message = "A run has no history, so it may hide a failure; run it again.";
+        findings.add(new RuleResult(0, Status.UNMET, message, run.path().toString()));
       }
     }
-    release.runs().forEach(run -> findings.addAll(review(run)));
+    release.runs().forEach(run -> findings.addAll(evaluate(run)));
     release
         .explorations()
-        .forEach((path, each) -> review(path.toString(), each).ifPresent(findings::add));
+        .forEach((path, each) -> evaluate(path.toString(), each).ifPresent(findings::add));
     return findings;
   }
 
-  private List<Finding> review(JudgedRun run) {
-    List<RunDemand> demands =
-        policy.demands().stream()
-            .flatMap(demand -> demand instanceof RunDemand runs ? Stream.of(runs) : Stream.empty())
+  private List<RuleResult> evaluate(JudgedRun run) {
+    List<RunRule> rules =
+        policy.rules().stream()
+            .flatMap(rule -> rule instanceof RunRule runs ? Stream.of(runs) : Stream.empty())
             .filter(
                 d ->
                     Scope.names(d.scope().system(), run.info().system()) && d.scope().contains(run))
             .toList();
-    int line = demands.isEmpty() ? 0 : demands.getFirst().scope().entry().line();
+    int line = rules.isEmpty() ? 0 : rules.getFirst().scope().entry().line();
     String path = run.stored().path().toString();
-    List<Finding> findings = new ArrayList<>();
+    List<RuleResult> findings = new ArrayList<>();
     run.results().notes().stream()
         .filter(note -> !policy.notes().contains(note.kind()))
-        .map(note -> "%s 'notes: [%s]' would accept this.".formatted(note.sentence(), note.kind()))
-        .forEach(sentence -> findings.add(new Finding(line, Status.UNMET, sentence, path)));
+        .map(note -> "%s 'notes: [%s]' would accept this.".formatted(note.message(), note.kind()))
+        .forEach(message -> findings.add(new RuleResult(line, Status.UNMET, message, path)));
     // The log lines that may follow are in the run's own report.
     String reason = run.results().reason().lines().findFirst().orElse("");
     if (run.is(Verdict.UNKNOWN)) {
-      findings.add(new Finding(line, Status.UNMET, "A run is inconclusive: " + reason, path));
+      findings.add(new RuleResult(line, Status.UNMET, "A run is inconclusive: " + reason, path));
     } else if (run.is(Verdict.FAIL)
-        && (demands.isEmpty() || !demands.stream().allMatch(demand -> demand.expects(run)))) {
+        && (rules.isEmpty() || !rules.stream().allMatch(rule -> rule.expects(run)))) {
       findings.add(failure(run, line, "A guarantee was violated: " + reason));
     }
     return findings;
   }
 
-  /** Accepts a failed run only if it is known or old as a whole, and leaves no other doubt. */
-  private Finding failure(JudgedRun run, int line, String sentence) {
+  /**
+   * Accepts a failed run only if it is known or old as a whole, and leaves no other inconclusive
+   * reason.
+   */
+  private RuleResult failure(JudgedRun run, int line, String message) {
     String path = run.stored().path().toString();
-    List<String> defects = run.results().failures().stream().map(KnownFinding::id).toList();
+    List<String> defects = run.results().failures().stream().map(AcceptedDefect::id).toList();
     List<String> against = objections(defects, run.missingMessages(), run.otherAnomalies());
     Status status = Status.KNOWN;
     if (!against.isEmpty() && release.differsFrom(baseline)) {
@@ -89,47 +92,49 @@ record Admission(Policy policy, LocalDate today, Tested release, Tested baseline
       against =
           worse.isEmpty() ? List.of() : Stream.concat(against.stream(), worse.stream()).toList();
     }
-    against = Stream.concat(against.stream(), doubts(run.results()).stream()).toList();
+    against = Stream.concat(against.stream(), inconclusive(run.results()).stream()).toList();
     return against.isEmpty()
-        ? new Finding(
+        ? new RuleResult(
             line,
             status,
-            sentence
+            message
                 + (status == Status.OLD ? " The baseline fails in the same way." : ids(defects)),
             path)
-        : new Finding(
-            line, Status.FAIL, sentence + " Not accepted: " + String.join("; ", against), path);
+        : new RuleResult(
+            line, Status.FAIL, message + " Not accepted: " + String.join("; ", against), path);
   }
 
-  private Optional<Finding> review(String path, ExplorationResults explored) {
-    String sentence = "An exploration did not pass: " + explored.reason();
+  private Optional<RuleResult> evaluate(String path, ExplorationResults explored) {
+    String message = "An exploration did not pass: " + explored.reason();
     if (explored.verdict() == Verdict.FAIL) {
       List<String> defects =
-          explored.groups().stream().filter(FailureGroup::fails).map(KnownFinding::id).toList();
+          explored.groups().stream().filter(FailureGroup::fails).map(AcceptedDefect::id).toList();
       // An image does not count its messages; a loss costs at least one.
       boolean lost =
           explored.groups().stream()
               .anyMatch(group -> group.fails() && LOSSES.contains(group.finding().kind()));
       List<String> against = new ArrayList<>(objections(defects, lost ? 1 : 0, 0));
-      against.addAll(explored.doubts());
+      against.addAll(explored.inconclusive());
       explored.groups().stream()
-          .filter(group -> group.standing() == Standing.PROPOSED && !group.finding().waived())
-          .forEach(group -> against.add("no process has tried this proposal: " + group.sentence()));
+          .filter(group -> group.standing() == Confirmation.PROPOSED && !group.finding().waived())
+          .forEach(group -> against.add("no process has tried this proposal: " + group.message()));
       return Optional.of(
           against.isEmpty()
-              ? new Finding(0, Status.KNOWN, sentence + ids(defects), path)
-              : new Finding(
-                  0, Status.FAIL, sentence + " Not accepted: " + String.join("; ", against), path));
+              ? new RuleResult(0, Status.KNOWN, message + ids(defects), path)
+              : new RuleResult(
+                  0, Status.FAIL, message + " Not accepted: " + String.join("; ", against), path));
     }
     // An exploration that passed is its own repetition.
     boolean repeated =
         release.explorations().values().stream()
             .filter(other -> other.verdict() != Verdict.UNKNOWN)
             .anyMatch(other -> other.subject().spec().equals(explored.subject().spec()));
-    return repeated ? Optional.empty() : Optional.of(new Finding(0, Status.UNMET, sentence, path));
+    return repeated
+        ? Optional.empty()
+        : Optional.of(new RuleResult(0, Status.UNMET, message, path));
   }
 
-  /** Returns why the policy does not accept some failures, given by {@link KnownFinding#id}. */
+  /** Returns why the policy does not accept some failures, given by {@link AcceptedDefect#id}. */
   private List<String> objections(List<String> ids, long cost, long anomalies) {
     if (ids.isEmpty() || ids.contains("")) {
       return List.of("it is no known finding");
@@ -152,26 +157,26 @@ record Admission(Policy policy, LocalDate today, Tested release, Tested baseline
 
   /**
    * Returns why a run would be inconclusive without its failure. A cluster that stays down leaves
-   * some doubts, but no check that broke or that missed messages.
+   * some inconclusive reasons, but no check that broke or that missed messages.
    */
-  private static List<String> doubts(Results results) {
+  private static List<String> inconclusive(Results results) {
     boolean down = !results.unrecovered().isEmpty();
-    List<String> doubts = new ArrayList<>();
-    results.doubts().stream()
-        .filter(doubt -> !down || !OF_NODES_THAT_STAY_DOWN.contains(doubt.kind()))
-        .forEach(doubt -> doubts.add(doubt.sentence()));
+    List<String> inconclusive = new ArrayList<>();
+    results.inconclusive().stream()
+        .filter(why -> !down || !OF_NODES_THAT_STAY_DOWN.contains(why.kind()))
+        .forEach(why -> inconclusive.add(why.message()));
     if (!down && results.messages().undecided() > 0) {
-      doubts.add(results.messages().undecided() + " acknowledged messages are undecided");
+      inconclusive.add(results.messages().undecided() + " acknowledged messages are undecided");
     }
     for (CheckResult check : results.checks().values()) {
-      if (!down && check.verdict() == Verdict.FAIL && check.doubt() != null) {
-        doubts.add(check.check() + ": " + check.doubt());
+      if (!down && check.verdict() == Verdict.FAIL && check.inconclusive() != null) {
+        inconclusive.add(check.check() + ": " + check.inconclusive());
       } else if (down
           && check.verdict() == Verdict.UNKNOWN
           && (check.operations() == 0 || !check.violations().isEmpty())) {
-        doubts.add(check.check() + ": " + check.reason());
+        inconclusive.add(check.check() + ": " + check.reason());
       }
     }
-    return doubts;
+    return inconclusive;
   }
 }

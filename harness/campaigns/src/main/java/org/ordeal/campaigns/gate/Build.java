@@ -44,7 +44,7 @@ public record Build(String system, String digest, String from, String to, int ru
         .toList();
   }
 
-  /** Returns the build of the newest run of a system, as a demand names it. */
+  /** Returns the build of the newest run of a system, as a rule names it. */
   static Optional<Build> newest(String system, List<StoredRun> runs) {
     return all(runs.stream().filter(run -> run.isOf(system)).toList()).stream().findFirst();
   }
@@ -67,7 +67,7 @@ public record Build(String system, String digest, String from, String to, int ru
     for (String build : asked) {
       if (runs.stream().noneMatch(run -> isOf(run, build))) {
         throw new UsageException(
-            "No run is of the build '%s'. There are: %s.".formatted(build, words(runs)));
+            "No run is of the build '%s'. There are: %s.".formatted(build, describe(runs)));
       }
     }
     return asked.isEmpty()
@@ -91,12 +91,12 @@ public record Build(String system, String digest, String from, String to, int ru
   }
 
   /** Lists the builds of these runs, for people. */
-  static String words(List<StoredRun> runs) {
-    return String.join("; ", all(runs).stream().map(Build::words).toList());
+  static String describe(List<StoredRun> runs) {
+    return String.join("; ", all(runs).stream().map(Build::describe).toList());
   }
 
   /** Returns system, digest, dates and number of runs, for people. */
-  public String words() {
+  public String describe() {
     return "%s (build %s), %s%s"
         .formatted(
             system,

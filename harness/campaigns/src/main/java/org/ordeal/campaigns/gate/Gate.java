@@ -46,10 +46,11 @@ public final class Gate {
    * One thing that the policy asks for, and whether the results show it.
    *
    * @param line line of the policy file, from 1; 0 where it is about runs that no line asks for
-   * @param sentence what was asked for and what was found
+   * @param message what was asked for and what was found
    * @param run the directory of the result that decided, where one did
    */
-  public record Finding(int line, Status status, String sentence, @Nullable String run) {
+  public record RuleResult(
+      int line, Status status, @JsonProperty("sentence") String message, @Nullable String run) {
     /** Returns whether it leaves the gate open. */
     @JsonProperty
     public boolean held() {
@@ -66,17 +67,17 @@ public final class Gate {
    * @param judged the builds that were judged; one for each system that the policy names
    * @param leftOut the builds whose runs were left out
    * @param comparedWith the builds of the baseline
-   * @param findings what stands against builds and single runs, then every demand
+   * @param findings what stands against builds and single runs, then every rule
    * @param lacking the missing results, in the order in which to make them
    */
-  public record Decision(
+  public record GateResult(
       String policy,
       boolean open,
       int runs,
       List<Build> judged,
       List<Build> leftOut,
       List<Build> comparedWith,
-      List<Finding> findings,
+      List<RuleResult> findings,
       List<Work> lacking) {}
 
   /**
@@ -119,7 +120,7 @@ public final class Gate {
 
   /** Returns whether there is a result at or below a path. */
   public static boolean hasResults(Path path) {
-    return Files.isDirectory(path) && !Store.below(List.of(path)).isEmpty();
+    return Files.isDirectory(path) && !ResultStore.below(List.of(path)).isEmpty();
   }
 
   /**
@@ -132,7 +133,7 @@ public final class Gate {
    * @throws UsageException if a file is missing or corrupt, a directory has no result, or there is
    *     no such build
    */
-  public Decision decide(
+  public GateResult decide(
       Path policyFile, List<Path> results, List<Path> baseline, List<String> builds) {
     Policy policy = Policy.read(policyFile);
     for (Path path : Stream.concat(results.stream(), baseline.stream()).toList()) {
@@ -142,52 +143,54 @@ public final class Gate {
     }
     String release = named.release();
     if (release != null
-        && policy.demands().stream()
+        && policy.rules().stream()
             .noneMatch(
-                d -> d instanceof PromiseDemand && Scope.names(d.scope().system(), release))) {
+                d -> d instanceof GuaranteeRule && Scope.names(d.scope().system(), release))) {
       throw new UsageException(
           "No guarantee of %s is about %s. Remove 'system' from the entries of 'promises'."
               .formatted(policyFile, release));
     }
-    Store store = Store.below(results);
-    Store earlier = Store.below(named.baseline() == null ? baseline : store.baselines());
+    ResultStore store = ResultStore.below(results);
+    ResultStore earlier =
+        ResultStore.below(named.baseline() == null ? baseline : store.baselines());
     List<StoredRun> candidates = Build.only(builds, store.runs());
-    List<Finding> findings = new ArrayList<>();
-    Map<Build, Tested> releases = new LinkedHashMap<>();
-    Map<Build, Tested> baselines = new HashMap<>();
+    List<RuleResult> findings = new ArrayList<>();
+    Map<Build, BuildResults> releases = new LinkedHashMap<>();
+    Map<Build, BuildResults> baselines = new HashMap<>();
     List<Build> subjects =
-        policy.demands().stream().map(d -> build(d.scope().system(), candidates)).toList();
+        policy.rules().stream().map(d -> build(d.scope().system(), candidates)).toList();
     for (Build build : new LinkedHashSet<>(subjects)) {
-      Tested now = Tested.of(build, false, store, this::judge);
-      Tested before = baseline(now, earlier);
+      BuildResults now = BuildResults.of(build, false, store, this::judge);
+      BuildResults before = baseline(now, earlier);
       releases.put(build, now);
       baselines.put(build, before);
       if (build.runs() > 0 && !Digests.identifies(build.digest())) {
-        findings.add(new Finding(0, Status.FAIL, unidentified(build.system()), null));
+        findings.add(new RuleResult(0, Status.FAIL, unidentified(build.system()), null));
       }
-      findings.addAll(new Admission(policy, today, now, before).review());
+      findings.addAll(new Admission(policy, today, now, before).evaluate());
     }
-    boolean hopeless = findings.stream().anyMatch(finding -> finding.status() == Status.FAIL);
+    boolean unrecoverable = findings.stream().anyMatch(result -> result.status() == Status.FAIL);
     List<Work> lacking = new ArrayList<>();
     for (int i = 0; i < subjects.size(); i++) {
-      Demand demand = policy.demands().get(i);
-      Tested now = Objects.requireNonNull(releases.get(subjects.get(i)));
-      Tested before = Objects.requireNonNull(baselines.get(subjects.get(i)));
+      PolicyRule rule = policy.rules().get(i);
+      BuildResults now = Objects.requireNonNull(releases.get(subjects.get(i)));
+      BuildResults before = Objects.requireNonNull(baselines.get(subjects.get(i)));
       if (now.build().digest().isEmpty() && now.build().runs() == 0 && !store.runs().isEmpty()) {
-        String sentence =
-            "no run is of this system. There are: %s.".formatted(Build.words(store.runs()));
-        findings.add(demand.scope().finding("system", false, sentence));
+        String message =
+            "no run is of this system. There are: %s.".formatted(Build.describe(store.runs()));
+        findings.add(rule.scope().finding("system", false, message));
       } else {
-        findings.addAll(demand.review(now, before));
+        findings.addAll(rule.evaluate(now, before));
       }
       lacking.addAll(
-          demand.lacking(i, now, named.baseline() == null ? Tested.NONE : before, hopeless));
+          rule.lacking(
+              i, now, named.baseline() == null ? BuildResults.NONE : before, unrecoverable));
     }
     List<JudgedRun> runs =
         releases.values().stream().flatMap(each -> each.runs().stream()).toList();
-    return new Decision(
+    return new GateResult(
         policy.name(),
-        findings.stream().allMatch(Finding::held),
+        findings.stream().allMatch(RuleResult::held),
         runs.size(),
         releases.keySet().stream().filter(b -> b.runs() > 0 || !b.digest().isEmpty()).toList(),
         Build.all(
@@ -195,8 +198,8 @@ public final class Gate {
                 .filter(run -> subjects.stream().noneMatch(b -> b.made(run)))
                 .toList()),
         baselines.values().stream()
-            .filter(b -> !b.equals(Tested.NONE))
-            .map(Tested::build)
+            .filter(b -> !b.equals(BuildResults.NONE))
+            .map(BuildResults::build)
             .distinct()
             .toList(),
         List.copyOf(findings),
@@ -211,7 +214,7 @@ public final class Gate {
    * @throws InterruptedException where the user asked to stop
    */
   public static void complete(
-      Supplier<Decision> decision, Shard share, Testbed testbed, Invocation invocation)
+      Supplier<GateResult> decision, Shard share, Testbed testbed, Invocation invocation)
       throws InterruptedException {
     new Campaign<Verdict>(testbed, _ -> false)
         .retrying()
@@ -227,7 +230,7 @@ public final class Gate {
     testbed.stopIfAsked();
   }
 
-  /** Returns the build that a demand on a system is judged by. */
+  /** Returns the build that a rule on a system is judged by. */
   private Build build(String system, List<StoredRun> runs) {
     String release = named.release();
     if (release != null) {
@@ -251,23 +254,24 @@ public final class Gate {
   }
 
   /** Returns the named baseline, or else the build in its store. No run is in both. */
-  private Tested baseline(Tested release, Store earlier) {
+  private BuildResults baseline(BuildResults release, ResultStore earlier) {
     Set<RunInfo> own = release.runs().stream().map(JudgedRun::info).collect(Collectors.toSet());
     List<StoredRun> runs = earlier.runs().stream().filter(r -> !own.contains(r.info())).toList();
     String system = named.baseline();
-    Store others = new Store(runs, earlier.explorations(), earlier.conformance(), List.of());
+    ResultStore others =
+        new ResultStore(runs, earlier.explorations(), earlier.conformance(), List.of());
     // Other runs of the release, in a store that is kept, must not take the earlier build's place.
     List<StoredRun> foreign = runs.stream().filter(run -> !release.build().made(run)).toList();
     if (system == null && Build.all(foreign).size() > 1) { // one may be a rejected candidate
       throw new UsageException(
           "The baseline must be one build, and its directory has several: %s."
-              .formatted(Build.words(foreign)));
+              .formatted(Build.describe(foreign)));
     }
     return (system == null
             ? Build.newest("", foreign.isEmpty() ? runs : foreign)
             : Optional.of(present(system, runs)))
-        .map(build -> Tested.of(build, true, others, this::judge))
-        .orElse(Tested.NONE);
+        .map(build -> BuildResults.of(build, true, others, this::judge))
+        .orElse(BuildResults.NONE);
   }
 
   private Results judge(StoredRun run) {

@@ -6,11 +6,11 @@ import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.FaultProof;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.MessageCounts;
-import org.ordeal.history.Obligations.State;
+import org.ordeal.history.Obligations.ObligationState;
 import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.run.RunInfo;
-import org.ordeal.verdict.promise.Waivers;
+import org.ordeal.verdict.guarantee.Waivers;
 
 /** A run with the results that the gate has derived from its history. */
 record JudgedRun(StoredRun stored, Results results) {
@@ -62,7 +62,7 @@ record JudgedRun(StoredRun stored, Results results) {
   /** Returns the number of messages that a fault took, whether that was permitted or not. */
   static long messagesTaken(FaultProof proof) {
     var messages = proof.exposed().only(count -> count.kind().isMessage());
-    return messages.count(State.BROKEN) + messages.count(State.WAIVED);
+    return messages.count(ObligationState.BROKEN) + messages.count(ObligationState.WAIVED);
   }
 
   /** Returns why the run does not show that a guarantee is kept; empty if it does. */
@@ -70,8 +70,8 @@ record JudgedRun(StoredRun stored, Results results) {
     if (!is(Verdict.PASS)) {
       return Optional.of("the run did not pass");
     }
-    if (!info().criteria().promise().keeps()) {
-      return Optional.of("no guarantee was at stake (%s)".formatted(info().promise()));
+    if (!info().criteria().guarantee().keeps()) {
+      return Optional.of("no guarantee was at stake (%s)".formatted(info().guarantee()));
     }
     Waivers waivers = Waivers.of(info(), results.faults());
     if (results.checks().keySet().stream().anyMatch(check -> waivers.waivesAlways(check))) {

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.campaigns.Median;
-import org.ordeal.campaigns.gate.Gate.Finding;
+import org.ordeal.campaigns.gate.Gate.RuleResult;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.store.RunCost;
 import org.ordeal.model.store.RunDirectory;
@@ -35,13 +35,13 @@ record Limits(
     P99("the 99th percentile of sends", RunCost::sendP99Millis),
     SENDS("the number of sends for each message", RunCost::sendsPerMessage);
 
-    private final String words;
+    private final String text;
 
     @SuppressWarnings("ImmutableEnumChecker") // an accessor
     private final Function<RunCost, @Nullable Double> value;
 
-    Measure(String words, Function<RunCost, @Nullable Double> value) {
-      this.words = words;
+    Measure(String text, Function<RunCost, @Nullable Double> value) {
+      this.text = text;
       this.value = value;
     }
 
@@ -69,13 +69,13 @@ record Limits(
         entry.millis("unavailability"), entry.millis("p99"), entry.factor("slowdown"));
   }
 
-  List<Finding> review(Scope scope, List<JudgedRun> runs, List<JudgedRun> baseline) {
-    List<Finding> findings = new ArrayList<>();
+  List<RuleResult> evaluate(Scope scope, List<JudgedRun> runs, List<JudgedRun> baseline) {
+    List<RuleResult> findings = new ArrayList<>();
     runs.stream()
         .collect(Collectors.groupingBy(Limits::kind, TreeMap::new, Collectors.toList()))
         .forEach(
             (kind, like) -> {
-              Group group = new Group(scope, kind, like);
+              RunGroup group = new RunGroup(scope, kind, like);
               List<JudgedRun> earlier =
                   baseline.stream()
                       .filter(run -> kind(run).equals(kind) && !run.is(Verdict.UNKNOWN))
@@ -102,24 +102,24 @@ record Limits(
   }
 
   /** Runs of one kind; at least one. */
-  private record Group(Scope scope, String kind, List<JudgedRun> runs) {
+  private record RunGroup(Scope scope, String kind, List<JudgedRun> runs) {
     private static final String SLOWDOWN = "slowdown";
 
-    Finding hold(String key, Measure measure, double limit) {
+    RuleResult hold(String key, Measure measure, double limit) {
       double[] found = measure.of(runs);
       if (found.length == 0) {
         return unrecorded(key, measure);
       }
       double median = Median.of(found);
-      double most = Arrays.stream(found).max().orElse(0);
+      double max = Arrays.stream(found).max().orElse(0);
       return finding(
           key,
           median <= limit,
           "%s is %.1f ms (median of %s, %.1f ms at most), the limit %.1f ms."
-              .formatted(measure.words, median, counted(found.length, "run"), most, limit));
+              .formatted(measure.text, median, counted(found.length, "run"), max, limit));
     }
 
-    List<Finding> compare(List<JudgedRun> earlier, double factor) {
+    List<RuleResult> compare(List<JudgedRun> earlier, double factor) {
       if (earlier.isEmpty()) {
         return List.of(
             finding(
@@ -139,7 +139,7 @@ record Limits(
       return Stream.of(Measure.values()).map(each -> compare(each, earlier, factor)).toList();
     }
 
-    private Finding compare(Measure measure, List<JudgedRun> earlier, double factor) {
+    private RuleResult compare(Measure measure, List<JudgedRun> earlier, double factor) {
       double[] found = measure.comparable(runs);
       double[] before = measure.comparable(earlier);
       if (found.length == 0 || before.length == 0) {
@@ -151,7 +151,7 @@ record Limits(
           ratio.median() <= factor,
           "%s is %.2f times the baseline's (95 %%: %.2f to %.2f, from %d and %d runs), the limit %s times."
               .formatted(
-                  measure.words,
+                  measure.text,
                   ratio.median(),
                   ratio.low(),
                   ratio.high(),
@@ -160,13 +160,13 @@ record Limits(
                   factor));
     }
 
-    private Finding unrecorded(String key, Measure measure) {
-      return finding(key, false, "a run did not record %s.".formatted(measure.words));
+    private RuleResult unrecorded(String key, Measure measure) {
+      return finding(key, false, "a run did not record %s.".formatted(measure.text));
     }
 
-    private Finding finding(String key, boolean held, String sentence) {
-      return new Finding(
-          scope.entry().line(key), held ? Status.OK : Status.UNMET, kind + ": " + sentence, null);
+    private RuleResult finding(String key, boolean held, String message) {
+      return new RuleResult(
+          scope.entry().line(key), held ? Status.OK : Status.UNMET, kind + ": " + message, null);
     }
   }
 }

@@ -13,11 +13,12 @@ import org.ordeal.model.failure.UsageException;
 /**
  * The conditions of a release. Immutable.
  *
- * @param demands in the order of the output
+ * @param rules in the order of the output
  * @param notes kinds of notes that do not close the gate
  * @param known failures that do not close the gate
  */
-record Policy(String name, List<Demand> demands, List<Note.Kind> notes, List<KnownFinding> known) {
+record Policy(
+    String name, List<PolicyRule> rules, List<Note.NoteKind> notes, List<AcceptedDefect> known) {
 
   /**
    * Reads a policy file.
@@ -42,30 +43,32 @@ record Policy(String name, List<Demand> demands, List<Note.Kind> notes, List<Kno
             text,
             List.of(
                 "name", "promises", "controls", "explorations", "conformance", "notes", "known"));
-    List<Demand> demands = new ArrayList<>();
-    demands(policy, "promises", PromiseDemand.KEYS).map(PromiseDemand::of).forEach(demands::add);
-    if (demands.isEmpty()) {
+    List<PolicyRule> rules = new ArrayList<>();
+    rules(policy, "promises", GuaranteeRule.KEYS).map(GuaranteeRule::of).forEach(rules::add);
+    if (rules.isEmpty()) {
       throw policy.error(
           "The policy asks for no guarantee under 'promises', so it would let everything pass.");
     }
-    demands(policy, "controls", ControlDemand.KEYS).map(ControlDemand::of).forEach(demands::add);
+    rules(policy, "controls", ControlRule.KEYS).map(ControlRule::of).forEach(rules::add);
     policy
-        .entries("explorations", "demand", ExplorationDemand.KEYS)
-        .map(ExplorationDemand::of)
-        .forEach(demands::add);
+        .entries("explorations", "rule", ExplorationRule.KEYS)
+        .map(ExplorationRule::of)
+        .forEach(rules::add);
     policy
-        .entries("conformance", "demand", ConformanceDemand.KEYS)
-        .map(ConformanceDemand::of)
-        .forEach(demands::add);
+        .entries("conformance", "rule", ConformanceRule.KEYS)
+        .map(ConformanceRule::of)
+        .forEach(rules::add);
     return new Policy(
         policy.value("name", name -> name).orElse(file),
-        List.copyOf(demands),
-        policy.list("notes", kind -> UsageException.parse("note", Note.Kind.class, kind)),
-        policy.entries("known", "known finding", KnownFinding.KEYS).map(KnownFinding::of).toList());
+        List.copyOf(rules),
+        policy.list("notes", kind -> UsageException.parse("note", Note.NoteKind.class, kind)),
+        policy
+            .entries("known", "known finding", AcceptedDefect.KEYS)
+            .map(AcceptedDefect::of)
+            .toList());
   }
 
-  private static Stream<PolicyEntry> demands(PolicyEntry policy, String key, List<String> keys) {
-    return policy.entries(
-        key, "demand", Stream.concat(Scope.KEYS.stream(), keys.stream()).toList());
+  private static Stream<PolicyEntry> rules(PolicyEntry policy, String key, List<String> keys) {
+    return policy.entries(key, "rule", Stream.concat(Scope.KEYS.stream(), keys.stream()).toList());
   }
 }

@@ -44,7 +44,7 @@ final class PolicyEntry {
       if (!keys.contains(key)) {
         throw error(
             tuple.getKeyNode(),
-            "A %s has no '%s'. %s".formatted(what, key, Suggestions.sentence(key, keys)));
+            "A %s has no '%s'. %s".formatted(what, key, Suggestions.message(key, keys)));
       }
       if (values.put(key, tuple.getValueNode()) != null) {
         throw error(tuple.getKeyNode(), "'%s' is there twice.".formatted(key));
@@ -180,11 +180,11 @@ final class PolicyEntry {
   }
 
   /** Returns the error for a mistake in this entry as a whole. */
-  UsageException error(String sentence) {
-    return error(node, sentence);
+  UsageException error(String message) {
+    return error(node, message);
   }
 
-  private UsageException error(Node at, String sentence) {
-    return new UsageException("%s:%d: %s".formatted(file, line(at), sentence));
+  private UsageException error(Node at, String message) {
+    return new UsageException("%s:%d: %s".formatted(file, line(at), message));
   }
 }

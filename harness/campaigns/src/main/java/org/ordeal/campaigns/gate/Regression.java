@@ -80,7 +80,7 @@ final class Regression {
   private static Map<String, Long> harm(JudgedRun run) {
     Map<String, Long> harm = new TreeMap<>();
     for (Failure failure : run.results().failures()) {
-      String known = KnownFinding.id(failure);
+      String known = AcceptedDefect.id(failure);
       String cause = known.isEmpty() ? "" : " by " + known;
       failure.anomalies().forEach((kind, count) -> harm.merge(kind.id() + cause, count, Long::sum));
       harm.merge("unrecovered" + cause, (long) failure.unrecovered().size(), Long::sum);

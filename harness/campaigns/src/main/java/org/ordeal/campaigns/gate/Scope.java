@@ -9,7 +9,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.ordeal.campaigns.gate.Gate.Finding;
+import org.ordeal.campaigns.gate.Gate.RuleResult;
 import org.ordeal.cluster.ClusterRuntime;
 import org.ordeal.cluster.Runtimes;
 import org.ordeal.cluster.SystemProvider;
@@ -26,9 +26,9 @@ import org.ordeal.workloads.Workload;
 import org.ordeal.workloads.Workloads;
 
 /**
- * The runs that a demand is about; an empty part fits every run.
+ * The runs that a rule is about; an empty part fits every run.
  *
- * @param entry the demand's place in the policy
+ * @param entry the rule's place in the policy
  * @param system {@code rocketmq} fits {@code rocketmq:5.1.0}
  * @param properties a cluster must have been given all of them
  * @param rate operations a second
@@ -43,7 +43,7 @@ record Scope(
     Optional<String> runtime,
     Map<String, String> properties,
     Optional<Long> rate,
-    List<DemandedFault> faults) {
+    List<RequiredFault> faults) {
 
   static final List<String> KEYS =
       List.of("workload", "system", "topology", "flush", "runtime", "properties", "rate", "faults");
@@ -58,7 +58,7 @@ record Scope(
         entry.value("runtime", among("runtime", Runtimes.all().stream().map(ClusterRuntime::name))),
         entry.mapping("properties"),
         entry.count("rate"),
-        entry.list("faults", DemandedFault::parse));
+        entry.list("faults", RequiredFault::parse));
   }
 
   /** Reads the key {@code system}. Checks the family alone: the versions are not known here. */
@@ -68,9 +68,9 @@ record Scope(
     return entry.value("system", name -> name).orElse("");
   }
 
-  /** Returns whether the {@code system} of a demand stands for a system; empty stands for all. */
-  static boolean names(String demanded, String system) {
-    return demanded.isEmpty() || (system + ":").startsWith(demanded + ":");
+  /** Returns whether the {@code system} of a rule stands for a system; empty stands for all. */
+  static boolean names(String required, String system) {
+    return required.isEmpty() || (system + ":").startsWith(required + ":");
   }
 
   boolean fits(Configuration cluster) {
@@ -96,10 +96,10 @@ record Scope(
    * none.
    */
   RunSpec run(long times) {
-    boolean mixed = faults.stream().anyMatch(DemandedFault::isMixed);
+    boolean mixed = faults.stream().anyMatch(RequiredFault::isMixed);
     RunSpec usual = SpecFile.defaults();
-    RunSpec.Cluster cluster =
-        RunSpec.Cluster.of(
+    RunSpec.Servers cluster =
+        RunSpec.Servers.of(
             topology.orElse(usual.cluster().topology()), flush.orElse(usual.cluster().flush()));
     RunSpec run =
         RunSpec.of(workload.orElse(mixed ? "application" : "durability"))
@@ -107,24 +107,24 @@ record Scope(
                 cluster.withRuntime(runtime.orElse(cluster.runtime())).withProperties(properties))
             .withRate(
                 rate.map(perSecond -> Math.clamp(perSecond, 1, Integer.MAX_VALUE)).orElse(null));
-    return faults.stream().allMatch(DemandedFault::isMixed)
+    return faults.stream().allMatch(RequiredFault::isMixed)
         ? run.withFaults(usual.faults()).withTime(Duration.ofSeconds(mixed ? 120 : 30))
-        : run.withFaults(faults.stream().map(DemandedFault::request).toList(), run.load().time())
+        : run.withFaults(faults.stream().map(RequiredFault::request).toList(), run.load().time())
             .withRounds(Math.clamp(times * faults.size(), 1, Integer.MAX_VALUE));
   }
 
-  /** Returns a finding about a key of the demand. */
-  Finding finding(String key, boolean held, String sentence) {
-    return new Finding(
-        entry.line(key), held ? Status.OK : Status.UNMET, words() + ": " + sentence, null);
+  /** Returns a finding about a key of the rule. */
+  RuleResult finding(String key, boolean held, String message) {
+    return new RuleResult(
+        entry.line(key), held ? Status.OK : Status.UNMET, describe() + ": " + message, null);
   }
 
   /** Returns the finding on a number that must be reached. */
-  Finding atLeast(String key, long found, long wanted, String what) {
+  RuleResult atLeast(String key, long found, long wanted, String what) {
     return finding(key, found >= wanted, "%d of at least %d %s.".formatted(found, wanted, what));
   }
 
-  String words() {
+  String describe() {
     String configuration =
         Stream.of(workload, Optional.of(system).filter(s -> !s.isEmpty()), topology, flush, runtime)
             .flatMap(Optional::stream)

@@ -1,6 +1,6 @@
 package org.ordeal.campaigns.gate;
 
-/** The outcome of a {@link Gate.Finding}. */
+/** The outcome of a {@link Gate.RuleResult}. */
 public enum Status {
   /** The results show what is asked for. */
   OK,

@@ -83,7 +83,7 @@ public record Work(int number, @JsonIgnore WorkSpec spec, String system, boolean
 
   /** Returns the job that stores the result where the gate looks for it. */
   Job<Verdict> job(Testbed testbed, Invocation gate) {
-    Path store = baseline ? gate.store().resolve(Store.BASELINE) : gate.store();
+    Path store = baseline ? gate.store().resolve(ResultStore.BASELINE) : gate.store();
     Job<Verdict> job =
         spec instanceof OfRun(RunSpec run)
             ? Job.ofRun(
@@ -117,7 +117,7 @@ public record Work(int number, @JsonIgnore WorkSpec spec, String system, boolean
       }
       Path directory = ConformanceSession.directoryIn(store.resolve("conformance"));
       var report =
-          session.compare(suite, directory, false, each -> testbed.output().say(each.text()));
+          session.compare(suite, directory, false, each -> testbed.output().log(each.text()));
       return log(testbed, report.verdict(), report.write(directory));
     } catch (IOException e) {
       throw new EnvironmentException("The %s broke off: %s".formatted(describe(), e), e);
@@ -125,7 +125,7 @@ public record Work(int number, @JsonIgnore WorkSpec spec, String system, boolean
   }
 
   private static Verdict log(Testbed testbed, Verdict verdict, Path result) {
-    testbed.output().say(verdict.label() + ": " + result);
+    testbed.output().log(verdict.label() + ": " + result);
     return verdict;
   }
 }

@@ -1,8 +1,9 @@
 /**
  * The gate: decides whether a set of runs lets a release pass.
  *
- * <p>{@code Admission} lets each run close the gate. Each {@code Demand} of the {@code Policy} then
- * counts what the runs have proven. Nothing passes by absence: a demand without a run is not met.
+ * <p>{@code Admission} lets each run close the gate. Each {@code PolicyRule} of the {@code Policy}
+ * then counts what the runs have proven. Nothing passes by absence: a rule without a run is not
+ * met.
  */
 @NullMarked
 package org.ordeal.campaigns.gate;

@@ -51,7 +51,7 @@ public record MatrixSession(
         }
         testbed
             .output()
-            .say("A guarantee was violated before the matrix was interrupted: " + sentence(failed));
+            .log("A guarantee was violated before the matrix was interrupted: " + message(failed));
         return ExitCode.BROKEN;
       }
       return report();
@@ -68,7 +68,7 @@ public record MatrixSession(
     if (!before.measuresAs(wanted)) {
       testbed
           .output()
-          .say(
+          .log(
               "%s holds entries of another configuration (%s): they do not count, and stay."
                   .formatted(matrix.path(), before.configuration()));
     }
@@ -109,7 +109,7 @@ public record MatrixSession(
   }
 
   /** Describes a failure; a defect of Ordeal gets its stack trace, printed nowhere else. */
-  private static String sentence(Throwable failed) {
+  private static String message(Throwable failed) {
     if (failed instanceof OrdealException known) {
       return String.valueOf(known.getMessage());
     }
@@ -131,14 +131,14 @@ public record MatrixSession(
     for (MatrixReport.Row row : report.rows()) {
       for (int i = 0; i < row.cells().size(); i++) {
         MatrixReport.Cell cell = row.cells().get(i);
-        output.say(
+        output.log(
             "%-13s %-6s %-28s %s (documented: %s); runs %d, acknowledged %d, lost %d in %d runs (bound %.2f) %s"
                 .formatted(
                     row.topology(),
                     row.flush(),
                     report.faults().get(i),
                     cell.outcome().words(),
-                    cell.promise().words(),
+                    cell.guarantee().words(),
                     cell.runs(),
                     cell.acknowledged(),
                     cell.lost(),

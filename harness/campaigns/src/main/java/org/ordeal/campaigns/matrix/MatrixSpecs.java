@@ -44,7 +44,7 @@ public record MatrixSpecs(RunSpec common, MatrixSettings settings, Path director
    * @param harness see {@link Testbed#harnessDigest}
    */
   public String configuration(SystemUnderTest sut, String version, String harness) {
-    RunSpec.Cluster cluster = common.cluster();
+    RunSpec.Servers cluster = common.cluster();
     String size =
         "%d x %d brokers, %d NameServers, "
             .formatted(cluster.groups(), cluster.nodes(), cluster.nameServers());
@@ -167,7 +167,7 @@ public record MatrixSpecs(RunSpec common, MatrixSettings settings, Path director
         settings.label(),
         cell,
         plan.request().seed(),
-        plan.promise().keeps(),
+        plan.guarantee().keeps(),
         results.verdict(),
         reason(plan, run, results),
         results.messages().acknowledged(),
@@ -187,9 +187,9 @@ public record MatrixSpecs(RunSpec common, MatrixSettings settings, Path director
     // One controller alone could not fail over.
     int nameServers = cell.topology() == Topology.CONTROLLER ? 3 : 1;
     Map<String, String> given = settings.properties();
-    RunSpec.Cluster cluster =
+    RunSpec.Servers cluster =
         settings.like().isEmpty()
-            ? RunSpec.Cluster.of(cell.topology(), cell.flush()).withNameServers(nameServers)
+            ? RunSpec.Servers.of(cell.topology(), cell.flush()).withNameServers(nameServers)
             : common.cluster();
     return common
         .withCluster(

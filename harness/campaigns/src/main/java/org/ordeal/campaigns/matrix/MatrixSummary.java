@@ -18,7 +18,7 @@ import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.store.Documents;
 import org.ordeal.reports.MatrixReport;
 import org.ordeal.reports.MatrixReport.Cell;
-import org.ordeal.reports.MatrixReport.Outcome;
+import org.ordeal.reports.MatrixReport.CellStatus;
 
 /** Builds the report of a matrix from its entries: JSON, JUnit XML, HTML, and the exit code. */
 public final class MatrixSummary {
@@ -155,29 +155,29 @@ public final class MatrixSummary {
     // A system that does not come back has lost what it acknowledged, even if the loss cannot be
     // counted.
     int losing = (int) conclusive.stream().filter(e -> e.lost() > 0 || e.unrecovered() > 0).count();
-    Outcome outcome;
+    CellStatus outcome;
     String note = "";
     List<MatrixEntry> failed = ran.stream().filter(e -> e.verdict() == Verdict.FAIL).toList();
     if (!failed.isEmpty()) {
-      outcome = Outcome.BROKEN;
+      outcome = CellStatus.BROKEN;
       note = "Seed %d: %s".formatted(failed.getFirst().seed(), failed.getFirst().reason());
     } else if (missing > 0) {
-      outcome = Outcome.INCONCLUSIVE;
+      outcome = CellStatus.INCONCLUSIVE;
       note = "%d of %d planned runs have not been carried out.".formatted(missing, planned);
     } else if (ran.isEmpty()) {
-      outcome = Outcome.SKIPPED;
+      outcome = CellStatus.SKIPPED;
       note = entries.isEmpty() ? "Not measured here." : entries.getFirst().reason();
     } else if (inconclusive > 0) {
-      outcome = Outcome.INCONCLUSIVE;
+      outcome = CellStatus.INCONCLUSIVE;
       MatrixEntry first =
           ran.stream().filter(e -> e.verdict() == Verdict.UNKNOWN).findFirst().orElseThrow();
       note = "Seed %d: %s".formatted(first.seed(), first.reason());
     } else if (keeps) {
-      outcome = Outcome.HELD;
+      outcome = CellStatus.HELD;
     } else if (losing > 0) {
-      outcome = Outcome.LOSS_SHOWN;
+      outcome = CellStatus.LOSS_SHOWN;
     } else {
-      outcome = Outcome.NOT_SHOWN;
+      outcome = CellStatus.NOT_SHOWN;
       note = "A loss is permitted and none was seen: the harness was too weak here.";
     }
     long followerOnly = conclusive.stream().mapToLong(MatrixEntry::knownFollowerOnly).sum();
@@ -189,8 +189,8 @@ public final class MatrixSummary {
     }
     return new Cell(
         ran.isEmpty()
-            ? MatrixReport.Promise.NONE
-            : keeps ? MatrixReport.Promise.KEEPS : MatrixReport.Promise.MAY_LOSE,
+            ? MatrixReport.CellGuarantee.NONE
+            : keeps ? MatrixReport.CellGuarantee.KEEPS : MatrixReport.CellGuarantee.MAY_LOSE,
         outcome,
         conclusive.size(),
         inconclusive,

@@ -20,7 +20,7 @@ import org.ordeal.model.run.RunSpec;
  * the journal's results first, each once, and so continues where it was interrupted. For one
  * thread.
  */
-public final class CandidateRuns implements Reproducer.Trial {
+public final class CandidateRuns implements Reproducer.CandidateRunner {
   /** Rounds of a cluster: few, since the search may need only the first result. */
   private static final int ROUNDS = 4;
 
@@ -67,7 +67,7 @@ public final class CandidateRuns implements Reproducer.Trial {
                 .sharingClusters(ROUNDS, Campaign::mayShare)
                 .run(done -> done.isEmpty() ? copies : List.of()));
       } catch (UsageException impossible) {
-        testbed.output().say("A variant was left out: " + impossible.getMessage());
+        testbed.output().log("A variant was left out: " + impossible.getMessage());
         known.add(new Attempt(Reproducer.Result.INCONCLUSIVE, 0));
       }
     }

@@ -3,19 +3,19 @@ package org.ordeal.campaigns.reproduce;
 import java.util.function.Predicate;
 import org.ordeal.campaigns.Campaign;
 import org.ordeal.campaigns.reproduce.Reproducer.Attempt;
+import org.ordeal.campaigns.reproduce.Reproducer.CandidateRunner;
 import org.ordeal.campaigns.reproduce.Reproducer.Result;
-import org.ordeal.campaigns.reproduce.Reproducer.Trial;
 
 /** The runs of a search, with their number and duration. For one thread. */
 final class CountedRuns {
 
-  private final Trial trial;
+  private final CandidateRunner trial;
   private double seconds;
   private int runs;
   private int inconclusive;
   private boolean alone;
 
-  CountedRuns(Trial trial) {
+  CountedRuns(CandidateRunner trial) {
     this.trial = trial;
   }
 

@@ -19,7 +19,7 @@ import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.reports.ConformanceReport.Case;
-import org.ordeal.reports.ConformanceReport.Outcome;
+import org.ordeal.reports.ConformanceReport.CaseStatus;
 import org.ordeal.runner.run.Invocation;
 import org.ordeal.verdict.findings.KnownBug;
 
@@ -46,7 +46,7 @@ public record KnownBugRuns(
     TrackRecord record = TrackRecord.in(invocation.store());
     List<ExitCode> codes = new ArrayList<>();
     for (KnownBug bug : bugs) {
-      output.say(bug.name() + ": " + bug.summary());
+      output.log(bug.name() + ": " + bug.summary());
       List<String> systems = system == null ? bug.systems() : List.of(system);
       List<Frequency> seen = new ArrayList<>();
       for (String each : systems) {
@@ -66,16 +66,16 @@ public record KnownBugRuns(
   }
 
   /**
-   * Returns 0 where the bug occurred and only where it should, 1 where the sound release failed
+   * Returns 0 where the bug occurred and only where it should, 1 where the correct release failed
    * too, and 2 where nothing is shown.
    *
-   * @param sound null where no other system was run
+   * @param fixed null where no other system was run
    */
-  static ExitCode exitCode(Frequency broken, @Nullable Frequency sound) {
-    if (sound != null && sound.failures() > 0) {
+  static ExitCode exitCode(Frequency broken, @Nullable Frequency fixed) {
+    if (fixed != null && fixed.failures() > 0) {
       return ExitCode.BROKEN;
     }
-    return broken.failures() > 0 && (sound == null || sound.runs() > 0)
+    return broken.failures() > 0 && (fixed == null || fixed.runs() > 0)
         ? ExitCode.PASS
         : ExitCode.INCONCLUSIVE;
   }
@@ -105,7 +105,7 @@ public record KnownBugRuns(
   private Job<Attempt> job(KnownBug bug, String on) {
     var _ =
         Systems.resolve(
-            on, testbed.output()::say); // The download is no part of the first run's time.
+            on, testbed.output()::log); // The download is no part of the first run's time.
     KnownBug.WrongAnswer answer = bug.answer();
     if (answer != null) {
       return Job.of("", answer, () -> compare(answer, on));
@@ -127,23 +127,23 @@ public record KnownBugRuns(
                   target ->
                       ConformanceSuite.ofCases(List.of(bug.id())).run(target, _ -> {}).getFirst());
       result = result(answered);
-      testbed.output().say((result == Result.FAILED ? "wrong answer: " : "") + answered.text());
+      testbed.output().log((result == Result.FAILED ? "wrong answer: " : "") + answered.text());
     } catch (EnvironmentException unserved) {
-      testbed.output().say("inconclusive: " + unserved.getMessage());
+      testbed.output().log("inconclusive: " + unserved.getMessage());
     }
     return new Attempt(result, (System.nanoTime() - begun) / 1e9);
   }
 
   /** Returns whether the answers are wrong; those of a case that could not be run prove nothing. */
   static Result result(Case answered) {
-    if (answered.comparison().outcome() == Outcome.FLAKY) {
+    if (answered.comparison().outcome() == CaseStatus.FLAKY) {
       return Result.INCONCLUSIVE;
     }
     if (answered.comparison().like().contains(RIGHT)) {
       return Result.HELD;
     }
     boolean compared =
-        answered.comparison().outcome() == Outcome.SAME
+        answered.comparison().outcome() == CaseStatus.SAME
             || !answered.comparison().differences().isEmpty();
     return compared ? Result.FAILED : Result.INCONCLUSIVE;
   }

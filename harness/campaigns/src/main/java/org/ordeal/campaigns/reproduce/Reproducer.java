@@ -32,9 +32,9 @@ import org.ordeal.history.Schedule;
 public final class Reproducer {
 
   private static final int ENOUGH_FAILURES = 3;
-  private static final int MOST_MEASURING = 40;
+  private static final int MAX_MEASURING = 40;
   private static final int FRESH_RUNS = 20;
-  private static final int LEAST_FRESH_RUNS = 3;
+  private static final int MIN_FRESH_RUNS = 3;
   private static final int CONFIRMING_RUNS = 4;
 
   /** The part of the time after which the search ends, so that some is left for fresh runs. */
@@ -44,11 +44,12 @@ public final class Reproducer {
   private static final double FREQUENT = 0.5;
 
   /** Rounds of the successive halving. */
-  private static final List<Round> ROUNDS = List.of(new Round(8, 3), new Round(3, 6));
+  private static final List<SearchRound> ROUNDS =
+      List.of(new SearchRound(8, 3), new SearchRound(3, 6));
 
   private static final int RUNS_OF_BEST_VARIANT = 10;
 
-  private record Round(int variants, int runs) {}
+  private record SearchRound(int variants, int runs) {}
 
   /** A candidate and how often it is known to fail. */
   private record Known(Candidate candidate, Frequency frequency) {}
@@ -76,7 +77,7 @@ public final class Reproducer {
 
   /** Executes a candidate once. */
   @FunctionalInterface
-  public interface Trial {
+  public interface CandidateRunner {
     /**
      * Runs the candidate.
      *
@@ -93,23 +94,23 @@ public final class Reproducer {
   private final CountedRuns trials;
   private final Function<Candidate, List<Candidate>> variants;
   private final double budgetSeconds;
-  private final Consumer<String> say;
+  private final Consumer<String> log;
   private boolean incomplete;
 
   /**
    * @param variants finds changed runs that may fail more often
    * @param budget time for all runs together; the last ones may exceed it
-   * @param say takes a line for whoever waits
+   * @param log takes a line for whoever waits
    */
   public Reproducer(
-      Trial trial,
+      CandidateRunner trial,
       Function<Candidate, List<Candidate>> variants,
       Duration budget,
-      Consumer<String> say) {
+      Consumer<String> log) {
     this.trials = new CountedRuns(trial);
     this.variants = variants;
     this.budgetSeconds = budget.toMillis() / 1e3;
-    this.say = say;
+    this.log = log;
   }
 
   /**
@@ -152,9 +153,7 @@ public final class Reproducer {
         trials.repeat(
             candidate,
             seen ->
-                seen.failures() < ENOUGH_FAILURES
-                    && seen.runs() < MOST_MEASURING
-                    && timeToSearch());
+                seen.failures() < ENOUGH_FAILURES && seen.runs() < MAX_MEASURING && timeToSearch());
     tell("the whole schedule", frequency);
     return frequency;
   }
@@ -165,7 +164,7 @@ public final class Reproducer {
         trials.repeat(
             candidate,
             seen ->
-                seen.runs() < LEAST_FRESH_RUNS
+                seen.runs() < MIN_FRESH_RUNS
                     || (seen.runs() < FRESH_RUNS
                         && trials.seconds() + trials.secondsPerRun() <= budgetSeconds));
     tell("the result", frequency);
@@ -184,7 +183,7 @@ public final class Reproducer {
   }
 
   private void tell(String what, Frequency frequency) {
-    say.accept(
+    log.accept(
         "run %d: %s failed in %d of %d runs"
             .formatted(trials.runs(), what, frequency.failures(), frequency.runs()));
   }
@@ -197,9 +196,9 @@ public final class Reproducer {
     if (candidates.isEmpty()) {
       return original;
     }
-    int needed = runsOfRounds() + MOST_MEASURING;
+    int needed = runsOfRounds() + MAX_MEASURING;
     if (!timeFor(needed)) {
-      say.accept(
+      log.accept(
           "Variants that may fail more often are left out; they need --budget %.0fm."
               .formatted(
                   Math.ceil(
@@ -208,7 +207,7 @@ public final class Reproducer {
     }
     List<Known> field =
         new ArrayList<>(candidates.stream().map(c -> new Known(c, Frequency.NONE)).toList());
-    for (Round round : ROUNDS) {
+    for (SearchRound round : ROUNDS) {
       field = best(field, round);
     }
     if (field.isEmpty()) {
@@ -229,7 +228,7 @@ public final class Reproducer {
   }
 
   /** Runs the leading candidates, and sorts them by frequency. */
-  private List<Known> best(List<Known> field, Round round) throws InterruptedException {
+  private List<Known> best(List<Known> field, SearchRound round) throws InterruptedException {
     List<Known> measured = new ArrayList<>();
     for (Known known : field.subList(0, Math.min(field.size(), round.variants()))) {
       Frequency more = trials.repeat(known.candidate(), round.runs());
@@ -264,7 +263,7 @@ public final class Reproducer {
         case FAILED -> {
           Frequency seen = new Frequency(1, quiet.remove(/* index */ position) + 1);
           best = new Known(without, best.frequency().plus(seen));
-          say.accept("run %d: %d faults still fail".formatted(trials.runs(), quiet.size()));
+          log.accept("run %d: %d faults still fail".formatted(trials.runs(), quiet.size()));
         }
       }
       position = undecided(quiet, best.frequency());

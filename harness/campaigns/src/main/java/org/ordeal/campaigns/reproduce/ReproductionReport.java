@@ -22,7 +22,7 @@ public record ReproductionReport(RunSpec request, Signature signature, Reproduct
     Frequency fresh = result.fresh();
     return "%s: fails in %d of %d fresh runs (95 %%: %s), %.0f s a run"
         .formatted(
-            ScheduleWords.of(result.candidate().schedule()),
+            ScheduleText.of(result.candidate().schedule()),
             fresh.failures(),
             fresh.runs(),
             fresh.interval(),

@@ -45,7 +45,7 @@ public record Signature(String worst) {
                 case HELD -> "did not fail with " + worst;
                 case INCONCLUSIVE -> "inconclusive: " + outcome.results().reason();
               };
-          output.say(
+          output.log(
               "%s (%.0f s): %s"
                   .formatted(text, outcome.seconds(), outcome.run().directory().path()));
           return new Reproducer.Attempt(result, outcome.seconds());
@@ -61,7 +61,7 @@ public record Signature(String worst) {
       return Result.FAILED;
     }
     // It failed in another way, which may have kept the checks from seeing this one.
-    return repeat.doubts().isEmpty() ? Result.HELD : Result.INCONCLUSIVE;
+    return repeat.inconclusive().isEmpty() ? Result.HELD : Result.INCONCLUSIVE;
   }
 
   private static Set<String> names(Results results) {

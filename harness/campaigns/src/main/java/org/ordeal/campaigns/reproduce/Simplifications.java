@@ -17,9 +17,9 @@ final class Simplifications {
   /** Time after the last fault, in milliseconds, in which the cluster recovers. */
   static final long TAIL_MILLIS = 5_000;
 
-  private static final long LEAST_FAULT_MILLIS = 250;
-  private static final int LEAST_RATE = 50;
-  private static final int LEAST_REPLICATED = 3;
+  private static final long MIN_FAULT_MILLIS = 250;
+  private static final int MIN_RATE = 50;
+  private static final int MIN_REPLICATED = 3;
 
   private Simplifications() {}
 
@@ -53,11 +53,11 @@ final class Simplifications {
   /** Returns the other simplifications, in order; each is repeated while it has a result. */
   static List<Function<Candidate, Optional<Candidate>>> of(Candidate candidate) {
     List<Function<Candidate, Optional<Candidate>>> ways = new ArrayList<>();
-    ways.add(c -> Optional.of(c.nodes() - 2).filter(n -> n >= LEAST_REPLICATED).map(c::withNodes));
+    ways.add(c -> Optional.of(c.nodes() - 2).filter(n -> n >= MIN_REPLICATED).map(c::withNodes));
     ways.add(c -> Optional.of(c.clients() / 2).filter(n -> n > 0).map(c::withClients));
     IntStream.range(0, candidate.schedule().faults().size())
         .forEach(fault -> ways.add(c -> shorter(c, fault)));
-    ways.add(c -> Optional.of(c.rate() / 2).filter(n -> n >= LEAST_RATE).map(c::withRate));
+    ways.add(c -> Optional.of(c.rate() / 2).filter(n -> n >= MIN_RATE).map(c::withRate));
     return ways;
   }
 
@@ -65,7 +65,7 @@ final class Simplifications {
     Schedule schedule = candidate.schedule();
     List<Schedule.Entry> faults = new ArrayList<>(schedule.faults());
     long half = faults.get(fault).durationMillis() / 2;
-    if (half < LEAST_FAULT_MILLIS) {
+    if (half < MIN_FAULT_MILLIS) {
       return Optional.empty();
     }
     faults.set(fault, faults.get(fault).lasting(half));

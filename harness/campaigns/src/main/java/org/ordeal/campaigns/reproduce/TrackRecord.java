@@ -15,7 +15,7 @@ import org.ordeal.campaigns.reproduce.Reproducer.Result;
 import org.ordeal.cluster.Systems;
 import org.ordeal.model.store.Documents;
 import org.ordeal.verdict.findings.KnownBug;
-import org.ordeal.verdict.findings.KnownFindings;
+import org.ordeal.verdict.findings.KnownDefects;
 
 /**
  * Runs of known bugs, in a file that every run is added to. Runs that prove nothing are left out.
@@ -46,7 +46,7 @@ public final class TrackRecord {
       """;
 
   private final Path file;
-  private final List<Entry> entries = new ArrayList<>();
+  private final List<TrackedRun> entries = new ArrayList<>();
 
   /**
    * One run that proved something.
@@ -58,7 +58,7 @@ public final class TrackRecord {
    * @param failed whether the anomaly was found
    * @param seconds duration
    */
-  private record Entry(
+  private record TrackedRun(
       String bug,
       String system,
       @JsonAlias("command") String digest,
@@ -69,7 +69,7 @@ public final class TrackRecord {
   private TrackRecord(Path file) {
     this.file = file;
     if (Files.exists(file)) {
-      entries.addAll(List.of(Documents.read(file, Entry[].class)));
+      entries.addAll(List.of(Documents.read(file, TrackedRun[].class)));
     }
   }
 
@@ -84,7 +84,7 @@ public final class TrackRecord {
       throw new IllegalArgumentException("An inconclusive run does not count.");
     }
     entries.add(
-        new Entry(
+        new TrackedRun(
             bug.name(),
             system,
             bug.digest(),
@@ -92,7 +92,7 @@ public final class TrackRecord {
             attempt.result() == Result.FAILED,
             attempt.seconds()));
     Documents.save(file, entries);
-    Documents.saveText(page(), page(KnownFindings.bugs()));
+    Documents.saveText(page(), page(KnownDefects.bugs()));
   }
 
   /** Returns where the page is. */
@@ -171,8 +171,8 @@ public final class TrackRecord {
 
   private String lastReproduced(KnownBug bug) {
     return runs(bug, bug.broken()).stream()
-        .filter(Entry::failed)
-        .map(Entry::date)
+        .filter(TrackedRun::failed)
+        .map(TrackedRun::date)
         .max(Comparator.naturalOrder())
         .map(date -> DAY.format(LocalDate.parse(date)))
         .orElse("never");
@@ -182,7 +182,7 @@ public final class TrackRecord {
     return runs.stream().mapToDouble(Attempt::seconds).average().orElse(0);
   }
 
-  private List<Entry> runs(KnownBug bug, String system) {
+  private List<TrackedRun> runs(KnownBug bug, String system) {
     return entries.stream()
         .filter(
             entry ->

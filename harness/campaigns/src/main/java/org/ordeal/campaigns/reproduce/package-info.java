@@ -2,7 +2,7 @@
  * Shrinks a failed run to a small schedule that fails again, and measures how often.
  *
  * <p>{@link org.ordeal.campaigns.reproduce.Reproducer} searches; it knows runs only as {@link
- * org.ordeal.campaigns.reproduce.Reproducer.Trial}. {@link
+ * org.ordeal.campaigns.reproduce.Reproducer.CandidateRunner}. {@link
  * org.ordeal.campaigns.reproduce.CandidateRuns} turns candidates into jobs, whose results a journal
  * keeps, so that an interrupted search continues.
  *

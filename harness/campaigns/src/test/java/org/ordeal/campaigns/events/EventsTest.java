@@ -14,8 +14,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.ordeal.campaigns.Testbed;
-import org.ordeal.campaigns.events.EventResult.Outcome;
-import org.ordeal.campaigns.events.EventSuite.Tested;
+import org.ordeal.campaigns.events.EventResult.EventStatus;
+import org.ordeal.campaigns.events.EventSuite.SuiteResult;
 import org.ordeal.faults.disk.FuseSupport;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.MessageCounts;
@@ -37,10 +37,11 @@ class EventsTest {
     assumeTrue(FuseSupport.probe().available(), "FUSE is missing.");
     RunSpec cluster = apache(topology);
     RunSpec series =
-        Timetable.join(Stream.of(Event.values()).map(e -> e.plan(cluster).schedule()).toList())
+        Timetable.join(Stream.of(TestEvent.values()).map(e -> e.plan(cluster).schedule()).toList())
             .in(cluster);
 
-    assertThat(Testbed.plan(series).timetable().rounds().size()).isEqualTo(Event.values().length);
+    assertThat(Testbed.plan(series).timetable().rounds().size())
+        .isEqualTo(TestEvent.values().length);
   }
 
   @ParameterizedTest
@@ -55,11 +56,11 @@ class EventsTest {
           SINGLE       | DISK      | ''
           DLEDGER      | POWER_ALL | ''
           """)
-  void shouldProposeOnlySettingsThatHelp(Topology topology, Event event, String settings) {
+  void shouldProposeOnlySettingsThatHelp(Topology topology, TestEvent event, String settings) {
     assumeTrue(FuseSupport.probe().available(), "FUSE is missing.");
     RunSpec cluster = apache(topology);
 
-    assertThat(Fix.of(cluster, List.of(result(event, Verdict.PASS, 5, false))).words())
+    assertThat(Fix.of(cluster, List.of(result(event, Verdict.PASS, 5, false))).describe())
         .isEqualTo(settings);
     assertThat(Fix.of(cluster, List.of(result(event, Verdict.PASS, 0, true))).settings()).isEmpty();
   }
@@ -72,20 +73,23 @@ class EventsTest {
     "FAIL, 21, true, FAILED, New: this failure",
     "UNKNOWN, 0, true, UNPROVEN, the reason"
   })
-  void shouldCallOnlyAKeptPromiseSafe(
-      Verdict verdict, long lost, boolean promised, Outcome outcome, String words) {
-    EventResult result = result(Event.KILL, verdict, lost, promised);
+  void shouldCallOnlyAKeptGuaranteeSafe(
+      Verdict verdict, long lost, boolean guaranteed, EventStatus outcome, String text) {
+    EventResult result = result(TestEvent.KILL, verdict, lost, guaranteed);
 
     assertThat(result.outcome()).isEqualTo(outcome);
-    assertThat(String.join("\n", result.lines("x"))).contains(words);
+    assertThat(String.join("\n", result.lines("x"))).contains(text);
     assertThat(report(false, result).verdict()).isEqualTo(verdict);
   }
 
   @Test
   void shouldNotPassWithAnEventLeftOutOrWithErrorsInTheFiles() {
-    EventResult kept = result(Event.KILL, Verdict.PASS, 0, true);
+    EventResult kept = result(TestEvent.KILL, Verdict.PASS, 0, true);
     TestReport partial =
-        report(false, kept, EventResult.open(Event.POWER_ALL, Outcome.NOT_TRIED, "No FUSE.", ""));
+        report(
+            false,
+            kept,
+            EventResult.open(TestEvent.POWER_ALL, EventStatus.NOT_TRIED, "No FUSE.", ""));
 
     assertThat(partial.verdict()).isEqualTo(Verdict.UNKNOWN);
     assertThat(partial.headline()).isEqualTo("1 of 2 events could not be tried.");
@@ -94,15 +98,15 @@ class EventsTest {
 
   @Test
   void shouldSayThatOnlySomeEventsWereAskedFor() {
-    assertThat(report(false, result(Event.KILL, Verdict.PASS, 0, true)).headline())
+    assertThat(report(false, result(TestEvent.KILL, Verdict.PASS, 0, true)).headline())
         .endsWith("lost in 1 of 6 events; the rest was not tried.");
     assertThat(report(false).verdict()).isEqualTo(Verdict.UNKNOWN);
   }
 
   @Test
   void shouldKeepTheFailureAndNameNoCostIfTheFixCannotBeTried() {
-    TestReport first = report(false, result(Event.KILL, Verdict.FAIL, 21, true));
-    Tested after =
+    TestReport first = report(false, result(TestEvent.KILL, Verdict.FAIL, 21, true));
+    SuiteResult after =
         EventSuite.orNotTried(
             first.before(),
             () -> {
@@ -119,17 +123,18 @@ class EventsTest {
 
   @Test
   void shouldNotTakeLuckOrDoubtForAnImprovement() {
-    EventResult lost = result(Event.KILL, Verdict.PASS, 21, false);
+    EventResult lost = result(TestEvent.KILL, Verdict.PASS, 21, false);
 
-    assertThat(result(Event.KILL, Verdict.PASS, 0, true).betterThan(lost)).isTrue();
-    assertThat(result(Event.KILL, Verdict.PASS, 0, false).betterThan(lost)).isFalse();
-    assertThat(result(Event.KILL, Verdict.UNKNOWN, 0, true).betterThan(lost)).isFalse();
+    assertThat(result(TestEvent.KILL, Verdict.PASS, 0, true).betterThan(lost)).isTrue();
+    assertThat(result(TestEvent.KILL, Verdict.PASS, 0, false).betterThan(lost)).isFalse();
+    assertThat(result(TestEvent.KILL, Verdict.UNKNOWN, 0, true).betterThan(lost)).isFalse();
   }
 
   @Test
   void shouldShowBeforeAndAfterOnAnEscapedPage(@TempDir Path store) throws IOException {
-    TestReport first = report(false, result(Event.KILL, Verdict.PASS, 21, false));
-    Tested after = new Tested(List.of(result(Event.KILL, Verdict.PASS, 0, true)), null);
+    TestReport first = report(false, result(TestEvent.KILL, Verdict.PASS, 21, false));
+    SuiteResult after =
+        new SuiteResult(List.of(result(TestEvent.KILL, Verdict.PASS, 0, true)), null);
     TestReport both =
         new TestReport(first.subject(), first.before(), first.fix(), List.of("+a=b"), after);
 
@@ -150,20 +155,21 @@ class EventsTest {
     return RunSpec.of("durability")
         .withSystem("rocketmq:5.5.1")
         .withClients(2)
-        .withCluster(RunSpec.Cluster.of(topology, Flush.ASYNC));
+        .withCluster(RunSpec.Servers.of(topology, Flush.ASYNC));
   }
 
   private static TestReport report(boolean broken, EventResult... results) {
     return new TestReport(
-        new TestReport.Subject("<title>", "ordeal test", broken, List.of("A caveat.")),
-        new Tested(List.of(results), null),
+        new TestReport.TestedCluster("<title>", "ordeal test", broken, List.of("A caveat.")),
+        new SuiteResult(List.of(results), null),
         new Fix(Map.of("a", "b")),
         List.of(),
         null);
   }
 
-  private static EventResult result(Event event, Verdict verdict, long lost, boolean promised) {
-    return EventResult.of(event, round(verdict, lost), promised, true, "r/x.html");
+  private static EventResult result(
+      TestEvent event, Verdict verdict, long lost, boolean guaranteed) {
+    return EventResult.of(event, round(verdict, lost), guaranteed, true, "r/x.html");
   }
 
   private static Results round(Verdict verdict, long lost) {
@@ -190,19 +196,21 @@ class EventsTest {
     RunSpec hardened =
         new Fix(Map.of("allAckInSyncStateSet", "true", "flushDiskType", "SYNC_FLUSH"))
             .apply(apache(Topology.CONTROLLER));
-    EventResult lucky = result(Event.POWER_ALL, Verdict.PASS, 0, true);
+    EventResult lucky = result(TestEvent.POWER_ALL, Verdict.PASS, 0, true);
 
-    assertThat(lucky.despite(Event.KILL.risks(Testbed.plan(hardened)))).isEqualTo(lucky);
+    assertThat(lucky.despite(TestEvent.KILL.risks(Testbed.plan(hardened)))).isEqualTo(lucky);
     assertThat(
             String.join(
-                " ", lucky.despite(Event.POWER_ALL.risks(Testbed.plan(hardened))).lines("")))
+                " ", lucky.despite(TestEvent.POWER_ALL.risks(Testbed.plan(hardened))).lines("")))
         .contains("at risk", "(truncated-synced)");
   }
 
   @Test
   void shouldProveNoRolloutOfStoresWithoutVolumes() {
-    Tested kill = new Tested(List.of(result(Event.KILL, Verdict.PASS, 0, true)), null);
-    Tested restart = new Tested(List.of(result(Event.RESTART, Verdict.PASS, 0, true)), null);
+    SuiteResult kill =
+        new SuiteResult(List.of(result(TestEvent.KILL, Verdict.PASS, 0, true)), null);
+    SuiteResult restart =
+        new SuiteResult(List.of(result(TestEvent.RESTART, Verdict.PASS, 0, true)), null);
 
     assertThat(kill.withoutVolumes().verdict()).isEqualTo(Verdict.PASS);
     assertThat(restart.withoutVolumes().verdict()).isEqualTo(Verdict.UNKNOWN);
@@ -210,16 +218,16 @@ class EventsTest {
 
   @Test
   void shouldNotPassOffItsOwnRestartAsAFailOver() {
-    assertThat(EventResult.of(Event.KILL, round(Verdict.PASS, 0), true, false, "").writes())
+    assertThat(EventResult.of(TestEvent.KILL, round(Verdict.PASS, 0), true, false, "").writes())
         .startsWith("no fail-over");
   }
 
   @Test
   void shouldCountAnEndOfLossesAsBetterButNotAYoungerDisk() {
-    EventResult before = result(Event.DISK, Verdict.FAIL, 600, false);
+    EventResult before = result(TestEvent.DISK, Verdict.FAIL, 600, false);
 
-    assertThat(result(Event.DISK, Verdict.FAIL, 200, true).betterThan(before)).isFalse();
-    assertThat(result(Event.DISK, Verdict.FAIL, 0, true).betterThan(before)).isTrue();
-    assertThat(result(Event.DISK, Verdict.FAIL, 0, false).betterThan(before)).isFalse();
+    assertThat(result(TestEvent.DISK, Verdict.FAIL, 200, true).betterThan(before)).isFalse();
+    assertThat(result(TestEvent.DISK, Verdict.FAIL, 0, true).betterThan(before)).isTrue();
+    assertThat(result(TestEvent.DISK, Verdict.FAIL, 0, false).betterThan(before)).isFalse();
   }
 }

@@ -45,17 +45,17 @@ class BuildTest {
 
   @Test
   void shouldNotAddUpTheRunsOfSeveralBuilds() throws IOException {
-    Gate.Decision decision = decide();
+    Gate.GateResult decision = decide();
 
     assertThat(decision.open()).isFalse();
     assertThat(decision.runs()).isEqualTo(1);
     assertThat(decision.findings())
-        .anySatisfy(f -> assertThat(f.sentence()).contains("1 of at least 3 runs"));
+        .anySatisfy(f -> assertThat(f.message()).contains("1 of at least 3 runs"));
     assertThat(decision.judged())
         .singleElement()
         .satisfies(
             build ->
-                assertThat(build.words())
+                assertThat(build.describe())
                     .isEqualTo("rocketmq:5.5.0 (build cc33), 1 run of 2026-12-03"));
     assertThat(decision.leftOut()).extracting(Build::digest).containsExactly("bb22", "aa11");
   }
@@ -92,9 +92,9 @@ class BuildTest {
     }
 
     assertThat(decide().findings())
-        .filteredOn(finding -> !finding.held())
+        .filteredOn(result -> !result.held())
         .singleElement()
-        .satisfies(finding -> assertThat(finding.sentence()).contains("exec:build=DIR"));
+        .satisfies(result -> assertThat(result.message()).contains("exec:build=DIR"));
   }
 
   @Test
@@ -103,7 +103,7 @@ class BuildTest {
 
     assertThat(FakeRun.gate().decide(policy, List.of(directory), List.of(), List.of()).findings())
         .singleElement()
-        .matches(f -> !f.held() && f.sentence().contains("There are: rocketmq:5.5.0"));
+        .matches(f -> !f.held() && f.message().contains("There are: rocketmq:5.5.0"));
   }
 
   @Test
@@ -112,7 +112,7 @@ class BuildTest {
     for (String system : List.of("rocketmq:5.1.0", "rocketmq:5.5.0")) {
       new FakeRun().system(system, "", "2026-12-01T10:00:00Z").writeTo(store);
     }
-    assertThat(Build.all(Store.below(List.of(store)).runs()))
+    assertThat(Build.all(ResultStore.below(List.of(store)).runs()))
         .extracting(Build::system)
         .containsExactlyInAnyOrder("rocketmq:5.1.0", "rocketmq:5.5.0");
   }
@@ -131,13 +131,13 @@ class BuildTest {
               - system: reference
             """);
 
-    Gate.Decision decision =
+    Gate.GateResult decision =
         FakeRun.gate().decide(policy, List.of(directory.resolve("store")), List.of(), List.of());
     assertThat(decision.open()).isTrue();
     assertThat(decision.judged()).extracting(Build::digest).containsExactly("cc33", "ee55");
   }
 
-  private Gate.Decision decide(String... builds) throws IOException {
+  private Gate.GateResult decide(String... builds) throws IOException {
     Path policy = Files.writeString(directory.resolve("policy.yaml"), POLICY);
     return FakeRun.gate()
         .decide(policy, List.of(directory.resolve("store")), List.of(), List.of(builds));

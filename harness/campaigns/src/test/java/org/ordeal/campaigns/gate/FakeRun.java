@@ -20,23 +20,23 @@ import org.HdrHistogram.HistogramLogWriter;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
-import org.ordeal.history.Doubt;
 import org.ordeal.history.FaultProof;
 import org.ordeal.history.FaultProof.Hit;
-import org.ordeal.history.FaultProof.Role;
+import org.ordeal.history.FaultProof.NodeRole;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultTarget;
+import org.ordeal.history.InconclusiveReason;
 import org.ordeal.history.MessageCounts;
 import org.ordeal.history.Note;
 import org.ordeal.history.Obligations;
+import org.ordeal.history.Obligations.Category;
 import org.ordeal.history.Obligations.Count;
-import org.ordeal.history.Obligations.Kind;
-import org.ordeal.history.Obligations.State;
-import org.ordeal.history.OlderFaults;
+import org.ordeal.history.Obligations.ObligationState;
 import org.ordeal.history.Results;
+import org.ordeal.history.Results.DefectMatch;
 import org.ordeal.history.Results.Failure;
-import org.ordeal.history.Results.KnownDefect;
 import org.ordeal.history.Results.Unavailability;
+import org.ordeal.history.SampleFaults;
 import org.ordeal.history.Schedule;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.configuration.Flush;
@@ -44,7 +44,7 @@ import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.FaultRequest;
-import org.ordeal.model.run.Promise;
+import org.ordeal.model.run.Guarantee;
 import org.ordeal.model.run.RunInfo;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.run.SampleRuns;
@@ -63,9 +63,9 @@ final class FakeRun {
     return new Gate(RunDirectory::readResults, TODAY, new Gate.Named(null, null, _ -> ""));
   }
 
-  static final Hit LEADER = new Hit("n0", "g0", Role.LEADER);
-  static final Hit FOLLOWER = new Hit("n1", "g0", Role.FOLLOWER);
-  static final Hit NAMESERVER = new Hit("ns0", "", Role.NO_BROKER);
+  static final Hit LEADER = new Hit("n0", "g0", NodeRole.LEADER);
+  static final Hit FOLLOWER = new Hit("n1", "g0", NodeRole.FOLLOWER);
+  static final Hit NAMESERVER = new Hit("ns0", "", NodeRole.NO_BROKER);
 
   /** Start of every fault. */
   static final long FAULT_NANOS = 30_000_000_000L;
@@ -98,7 +98,7 @@ final class FakeRun {
   private long latencyMillis;
   private final Map<String, CheckResult> checks = new TreeMap<>();
   private final List<Failure> failures = new ArrayList<>();
-  private final List<Doubt> doubts = new ArrayList<>();
+  private final List<InconclusiveReason> inconclusive = new ArrayList<>();
   private List<String> unrecovered = List.of();
 
   private boolean mixed;
@@ -139,8 +139,8 @@ final class FakeRun {
     return this;
   }
 
-  FakeRun require(String promise, boolean promiseKeeps) {
-    require = promise;
+  FakeRun require(String guarantee, boolean promiseKeeps) {
+    require = guarantee;
     keeps = promiseKeeps;
     return this;
   }
@@ -182,7 +182,7 @@ final class FakeRun {
     return this;
   }
 
-  FakeRun note(Note.Kind kind) {
+  FakeRun note(Note.NoteKind kind) {
     notes.add(new Note(kind, "It was so."));
     return this;
   }
@@ -211,10 +211,10 @@ final class FakeRun {
   /** Has the last failure recognised as a known finding. */
   FakeRun known(String id) {
     Failure last = failures.removeLast();
-    KnownDefect defect = new KnownDefect(id, "", "", Map.of());
+    DefectMatch defect = new DefectMatch(id, "", "", Map.of());
     failures.add(
         new Failure(
-            last.sentence(), last.anomalies(), last.unrecovered(), last.acknowledged(), defect));
+            last.message(), last.anomalies(), last.unrecovered(), last.acknowledged(), defect));
     return this;
   }
 
@@ -244,12 +244,12 @@ final class FakeRun {
     return this;
   }
 
-  FakeRun doubt(String sentence) {
-    return doubt(Doubt.Kind.SATURATED, sentence);
+  FakeRun inconclusive(String message) {
+    return inconclusive(InconclusiveReason.Kind.SATURATED, message);
   }
 
-  FakeRun doubt(Doubt.Kind kind, String sentence) {
-    doubts.add(new Doubt(kind, sentence));
+  FakeRun inconclusive(InconclusiveReason.Kind kind, String message) {
+    inconclusive.add(new InconclusiveReason(kind, message));
     return this;
   }
 
@@ -322,7 +322,7 @@ final class FakeRun {
                         Map.of(),
                         null,
                         List.of(Schedule.Role.LEADER),
-                        OlderFaults.traits(fault, Map.of())))
+                        SampleFaults.traits(fault, Map.of())))
             .toList());
   }
 
@@ -334,7 +334,7 @@ final class FakeRun {
         RunSpec.of(mixed ? "application" : "durability")
             .withSystem(system)
             .withCluster(
-                RunSpec.Cluster.of(
+                RunSpec.Servers.of(
                         UsageException.parse("topology", Topology.class, topology),
                         UsageException.parse("flush mode", Flush.class, flush))
                     .withNodes(nodes))
@@ -348,7 +348,7 @@ final class FakeRun {
         SampleRuns.traits(system),
         RunInfo.Setup.of(Map.of()),
         RunInfo.Criteria.of(
-            new Promise(
+            new Guarantee(
                 keeps,
                 requirement == Requirement.NONE,
                 Set.copyOf(mayLoseTo),
@@ -358,8 +358,9 @@ final class FakeRun {
   }
 
   private Obligations lost(long messages) {
-    State state = verdict == Verdict.FAIL ? State.BROKEN : State.WAIVED;
-    return new Obligations(List.of(new Count(Kind.SEND, state, "lost", messages)));
+    ObligationState state =
+        verdict == Verdict.FAIL ? ObligationState.BROKEN : ObligationState.WAIVED;
+    return new Obligations(List.of(new Count(Category.SEND, state, "lost", messages)));
   }
 
   private Results results() {
@@ -367,7 +368,7 @@ final class FakeRun {
     List<FaultProof> proofs = new ArrayList<>();
     int size = nodes == null ? info().topology().defaultNodes() : nodes;
     for (String fault : faults) {
-      var traits = OlderFaults.traits(fault, Map.of());
+      var traits = SampleFaults.traits(fault, Map.of());
       List<String> names = hits.stream().map(Hit::node).toList();
       long took =
           records.size() == faults.indexOf(taker) ? taken : lostInRounds.getOrDefault(fault, 0L);
@@ -399,7 +400,7 @@ final class FakeRun {
         checks,
         records,
         failures,
-        doubts,
+        inconclusive,
         notes);
   }
 

@@ -28,7 +28,7 @@ import org.ordeal.explore.check.ImageAnomaly;
 import org.ordeal.explore.results.ExplorationResults;
 import org.ordeal.explore.results.ExplorationSpec;
 import org.ordeal.explore.results.FailureGroup;
-import org.ordeal.explore.results.FailureGroup.Standing;
+import org.ordeal.explore.results.FailureGroup.Confirmation;
 import org.ordeal.explore.results.Timeline;
 import org.ordeal.faults.disk.MetadataMode;
 import org.ordeal.history.Anomaly;
@@ -38,7 +38,7 @@ import org.ordeal.history.Explanation;
 import org.ordeal.history.LossCause;
 import org.ordeal.history.Note;
 import org.ordeal.history.Obligations;
-import org.ordeal.history.Results.KnownDefect;
+import org.ordeal.history.Results.DefectMatch;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.model.configuration.Configuration;
@@ -93,28 +93,28 @@ class GateTest {
 
   @Test
   void shouldOpenWhenEveryDemandIsShown() throws IOException {
-    Gate.Decision decision = decide(POLICY);
+    Gate.GateResult decision = decide(POLICY);
 
     assertThat(decision.open()).isTrue();
     assertThat(decision.runs()).isEqualTo(3);
-    assertThat(decision.findings()).allMatch(Gate.Finding::held);
+    assertThat(decision.findings()).allMatch(Gate.RuleResult::held);
   }
 
   @Test
-  void shouldCloseOnABrokenPromiseAndNameTheRunAndTheLine() throws IOException {
+  void shouldCloseOnABrokenGuaranteeAndNameTheRunAndTheLine() throws IOException {
     Path broken = run().seed(4).verdict(Verdict.FAIL, 3).writeTo(store);
 
     assertThat(refusals(POLICY))
         .singleElement()
         .satisfies(
-            finding -> {
-              assertThat(finding.line()).isEqualTo(3);
-              assertThat(finding.run()).isEqualTo(broken.toRealPath().toString());
-              assertThat(finding.sentence()).contains("violated");
+            result -> {
+              assertThat(result.line()).isEqualTo(3);
+              assertThat(result.run()).isEqualTo(broken.toRealPath().toString());
+              assertThat(result.message()).contains("violated");
             });
   }
 
-  private List<String> doubts = List.of();
+  private List<String> inconclusive = List.of();
 
   private void explored(String digest, Verdict verdict, long images, FailureGroup... groups)
       throws IOException {
@@ -122,17 +122,18 @@ class GateTest {
     var spec =
         new ExplorationSpec(
             "reference", single, MetadataMode.STRICT, Requirement.DOCUMENTED, Duration.ZERO, 1);
-    var subject = new ExplorationResults.Subject(spec, digest, "");
+    var subject = new ExplorationResults.ExploredBroker(spec, digest, "");
     var effort = new ExplorationResults.Effort(images, 1, 1, List.of(), Obligations.NONE);
     Documents.write(
         Files.createTempDirectory(
                 Files.createDirectories(store.resolve("ci/jobs/7/store")), "explored")
             .resolve(ExplorationResults.FILE),
-        new ExplorationResults(verdict, "", subject, effort, List.of(groups), doubts, List.of()));
+        new ExplorationResults(
+            verdict, "", subject, effort, List.of(groups), inconclusive, List.of()));
   }
 
   private static FailureGroup group(
-      AnomalyKind symptom, Standing standing, @Nullable KnownDefect known) {
+      AnomalyKind symptom, Confirmation standing, @Nullable DefectMatch known) {
     var story = new FailureGroup.Story("", List.of(), new Timeline(0, 0, 0, List.of()));
     return new FailureGroup(
         new ImageAnomaly(symptom, false, "", -1, AnomalyDetails.NONE),
@@ -148,25 +149,30 @@ class GateTest {
   @Test
   void shouldAcceptOfAnExplorationNoMoreThanIsKnown() throws IOException {
     String known = POLICY + "known: [{finding: dledger-unsynced, messages: 1}]";
-    var defect = new KnownDefect("dledger-unsynced", "", "", Map.of());
-    FailureGroup loss = group(AnomalyKind.LOST, Standing.CONFIRMED, defect);
+    var defect = new DefectMatch("dledger-unsynced", "", "", Map.of());
+    FailureGroup loss = group(AnomalyKind.LOST, Confirmation.CONFIRMED, defect);
     explored(
-        "aa11", Verdict.FAIL, 500, loss, group(AnomalyKind.HANGS, Standing.NOT_CONFIRMED, null));
+        "aa11",
+        Verdict.FAIL,
+        500,
+        loss,
+        group(AnomalyKind.HANGS, Confirmation.NOT_CONFIRMED, null));
     assertThat(refusals(known)).isEmpty();
     assertThat(refusals(known.replace(", messages: 1", ""))).hasSize(1);
 
-    explored("aa11", Verdict.FAIL, 500, loss, group(AnomalyKind.HANGS, Standing.PROPOSED, null));
-    assertThat(refusals(known)).singleElement().matches(f -> f.sentence().contains("hangs"));
+    explored(
+        "aa11", Verdict.FAIL, 500, loss, group(AnomalyKind.HANGS, Confirmation.PROPOSED, null));
+    assertThat(refusals(known)).singleElement().matches(f -> f.message().contains("hangs"));
   }
 
   @Test
   void shouldNotAcceptAKnownFailureOfAnExplorationInDoubt() throws IOException {
-    var defect = new KnownDefect("torn-message", "", "", Map.of());
-    doubts = List.of("The exploration was interrupted.");
-    explored("aa11", Verdict.FAIL, 500, group(AnomalyKind.HANGS, Standing.CONFIRMED, defect));
+    var defect = new DefectMatch("torn-message", "", "", Map.of());
+    inconclusive = List.of("The exploration was interrupted.");
+    explored("aa11", Verdict.FAIL, 500, group(AnomalyKind.HANGS, Confirmation.CONFIRMED, defect));
     assertThat(refusals(POLICY + "known: [{finding: torn-message}]"))
         .singleElement()
-        .matches(f -> f.sentence().contains("interrupted"));
+        .matches(f -> f.message().contains("interrupted"));
   }
 
   @Test
@@ -190,18 +196,19 @@ class GateTest {
 
     assertThat(refusals(POLICY))
         .singleElement()
-        .satisfies(f -> assertThat(f.sentence()).contains("inconclusive"));
+        .satisfies(f -> assertThat(f.message()).contains("inconclusive"));
   }
 
   @ParameterizedTest
   @EnumSource
-  void shouldCloseOnANoteUnlessThePolicyAcceptsItsKind(Note.Kind kind) throws IOException {
+  void shouldCloseOnANoteUnlessThePolicyAcceptsItsKind(Note.NoteKind kind) throws IOException {
     run().seed(4).faults("pause").note(kind).writeTo(store);
-    Note.Kind other = kind == Note.Kind.SATURATED ? Note.Kind.NODE_ENDED : Note.Kind.SATURATED;
+    Note.NoteKind other =
+        kind == Note.NoteKind.SATURATED ? Note.NoteKind.NODE_ENDED : Note.NoteKind.SATURATED;
 
     assertThat(refusals(POLICY + "notes: [" + other + "]"))
         .singleElement()
-        .satisfies(f -> assertThat(f.sentence()).contains("'notes: [" + kind + "]'"));
+        .satisfies(f -> assertThat(f.message()).contains("'notes: [" + kind + "]'"));
     assertThat(refusals(POLICY + "notes: [" + kind + "]")).isEmpty();
   }
 
@@ -210,8 +217,8 @@ class GateTest {
     Files.delete(store.resolve("run0000/history.jsonl"));
 
     assertThat(refusals(POLICY))
-        .anyMatch(finding -> finding.sentence().contains("has no history"))
-        .anyMatch(finding -> finding.sentence().contains("1 of at least 2 runs"));
+        .anyMatch(result -> result.message().contains("has no history"))
+        .anyMatch(result -> result.message().contains("1 of at least 2 runs"));
   }
 
   @Test
@@ -224,7 +231,7 @@ class GateTest {
         .writeTo(other);
 
     assertThat(refusals(POLICY, other))
-        .anyMatch(f -> f.sentence().contains("0 of at least 1 messages lost"));
+        .anyMatch(f -> f.message().contains("0 of at least 1 messages lost"));
   }
 
   /**
@@ -243,11 +250,11 @@ class GateTest {
     assertThat(decide(policy.formatted("reference"), registers).open()).isTrue();
     assertThat(refusals(policy.formatted("rocketmq"), registers))
         .anySatisfy(
-            finding -> assertThat(finding.sentence()).contains("rocketmq:5.5.0 never guaranteed"));
+            result -> assertThat(result.message()).contains("rocketmq:5.5.0 never guaranteed"));
   }
 
   @Test
-  void shouldNotCountRunsThatPromisedNothing() throws IOException {
+  void shouldNotCountRunsThatGuaranteedNothing() throws IOException {
     Path free = directory.resolve("free");
     for (int seed = 0; seed < 10; seed++) {
       run().seed(seed).require("none", false).writeTo(free);
@@ -255,8 +262,8 @@ class GateTest {
 
     assertThat(refusals(POLICY, free))
         .anySatisfy(
-            finding ->
-                assertThat(finding.sentence())
+            result ->
+                assertThat(result.message())
                     .contains("0 of at least 1 trials")
                     .contains("Not counted, 10 times")
                     .contains("--require none"));
@@ -385,27 +392,27 @@ class GateTest {
   }
 
   @Test
-  void shouldCloseOnABrokenPromiseThatNoLineAsksFor() throws IOException {
+  void shouldCloseOnABrokenGuaranteeThatNoLineAsksFor() throws IOException {
     run().cluster("sync-master", "sync").faults("pause").verdict(Verdict.FAIL, 3).writeTo(store);
 
     assertThat(refusals(POLICY)).singleElement().satisfies(f -> assertThat(f.line()).isZero());
   }
 
   @Test
-  void shouldCloseOnAControlThatBrokeWhatIsPromisedOfIt() throws IOException {
+  void shouldCloseOnAControlThatBrokeWhatIsGuaranteedOfIt() throws IOException {
     Path broken = control().seed(4).verdict(Verdict.FAIL, 3).writeTo(store);
 
     assertThat(refusals(POLICY))
         .singleElement()
         .satisfies(
-            finding -> {
-              assertThat(finding.run()).isEqualTo(broken.toRealPath().toString());
-              assertThat(finding.sentence()).contains("violated");
+            result -> {
+              assertThat(result.run()).isEqualTo(broken.toRealPath().toString());
+              assertThat(result.message()).contains("violated");
             });
   }
 
   @Test
-  void shouldTakeAControlThatFailsOnlyBecauseMoreWasAskedThanIsPromised() throws IOException {
+  void shouldTakeAControlThatFailsOnlyBecauseMoreWasAskedThanIsGuaranteed() throws IOException {
     CheckResult lost = lost(3, 3);
     control().seed(4).require("keeps", true).mayLoseTo(0).lost(3, 1).checked(lost).writeTo(store);
     assertThat(decide(POLICY).open()).isTrue();
@@ -418,12 +425,12 @@ class GateTest {
 
     assertThat(refusals(POLICY))
         .singleElement()
-        .satisfies(f -> assertThat(f.sentence()).contains("violated"));
+        .satisfies(f -> assertThat(f.message()).contains("violated"));
   }
 
   private static CheckResult lost(long count, long explained) {
     var fault =
-        new Explanation.Candidate(
+        new Explanation.Suspect(
             LossCause.UNSYNCED,
             "power-loss",
             0,
@@ -461,13 +468,13 @@ class GateTest {
     "faults: [kill],     faults: [pause],    7, '0 of at least 2 runs'",
     "unavailability: 5s, bound: 0.05,       10, '0 of 2 trials failed. With 95 % confidence, fewer than 77.7 % of such trials fail. The limit is 5.0 %.'",
   })
-  void shouldNameTheLineThatIsNotMet(String from, String to, int line, String sentence)
+  void shouldNameTheLineThatIsNotMet(String from, String to, int line, String message)
       throws IOException {
     assertThat(refusals(POLICY.replace(from, to)))
         .anySatisfy(
-            finding -> {
-              assertThat(finding.line()).isEqualTo(line);
-              assertThat(finding.sentence()).contains(sentence);
+            result -> {
+              assertThat(result.line()).isEqualTo(line);
+              assertThat(result.message()).contains(message);
             });
   }
 
@@ -479,7 +486,7 @@ class GateTest {
     }
 
     assertThat(refusals(POLICY, copies))
-        .anySatisfy(f -> assertThat(f.sentence()).contains("1 of at least 2 runs"));
+        .anySatisfy(f -> assertThat(f.message()).contains("1 of at least 2 runs"));
   }
 
   @Test
@@ -491,20 +498,20 @@ class GateTest {
         .hasMessageContaining("no run");
   }
 
-  private Gate.Decision decide(String policy) throws IOException {
+  private Gate.GateResult decide(String policy) throws IOException {
     return decide(policy, store);
   }
 
-  private Gate.Decision decide(String policy, Path runs) throws IOException {
+  private Gate.GateResult decide(String policy, Path runs) throws IOException {
     Path file = Files.writeString(directory.resolve("policy.yaml"), policy);
     return FakeRun.gate().decide(file, List.of(runs), List.of(), List.of());
   }
 
-  private List<Gate.Finding> refusals(String policy) throws IOException {
+  private List<Gate.RuleResult> refusals(String policy) throws IOException {
     return refusals(policy, store);
   }
 
-  private List<Gate.Finding> refusals(String policy, Path runs) throws IOException {
-    return decide(policy, runs).findings().stream().filter(finding -> !finding.held()).toList();
+  private List<Gate.RuleResult> refusals(String policy, Path runs) throws IOException {
+    return decide(policy, runs).findings().stream().filter(result -> !result.held()).toList();
   }
 }

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
-import org.ordeal.history.Doubt;
+import org.ordeal.history.InconclusiveReason;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.store.RunDirectory;
 
@@ -46,7 +46,8 @@ class KnownFindingsTest {
   }
 
   static Stream<FakeRun> known() {
-    return Stream.of(powerLoss(50), down().doubt(Doubt.Kind.NOT_DRAINED, "n1 is down."));
+    return Stream.of(
+        powerLoss(50), down().inconclusive(InconclusiveReason.Kind.NOT_DRAINED, "n1 is down."));
   }
 
   @ParameterizedTest
@@ -54,7 +55,7 @@ class KnownFindingsTest {
   void shouldAcceptAKnownFailureButNotCountItAsATrial(FakeRun run) throws IOException {
     run.writeTo(directory);
     assertThat(decide(POLICY, FakeRun.TODAY).findings())
-        .extracting(Gate.Finding::status)
+        .extracting(Gate.RuleResult::status)
         .containsExactly(Status.KNOWN, Status.UNMET);
 
     new FakeRun().seed(2).writeTo(directory);
@@ -64,7 +65,7 @@ class KnownFindingsTest {
   static Stream<Arguments> unknown() {
     CheckResult cutShort =
         new CheckResult("log", Verdict.FAIL, "", 1, 0, Map.of(), List.of(), Map.of())
-            .inDoubt("Its time was used up.");
+            .inconclusive("Its time was used up.");
     return Stream.of(
         arguments(powerLoss(51), "line 4 accepts 50 missing messages, not 51"),
         arguments(down().undecided(600), "line 5 accepts 0 missing messages, not 600"),
@@ -73,9 +74,9 @@ class KnownFindingsTest {
         arguments(powerLoss(3).failed(AnomalyKind.NEVER_DELIVERED, 1), "no known finding"),
         arguments(down().failedWithoutAnAnomaly(), "no known finding"),
         arguments(powerLoss(3).undecided(7), "7 acknowledged messages are undecided"),
-        arguments(powerLoss(3).doubt("It was saturated."), "It was saturated."),
+        arguments(powerLoss(3).inconclusive("It was saturated."), "It was saturated."),
         arguments(powerLoss(3).checked(cutShort), "log: Its time was used up."),
-        arguments(down().doubt(Doubt.Kind.INCOMPLETE_HISTORY, "Cut."), "Cut."));
+        arguments(down().inconclusive(InconclusiveReason.Kind.INCOMPLETE_HISTORY, "Cut."), "Cut."));
   }
 
   @ParameterizedTest
@@ -83,9 +84,9 @@ class KnownFindingsTest {
   void shouldCloseOnMoreThanIsKnown(FakeRun run, String why) throws IOException {
     run.writeTo(directory);
 
-    Gate.Finding finding = decide(POLICY, FakeRun.TODAY).findings().getFirst();
-    assertThat(finding.held()).isFalse();
-    assertThat(finding.sentence()).contains(why);
+    Gate.RuleResult result = decide(POLICY, FakeRun.TODAY).findings().getFirst();
+    assertThat(result.held()).isFalse();
+    assertThat(result.message()).contains(why);
   }
 
   @Test
@@ -97,7 +98,7 @@ class KnownFindingsTest {
     String policy = POLICY + "  - {finding: dropped-timers, anomalies: %d}";
 
     assertThat(decide(policy.formatted(26), FakeRun.TODAY).findings().getFirst().held()).isTrue();
-    assertThat(decide(policy.formatted(25), FakeRun.TODAY).findings().getFirst().sentence())
+    assertThat(decide(policy.formatted(25), FakeRun.TODAY).findings().getFirst().message())
         .contains("accepts 25 anomalies, not 26");
   }
 
@@ -109,8 +110,7 @@ class KnownFindingsTest {
 
     powerLoss(3).writeTo(directory);
     assertThat(decide(policy, FakeRun.TODAY).findings())
-        .anyMatch(
-            finding -> !finding.held() && finding.sentence().contains("1 of 2 trials failed"));
+        .anyMatch(result -> !result.held() && result.message().contains("1 of 2 trials failed"));
   }
 
   @Test
@@ -118,11 +118,11 @@ class KnownFindingsTest {
     powerLoss(3).writeTo(directory);
 
     assertThat(decide(POLICY, LocalDate.parse("2027-01-31")).findings().getFirst().held()).isTrue();
-    assertThat(decide(POLICY, LocalDate.parse("2027-02-01")).findings().getFirst().sentence())
+    assertThat(decide(POLICY, LocalDate.parse("2027-02-01")).findings().getFirst().message())
         .contains("line 4 expired on 2027-01-31");
   }
 
-  private Gate.Decision decide(String policy, LocalDate today) throws IOException {
+  private Gate.GateResult decide(String policy, LocalDate today) throws IOException {
     Path file = Files.writeString(directory.resolve("policy.yaml"), policy);
     return new Gate(RunDirectory::readResults, today, new Gate.Named(null, null, _ -> ""))
         .decide(file, List.of(directory), List.of(), List.of());

@@ -39,7 +39,7 @@ class LackingWorkTest {
 
   @TempDir Path store;
 
-  private Gate.Decision decide(String policy, @Nullable String baseline) throws IOException {
+  private Gate.GateResult decide(String policy, @Nullable String baseline) throws IOException {
     Path file = Files.writeString(store.resolve("policy.yaml"), policy);
     var named = new Gate.Named("reference", baseline, name -> name.equals(OLD) ? "bb22" : "aa11");
     return new Gate(RunDirectory::readResults, FakeRun.TODAY, named)
@@ -51,7 +51,7 @@ class LackingWorkTest {
   }
 
   private void inBaseline(FakeRun run) throws IOException {
-    run.system(OLD, "bb22", "2026-11-01T00:00:00Z").writeTo(store.resolve(Store.BASELINE));
+    run.system(OLD, "bb22", "2026-11-01T00:00:00Z").writeTo(store.resolve(ResultStore.BASELINE));
   }
 
   @ParameterizedTest
@@ -63,11 +63,11 @@ class LackingWorkTest {
         "faults: mixed, seeds: 3, nodes: 5             | 3 | application on reference, dledger, sync, faults [mixed], 120 s",
         "properties: {a: b}, rate: 7, trials: 2        | 2 | durability on reference, dledger, sync, {a=b}, faults [mixed], 30 s"
       })
-  void shouldPlanTheRunsOfADemand(String demand, int runs, String words) throws IOException {
-    List<Work> work = lacking("promises: [{" + demand + "}]");
+  void shouldPlanTheRunsOfADemand(String rule, int runs, String text) throws IOException {
+    List<Work> work = lacking("promises: [{" + rule + "}]");
 
     assertThat(work).hasSize(runs);
-    assertThat(work.getFirst().describe()).isEqualTo("run of " + words + ", seed 1");
+    assertThat(work.getFirst().describe()).isEqualTo("run of " + text + ", seed 1");
   }
 
   @Test
@@ -147,7 +147,7 @@ class LackingWorkTest {
         arguments(new FakeRun().lost(1, 1).faults("pause"), Status.FAIL, "no such run"),
         arguments(new FakeRun().lost(1, 1).cluster("dledger", "async"), Status.FAIL, "no such run"),
         arguments(new FakeRun().lost(5, 1).seconds(6), Status.FAIL, "no such run"),
-        arguments(new FakeRun().lost(1, 1).doubt("Cut."), Status.FAIL, "Cut."),
+        arguments(new FakeRun().lost(1, 1).inconclusive("Cut."), Status.FAIL, "Cut."),
         arguments(new FakeRun().failedWithoutAnAnomaly(), Status.FAIL, "names no anomaly"));
   }
 
@@ -158,9 +158,9 @@ class LackingWorkTest {
     inBaseline(new FakeRun().lost(5, 1));
     run.writeTo(store);
 
-    Gate.Finding finding = decide(KILLS, OLD).findings().getFirst();
-    assertThat(finding.status()).isEqualTo(status);
-    assertThat(finding.sentence()).contains(why);
+    Gate.RuleResult result = decide(KILLS, OLD).findings().getFirst();
+    assertThat(result.status()).isEqualTo(status);
+    assertThat(result.message()).contains(why);
   }
 
   @Test
@@ -169,13 +169,13 @@ class LackingWorkTest {
     inBaseline(new FakeRun().seed(2));
     new FakeRun().lost(5, 1).writeTo(store);
 
-    assertThat(decide(KILLS, OLD).findings().getFirst().sentence())
+    assertThat(decide(KILLS, OLD).findings().getFirst().message())
         .contains("1 of 1 such runs fail, in the baseline 1 of 2");
   }
 
   @Test
-  void shouldNotLetABuildExcuseItself() throws IOException {
-    new FakeRun().seed(2).lost(5, 1).writeTo(store.resolve(Store.BASELINE));
+  void shouldNotLetABuildWaiveItself() throws IOException {
+    new FakeRun().seed(2).lost(5, 1).writeTo(store.resolve(ResultStore.BASELINE));
     new FakeRun().lost(5, 1).writeTo(store);
 
     assertThat(decide(KILLS, "reference").findings().getFirst().status()).isEqualTo(Status.FAIL);
@@ -196,7 +196,7 @@ class LackingWorkTest {
     assertThat(decide(policy, OLD).lacking())
         .hasSize(now.isEmpty() ? 0 : 1)
         .allMatch(Work::baseline);
-    ConformanceReport baseline = answers(store.resolve(Store.BASELINE), "bb22", before);
+    ConformanceReport baseline = answers(store.resolve(ResultStore.BASELINE), "bb22", before);
 
     assertThat(decide(policy, OLD).open()).isEqualTo(open);
     assertThat(release.since(baseline).verdict()).isEqualTo(open ? Verdict.PASS : Verdict.FAIL);
@@ -207,7 +207,9 @@ class LackingWorkTest {
       Path below, String build, String code, String... untested) {
     var comparison =
         new ConformanceReport.Comparison(
-            code.isEmpty() ? ConformanceReport.Outcome.SAME : ConformanceReport.Outcome.DIFFERENT,
+            code.isEmpty()
+                ? ConformanceReport.CaseStatus.SAME
+                : ConformanceReport.CaseStatus.DIFFERENT,
             List.of(),
             code.isEmpty()
                 ? List.of()
@@ -250,7 +252,8 @@ class LackingWorkTest {
   void shouldNotForgiveALostRaceBecauseTheNextTryPassed(String area, String value, boolean open)
       throws IOException {
     new FakeRun().writeTo(store);
-    for (var outcome : List.of(ConformanceReport.Outcome.FLAKY, ConformanceReport.Outcome.SAME)) {
+    for (var outcome :
+        List.of(ConformanceReport.CaseStatus.FLAKY, ConformanceReport.CaseStatus.SAME)) {
       var comparison =
           new ConformanceReport.Comparison(
               outcome,
@@ -310,7 +313,7 @@ class LackingWorkTest {
     Testbed testbed = new Lines().testbed();
     String before = testbed.system(spec).digest();
     new FakeRun().writeTo(store);
-    Gate.Decision done = decide("promises: [{}]", null);
+    Gate.GateResult done = decide("promises: [{}]", null);
     assertThat(done.lacking()).isEmpty();
 
     Files.writeString(jar, "the next build");

@@ -51,12 +51,12 @@ class LimitsTest {
     new FakeRun().faults("pause").latency(10).writeTo(pause);
 
     assertThat(decide(pause, before).findings())
-        .filteredOn(finding -> !finding.held())
+        .filteredOn(result -> !result.held())
         .singleElement()
         .satisfies(
-            finding -> {
-              assertThat(finding.line()).isEqualTo(4);
-              assertThat(finding.sentence())
+            result -> {
+              assertThat(result.line()).isEqualTo(4);
+              assertThat(result.message())
                   .startsWith(
                       "durability dledger sync process, faults [pause], 2 processors: the baseline has no such run");
             });
@@ -70,7 +70,7 @@ class LimitsTest {
     Path sameBuild = directory.resolve("same");
     new FakeRun().seed(99).latency(100).outage(1000).writeTo(sameBuild);
     assertThat(decide(runs, sameBuild).findings())
-        .anyMatch(finding -> !finding.held() && finding.sentence().contains("another build"));
+        .anyMatch(result -> !result.held() && result.message().contains("another build"));
   }
 
   @Test
@@ -112,7 +112,7 @@ class LimitsTest {
     return store;
   }
 
-  private Gate.Decision decide(Path runs, Path baseline) throws IOException {
+  private Gate.GateResult decide(Path runs, Path baseline) throws IOException {
     Path policy = Files.writeString(directory.resolve("policy.yaml"), POLICY);
     return FakeRun.gate().decide(policy, List.of(runs), List.of(baseline), List.of());
   }

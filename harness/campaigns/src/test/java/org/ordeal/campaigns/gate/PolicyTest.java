@@ -21,7 +21,7 @@ class PolicyTest {
         "''|empty",
         "'promises: []'|asks for no guarantee",
         "'promises: {'|:1: No YAML",
-        "'promises:\n  - topologie: x'|:2: A demand has no 'topologie'. Did you mean topology?",
+        "'promises:\n  - topologie: x'|:2: A rule has no 'topologie'. Did you mean topology?",
         "'promises:\n  - runs: many'|:2: A whole number",
         "'promises:\n  - runs: 0'|:2: A whole number above 0",
         "'promises:\n  - unavailability: 5'|:2: A time such as",

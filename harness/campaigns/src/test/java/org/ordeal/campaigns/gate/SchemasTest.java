@@ -63,11 +63,11 @@ class SchemasTest {
   void shouldHaveTheKeysOfThePolicyParser() throws IOException {
     JsonNode policy = new ObjectMapper().readTree(schema("policy")).get("properties");
     Map.of(
-            "promises", Stream.concat(Scope.KEYS.stream(), PromiseDemand.KEYS.stream()).toList(),
-            "controls", Stream.concat(Scope.KEYS.stream(), ControlDemand.KEYS.stream()).toList(),
-            "explorations", ExplorationDemand.KEYS,
-            "conformance", ConformanceDemand.KEYS,
-            "known", KnownFinding.KEYS)
+            "promises", Stream.concat(Scope.KEYS.stream(), GuaranteeRule.KEYS.stream()).toList(),
+            "controls", Stream.concat(Scope.KEYS.stream(), ControlRule.KEYS.stream()).toList(),
+            "explorations", ExplorationRule.KEYS,
+            "conformance", ConformanceRule.KEYS,
+            "known", AcceptedDefect.KEYS)
         .forEach(
             (list, keys) ->
                 assertThat(policy.at("/" + list + "/items/properties").properties())
@@ -86,15 +86,15 @@ class SchemasTest {
   @ParameterizedTest
   @MethodSource("policies")
   void shouldAcceptThePoliciesThatComeWithOrdeal(String text) throws IOException {
-    assertThat(Policy.parse("p", text).demands()).isNotEmpty();
+    assertThat(Policy.parse("p", text).rules()).isNotEmpty();
     assertThat(errors("policy", text)).isEmpty();
   }
 
   @ParameterizedTest
   @ValueSource(
       strings = {"", "{trial: 1}", "{runs: 0}", "{bound: 1}", "{p99: 5}", "{properties: a}"})
-  void shouldRefuseThePoliciesThatTheParserRefuses(String demand) throws IOException {
-    String text = "promises: [" + demand + "]";
+  void shouldRefuseThePoliciesThatTheParserRefuses(String rule) throws IOException {
+    String text = "promises: [" + rule + "]";
     assertThatThrownBy(() -> Policy.parse("p", text)).isInstanceOf(UsageException.class);
     assertThat(errors("policy", text)).isNotEmpty();
   }

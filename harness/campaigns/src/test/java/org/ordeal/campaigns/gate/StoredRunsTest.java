@@ -27,10 +27,10 @@ class StoredRunsTest {
         "faults: kill, nodes: 5  | false",
         "faults: partition       | false"
       })
-  void shouldCountTheOneFailOverOfARealRun(String demand, boolean open) throws IOException {
-    Gate.Decision decision =
+  void shouldCountTheOneFailOverOfARealRun(String rule, boolean open) throws IOException {
+    Gate.GateResult decision =
         new Gate(new Gate.Named(null, null, _ -> ""))
-            .decide(policy(demand), List.of(RUNS.resolve("queue")), List.of(), List.of());
+            .decide(policy(rule), List.of(RUNS.resolve("queue")), List.of(), List.of());
 
     assertThat(decision.open()).as("%s", decision.findings()).isEqualTo(open);
   }
@@ -49,12 +49,12 @@ class StoredRunsTest {
     Path policy = policy("faults: " + fault);
     Path stored = Path.of("src/test/resources/org/ordeal/campaigns/gate", run);
 
-    Gate.Decision decision =
+    Gate.GateResult decision =
         new Gate(new Gate.Named(null, null, _ -> ""))
             .decide(policy, List.of(stored), List.of(), List.of());
 
     assertThat(decision.open()).isFalse();
-    assertThat(decision.findings()).anyMatch(one -> !one.held() && one.sentence().contains(why));
+    assertThat(decision.findings()).anyMatch(one -> !one.held() && one.message().contains(why));
   }
 
   @Test
@@ -70,7 +70,7 @@ class StoredRunsTest {
         .isFalse();
   }
 
-  private Path policy(String demand) throws IOException {
-    return Files.writeString(scratch.resolve("policy.yaml"), "promises: [{" + demand + "}]");
+  private Path policy(String rule) throws IOException {
+    return Files.writeString(scratch.resolve("policy.yaml"), "promises: [{" + rule + "}]");
   }
 }

@@ -22,10 +22,10 @@ import org.ordeal.history.FaultProof;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.Verdict;
 
-/** The faults that count for a demand. */
+/** The faults that count for a rule. */
 class TrialsTest {
   private static final FaultProof.Hit THIRD =
-      new FaultProof.Hit("n2", "g0", FaultProof.Role.FOLLOWER);
+      new FaultProof.Hit("n2", "g0", FaultProof.NodeRole.FOLLOWER);
 
   @TempDir Path directory;
 
@@ -56,11 +56,10 @@ class TrialsTest {
 
   @ParameterizedTest
   @MethodSource("trials")
-  void shouldCountAFaultThatTestedWhatTheDemandMeans(String demand, FakeRun run)
-      throws IOException {
+  void shouldCountAFaultThatTestedWhatTheDemandMeans(String rule, FakeRun run) throws IOException {
     run.writeTo(directory.resolve("store"));
 
-    assertThat(unmet(demand)).isEmpty();
+    assertThat(unmet(rule)).isEmpty();
   }
 
   static Stream<Arguments> harmless() {
@@ -90,7 +89,7 @@ class TrialsTest {
                 .hitting(
                     FaultTarget.LEADERS,
                     LEADER,
-                    new FaultProof.Hit("n3", "g1", FaultProof.Role.LEADER))
+                    new FaultProof.Hit("n3", "g1", FaultProof.NodeRole.LEADER))
                 .replacingNobody(),
             stayed),
         arguments("faults: kill", run("kill").nodes(1), "size was 1, not 3"),
@@ -106,11 +105,11 @@ class TrialsTest {
 
   @ParameterizedTest
   @MethodSource("harmless")
-  void shouldNotCountAHarmlessFaultAndSayWhy(String demand, FakeRun run, String why)
+  void shouldNotCountAHarmlessFaultAndSayWhy(String rule, FakeRun run, String why)
       throws IOException {
     run.writeTo(directory.resolve("store"));
 
-    assertThat(unmet(demand)).contains("0 of at least 1 trials").contains(why);
+    assertThat(unmet(rule)).contains("0 of at least 1 trials").contains(why);
   }
 
   @Test
@@ -131,15 +130,14 @@ class TrialsTest {
     assertThat(unmet("faults: [kill, partition], trials: 2")).contains("1 of at least 2 trials");
   }
 
-  private String unmet(String demand) throws IOException {
-    Path policy =
-        Files.writeString(directory.resolve("policy.yaml"), "promises: [{" + demand + "}]");
+  private String unmet(String rule) throws IOException {
+    Path policy = Files.writeString(directory.resolve("policy.yaml"), "promises: [{" + rule + "}]");
     return FakeRun.gate()
         .decide(policy, List.of(directory), List.of(), List.of())
         .findings()
         .stream()
-        .filter(finding -> !finding.held())
-        .map(Gate.Finding::sentence)
+        .filter(result -> !result.held())
+        .map(Gate.RuleResult::message)
         .collect(Collectors.joining("\n"));
   }
 }

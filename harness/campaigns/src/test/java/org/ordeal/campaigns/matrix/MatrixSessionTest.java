@@ -70,7 +70,7 @@ class MatrixSessionTest {
   }
 
   @Test
-  void shouldTellOfABrokenPromiseThoughALaterRunCannotBeCarriedOut() {
+  void shouldTellOfABrokenGuaranteeThoughALaterRunCannotBeCarriedOut() {
     for (Throwable ended :
         List.of(new EnvironmentException("The disk is full."), new AssertionError("a defect"))) {
       Path place = store.resolve(ended.getClass().getSimpleName());
@@ -85,7 +85,7 @@ class MatrixSessionTest {
   }
 
   @Test
-  void shouldEndWithWhatEndedItWhereNoPromiseWasBroken() {
+  void shouldEndWithWhatEndedItWhereNoGuaranteeWasBroken() {
     EnvironmentException full = new EnvironmentException("The disk is full.");
     assertThatThrownBy(
             () -> session().run(FakeCell.jobs(endingAtTwo(Verdict.PASS, full)), plan(1, 2), 1))

@@ -37,7 +37,7 @@ import org.ordeal.history.Verdict;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.ImpossibleException;
-import org.ordeal.model.run.Promise;
+import org.ordeal.model.run.Guarantee;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.run.SampleRuns;
 import org.ordeal.model.store.RunCost;
@@ -97,13 +97,13 @@ class MatrixSpecsTest {
     "DLEDGER,     ASYNC, false, power-loss:one,      false",
     "ASYNC_MASTER, SYNC, false, power-loss:majority, true",
   })
-  void shouldJudgeACellByItsOwnPromiseHoweverLongTheLoad(
+  void shouldJudgeACellByItsOwnGuaranteeHoweverLongTheLoad(
       Topology topology, Flush flush, boolean hardened, String fault, boolean keeps) {
     MatrixCell cell = new MatrixCell(topology, flush, fault);
     for (long seconds = 12; seconds <= 240; seconds *= 2) {
       for (long seed = 1; seed <= SEEDS; seed++) {
         RunPlan plan = trials(Duration.ofSeconds(seconds), hardened).plan(cell, seed);
-        assertThat(plan.promise().keeps())
+        assertThat(plan.guarantee().keeps())
             .as("%d s, seed %d: %s", seconds, seed, plan.schedule())
             .isEqualTo(keeps);
       }
@@ -128,15 +128,15 @@ class MatrixSpecsTest {
   }
 
   @Test
-  void shouldPromiseNoMoreBecauseAPartitionIsLonger() {
+  void shouldGuaranteeNoMoreBecauseAPartitionIsLonger() {
     MatrixCell cell =
         new MatrixCell(
             Topology.CONTROLLER, Flush.ASYNC, "disk-loss:one+partition:one+power-loss:one");
     Duration time = Duration.ofSeconds(25);
     for (long seed = 1; seed <= 12; seed++) {
-      assertThat(trials("rocketmq:5.5.0", time, true).plan(cell, seed).promise().keeps())
+      assertThat(trials("rocketmq:5.5.0", time, true).plan(cell, seed).guarantee().keeps())
           .as("seed %d", seed)
-          .isEqualTo(trials("image:as-drawn", time, true).plan(cell, seed).promise().keeps());
+          .isEqualTo(trials("image:as-drawn", time, true).plan(cell, seed).guarantee().keeps());
     }
   }
 
@@ -168,7 +168,7 @@ class MatrixSpecsTest {
 
   @ParameterizedTest
   @CsvSource({"SYNC,true", "ASYNC,false"})
-  void shouldEnterWhatARunLostByWhateverNameAndWhatIsPromised(Flush flush, boolean keeps)
+  void shouldEnterWhatARunLostByWhateverNameAndWhatIsGuaranteed(Flush flush, boolean keeps)
       throws Exception {
     MatrixCell cell = new MatrixCell(Topology.SINGLE, flush, "power-loss:all");
     Results lossy =
@@ -255,7 +255,7 @@ class MatrixSpecsTest {
     try {
       Files.createDirectories(run.path());
       run.write(
-          SampleRuns.info(RunSpec.of("durability"), new Promise(true, "")).measured(900, 450));
+          SampleRuns.info(RunSpec.of("durability"), new Guarantee(true, "")).measured(900, 450));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

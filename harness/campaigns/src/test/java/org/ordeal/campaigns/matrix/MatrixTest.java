@@ -23,7 +23,7 @@ import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.reports.MatrixReport;
-import org.ordeal.reports.MatrixReport.Outcome;
+import org.ordeal.reports.MatrixReport.CellStatus;
 
 class MatrixTest {
 
@@ -61,7 +61,7 @@ class MatrixTest {
     }
     run(directory, plan(List.of(KEEPS), 1), Verdict.PASS, 0);
     assertThat(ran).hasSize(1);
-    assertThat(outcome()).isEqualTo(Outcome.HELD);
+    assertThat(outcome()).isEqualTo(CellStatus.HELD);
   }
 
   @Test
@@ -71,7 +71,7 @@ class MatrixTest {
     run(directory, of("5.5.0", List.of(KEEPS), 1, 2), Verdict.PASS, 0);
     assertThat(ran).hasSize(2);
     assertThat(said).anyMatch(line -> line.contains("entries of another configuration (5.1.0)"));
-    assertThat(outcome()).isEqualTo(Outcome.HELD);
+    assertThat(outcome()).isEqualTo(CellStatus.HELD);
 
     said.clear();
     ran.clear();
@@ -81,15 +81,15 @@ class MatrixTest {
   }
 
   @Test
-  void shouldRememberABrokenPromiseWhenItsConfigurationIsMeasuredAgain() throws Exception {
+  void shouldRememberABrokenGuaranteeWhenItsConfigurationIsMeasuredAgain() throws Exception {
     run(directory, of("5.1.0", List.of(KEEPS), 1), Verdict.FAIL, 5);
     ran.clear();
     run(directory, of("5.5.0", List.of(KEEPS), 1), Verdict.PASS, 0);
-    assertThat(outcome()).isEqualTo(Outcome.HELD);
+    assertThat(outcome()).isEqualTo(CellStatus.HELD);
     ran.clear();
     run(directory, of("5.1.0", List.of(KEEPS), 1), Verdict.PASS, 0);
     assertThat(ran).isEmpty();
-    assertThat(outcome()).isEqualTo(Outcome.BROKEN);
+    assertThat(outcome()).isEqualTo(CellStatus.BROKEN);
 
     // Nor is it forgotten where only other cells are asked for then.
     run(directory, of("5.5.0", List.of(KEEPS), 1), Verdict.PASS, 0);
@@ -199,7 +199,7 @@ class MatrixTest {
     assertThatThrownBy(() -> FakeCell.execute(directory, stopped, said::add, plan))
         .isInstanceOf(InterruptedException.class);
     assertThat(ExitCode.of(summary().verdict())).isEqualTo(ExitCode.INCONCLUSIVE);
-    assertThat(outcome()).isEqualTo(Outcome.INCONCLUSIVE);
+    assertThat(outcome()).isEqualTo(CellStatus.INCONCLUSIVE);
 
     run(directory, plan, Verdict.PASS, 0);
     assertThat(ExitCode.of(summary().verdict())).isEqualTo(ExitCode.PASS);
@@ -253,12 +253,12 @@ class MatrixTest {
   @Test
   void shouldNotPassWhereAPermittedLossWasNeverShown() throws Exception {
     run(directory, plan(List.of(MAY), 1, 2), Verdict.PASS, 0);
-    assertThat(outcome()).isEqualTo(Outcome.NOT_SHOWN);
+    assertThat(outcome()).isEqualTo(CellStatus.NOT_SHOWN);
     assertThat(ExitCode.of(summary().verdict())).isEqualTo(ExitCode.INCONCLUSIVE);
   }
 
   @Test
-  void shouldPassWhereEveryPromiseHeldAndEveryPermittedLossWasShown() throws Exception {
+  void shouldPassWhereEveryGuaranteeHeldAndEveryPermittedLossWasShown() throws Exception {
     run(directory, plan(List.of(KEEPS), 1), Verdict.PASS, 0);
     run(directory, plan(List.of(MAY), 1), Verdict.PASS, 3);
     MatrixReport report = summary();
@@ -274,7 +274,7 @@ class MatrixTest {
   @Test
   void shouldSkipWhatCannotBeRunAndNotPassOnThatAlone() throws Exception {
     run(directory, plan(List.of(KEEPS), 1), null, 0);
-    assertThat(outcome()).isEqualTo(Outcome.SKIPPED);
+    assertThat(outcome()).isEqualTo(CellStatus.SKIPPED);
     assertThat(ExitCode.of(summary().verdict())).isEqualTo(ExitCode.INCONCLUSIVE);
     MatrixSummary.write(summary(), directory);
     assertThat(directory.resolve("matrix.html"))
@@ -299,7 +299,7 @@ class MatrixTest {
     return MatrixSummary.of(matrix, "now", 1);
   }
 
-  private Outcome outcome() {
+  private CellStatus outcome() {
     return summary().rows().getFirst().cells().getFirst().outcome();
   }
 

@@ -8,12 +8,12 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.ordeal.history.FaultTarget;
-import org.ordeal.history.OlderFaults;
+import org.ordeal.history.SampleFaults;
 import org.ordeal.history.Schedule;
 import org.ordeal.runner.plan.SeededRandom;
 
 /** A cluster that fails with some probability where the schedule has all faults of a set. */
-final class FakeTrial implements Reproducer.Trial {
+final class FakeTrial implements Reproducer.CandidateRunner {
 
   static final double SECONDS = 20;
 
@@ -62,7 +62,7 @@ final class FakeTrial implements Reproducer.Trial {
                             List.of("n0"),
                             Map.of("size", 1, "share", 0.5))
                         .declaring(
-                            OlderFaults.traits("fault" + i, Map.of("size", 1, "share", 0.5))))
+                            SampleFaults.traits("fault" + i, Map.of("size", 1, "share", 0.5))))
             .toList();
     return new Candidate(new Schedule(7, faults * 15_000L + 10_000, entries), 3, 2, 500);
   }

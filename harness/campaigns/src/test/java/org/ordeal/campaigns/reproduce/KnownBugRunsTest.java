@@ -14,14 +14,14 @@ import org.ordeal.conformance.ConformanceSuite;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.verdict.findings.KnownBug;
-import org.ordeal.verdict.findings.KnownFindings;
+import org.ordeal.verdict.findings.KnownDefects;
 
 class KnownBugRunsTest {
 
   private static final String UNRECOVERED = "unrecovered";
 
   static Stream<KnownBug> bugs() {
-    return KnownFindings.bugs().stream();
+    return KnownDefects.bugs().stream();
   }
 
   @ParameterizedTest
@@ -33,7 +33,7 @@ class KnownBugRunsTest {
       assertThat(ConformanceSuite.ofCases(List.of(answer.id())).cases()).hasSize(1);
     } else {
       bug.systems()
-          .forEach(system -> Testbed.plan(KnownFindings.run(bug.name()).withSystem(system)));
+          .forEach(system -> Testbed.plan(KnownDefects.run(bug.name()).withSystem(system)));
       assertThat(bug.anomaly().equals(UNRECOVERED) || AnomalyKind.named(bug.anomaly()).isPresent())
           .isTrue();
     }
@@ -66,13 +66,13 @@ class KnownBugRunsTest {
   void shouldPassOnlyWhereTheVersionsDiffer(
       int broken,
       int brokenRuns,
-      @Nullable Integer sound,
+      @Nullable Integer fixed,
       @Nullable Integer soundRuns,
       ExitCode code) {
     assertThat(
             KnownBugRuns.exitCode(
                 new Frequency(broken, brokenRuns),
-                sound == null || soundRuns == null ? null : new Frequency(sound, soundRuns)))
+                fixed == null || soundRuns == null ? null : new Frequency(fixed, soundRuns)))
         .isEqualTo(code);
   }
 }

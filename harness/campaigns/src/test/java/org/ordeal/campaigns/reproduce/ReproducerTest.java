@@ -123,7 +123,7 @@ class ReproducerTest {
     Reproduction expected = search(uninterrupted, original, ENOUGH);
 
     FakeTrial trial = new FakeTrial(Set.of("fault1"), 0.5, 0, 5);
-    Reproducer.Trial stopping =
+    Reproducer.CandidateRunner stopping =
         candidate -> {
           if (trial.runs.size() == 17) {
             throw new InterruptedException("The user asked to stop.");
@@ -173,7 +173,8 @@ class ReproducerTest {
     assertThat(rarer).isLessThan(SEARCHES / 20);
   }
 
-  private static Reproduction search(Reproducer.Trial trial, Candidate original, Duration time)
+  private static Reproduction search(
+      Reproducer.CandidateRunner trial, Candidate original, Duration time)
       throws InterruptedException {
     return new Reproducer(trial, new Variants(List.of()), time, _ -> {}).search(original);
   }
@@ -184,7 +185,8 @@ class ReproducerTest {
     return Set.copyOf(new SeededRandom(seed).split("needed").shuffled(names).subList(0, needed));
   }
 
-  private static CandidateRuns recorded(Path journal, String build, Reproducer.Trial trial) {
+  private static CandidateRuns recorded(
+      Path journal, String build, Reproducer.CandidateRunner trial) {
     return new CandidateRuns(
         new Lines().testbed(),
         RunSpec.of("durability"),

@@ -13,7 +13,7 @@ import org.ordeal.campaigns.reproduce.Reproducer.Attempt;
 import org.ordeal.campaigns.reproduce.Reproducer.Result;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.verdict.findings.KnownBug;
-import org.ordeal.verdict.findings.KnownFindings;
+import org.ordeal.verdict.findings.KnownDefects;
 
 class TrackRecordTest {
 
@@ -66,7 +66,7 @@ class TrackRecordTest {
 
   @Test
   void shouldBeInTheDocumentationWithEveryBug() throws Exception {
-    List<String> rows = KnownFindings.bugs().stream().map(TrackRecord::beginOfRow).toList();
+    List<String> rows = KnownDefects.bugs().stream().map(TrackRecord::beginOfRow).toList();
 
     assertThat(Files.readString(Path.of("../../docs/developers/track-record.md")))
         .contains(rows)

@@ -10,7 +10,7 @@ import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.NodeKind;
-import org.ordeal.history.OlderFaults;
+import org.ordeal.history.SampleFaults;
 import org.ordeal.history.Schedule;
 import org.ordeal.history.Schedule.Entry;
 import org.ordeal.history.Schedule.Event;
@@ -35,7 +35,7 @@ class VariantsTest {
           Map.of(),
           LOAD_STARTED,
           List.of(Role.LEADER),
-          OlderFaults.traits("partition", Map.of()));
+          SampleFaults.traits("partition", Map.of()));
 
   private final Entry last =
       new Entry(
@@ -47,7 +47,7 @@ class VariantsTest {
           Map.of(),
           new Trigger(Event.LEADER_ELECTED, 1, "g0", 0, 900),
           List.of(Role.LEADER),
-          OlderFaults.traits("power-loss", Map.of()));
+          SampleFaults.traits("power-loss", Map.of()));
 
   private final Candidate original = candidate(first, last);
 
@@ -69,7 +69,7 @@ class VariantsTest {
   void shouldAddNoThrottleToAScheduleThatHasOne() {
     Entry throttle =
         new Entry(1_000, 4_000, "throttle", FaultTarget.ONE, List.of("n1"), Map.of())
-            .declaring(OlderFaults.traits("throttle", Map.of()));
+            .declaring(SampleFaults.traits("throttle", Map.of()));
     assertThat(new Variants(BROKERS).apply(candidate(throttle, last)))
         .allSatisfy(
             variant ->

@@ -28,10 +28,10 @@ import org.ordeal.history.typed.Op;
  */
 public record Availability(List<Unavailability> unavailability, List<Double> writable) {
 
-  private static final int LONGEST_SECONDS = 24 * 3600;
+  private static final int MAX_SECONDS = 24 * 3600;
 
   /** Shortest time without a success that counts although nothing failed. */
-  private static final long LEAST_HANG_NANOS = 1_000_000_000L;
+  private static final long MIN_HANG_NANOS = 1_000_000_000L;
 
   public Availability {
     unavailability = List.copyOf(unavailability);
@@ -46,11 +46,11 @@ public record Availability(List<Unavailability> unavailability, List<Double> wri
   }
 
   private static int second(long nanos) {
-    return (int) Math.max(0, Math.min(nanos / 1_000_000_000L, LONGEST_SECONDS));
+    return (int) Math.max(0, Math.min(nanos / 1_000_000_000L, MAX_SECONDS));
   }
 
   /** The sends of one queue, or of all. */
-  private static final class Sends {
+  private static final class SendTimes {
     /**
      * The successes that were invoked later than every one that ended before: only these can be the
      * first to end of those invoked after a failure.
@@ -67,7 +67,7 @@ public record Availability(List<Unavailability> unavailability, List<Double> wri
     /** Takes a success; they come in the order of their ends. */
     void succeeded(long invoked, long ended) {
       long waited = Math.max(invoked, lastEnded);
-      if (ended - waited >= LEAST_HANG_NANOS) {
+      if (ended - waited >= MIN_HANG_NANOS) {
         hangs.add(new Unavailability.Window(waited, ended));
       }
       lastEnded = ended;
@@ -127,8 +127,8 @@ public record Availability(List<Unavailability> unavailability, List<Double> wri
 
   static final class Meter {
 
-    private final Map<String, Sends> byKey = new LinkedHashMap<>();
-    private final Sends all = new Sends();
+    private final Map<String, SendTimes> byKey = new LinkedHashMap<>();
+    private final SendTimes all = new SendTimes();
     private long endOfLoad;
 
     void take(Op op, int position) {
@@ -136,7 +136,8 @@ public record Availability(List<Unavailability> unavailability, List<Double> wri
         return;
       }
       endOfLoad = Math.max(endOfLoad, op.endNanos());
-      for (Sends sends : List.of(byKey.computeIfAbsent(place(op.key()), key -> new Sends()), all)) {
+      for (SendTimes sends :
+          List.of(byKey.computeIfAbsent(place(op.key()), key -> new SendTimes()), all)) {
         sends.triedSeconds.set(second(op.startNanos()));
         if (op.ok()) {
           sends.succeeded(op.startNanos(), op.endNanos());
@@ -153,7 +154,7 @@ public record Availability(List<Unavailability> unavailability, List<Double> wri
     }
 
     long bytes() {
-      return all.bytes() + byKey.values().stream().mapToLong(Sends::bytes).sum();
+      return all.bytes() + byKey.values().stream().mapToLong(SendTimes::bytes).sum();
     }
 
     Availability result() {

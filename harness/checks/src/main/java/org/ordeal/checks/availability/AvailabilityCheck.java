@@ -12,7 +12,7 @@ import org.ordeal.history.Verdict;
 import org.ordeal.history.typed.History;
 
 /**
- * {@code availability}: measures how long queues could not be written. It promises nothing, so it
+ * {@code availability}: measures how long queues could not be written. It guarantees nothing, so it
  * fails nothing; a history in which nothing was ever written is {@code unknown}.
  */
 public final class AvailabilityCheck extends DescribedCheck {

@@ -21,8 +21,8 @@ import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.ClusterEvent;
-import org.ordeal.history.Doubt;
 import org.ordeal.history.FaultRecord;
+import org.ordeal.history.InconclusiveReason;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.NodeKind;
 import org.ordeal.history.Operation;
@@ -83,7 +83,7 @@ public final class LivenessCheck {
       return count >= ATTEMPTS / 4 && last.time() - first.time() >= 3 * REFUSING_NANOS;
     }
 
-    String sentence() {
+    String message() {
       return "With no fault active, %s served none of its last %d operations '%s' (%s)."
           .formatted(first.key(), count, first.f(), first.error());
     }
@@ -138,7 +138,7 @@ public final class LivenessCheck {
       new ArrayList<>(List.of(new FaultFreeInterval()));
   private @Nullable FaultFreeInterval current = intervals.get(0);
 
-  /** By node and queue: the end of the last drain. */
+  /** By node and queue: the end of the last final read. */
   private final Map<String, Map<String, ScanEndOp>> finalReads = new TreeMap<>();
 
   /** Operations that succeeded after the last fault. */
@@ -155,7 +155,7 @@ public final class LivenessCheck {
   public LivenessCheck(History history, List<FaultRecord> faults, AnomalyJudge judge) {
     this.history = history;
     this.judge = judge;
-    this.faults = faults.stream().filter(FaultRecord::took).toList();
+    this.faults = faults.stream().filter(FaultRecord::tookEffect).toList();
     lastHealNanos = this.faults.stream().mapToLong(FaultRecord::lastNanos).max().orElse(0);
     groups = FaultTimeline.of(history).roles().groups();
     firstFaultNanos = FaultTimeline.of(history).firstFaultNanos();
@@ -307,7 +307,7 @@ public final class LivenessCheck {
     if (!ours && !explained && found.isEmpty() && behind.isEmpty()) {
       outages.values().stream()
           .filter(Unserved::isOutage)
-          .forEach(one -> found.add(notServing(one.sentence(), one.first())));
+          .forEach(one -> found.add(notServing(one.message(), one.first())));
     }
     for (String node : behind) {
       ScanEndOp end =
@@ -343,11 +343,14 @@ public final class LivenessCheck {
    * Returns the ways in which the history lacks what the harness saw.
    *
    * @param acknowledged sends that the clients had counted
-   * @param excepted brokers that need no drain
+   * @param excepted brokers that need no final read
    */
-  public List<Doubt> gaps(long acknowledged, Collection<String> excepted) {
-    List<Doubt> doubts = new ArrayList<>();
-    Consumer<String> lacks = why -> doubts.add(new Doubt(Doubt.Kind.INCOMPLETE_HISTORY, why));
+  public List<InconclusiveReason> gaps(long acknowledged, Collection<String> excepted) {
+    List<InconclusiveReason> inconclusive = new ArrayList<>();
+    Consumer<String> lacks =
+        why ->
+            inconclusive.add(
+                new InconclusiveReason(InconclusiveReason.Kind.INCOMPLETE_HISTORY, why));
     if (writes.succeeded < acknowledged) {
       lacks.accept(
           "The history has %d acknowledged sends, and the clients had counted %d: some were not recorded."
@@ -358,40 +361,45 @@ public final class LivenessCheck {
     unread.removeIf(node -> finalReads.containsKey(node) || excepted.contains(node));
     if (!unread.isEmpty()) {
       String why = "The history has no final read of %s.".formatted(String.join(", ", unread));
-      doubts.add(new Doubt(Doubt.Kind.NOT_DRAINED, why));
+      inconclusive.add(new InconclusiveReason(InconclusiveReason.Kind.NOT_DRAINED, why));
     }
     if (!faults.isEmpty() && (firstFaultNanos == Long.MAX_VALUE || groups.isEmpty())) {
-      doubts.add(new Doubt(Doubt.Kind.HARNESS, "The history has no faults, or no roles."));
+      inconclusive.add(
+          new InconclusiveReason(
+              InconclusiveReason.Kind.HARNESS, "The history has no faults, or no roles."));
     }
     history.truncated().map("The history was cut short: %s."::formatted).ifPresent(lacks);
-    return doubts;
+    return inconclusive;
   }
 
   /**
-   * Returns a doubt if a broker of a run was read in part only, or has left no trace.
+   * Returns an inconclusive reason if a broker of a run was read in part only, or has left no
+   * trace.
    *
-   * @param created keys of the queues of the run; others count once any broker's drain names them
+   * @param created keys of the queues of the run; others count once any broker's final read names
+   *     them
    * @param brokers number that the run has started
-   * @param excepted brokers that need no drain
+   * @param excepted brokers that need no final read
    */
-  public Optional<Doubt> unread(List<String> created, int brokers, Collection<String> excepted) {
+  public Optional<InconclusiveReason> unread(
+      List<String> created, int brokers, Collection<String> excepted) {
     if (!created.isEmpty() && finalReads.size() + excepted.size() < brokers) {
       String why =
           "The history has final reads of %d of %d brokers.".formatted(finalReads.size(), brokers);
-      return Optional.of(new Doubt(Doubt.Kind.NOT_DRAINED, why));
+      return Optional.of(new InconclusiveReason(InconclusiveReason.Kind.NOT_DRAINED, why));
     }
     Set<String> keys = new TreeSet<>(created);
     finalReads.values().forEach(ends -> keys.addAll(ends.keySet()));
     for (String key : keys) {
       String group = LogOperations.groupOf(key, groups.values()).orElse(null);
-      for (var drain : finalReads.entrySet()) {
-        String node = drain.getKey();
-        ScanEndOp end = drain.getValue().get(key);
+      for (var finalRead : finalReads.entrySet()) {
+        String node = finalRead.getKey();
+        ScanEndOp end = finalRead.getValue().get(key);
         if ((group == null ? created.contains(key) : group.equals(groups.get(node)))
             && !excepted.contains(node)
             && (end == null || end.outcome() == OperationType.INVOKE)) {
           String why = "The history has no final read of %s on %s.".formatted(key, node);
-          return Optional.of(new Doubt(Doubt.Kind.NOT_DRAINED, why));
+          return Optional.of(new InconclusiveReason(InconclusiveReason.Kind.NOT_DRAINED, why));
         }
       }
     }
@@ -404,10 +412,12 @@ public final class LivenessCheck {
    * @param floor least number of acknowledgements after the last fault
    * @param consumes whether the run is to show something about consumers
    */
-  public List<Doubt> doubts(long floor, boolean consumes) {
+  public List<InconclusiveReason> inconclusive(long floor, boolean consumes) {
     List<String> reasons = new ArrayList<>();
     if (writes.succeeded + attempts("cas").succeeded == 0) {
-      return List.of(new Doubt(Doubt.Kind.NOTHING_AT_STAKE, "Not one message was acknowledged."));
+      return List.of(
+          new InconclusiveReason(
+              InconclusiveReason.Kind.NOTHING_AT_STAKE, "Not one message was acknowledged."));
     }
     anomalies.forEach(anomaly -> reasons.add(anomaly.summary()));
     for (FaultFreeInterval interval : intervals) {
@@ -459,8 +469,10 @@ public final class LivenessCheck {
       unserved.values().stream()
           .filter(Unserved::lasts)
           .limit(1)
-          .forEach(requests -> reasons.add(requests.sentence()));
+          .forEach(requests -> reasons.add(requests.message()));
     }
-    return reasons.stream().map(reason -> new Doubt(Doubt.Kind.NOT_SERVING, reason)).toList();
+    return reasons.stream()
+        .map(reason -> new InconclusiveReason(InconclusiveReason.Kind.NOT_SERVING, reason))
+        .toList();
   }
 }

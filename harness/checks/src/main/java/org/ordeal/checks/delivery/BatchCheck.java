@@ -33,7 +33,7 @@ import org.ordeal.history.typed.Sighting;
  * consecutive offsets, or it is {@code torn-batch}. One of which nothing is there is not: its
  * messages are {@code lost}, which the check {@code durability} finds.
  *
- * <p>Nobody promises that a batch without an acknowledgement is stored whole or not at all: those
+ * <p>Nobody guarantees that a batch without an acknowledgement is stored whole or not at all: those
  * of which a part is there are counted, as {@code partly-stored}.
  */
 public final class BatchCheck extends DescribedCheck {

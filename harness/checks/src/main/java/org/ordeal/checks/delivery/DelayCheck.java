@@ -15,7 +15,7 @@ import org.ordeal.checks.explanation.RiskInterval;
 import org.ordeal.checks.explanation.TimeSpans;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
-import org.ordeal.history.Endings.Ending;
+import org.ordeal.history.ObligationLog.ObligationStatus;
 import org.ordeal.history.Operation;
 import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.history.anomaly.AnomalyDetails.DeliveryStage;
@@ -39,9 +39,9 @@ import org.ordeal.history.typed.Sighting;
  *   <li>{@code early-delivery}: a read that returned the message was complete before the send's
  *       invocation plus the delay (less {@link #EARLY_TOLERANCE}, for clocks in milliseconds);
  *   <li>{@code late-delivery}: the message was seen for the first time later than {@link
- *       #LATE_BOUND} after it was due. One that only the drain returned is late where a consumer
- *       found nothing at its offset by then;
- *   <li>{@code duplicate}: a second copy that no fault explains, see {@link SecondCopies};
+ *       #LATE_TIMEOUT} after it was due. One that only the final read returned is late where a
+ *       consumer found nothing at its offset by then;
+ *   <li>{@code duplicate}: a second copy that no fault explains, see {@link Duplicates};
  *   <li>{@code unexpected}: nobody sent the message to the queue in which it is;
  *   <li>{@code never-delivered}: acknowledged, due, and in no queue at the end.
  * </ul>
@@ -55,7 +55,7 @@ public final class DelayCheck extends JudgedCheck {
   public static final Duration EARLY_TOLERANCE = Duration.ofMillis(50);
 
   /** Bound on the delay beyond the due time in quiet times. */
-  public static final Duration LATE_BOUND = Duration.ofSeconds(15);
+  public static final Duration LATE_TIMEOUT = Duration.ofSeconds(15);
 
   public DelayCheck() {
     super("delay", "A delayed message is delivered after its delay, at most 15 s late.");
@@ -73,19 +73,19 @@ public final class DelayCheck extends JudgedCheck {
 
   @Override
   public CheckResult check(History history, CheckBudget budget, AnomalyJudge judge) {
-    Pass pass = new Pass(history.topics(MessageType.DELAY), judge);
+    DelayPass pass = new DelayPass(history.topics(MessageType.DELAY), judge);
     DeliveryHistory queues = new DeliveryHistory(pass.delayed, budget, pass.anomalies, pass::take);
     queues.addMisdelivered(String::equals);
     return pass.result(name(), queues);
   }
 
-  private static final class Pass {
+  private static final class DelayPass {
     private final AnomalyCollector anomalies;
     private final History delayed;
     private final Map<String, Long> features = new HashMap<>();
     private long onTime;
     private long worstLateNanos;
-    private long drainBeginNanos;
+    private long finalReadNanos;
 
     private long underClockSkew;
 
@@ -99,7 +99,7 @@ public final class DelayCheck extends JudgedCheck {
     /** By due time: when a message last came that was due by then, and held up by a fault. */
     private final TreeMap<Long, Long> backlog = new TreeMap<>(Map.of(Long.MIN_VALUE, 0L));
 
-    Pass(History delayed, AnomalyJudge judge) {
+    DelayPass(History delayed, AnomalyJudge judge) {
       this.delayed = delayed;
       anomalies = new AnomalyCollector(delayed);
       FaultTimeline faults = FaultTimeline.of(delayed);
@@ -111,8 +111,8 @@ public final class DelayCheck extends JudgedCheck {
     void take(int position) {
       Op op = delayed.op(position);
       long now = delayed.line(position).time();
-      if (drainBeginNanos == 0 && op instanceof ScanOp && op.isFinalRead()) {
-        drainBeginNanos = now;
+      if (finalReadNanos == 0 && op instanceof ScanOp && op.isFinalRead()) {
+        finalReadNanos = now;
       }
       if (op.ok() && position == op.completedAt()) {
         op.sightings().stream()
@@ -147,7 +147,7 @@ public final class DelayCheck extends JudgedCheck {
       long due = send.startNanos() + delay * 1_000_000;
 
       boolean early = read.endNanos() < due - EARLY_TOLERANCE.toNanos();
-      boolean overdue = !read.isFinal() && read.endNanos() > due + LATE_BOUND.toNanos();
+      boolean overdue = !read.isFinal() && read.endNanos() > due + LATE_TIMEOUT.toNanos();
       RiskInterval clock = Risk.WALL_CLOCK.during(send.startNanos(), read.endNanos());
       if ((early || overdue) ? judge.waives(clock) : judge.wouldWaive(clock)) {
         underClockSkew++;
@@ -180,10 +180,10 @@ public final class DelayCheck extends JudgedCheck {
       long disturbedNanos = disruptions.last(read.endNanos());
       long late = read.endNanos() - dueAtLatest;
       Risk risk =
-          read.endNanos() - itsTurn > LATE_BOUND.toNanos() ? Risk.TIMER : Risk.TIMER_BACKLOG;
+          read.endNanos() - itsTurn > LATE_TIMEOUT.toNanos() ? Risk.TIMER : Risk.TIMER_BACKLOG;
       worstLateNanos =
           Math.max(worstLateNanos, read.endNanos() - Math.max(dueAtLatest, disturbedNanos));
-      if (late > LATE_BOUND.toNanos() && !judge.waives(risk.at(read.endNanos()))) {
+      if (late > LATE_TIMEOUT.toNanos() && !judge.waives(risk.at(read.endNanos()))) {
         String what = "was seen %s after it was due, in quiet times".formatted(millis(late));
         broken(
             AnomalyKind.LATE_DELIVERY,
@@ -210,7 +210,7 @@ public final class DelayCheck extends JudgedCheck {
       for (var quiet : nothing.getOrDefault(read.key(), Map.of()).entrySet()) {
         PollOp poll = quiet.getValue();
         long late = poll.startNanos() - Math.max(dueNanos, quiet.getKey());
-        if (late > LATE_BOUND.toNanos() && poll.from() <= read.offset()) {
+        if (late > LATE_TIMEOUT.toNanos() && poll.from() <= read.offset()) {
           String what = "was not there %s after it was due, in quiet times".formatted(millis(late));
           broken(
               AnomalyKind.LATE_DELIVERY,
@@ -234,7 +234,7 @@ public final class DelayCheck extends JudgedCheck {
         String what,
         Sighting read,
         Operation... witnesses) {
-      anomalies.end(delayed.acknowledgement(read.message()), Ending.broken(kind));
+      anomalies.end(delayed.acknowledgement(read.message()), ObligationStatus.violated(kind));
       anomalies.add(
           kind, read.key(), "Message %s %s.".formatted(read.message(), what), details, witnesses);
     }
@@ -251,13 +251,16 @@ public final class DelayCheck extends JudgedCheck {
     private void absent(DeliveryHistory history, SendOp send) {
       String value = send.message().value();
       long delay = Math.max(0, delayMillis(value));
-      long due = Math.max(send.endNanos() + delay * 1_000_000, disruptions.last(drainBeginNanos));
-      long latestJudgedSend = drainBeginNanos - LATE_BOUND.toNanos() - delay * 1_000_000;
+      long due = Math.max(send.endNanos() + delay * 1_000_000, disruptions.last(finalReadNanos));
+      long latestJudgedSend = finalReadNanos - LATE_TIMEOUT.toNanos() - delay * 1_000_000;
       if (clockSkew.overlaps(Math.max(send.endNanos(), latestJudgedSend), Long.MAX_VALUE)) {
         history.end(
-            send.message(), Ending.untested("the clock of a node was wrong, so they may come yet"));
-      } else if (due + LATE_BOUND.toNanos() >= drainBeginNanos) {
-        history.end(send.message(), Ending.untested("they were not due long enough to be missed"));
+            send.message(),
+            ObligationStatus.untested("the clock of a node was wrong, so they may come yet"));
+      } else if (due + LATE_TIMEOUT.toNanos() >= finalReadNanos) {
+        history.end(
+            send.message(),
+            ObligationStatus.untested("they were not due long enough to be missed"));
       } else {
         history.undelivered(
             AnomalyKind.NEVER_DELIVERED,
@@ -271,14 +274,14 @@ public final class DelayCheck extends JudgedCheck {
 
     CheckResult result(String check, DeliveryHistory history) {
       long acknowledged = delayed.ok(SendOp.class).count();
-      String doubt = history.endHeldMessages(judge, send -> absent(history, send)).orElse(null);
-      if (doubt == null && onTime == 0) {
-        doubt =
+      String reason = history.endHeldMessages(judge, send -> absent(history, send)).orElse(null);
+      if (reason == null && onTime == 0) {
+        reason =
             "No consumer received a delayed message while all clocks were right, so nobody knows when they came.";
       }
       return history.result(
           check,
-          doubt,
+          reason,
           "%d delayed messages came, none early; of %d that were followed, the latest came %s after it was due.%s"
               .formatted(
                   acknowledged,

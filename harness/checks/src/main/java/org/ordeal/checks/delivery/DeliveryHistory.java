@@ -18,13 +18,13 @@ import org.ordeal.checks.DescribedCheck;
 import org.ordeal.checks.explanation.AnomalyCollector;
 import org.ordeal.checks.explanation.AnomalyJudge;
 import org.ordeal.checks.explanation.Disappearance;
-import org.ordeal.checks.log.ReplicaDrains;
+import org.ordeal.checks.log.ReplicaFinalReads;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
-import org.ordeal.history.Endings.Ending;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.MessageCounts;
-import org.ordeal.history.Obligations.State;
+import org.ordeal.history.ObligationLog.ObligationStatus;
+import org.ordeal.history.Obligations.ObligationState;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.anomaly.AnomalyDetails;
@@ -51,7 +51,7 @@ final class DeliveryHistory {
   private final History history;
   private final CheckBudget budget;
   private final long startNanos = System.nanoTime();
-  private final ReplicaDrains replicas;
+  private final ReplicaFinalReads replicas;
   private final AnomalyCollector anomalies;
 
   /** By {@link #identity}: the last receipt of a message that the final read did not return. */
@@ -82,7 +82,7 @@ final class DeliveryHistory {
     this.history = history;
     this.budget = budget;
     this.anomalies = anomalies;
-    replicas = new ReplicaDrains(history);
+    replicas = new ReplicaFinalReads(history);
     cut =
         budget
             .replay(history, startNanos, () -> 0, check)
@@ -238,7 +238,9 @@ final class DeliveryHistory {
     return cut == null;
   }
 
-  /** Returns why what no drain returned of a queue may be there; of a topic, any queue counts. */
+  /**
+   * Returns why what no final read returned of a queue may be there; of a topic, any queue counts.
+   */
   Optional<String> unread(@Nullable String key) {
     return unread.computeIfAbsent(
         String.valueOf(key),
@@ -251,8 +253,8 @@ final class DeliveryHistory {
   }
 
   /** Ends the obligation of a message, if it was acknowledged. */
-  void end(IndexedMessage message, Ending ending) {
-    anomalies.end(history.acknowledgement(message), ending);
+  void end(IndexedMessage message, ObligationStatus status) {
+    anomalies.end(history.acknowledgement(message), status);
   }
 
   /**
@@ -262,7 +264,7 @@ final class DeliveryHistory {
    * @return why the history proves nothing of these messages
    */
   Optional<String> endHeldMessages(AnomalyJudge judge, Consumer<SendOp> absent) {
-    SecondCopies.report(history, anomalies, judge);
+    Duplicates.report(history, anomalies, judge);
     for (SendOp send : history.ok(SendOp.class).toList()) {
       IndexedMessage message = send.message();
       List<QueueOffset> places = history.finalPlaces(message);
@@ -270,20 +272,22 @@ final class DeliveryHistory {
         Sighting read = received.get(message.value());
         Optional<String> why = unread(read == null ? send.key() : read.key());
         if (why.isPresent()) {
-          end(message, Ending.untested(why.get()));
+          end(message, ObligationStatus.untested(why.get()));
         } else if (read == null) {
           absent.accept(send);
         }
       } else if (places.stream().anyMatch(at -> unread(at.queue()).isPresent())) {
-        end(message, Ending.untested(MessageCounts.PARTLY_SERVED));
+        end(message, ObligationStatus.untested(MessageCounts.PARTLY_SERVED));
       } else if (places.stream()
           .anyMatch(at -> replicas.onEveryReplica(at.queue(), at.offset(), message))) {
-        end(message, Ending.MET);
+        end(message, ObligationStatus.SATISFIED);
       } else {
-        end(message, Ending.broken(AnomalyKind.DIVERGENCE, MessageCounts.PARTLY_SERVED));
+        end(
+            message,
+            ObligationStatus.violated(AnomalyKind.DIVERGENCE, MessageCounts.PARTLY_SERVED));
       }
     }
-    return anomalies.untested().or(this::undrained);
+    return anomalies.untested().or(this::notReadToEnd);
   }
 
   /** Adds a missing message, with the faults that explain it. */
@@ -296,12 +300,12 @@ final class DeliveryHistory {
     IndexedMessage message = subject(details);
     Disappearance gone = gone(message);
     if (!history.survived(message) && replicas.mayHaveExpired(gone.sentAt())) {
-      end(message, Ending.of(State.EXPIRED, "older than the retention time"));
+      end(message, ObligationStatus.of(ObligationState.EXPIRED, "older than the retention time"));
       return;
     }
     anomalies.add(kind, key, summary, details, witnesses);
     if (!history.survived(message) && unread(key).isEmpty()) {
-      end(message, Ending.broken(kind, AnomalyKind.LOST.id()));
+      end(message, ObligationStatus.violated(kind, AnomalyKind.LOST.id()));
     }
     anomalies.explain(
         kind, replicas.faults().explain(kind, key, gone), history.acknowledgement(message));
@@ -320,7 +324,7 @@ final class DeliveryHistory {
     IndexedMessage message = subject(details);
     if (message.inFiles() && !pending) {
       whereabouts.merge(kind.inLog(), 1L, Long::sum);
-      end(message, Ending.broken(kind, AnomalyKind.UNREADABLE.id()));
+      end(message, ObligationStatus.violated(kind, AnomalyKind.UNREADABLE.id()));
       anomalies.add(
           kind,
           key,
@@ -383,7 +387,7 @@ final class DeliveryHistory {
   }
 
   /** Returns why not every replica was read to its end, as a sentence. */
-  Optional<String> undrained() {
+  Optional<String> notReadToEnd() {
     return replicas
         .incomplete()
         .map(reason -> "The queues were not read to their end (%s).".formatted(reason));

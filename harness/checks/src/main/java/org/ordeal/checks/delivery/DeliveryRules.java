@@ -10,23 +10,23 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.checks.delivery.GroupModel.ConsumerStep;
 import org.ordeal.checks.delivery.GroupModel.Delivery;
 import org.ordeal.checks.delivery.GroupModel.Group;
-import org.ordeal.checks.delivery.GroupModel.Step;
 import org.ordeal.checks.explanation.AnomalyCollector;
 import org.ordeal.checks.explanation.AnomalyJudge;
 import org.ordeal.checks.explanation.Disruption;
 import org.ordeal.checks.explanation.Risk;
 import org.ordeal.checks.explanation.RiskInterval;
 import org.ordeal.history.AnomalyKind;
-import org.ordeal.history.Endings.Ending;
-import org.ordeal.history.Obligations.State;
+import org.ordeal.history.ObligationLog.ObligationStatus;
+import org.ordeal.history.Obligations.ObligationState;
 import org.ordeal.history.Operation;
 import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.history.anomaly.AnomalyDetails.DeliveryStage;
 import org.ordeal.history.messaging.Feature;
 import org.ordeal.history.messaging.Subscription;
-import org.ordeal.history.messaging.Subscription.Kind;
+import org.ordeal.history.messaging.Subscription.ConsumerKind;
 import org.ordeal.history.typed.Op.HideOp;
 import org.ordeal.history.typed.Op.PopOp;
 import org.ordeal.history.typed.Op.ResetOp;
@@ -42,7 +42,8 @@ import org.ordeal.history.typed.Op.ResetOp;
  */
 final class DeliveryRules {
 
-  static final Ending TOO_LATE = Ending.of(State.EXPIRED, "it came too late, or again");
+  static final ObligationStatus TOO_LATE =
+      ObligationStatus.of(ObligationState.EXPIRED, "it came too late, or again");
 
   /** By how much a message may seem to be early: brokers count in milliseconds. */
   private static final long TOLERANCE = SECOND / 20;
@@ -212,7 +213,7 @@ final class DeliveryRules {
       if (delivery != null) {
         tally(delivery);
         checkRetryDelay(message, delivery);
-        if (subscription.kind() == Kind.POP) {
+        if (subscription.kind() == ConsumerKind.POP) {
           checkPopRedeliveries(message, delivery, history);
         } else {
           checkRedeliveries(message, delivery, history);
@@ -230,7 +231,8 @@ final class DeliveryRules {
       }
     }
     for (Late one : late.size() < MIN_LATE_MESSAGES ? List.<Late>of() : late) {
-      anomalies.end(one.message.acknowledgement, Ending.broken(AnomalyKind.LATE_DELIVERY));
+      anomalies.end(
+          one.message.acknowledgement, ObligationStatus.violated(AnomalyKind.LATE_DELIVERY));
       report(AnomalyKind.LATE_DELIVERY, one.message, one.what, one.shown);
     }
     countFeatures();
@@ -248,7 +250,7 @@ final class DeliveryRules {
       return "%d messages became dead letters of %s without a delivery, more than it consumed: lost pops may explain some, hardly all."
           .formatted(group.undeliveredDeadLetters.size(), name);
     }
-    if (subscription.kind() == Kind.POP && !testedPops) {
+    if (subscription.kind() == ConsumerKind.POP && !testedPops) {
       return "A pop without an answer was under way whenever a message was sent or popped, so that a second delivery would prove nothing.";
     }
     if (!model.settled) {
@@ -265,7 +267,7 @@ final class DeliveryRules {
     count("acknowledgements", delivery.acknowledgement != null);
     count("dead-letters", delivery.deadLetter != null);
     count("retried", !delivery.steps.get(0).ok() && delivery.last().ok());
-    for (Step step : delivery.steps) {
+    for (ConsumerStep step : delivery.steps) {
       count(step.is(HideOp.class) ? Feature.INVISIBLE_TIME.label() : "deliveries", true);
     }
   }
@@ -276,7 +278,7 @@ final class DeliveryRules {
         boolean shown =
             switch (feature) {
               case REBALANCING -> group.leaves > 0;
-              case FIFO -> subscription.kind() == Kind.ORDERLY_POP || model.leases.asked();
+              case FIFO -> subscription.kind() == ConsumerKind.ORDERLY_POP || model.leases.asked();
               case RESETS -> counted("replayed") > 0;
               default -> true;
             };
@@ -341,7 +343,7 @@ final class DeliveryRules {
             Long.MAX_VALUE)) {
       undecided++;
     } else {
-      Step last = delivery.last();
+      ConsumerStep last = delivery.last();
       history.undone(
           AnomalyKind.NEVER_DELIVERED,
           message.queue,
@@ -381,7 +383,7 @@ final class DeliveryRules {
     long due = Math.max(message.visibleNanos, group.joins.get(0).nanos() + 1);
     TreeSet<Long> times = arrivals.getOrDefault(message.queue, new TreeSet<>());
     // A consumer may take long to find its queues. Its last read shows that it had this queue.
-    Long lastRead = subscription.kind() == Kind.POP ? Long.valueOf(due) : times.floor(due);
+    Long lastRead = subscription.kind() == ConsumerKind.POP ? Long.valueOf(due) : times.floor(due);
     if (delivery == null || lastRead == null) {
       return;
     }
@@ -391,7 +393,7 @@ final class DeliveryRules {
       Risk.QUEUE_ASSIGNMENT.during(lastRead, deadline)
     };
     count("timed", !judge.wouldWaive(risks));
-    Step first = delivery.steps.get(0);
+    ConsumerStep first = delivery.steps.get(0);
     if (first.nanos() > deadline
         && times.subSet(due + 1, due + MAX_DELIVERY_DELAY).isEmpty()
         && !judge.waives(risks)) {
@@ -409,8 +411,8 @@ final class DeliveryRules {
     if (delivery.steps.size() < 2 || delivery.secondReceipt || subscription.retryMillis() == 0) {
       return;
     }
-    Step first = delivery.steps.get(0);
-    Step again = delivery.steps.get(1);
+    ConsumerStep first = delivery.steps.get(0);
+    ConsumerStep again = delivery.steps.get(1);
     long due = first.nanos() + subscription.retryMillis() * 1_000_000;
     if ((first.is(PopOp.class) || !first.ok())
         && again.nanos() > due + MAX_RETRY_DELAY
@@ -427,7 +429,7 @@ final class DeliveryRules {
     if (dead == null) {
       return;
     }
-    List<Step> failures =
+    List<ConsumerStep> failures =
         delivery.steps.stream().filter(s -> !s.ok() && s.nanos() < dead.time()).toList();
     long last = failures.isEmpty() ? dead.time() : failures.get(failures.size() - 1).nanos();
     if (failures.size() <= subscription.retries()
@@ -451,16 +453,17 @@ final class DeliveryRules {
   }
 
   /** Returns the ways in which the broker can have counted attempts that no listener saw. */
-  private RiskInterval[] unseenAttempts(QueuedMessage message, List<Step> failures, long until) {
+  private RiskInterval[] unseenAttempts(
+      QueuedMessage message, List<ConsumerStep> failures, long until) {
     long sent = message.send.startNanos();
     List<RiskInterval> risks = new ArrayList<>();
-    if (subscription.kind() == Kind.PUSH_POP) {
+    if (subscription.kind() == ConsumerKind.PUSH_POP) {
       risks.add(Risk.POP_ATTEMPT.during(sent, until));
     }
     if (!failures.isEmpty()) {
       // POPs get lost long after a fault, but each makes its message invisible for seconds.
       boolean roomForLostPop =
-          subscription.kind() != Kind.PUSH && until - sent >= MIN_INVISIBLE_TIME;
+          subscription.kind() != ConsumerKind.PUSH && until - sent >= MIN_INVISIBLE_TIME;
       RiskInterval retries = Risk.RETRY_COUNT.during(failures.get(0).nanos(), until);
       risks.add(roomForLostPop ? retries : retries.and(Risk.ATTEMPT.during(sent, until)));
     }
@@ -483,9 +486,9 @@ final class DeliveryRules {
     if (!subscription.kind().isOrderly() || before == null) {
       return;
     }
-    Step first = delivery.steps.get(0);
+    ConsumerStep first = delivery.steps.get(0);
     Delivery earlier = group.deliveries.get(before);
-    Step done = earlier == null ? null : finishing(earlier.steps);
+    ConsumerStep done = earlier == null ? null : finishing(earlier.steps);
     if (done == null ? isExpected(before) : done.completedAt() > first.invokedAt()) {
       anomalies.add(
           AnomalyKind.ORDER_VIOLATION,
@@ -499,7 +502,7 @@ final class DeliveryRules {
   }
 
   /** Returns the first delivery after which no other is due: a success, or the last retry. */
-  private @Nullable Step finishing(List<Step> steps) {
+  private @Nullable ConsumerStep finishing(List<ConsumerStep> steps) {
     for (int i = 0; i < steps.size(); i++) {
       if (steps.get(i).ok() || i >= subscription.retries()) {
         return steps.get(i);
@@ -511,12 +514,12 @@ final class DeliveryRules {
   /** A finished message is not redelivered, and a failed message waits for its retry delay. */
   private void checkRedeliveries(
       QueuedMessage message, Delivery delivery, DeliveryHistory history) {
-    Step done = finishing(delivery.steps);
+    ConsumerStep done = finishing(delivery.steps);
     int repeats = 0;
     // A history without joins does not tell when members changed.
     for (int i = 1; i < delivery.steps.size() && !group.joins.isEmpty(); i++) {
-      Step again = delivery.steps.get(i);
-      Step before = delivery.steps.get(i - 1);
+      ConsumerStep again = delivery.steps.get(i);
+      ConsumerStep before = delivery.steps.get(i - 1);
       boolean repeat = done != null && done.completedAt() < again.completedAt();
       if (!repeat
           && again.nanos() >= before.nanos() + subscription.retryMillis() * 1_000_000 - TOLERANCE) {
@@ -554,7 +557,8 @@ final class DeliveryRules {
   }
 
   /** Beyond {@link #MAX_REDELIVERIES}, each redelivery of a copy takes a disruption. */
-  private boolean isTooOften(int repeats, QueuedMessage message, Delivery delivery, Step again) {
+  private boolean isTooOften(
+      int repeats, QueuedMessage message, Delivery delivery, ConsumerStep again) {
     int excess = 1 + (repeats - 1) / Math.max(1, message.copies.size()) - MAX_REDELIVERIES;
     RiskInterval risk =
         Risk.FREQUENT_REDELIVERY.during(delivery.steps.get(0).nanos(), again.nanos());
@@ -562,22 +566,23 @@ final class DeliveryRules {
   }
 
   /** Returns whether the last step is a retry that is due: two members may both have failed. */
-  private boolean isExpectedRetry(List<Step> steps) {
+  private boolean isExpectedRetry(List<ConsumerStep> steps) {
     int last = steps.size() - 1;
-    return subscription.kind() == Kind.PUSH
+    return subscription.kind() == ConsumerKind.PUSH
         && subscription.retries() == Subscription.ENDLESS
         && steps.get(last).isRetry()
-        && steps.stream().filter(Step::isRetry).count()
+        && steps.stream().filter(ConsumerStep::isRetry).count()
             <= steps.subList(0, last).stream().filter(step -> !step.ok()).count();
   }
 
   /** A redelivery is that of a second copy, or of an offset that was not committed in time. */
-  private RiskInterval[] redeliveryRisks(QueuedMessage message, List<Step> earlier, Step again) {
+  private RiskInterval[] redeliveryRisks(
+      QueuedMessage message, List<ConsumerStep> earlier, ConsumerStep again) {
     List<RiskInterval> risks = new ArrayList<>();
     if (message.copies.size() > 1) {
       risks.add(Risk.SECOND_COPY.at(again.nanos()));
     }
-    for (Step step : earlier) {
+    for (ConsumerStep step : earlier) {
       long committed = Math.min(step.endNanos() + MAX_COMMIT_DELAY, again.endNanos());
       long retry = step.ok() ? 0 : subscription.retryMillis() * 1_000_000 * subscription.retries();
       RiskInterval offset = Risk.UNCOMMITTED_OFFSET.during(step.nanos(), committed);
@@ -593,18 +598,18 @@ final class DeliveryRules {
    */
   private void checkPopRedeliveries(
       QueuedMessage message, Delivery delivery, DeliveryHistory history) {
-    Step acknowledged = delivery.acknowledgement;
+    ConsumerStep acknowledged = delivery.acknowledgement;
     testedPops =
         testedPops || !judge.wouldWaive(unansweredPops(message, delivery.steps.get(0), false));
     if (acknowledged != null && model.settled && history.whole()) {
-      anomalies.end(acknowledged.completion(), Ending.MET);
+      anomalies.end(acknowledged.completion(), ObligationStatus.SATISFIED);
     }
     int pops = 1;
     int repeats = 0;
-    Step popped = delivery.steps.get(0);
+    ConsumerStep popped = delivery.steps.get(0);
     for (int i = 1; i < delivery.steps.size(); i++) {
-      Step again = delivery.steps.get(i);
-      Step before = delivery.steps.get(i - 1);
+      ConsumerStep again = delivery.steps.get(i);
+      ConsumerStep before = delivery.steps.get(i - 1);
       if (again.is(HideOp.class)) {
         continue;
       }
@@ -612,8 +617,8 @@ final class DeliveryRules {
           pops++ > 1
               || judge.wouldWaive(Risk.WALL_CLOCK.during(before.startNanos(), again.nanos()));
       boolean done = acknowledged != null && acknowledged.nanos() < again.startNanos();
-      Step undone = done && acknowledged != null ? acknowledged : before;
-      Step previousPop = popped;
+      ConsumerStep undone = done && acknowledged != null ? acknowledged : before;
+      ConsumerStep previousPop = popped;
       popped = again;
       if (!done && again.nanos() >= before.hiddenUntil() - TOLERANCE) {
         continue;
@@ -628,7 +633,8 @@ final class DeliveryRules {
         count("repeated", true);
         anomalies.end(
             undone.completion(),
-            Ending.of(State.WAIVED, "a pop got no answer, or a clock was wrong"));
+            ObligationStatus.of(
+                ObligationState.WAIVED, "a pop got no answer, or a clock was wrong"));
       } else {
         String what = done ? "had been acknowledged" : "was still hidden by another pop";
         redelivered(
@@ -646,11 +652,11 @@ final class DeliveryRules {
   private void redelivered(
       QueuedMessage message,
       String what,
-      Step before,
-      @Nullable Step acknowledged,
-      Step again,
+      ConsumerStep before,
+      @Nullable ConsumerStep acknowledged,
+      ConsumerStep again,
       DeliveryHistory history) {
-    Step undone = acknowledged == null ? before : acknowledged;
+    ConsumerStep undone = acknowledged == null ? before : acknowledged;
     history.undone(
         AnomalyKind.REDELIVERED,
         again.key(),
@@ -668,9 +674,10 @@ final class DeliveryRules {
    *
    * @param retried whether it may have been in the retry queue, from which every POP takes
    */
-  private RiskInterval[] unansweredPops(QueuedMessage message, Step delivered, boolean retried) {
+  private RiskInterval[] unansweredPops(
+      QueuedMessage message, ConsumerStep delivered, boolean retried) {
     List<RiskInterval> risks = new ArrayList<>();
-    for (Step pop : group.unanswered) {
+    for (ConsumerStep pop : group.unanswered) {
       long from = Math.max(pop.startNanos(), message.send.startNanos());
       long until =
           pop.nanos() + (pop.completedAt() == pop.invokedAt() ? MAX_LONG_POLL : MAX_REQUEST_TIME);

@@ -19,8 +19,8 @@ import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.history.messaging.Subscription;
+import org.ordeal.history.messaging.Subscription.ConsumerKind;
 import org.ordeal.history.messaging.Subscription.Filter;
-import org.ordeal.history.messaging.Subscription.Kind;
 import org.ordeal.history.typed.History;
 import org.ordeal.history.typed.IndexedMessage;
 import org.ordeal.history.typed.Op;
@@ -48,7 +48,7 @@ final class GroupModel {
   static final long SECOND = 1_000_000_000L;
 
   /** An operation of a consumer. */
-  record Step(Op op) implements Recorded {
+  record ConsumerStep(Op op) implements Recorded {
     @Override
     public OpSpan span() {
       return op.span();
@@ -95,10 +95,10 @@ final class GroupModel {
   /** The way of one message through one group. */
   static final class Delivery {
     /** Each time that it was consumed, popped or hidden anew. */
-    final List<Step> steps = new ArrayList<>(1);
+    final List<ConsumerStep> steps = new ArrayList<>(1);
 
     /** The first acknowledgement of a pop that came in time. */
-    @Nullable Step acknowledgement;
+    @Nullable ConsumerStep acknowledgement;
 
     @Nullable Operation deadLetter;
 
@@ -108,7 +108,7 @@ final class GroupModel {
     /** Whether a change of its invisible time was late or got no answer: it may come twice. */
     boolean secondReceipt;
 
-    @Nullable Step lastOf(int process) {
+    @Nullable ConsumerStep lastOf(int process) {
       return steps.stream()
           .filter(s -> s.invocation().process() == process)
           .reduce((a, b) -> b)
@@ -119,7 +119,7 @@ final class GroupModel {
      * Returns the position of a new step. The answer to a pop can be so slow that its time ends,
      * and the answer to the next pop overtakes it.
      */
-    int placeOf(Step step, long sentNanos) {
+    int placeOf(ConsumerStep step, long sentNanos) {
       long hiddenUntil = step.hiddenUntil() + Math.max(0, sentNanos - step.startNanos());
       int last = steps.size() - 1;
       while (last >= 0 && !steps.get(last).is(PopOp.class)) {
@@ -132,7 +132,7 @@ final class GroupModel {
       return overtaken ? last : steps.size();
     }
 
-    Step last() {
+    ConsumerStep last() {
       return steps.get(steps.size() - 1);
     }
   }
@@ -142,14 +142,14 @@ final class GroupModel {
     final Subscription subscription;
     final Map<QueuedMessage, Delivery> deliveries = new LinkedHashMap<>();
 
-    final List<Step> joins = new ArrayList<>();
+    final List<ConsumerStep> joins = new ArrayList<>();
     final List<ResetOp> resets = new ArrayList<>();
 
     /** Pops that got no answer, and may have taken messages all the same. */
-    final List<Step> unanswered = new ArrayList<>();
+    final List<ConsumerStep> unanswered = new ArrayList<>();
 
     /** By queue: the consumption that ended last. */
-    final Map<String, Step> lastConsumed = new HashMap<>();
+    final Map<String, ConsumerStep> lastConsumed = new HashMap<>();
 
     /** Dead letters that no listener got: see {@link #lostPops}. */
     final List<QueuedMessage> undeliveredDeadLetters = new ArrayList<>();
@@ -180,8 +180,8 @@ final class GroupModel {
   @Nullable String stranger;
 
   private final AnomalyCollector anomalies;
-  private final Predicate<Kind> judged;
-  private final Map<String, Kind> kinds = new HashMap<>();
+  private final Predicate<ConsumerKind> judged;
+  private final Map<String, ConsumerKind> kinds = new HashMap<>();
   private final History history;
 
   /** The position of the last event that counts. */
@@ -189,7 +189,10 @@ final class GroupModel {
 
   /** Makes a model of the groups of some kinds. */
   GroupModel(
-      History history, AnomalyCollector anomalies, Predicate<Kind> judged, AnomalyJudge judge) {
+      History history,
+      AnomalyCollector anomalies,
+      Predicate<ConsumerKind> judged,
+      AnomalyJudge judge) {
     this.faults = FaultTimeline.of(history);
     this.judge = judge;
     this.history = history;
@@ -224,7 +227,7 @@ final class GroupModel {
       // One who had popped it before the last pop has a receipt that counts no more. A process that
       // nobody knows may be the successor of the one that popped it.
       if (delivery != null) {
-        Step own = delivery.lastOf(op.invocation().process());
+        ConsumerStep own = delivery.lastOf(op.invocation().process());
         delivery.finished |= own == null || own.equals(delivery.last());
       }
     }
@@ -238,7 +241,7 @@ final class GroupModel {
   }
 
   /** A history that names no groups has one, which wants every message. */
-  private void addNameless(Kind kind) {
+  private void addNameless(ConsumerKind kind) {
     add(new Subscription("", kind, List.of(), Filter.ALL, false, Subscription.ENDLESS, 0));
   }
 
@@ -246,7 +249,7 @@ final class GroupModel {
   private @Nullable Group group(Op op) {
     String name = Subscription.groupOf(op.key());
     if (name.isEmpty()) {
-      addNameless(op instanceof ConsumeOp ? Kind.ORDERLY : Kind.POP);
+      addNameless(op instanceof ConsumeOp ? ConsumerKind.ORDERLY : ConsumerKind.POP);
     } else if (!kinds.containsKey(name)) {
       stranger = name;
     }
@@ -259,7 +262,7 @@ final class GroupModel {
   }
 
   private void end(Op op) {
-    Step step = new Step(op);
+    ConsumerStep step = new ConsumerStep(op);
     Group named = groups.get(op.key());
     if (op instanceof ConsumeOp) {
       consumed(step);
@@ -272,7 +275,7 @@ final class GroupModel {
     } else if (op instanceof SettleOp) {
       settled = op.ok();
 
-    } else if (op instanceof LockOp lock && judged.test(Kind.ORDERLY)) {
+    } else if (op instanceof LockOp lock && judged.test(ConsumerKind.ORDERLY)) {
       leases.end(lock);
     } else if (named != null && op instanceof DeadLetterOp dead) {
       deadLetter(named, dead);
@@ -288,7 +291,7 @@ final class GroupModel {
     if (delivery == null
         && message != null
         && message.send.startNanos() <= now
-        && group.subscription.kind() == Kind.PUSH_POP
+        && group.subscription.kind() == ConsumerKind.PUSH_POP
         && group.subscription.wants(message.value, message.send.key())
         && judge.waives(lostPops(group, message))) {
       group.undeliveredDeadLetters.add(message);
@@ -303,7 +306,7 @@ final class GroupModel {
     }
   }
 
-  private void changed(Group group, Step step) {
+  private void changed(Group group, ConsumerStep step) {
 
     if (step.op instanceof ResetOp reset) {
       group.resets.add(reset);
@@ -333,7 +336,7 @@ final class GroupModel {
         .orElse(attempts);
   }
 
-  private void consumed(Step step) {
+  private void consumed(ConsumerStep step) {
 
     Group group = group(step.op);
     Delivery delivery = group == null ? null : received(group, step, step.op.sightings().get(0));
@@ -342,12 +345,12 @@ final class GroupModel {
     }
     delivery.finished |= step.ok();
     // One that never gives its message back was killed, which proves nothing.
-    Step other = group.lastConsumed.put(step.key(), step);
-    Kind kind = group.subscription.kind();
+    ConsumerStep other = group.lastConsumed.put(step.key(), step);
+    ConsumerKind kind = group.subscription.kind();
     if (kind.isOrderly()
         && other != null
         && other.completedAt() > step.invokedAt()
-        && !(kind == Kind.ORDERLY_POP && judge.waives(expiryRisks(other, step)))) {
+        && !(kind == ConsumerKind.ORDERLY_POP && judge.waives(expiryRisks(other, step)))) {
       anomalies.add(
           AnomalyKind.DOUBLE_OWNERSHIP,
           step.key(),
@@ -364,9 +367,9 @@ final class GroupModel {
    * begins no message in the second half of that time. So only a fault, a slow answer or a slow
    * listener outlasts it.
    */
-  private RiskInterval[] expiryRisks(Step one, Step other) {
-    long metAt = Math.max(one.nanos(), other.nanos());
-    long poppedBy = metAt - Subscription.ORDERLY_HOLD_MILLIS * 1_000_000;
+  private RiskInterval[] expiryRisks(ConsumerStep one, ConsumerStep other) {
+    long satisfiedAt = Math.max(one.nanos(), other.nanos());
+    long poppedBy = satisfiedAt - Subscription.ORDERLY_HOLD_MILLIS * 1_000_000;
     Risk slow = Math.abs(one.nanos() - other.nanos()) > SECOND ? Risk.SLOW_LISTENER : Risk.SLOW_POP;
     boolean old =
         Stream.of(one, other)
@@ -374,11 +377,11 @@ final class GroupModel {
             .anyMatch(message -> message != null && message.send.startNanos() <= poppedBy);
     RiskInterval lock = Risk.ORDERLY_POP.at(now);
     return old
-        ? new RiskInterval[] {lock, slow.during(poppedBy, metAt)}
+        ? new RiskInterval[] {lock, slow.during(poppedBy, satisfiedAt)}
         : new RiskInterval[] {lock};
   }
 
-  private void popped(Step step) {
+  private void popped(ConsumerStep step) {
     Group group = group(step.op);
     if (group != null && !step.ok()) {
       group.unanswered.add(step);
@@ -387,7 +390,7 @@ final class GroupModel {
     }
   }
 
-  private @Nullable Delivery received(Group group, Step step, Sighting seen) {
+  private @Nullable Delivery received(Group group, ConsumerStep step, Sighting seen) {
     String value = seen.message().value();
     QueuedMessage message = messages.get(seen.message());
     if (message == null || message.send.startNanos() > step.nanos()) {
@@ -408,7 +411,7 @@ final class GroupModel {
     anomalies.add(AnomalyKind.UNEXPECTED, read.key(), summary, AnomalyDetails.of(value), read);
   }
 
-  private void acknowledged(Step step, @Nullable Delivery delivery) {
+  private void acknowledged(ConsumerStep step, @Nullable Delivery delivery) {
     if (delivery == null || !step.ok()) {
       return;
     }
@@ -420,7 +423,7 @@ final class GroupModel {
     }
   }
 
-  private void hidden(Step step, @Nullable Delivery delivery) {
+  private void hidden(ConsumerStep step, @Nullable Delivery delivery) {
     if (delivery != null && step.ok() && inTime(delivery, step)) {
       delivery.steps.add(step);
     } else if (delivery != null) {
@@ -428,8 +431,8 @@ final class GroupModel {
     }
   }
 
-  private static boolean inTime(Delivery delivery, Step step) {
-    Step held = delivery.lastOf(step.invocation().process());
+  private static boolean inTime(Delivery delivery, ConsumerStep step) {
+    ConsumerStep held = delivery.lastOf(step.invocation().process());
     return held != null && step.endNanos() < held.hiddenUntil();
   }
 
@@ -437,7 +440,7 @@ final class GroupModel {
   void close() {
     closed = true;
     if (kinds.isEmpty() && stranger == null) {
-      addNameless(judged.test(Kind.ORDERLY) ? Kind.ORDERLY : Kind.POP);
+      addNameless(judged.test(ConsumerKind.ORDERLY) ? ConsumerKind.ORDERLY : ConsumerKind.POP);
     }
     for (PopOp pop : history.all(PopOp.class).filter(op -> op.invokedAt() <= last).toList()) {
       Group group =
@@ -445,7 +448,7 @@ final class GroupModel {
       if (group != null) {
         OpSpan open =
             new OpSpan(pop.invocation(), pop.invokedAt(), pop.invocation(), pop.invokedAt());
-        group.unanswered.add(new Step(new PopOp(open, pop.invisibleMillis(), List.of())));
+        group.unanswered.add(new ConsumerStep(new PopOp(open, pop.invisibleMillis(), List.of())));
       }
     }
   }

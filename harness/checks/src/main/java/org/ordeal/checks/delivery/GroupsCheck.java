@@ -11,7 +11,7 @@ import org.ordeal.checks.explanation.AnomalyJudge;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.messaging.Feature;
 import org.ordeal.history.messaging.Subscription;
-import org.ordeal.history.messaging.Subscription.Kind;
+import org.ordeal.history.messaging.Subscription.ConsumerKind;
 import org.ordeal.history.typed.History;
 
 /**
@@ -43,7 +43,7 @@ public class GroupsCheck extends JudgedCheck {
       super(
           Feature.POP.check(),
           "A popped message is hidden until its time is over, and comes again unless it was acknowledged.",
-          EnumSet.of(Kind.POP));
+          EnumSet.of(ConsumerKind.POP));
     }
   }
 
@@ -53,20 +53,20 @@ public class GroupsCheck extends JudgedCheck {
       super(
           Feature.FIFO.check(),
           "Each queue has one consumer at a time, and all acknowledged messages of a sharding key are delivered in order.",
-          EnumSet.of(Kind.ORDERLY, Kind.ORDERLY_POP));
+          EnumSet.of(ConsumerKind.ORDERLY, ConsumerKind.ORDERLY_POP));
     }
   }
 
-  private final Set<Kind> kinds;
+  private final Set<ConsumerKind> kinds;
 
   public GroupsCheck() {
     this(
         Feature.PUSH.check(),
         "Each group gets what it has subscribed to, soon, and again only after a failure, a fault or a rebalancing.",
-        EnumSet.of(Kind.PUSH, Kind.PUSH_POP, Kind.LITE_PULL));
+        EnumSet.of(ConsumerKind.PUSH, ConsumerKind.PUSH_POP, ConsumerKind.LITE_PULL));
   }
 
-  private GroupsCheck(String name, String description, Set<Kind> kinds) {
+  private GroupsCheck(String name, String description, Set<ConsumerKind> kinds) {
     super(name, description);
     this.kinds = kinds;
   }
@@ -90,24 +90,24 @@ public class GroupsCheck extends JudgedCheck {
     DeliveryHistory history = new DeliveryHistory(source, budget, anomalies, model::take);
     model.close();
     Map<String, Long> counts = new HashMap<>();
-    String doubt = model.groups.isEmpty() ? "Nothing was consumed, so nothing was tested." : null;
+    String reason = model.groups.isEmpty() ? "Nothing was consumed, so nothing was tested." : null;
     for (GroupModel.Group group : model.groups.values()) {
       String own = new DeliveryRules(model, group, anomalies).check(history, counts);
-      doubt = doubt == null ? own : doubt;
+      reason = reason == null ? own : reason;
     }
     if (model.stranger != null) {
-      doubt = "The history does not say what %s has subscribed to.".formatted(model.stranger);
-    } else if (doubt == null && kinds.contains(Kind.ORDERLY) && model.leases.untested()) {
-      doubt =
+      reason = "The history does not say what %s has subscribed to.".formatted(model.stranger);
+    } else if (reason == null && kinds.contains(ConsumerKind.ORDERLY) && model.leases.untested()) {
+      reason =
           "No second owner asked for a lock that was held, or none since the first fault, so locks were not tested.";
-    } else if (doubt == null && !kinds.contains(Kind.ORDERLY)) {
-      doubt = history.undrained().orElse(null);
+    } else if (reason == null && !kinds.contains(ConsumerKind.ORDERLY)) {
+      reason = history.notReadToEnd().orElse(null);
     }
     counts.values().removeIf(count -> count == 0);
     long deliveries = counts.getOrDefault("deliveries", 0L);
     return history.result(
         name(),
-        doubt,
+        reason,
         "%d deliveries to %d groups: each got all of its messages; %d were timed, and %d came again after a fault, a rebalancing or a reset."
             .formatted(
                 deliveries,

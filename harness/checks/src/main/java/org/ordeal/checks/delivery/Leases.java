@@ -9,7 +9,7 @@ import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.checks.explanation.Risk;
 import org.ordeal.checks.explanation.RiskInterval;
 import org.ordeal.history.AnomalyKind;
-import org.ordeal.history.Endings.Ending;
+import org.ordeal.history.ObligationLog.ObligationStatus;
 import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.history.messaging.DeliveryOperations;
 import org.ordeal.history.typed.Op.LockOp;
@@ -25,10 +25,10 @@ final class Leases {
   /** Time for which Apache's client consumes after it was granted a lock; brokers keep it 60 s. */
   private static final Duration RELIED_ON = Duration.ofSeconds(30);
 
-  private record Lock(String queue, String group) {}
+  private record LeaseKey(String queue, String group) {}
 
   private final AnomalyCollector anomalies;
-  private final Map<Lock, LockOp> leases = new HashMap<>();
+  private final Map<LeaseKey, LockOp> leases = new HashMap<>();
 
   private final FaultTimeline faults;
   private final AnomalyJudge judge;
@@ -44,7 +44,7 @@ final class Leases {
 
   /** Takes an operation of a client when it has ended. */
   void end(LockOp op) {
-    Lock lock = new Lock(op.key(), op.group());
+    LeaseKey lock = new LeaseKey(op.key(), op.group());
     LockOp held = leases.get(lock);
     boolean own = held != null && held.owner().equals(op.owner());
     asked = true;
@@ -58,14 +58,14 @@ final class Leases {
           && !own
           && op.endNanos() - held.startNanos() < RELIED_ON.toNanos()
           && !judge.waives(risk)) {
-        anomalies.end(held.completion(), Ending.broken(AnomalyKind.DOUBLE_OWNERSHIP));
+        anomalies.end(held.completion(), ObligationStatus.violated(AnomalyKind.DOUBLE_OWNERSHIP));
         report(held, op);
       }
       leases.put(lock, op);
     } else if (own && (op.releases() || op.ok())) {
       leases.remove(lock);
     } else if (held != null && contests) {
-      anomalies.end(held.completion(), Ending.MET);
+      anomalies.end(held.completion(), ObligationStatus.SATISFIED);
     }
   }
 

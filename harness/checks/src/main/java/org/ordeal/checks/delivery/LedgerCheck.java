@@ -12,9 +12,9 @@ import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.ClusterEvent.MessagesAtRisk;
 import org.ordeal.history.ClusterEvent.MessagesExpired;
-import org.ordeal.history.Endings.Ending;
 import org.ordeal.history.MessageCounts;
-import org.ordeal.history.Obligations.State;
+import org.ordeal.history.ObligationLog.ObligationStatus;
+import org.ordeal.history.Obligations.ObligationState;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.history.typed.History;
@@ -75,7 +75,7 @@ public final class LedgerCheck extends DescribedCheck {
       if (back == null) {
         missing.put(send.message(), send);
       } else {
-        anomalies.end(send.completion(), Ending.MET);
+        anomalies.end(send.completion(), ObligationStatus.SATISFIED);
         (send.key().equals(back.key()) ? firstReturned : firstMoved)
             .merge(send.key(), send.offset(), Math::min);
       }
@@ -88,7 +88,7 @@ public final class LedgerCheck extends DescribedCheck {
             .map(end -> end.node() + ": " + end.error())
             .reduce((earlier, later) -> later)
             .orElse(null);
-    String doubt = truncation(history).orElse(null);
+    String reason = truncation(history).orElse(null);
 
     List<SendOp> old =
         missing.values().stream()
@@ -99,32 +99,32 @@ public final class LedgerCheck extends DescribedCheck {
     old.forEach(send -> missing.remove(send.message()));
     long holes = old.stream().filter(send -> !isBefore(send, firstMoved)).count();
     long expired = old.size() - holes;
-    if (doubt == null) {
-      doubt = doubt(read, unread, missing.size(), acknowledged, expired);
+    if (reason == null) {
+      reason = inconclusive(read, unread, missing.size(), acknowledged, expired);
     }
     for (SendOp send : old) {
-      boolean known = doubt == null || acknowledged == expired;
+      boolean known = reason == null || acknowledged == expired;
       anomalies.end(
           send.completion(),
           known && isBefore(send, firstMoved)
-              ? Ending.of(State.EXPIRED, "older than the retention time")
-              : Ending.untested("old, and perhaps not copied"));
+              ? ObligationStatus.of(ObligationState.EXPIRED, "older than the retention time")
+              : ObligationStatus.untested("old, and perhaps not copied"));
     }
-    if (doubt == null) {
+    if (reason == null) {
       missing.values().removeIf(send -> addLost(anomalies, send, atRiskBefore));
       if (!missing.isEmpty() && anomalies.none()) {
-        doubt =
+        reason =
             "%d acknowledged messages are missing that a fault during the audit was permitted to take; the audit could not tell which it took."
                 .formatted(missing.size());
       } else if (holes > 0 && anomalies.none()) {
-        doubt =
+        reason =
             "%d old messages are missing, though earlier ones of their queues were returned from other queues: they have expired there, or were not copied."
                 .formatted(holes);
       }
     }
     return anomalies.result(
         NAME,
-        doubt,
+        reason,
         "All %d acknowledged messages were read back; %d older ones have expired."
             .formatted(acknowledged - expired, expired),
         acknowledged,
@@ -142,7 +142,7 @@ public final class LedgerCheck extends DescribedCheck {
     return send.offset() <= firstReturned.getOrDefault(send.key(), Long.MAX_VALUE);
   }
 
-  private static @Nullable String doubt(
+  private static @Nullable String inconclusive(
       boolean read, @Nullable String unread, int missing, long acknowledged, long expired) {
     if (acknowledged == 0) {
       return "No send was acknowledged, so nothing was tested.";
@@ -166,7 +166,7 @@ public final class LedgerCheck extends DescribedCheck {
     if (send.endNanos() < timeFor(send, atRiskBefore)) {
       return false;
     }
-    anomalies.end(send.completion(), Ending.broken(AnomalyKind.LOST));
+    anomalies.end(send.completion(), ObligationStatus.violated(AnomalyKind.LOST));
     anomalies.add(
         AnomalyKind.LOST,
         send.key(),

@@ -32,7 +32,7 @@ import org.ordeal.history.typed.Op.PollOp;
 /**
  * {@code read-availability}: while the master of a group is down and another replica is up,
  * consumers of each queue receive messages; else it is {@code unserved-reads}, after {@link
- * #BOUND}. An empty answer is no service: readers ask for messages that they have read before.
+ * #TIMEOUT}. An empty answer is no service: readers ask for messages that they have read before.
  *
  * <p>Who is down is what the harness saw when it asked the brokers, past all proxies. Time counts
  * only while a replica is up that was up when the master went. A history is {@code unknown} unless
@@ -41,7 +41,7 @@ import org.ordeal.history.typed.Op.PollOp;
 public final class ReadAvailabilityCheck extends JudgedCheck {
 
   /** Time for consumers to turn to another replica. */
-  public static final Duration BOUND = Duration.ofSeconds(10);
+  public static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   /** Time for which the harness may not know of a new master; reads in it prove nothing. */
   private static final Duration ROLE_LAG = Duration.ofSeconds(2);
@@ -52,13 +52,13 @@ public final class ReadAvailabilityCheck extends JudgedCheck {
 
   @Override
   public CheckResult check(History history, CheckBudget budget, AnomalyJudge judge) {
-    Pass pass = new Pass(new AnomalyCollector(history), judge);
+    ReadPass pass = new ReadPass(new AnomalyCollector(history), judge);
     history.all(Op.class).forEach(pass::take);
     return pass.result(name(), truncation(history).orElse(null));
   }
 
   /** The brokers of one group and the reads of its queues. */
-  private static final class Group {
+  private static final class BrokerGroup {
     private final String name;
     private final Map<String, BrokerRole> roles = new HashMap<>();
 
@@ -80,7 +80,7 @@ public final class ReadAvailabilityCheck extends JudgedCheck {
     /** The queues that a follower has served in any such time. */
     private final Set<String> shown = new HashSet<>();
 
-    Group(String name) {
+    BrokerGroup(String name) {
       this.name = name;
     }
 
@@ -93,9 +93,9 @@ public final class ReadAvailabilityCheck extends JudgedCheck {
     }
   }
 
-  private static final class Pass {
+  private static final class ReadPass {
     private final AnomalyCollector anomalies;
-    private final Map<String, Group> groups = new TreeMap<>();
+    private final Map<String, BrokerGroup> groups = new TreeMap<>();
     private final AnomalyJudge judge;
 
     /** Queues and starts of the gaps that were reported: each is looked at again at every event. */
@@ -106,7 +106,7 @@ public final class ReadAvailabilityCheck extends JudgedCheck {
     private long readsWithoutMaster;
     private long nanosWithoutMaster;
 
-    Pass(AnomalyCollector anomalies, AnomalyJudge judge) {
+    ReadPass(AnomalyCollector anomalies, AnomalyJudge judge) {
       this.anomalies = anomalies;
       this.judge = judge;
     }
@@ -121,7 +121,7 @@ public final class ReadAvailabilityCheck extends JudgedCheck {
     }
 
     private void event(Operation operation, ClusterEvent event) {
-      if (event instanceof RolesUnknown || event instanceof ClusterEvent.Foreign) {
+      if (event instanceof RolesUnknown || event instanceof ClusterEvent.ForeignEvent) {
         return;
       }
       groups.values().forEach(group -> gaps(group, operation.time()));
@@ -131,7 +131,7 @@ public final class ReadAvailabilityCheck extends JudgedCheck {
     }
 
     private void role(Operation operation, RoleChanged change) {
-      Group group = groups.computeIfAbsent(change.group(), Group::new);
+      BrokerGroup group = groups.computeIfAbsent(change.group(), BrokerGroup::new);
 
       group.roles.put(change.node(), change.role());
       boolean masterless = group.masterless();
@@ -145,7 +145,7 @@ public final class ReadAvailabilityCheck extends JudgedCheck {
       group.survivors.removeIf(broker -> group.roles.get(broker) != BrokerRole.FOLLOWER);
     }
 
-    private void end(Group group, long nanos) {
+    private void end(BrokerGroup group, long nanos) {
       nanosWithoutMaster += nanos - group.masterlessNanos;
       group.firstReadNanos.values().removeIf(first -> nanos - first <= ROLE_LAG.toNanos());
       group.shown.addAll(group.firstReadNanos.keySet());
@@ -157,7 +157,8 @@ public final class ReadAvailabilityCheck extends JudgedCheck {
     private void read(PollOp poll) {
       String queue = poll.key();
       reads++;
-      Group group = LogOperations.groupOf(queue, groups.keySet()).map(groups::get).orElse(null);
+      BrokerGroup group =
+          LogOperations.groupOf(queue, groups.keySet()).map(groups::get).orElse(null);
       if (group == null) {
         return;
       }
@@ -169,19 +170,19 @@ public final class ReadAvailabilityCheck extends JudgedCheck {
       group.served.put(queue, poll.endNanos());
     }
 
-    private void gaps(Group group, long nanos) {
+    private void gaps(BrokerGroup group, long nanos) {
       List.copyOf(group.served.keySet()).forEach(queue -> gap(group, queue, nanos));
     }
 
     /** Notes the time for which a queue has not been read until now, where that is too long. */
-    private void gap(Group group, String queue, long nanos) {
+    private void gap(BrokerGroup group, String queue, long nanos) {
       long from = Math.max(group.masterlessNanos, group.served.getOrDefault(queue, 0L));
       // A fault that begins at this very moment explains nothing before it.
       Optional<RiskInterval> everyReplica =
           group.survivors.stream()
               .map(Risk.REPLICA_READ.at(nanos - 1)::of)
               .reduce(RiskInterval::and);
-      if (from < nanos - BOUND.toNanos()
+      if (from < nanos - TIMEOUT.toNanos()
           && everyReplica.isPresent()
           && everyReplica
               .filter(reported.add(queue + " " + from) ? judge::waives : judge::wouldWaive)
@@ -198,25 +199,25 @@ public final class ReadAvailabilityCheck extends JudgedCheck {
     }
 
     CheckResult result(String check, @Nullable String cut) {
-      for (Group group : groups.values()) {
+      for (BrokerGroup group : groups.values()) {
         if (group.masterlessNanos >= 0) {
           gaps(group, lastNanos);
           end(group, lastNanos);
         }
       }
-      String doubt = null;
+      String reason = null;
       if (cut != null) {
-        doubt = cut;
+        reason = cut;
       } else if (reads == 0) {
-        doubt = "No message was received, so nothing was tested.";
-      } else if (groups.values().stream().noneMatch(Group::tested)) {
-        doubt =
+        reason = "No message was received, so nothing was tested.";
+      } else if (groups.values().stream().noneMatch(BrokerGroup::tested)) {
+        reason =
             "No follower served every queue while its group had no master, so that was not tested: keep it"
                 + " without one for longer, as kill:majority does where masters are elected.";
       }
       return anomalies.result(
           check,
-          doubt,
+          reason,
           "In %.1f s without a master, %d reads were served by other replicas."
               .formatted(nanosWithoutMaster / 1e9, readsWithoutMaster),
           reads,

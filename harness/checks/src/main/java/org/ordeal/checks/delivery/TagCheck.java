@@ -18,8 +18,8 @@ import org.ordeal.history.typed.Sighting;
 
 /**
  * {@code tags}: a message that a replica serves also reaches the consumer of its tag there. The
- * drain of every workload notes those that do not ({@link LogOperations#SKIPPED_BY_TAG}). Nothing
- * is promised of a message whose send was not acknowledged.
+ * final read of every workload notes those that do not ({@link LogOperations#SKIPPED_BY_TAG}).
+ * Nothing is guaranteed of a message whose send was not acknowledged.
  */
 public final class TagCheck extends DescribedCheck {
 

@@ -14,8 +14,8 @@ import org.ordeal.checks.explanation.AnomalyJudge;
 import org.ordeal.checks.explanation.Risk;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
-import org.ordeal.history.Endings.Ending;
-import org.ordeal.history.Obligations.State;
+import org.ordeal.history.ObligationLog.ObligationStatus;
+import org.ordeal.history.Obligations.ObligationState;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.anomaly.AnomalyDetails;
@@ -43,14 +43,14 @@ import org.ordeal.history.typed.Sighting;
  *   <li>{@code rolled-back-visible}: a message was seen whose transaction was rolled back;
  *   <li>{@code unexpected}: a message was seen in another topic than it was sent to;
  *   <li>{@code committed-missing}: the half message was acknowledged or asked about, the decision
- *       to commit was told, every queue was drained, the clients had waited for the broker, and the
- *       message is not there;
+ *       to commit was told, every queue was read to its end, the clients had waited for the broker,
+ *       and the message is not there;
  *   <li>{@code never-asked}: the same of a half message on which no decision was told.
  * </ul>
  *
  * <p>A decision is told one way and may be lost; then the broker asks. So what is missing counts
- * only after the group has settled. {@link SecondCopies} says when a message that is stored twice
- * is a {@code duplicate}.
+ * only after the group has settled. {@link Duplicates} says when a message that is stored twice is
+ * a {@code duplicate}.
  */
 public final class TransactionCheck extends JudgedCheck {
 
@@ -76,21 +76,22 @@ public final class TransactionCheck extends JudgedCheck {
       askedAbout(history, queues, judge);
     }
 
-    String doubt =
+    String reason =
         queues.endHeldMessages(judge, half -> absent(queues, half, settled)).orElse(null);
     long asked = history.all(DecisionOp.class).filter(DecisionOp::asked).count();
     var decisions = history.all(DecisionOp.class).map(DecisionOp::decision).distinct().toList();
     if (!settled) {
-      doubt = "Nobody waited for the broker to ask after its open transactions.";
-    } else if (doubt == null && (!decisions.containsAll(List.of(COMMIT, ROLLBACK)) || asked == 0)) {
-      doubt = "No transaction was committed, or none rolled back, or the broker asked about none.";
+      reason = "Nobody waited for the broker to ask after its open transactions.";
+    } else if (reason == null
+        && (!decisions.containsAll(List.of(COMMIT, ROLLBACK)) || asked == 0)) {
+      reason = "No transaction was committed, or none rolled back, or the broker asked about none.";
     }
     long acknowledged = history.ok(SendOp.class).count();
     long seen =
         history.messages().stream().filter(one -> history.firstSighting(one) != null).count();
     return queues.result(
         name(),
-        doubt,
+        reason,
         "%d transactions were acknowledged; %d messages were seen, all of them committed; no committed one is missing; the broker asked %d times."
             .formatted(acknowledged, seen, asked),
         acknowledged,
@@ -122,7 +123,7 @@ public final class TransactionCheck extends JudgedCheck {
         rollback == null
             ? "before anybody had said that it is committed"
             : "though it was rolled back";
-    anomalies.end(history.acknowledgement(message), Ending.broken(kind));
+    anomalies.end(history.acknowledgement(message), ObligationStatus.violated(kind));
     anomalies.add(
         kind,
         seen.key(),
@@ -137,9 +138,10 @@ public final class TransactionCheck extends JudgedCheck {
     IndexedMessage message = half.message();
     Operation commit = told(message, COMMIT, Integer.MAX_VALUE);
     if (commit == null && told(message, ROLLBACK, Integer.MAX_VALUE) != null) {
-      queues.end(message, Ending.of(State.MET, "rolled back"));
+      queues.end(message, ObligationStatus.of(ObligationState.MET, "rolled back"));
     } else if (!settled) {
-      queues.end(message, Ending.untested("nobody waited long enough for the broker to ask"));
+      queues.end(
+          message, ObligationStatus.untested("nobody waited long enough for the broker to ask"));
     } else if (commit == null) {
       missing(
           queues, half, null, "acknowledged and left open, and the broker never asked about it");

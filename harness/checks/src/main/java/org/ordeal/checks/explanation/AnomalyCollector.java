@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
-import org.ordeal.history.Endings;
-import org.ordeal.history.Endings.Ending;
+import org.ordeal.history.ObligationLog;
+import org.ordeal.history.ObligationLog.ObligationStatus;
 import org.ordeal.history.Operation;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.anomaly.AnomalyDetails;
@@ -36,7 +36,7 @@ public final class AnomalyCollector {
   private final Map<AnomalyKind, List<Anomaly>> kept = new LinkedHashMap<>();
   private final Explanations explanations = new Explanations();
   private final OccurrenceTimes times = new OccurrenceTimes();
-  private final Endings endings = new Endings();
+  private final ObligationLog statuses = new ObligationLog();
   private final long startNanos = System.nanoTime();
   private final History history;
 
@@ -46,20 +46,20 @@ public final class AnomalyCollector {
   }
 
   /** Returns the obligations that the check has ended, to which the caller may add. */
-  public Endings endings() {
-    return endings;
+  public ObligationLog statuses() {
+    return statuses;
   }
 
   /** Ends the obligation of an acknowledgement; nothing happens for null. */
-  public void end(@Nullable Operation acknowledgement, Ending ending) {
+  public void end(@Nullable Operation acknowledgement, ObligationStatus status) {
     if (acknowledgement != null) {
-      endings.end(acknowledgement.index(), ending);
+      statuses.end(acknowledgement.index(), status);
     }
   }
 
   /** Returns why the obligations that were ended prove nothing. */
   public Optional<String> untested() {
-    return endings.doubt();
+    return statuses.inconclusive();
   }
 
   /**
@@ -139,7 +139,8 @@ public final class AnomalyCollector {
    * @param broken the acknowledgement whose obligation it breaks, if any
    */
   public void explain(AnomalyKind kind, Suspects faults, @Nullable Operation... broken) {
-    Arrays.stream(broken).forEach(acknowledgement -> end(acknowledgement, Ending.broken(kind)));
+    Arrays.stream(broken)
+        .forEach(acknowledgement -> end(acknowledgement, ObligationStatus.violated(kind)));
     explanations.add(
         kind,
         faults,
@@ -183,27 +184,24 @@ public final class AnomalyCollector {
   }
 
   /**
-   * The result: a failure where anything was met, unknown where there is a doubt, else a pass.
+   * The result: a failure where anything was met, unknown where there is an inconclusive reason,
+   * else a pass.
    *
-   * @param doubt why the history proves nothing, or null
+   * @param why why the history proves nothing, or null
    * @param passed the reason of a pass
    * @param extra further counts, of things that are no anomalies
    */
   public CheckResult result(
-      String check,
-      @Nullable String doubt,
-      String passed,
-      long operations,
-      Map<String, Long> extra) {
+      String check, @Nullable String why, String passed, long operations, Map<String, Long> extra) {
     extra.forEach(counts::putIfAbsent);
-    Verdict verdict = !none() ? Verdict.FAIL : doubt != null ? Verdict.UNKNOWN : Verdict.PASS;
+    Verdict verdict = !none() ? Verdict.FAIL : why != null ? Verdict.UNKNOWN : Verdict.PASS;
     String reason =
         switch (verdict) {
           case FAIL -> examples().get(0).summary() + " In all: " + failures() + ".";
-          case UNKNOWN -> String.valueOf(doubt);
+          case UNKNOWN -> String.valueOf(why);
           case PASS -> passed;
         };
-    return resultWith(check, verdict, reason, operations, Map.of()).inDoubt(doubt);
+    return resultWith(check, verdict, reason, operations, Map.of()).inconclusive(why);
   }
 
   /** Returns the result of a check that decides its verdict itself; see {@link CheckResult}. */
@@ -218,11 +216,11 @@ public final class AnomalyCollector {
         counts,
         examples(),
         details,
-        explanations.list(FaultTimeline.of(history), endings),
+        explanations.list(FaultTimeline.of(history), statuses),
         times.list(),
         null,
         Map.of(),
-        endings);
+        statuses);
   }
 
   private List<Anomaly> examples() {

@@ -6,16 +6,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.ordeal.history.AnomalyKind;
-import org.ordeal.history.Endings;
 import org.ordeal.history.Explanation;
-import org.ordeal.history.Explanation.Candidate;
+import org.ordeal.history.Explanation.Suspect;
+import org.ordeal.history.ObligationLog;
 
 /** Counts explained occurrences by anomaly, and by the faults and facts that explain them. */
 public final class Explanations {
 
   private record Occurrence(AnomalyKind anomaly, List<Suspects> needed, List<Long> broken) {}
 
-  private record Reason(AnomalyKind anomaly, List<List<Candidate>> needed) {}
+  private record CauseKey(AnomalyKind anomaly, List<List<Suspect>> needed) {}
 
   private final List<Occurrence> occurrences = new ArrayList<>();
 
@@ -39,26 +39,26 @@ public final class Explanations {
 
   /** Returns the explanations of a result. */
   public List<Explanation> list(FaultTimeline faults) {
-    return list(faults, new Endings());
+    return list(faults, new ObligationLog());
   }
 
   /** Returns the explanations of a result, and adds each to the obligations that it is about. */
-  public List<Explanation> list(FaultTimeline faults, Endings endings) {
-    Map<Reason, List<Occurrence>> alike = new LinkedHashMap<>();
+  public List<Explanation> list(FaultTimeline faults, ObligationLog statuses) {
+    Map<CauseKey, List<Occurrence>> alike = new LinkedHashMap<>();
     for (Occurrence one : occurrences) {
-      List<List<Candidate>> needed =
+      List<List<Suspect>> needed =
           one.needed.stream().map(suspects -> faults.candidates(one.anomaly, suspects)).toList();
       if (!needed.isEmpty() && needed.stream().noneMatch(List::isEmpty)) {
-        alike.computeIfAbsent(new Reason(one.anomaly, needed), any -> new ArrayList<>()).add(one);
+        alike.computeIfAbsent(new CauseKey(one.anomaly, needed), any -> new ArrayList<>()).add(one);
       }
     }
     List<Explanation> list = new ArrayList<>();
     alike.forEach(
         (reason, all) -> {
-          List<List<Candidate>> more = reason.needed.subList(1, reason.needed.size());
+          List<List<Suspect>> more = reason.needed.subList(1, reason.needed.size());
           Explanation why = new Explanation(reason.anomaly, all.size(), reason.needed.get(0), more);
           list.add(why);
-          all.forEach(one -> one.broken.forEach(index -> endings.explain(index, why)));
+          all.forEach(one -> one.broken.forEach(index -> statuses.explain(index, why)));
         });
     return list;
   }

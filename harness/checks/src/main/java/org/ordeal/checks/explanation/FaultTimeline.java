@@ -23,8 +23,8 @@ import org.ordeal.history.ClusterEvent.RecoveryEnded;
 import org.ordeal.history.ClusterEvent.RoleChanged;
 import org.ordeal.history.ClusterEvent.RolesUnknown;
 import org.ordeal.history.ClusterEvent.Stage;
-import org.ordeal.history.Explanation.Candidate;
 import org.ordeal.history.Explanation.Copies;
+import org.ordeal.history.Explanation.Suspect;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.LogOperations;
@@ -146,7 +146,7 @@ public final class FaultTimeline {
     FaultTimeline effective = new FaultTimeline();
     for (FaultWindow window : windows) {
       FaultRecord.find(records, window.fault.name(), window.fault.number())
-          .filter(FaultRecord::took)
+          .filter(FaultRecord::tookEffect)
           .ifPresent(any -> effective.windows.add(window));
     }
     return effective;
@@ -202,7 +202,7 @@ public final class FaultTimeline {
   }
 
   private void take(ClusterEvent event, long nanos, long position) {
-    if (!(event instanceof ClusterEvent.Observation)) {
+    if (!(event instanceof ClusterEvent.HarnessNote)) {
       record(Disruption.NEMESIS_EVENT, null, nanos, nanos);
     }
     boolean disturbed =
@@ -239,7 +239,7 @@ public final class FaultTimeline {
     }
   }
 
-  private void take(ClusterEvent.Fault fault, Stage stage, long nanos, long position) {
+  private void take(ClusterEvent.FaultInfo fault, Stage stage, long nanos, long position) {
     if (stage == Stage.BEGINNING) {
       windows.stream()
           .filter(window -> window.settledAt < position)
@@ -254,7 +254,7 @@ public final class FaultTimeline {
     }
     FaultWindow window = open.get(fault.id());
     if (window != null && stage == Stage.IN_FORCE) {
-      window.inForce(fault.nodes(), position);
+      window.active(fault.nodes(), position);
     } else if (window != null && stage.over()) {
       open.remove(fault.id());
       window.healedAt = position;
@@ -264,7 +264,7 @@ public final class FaultTimeline {
   }
 
   /** Returns the first position whose acknowledgement may be unsynced when a fault begins. */
-  private long reach(ClusterEvent.Fault fault, long nanos, long now) {
+  private long reach(ClusterEvent.FaultInfo fault, long nanos, long now) {
     Duration usual = Objects.requireNonNullElse(assumed, Duration.ofMillis(FLUSH_MILLIS));
     long flush = Objects.requireNonNullElse(fault.flushInterval(), usual).toMillis();
     long writeBack =
@@ -283,7 +283,7 @@ public final class FaultTimeline {
   }
 
   /** Returns an age of write-back in milliseconds; a negative attribute means never. */
-  private static long age(ClusterEvent.Fault fault, String attribute, long otherwise) {
+  private static long age(ClusterEvent.FaultInfo fault, String attribute, long otherwise) {
     long millis =
         fault.attributes().get(attribute) instanceof Number age ? age.longValue() : otherwise;
     return millis < 0 ? FOREVER_MILLIS : Math.min(millis, FOREVER_MILLIS);
@@ -404,9 +404,9 @@ public final class FaultTimeline {
    * Returns the suspects under which a leader was hit or replaced, each with its facts. These are
    * complete once the whole history has been taken.
    */
-  public List<Candidate> candidates(AnomalyKind anomaly, Suspects suspects) {
-    List<Candidate> all = new ArrayList<>();
-    List<Candidate> slowing = new ArrayList<>();
+  public List<Suspect> candidates(AnomalyKind anomaly, Suspects suspects) {
+    List<Suspect> all = new ArrayList<>();
+    List<Suspect> slowing = new ArrayList<>();
     for (int bit : suspects.faults.stream().toArray()) {
       FaultWindow window = window(bit);
       LossCause cause = cause(bit);
@@ -426,7 +426,7 @@ public final class FaultTimeline {
       if (each.stream().allMatch(Optional::isPresent)) {
         Copies least = each.stream().flatMap(Optional::stream).min(Copies.BY_LOSS).orElseThrow();
         (window.traits.takes(LossCause.UNREPLICATED) ? all : slowing)
-            .add(new Candidate(cause, window.fault.name(), window.fault.number(), least));
+            .add(new Suspect(cause, window.fault.name(), window.fault.number(), least));
       }
     }
     // A fault that only slows nodes is blamed for a fail-over that no other one explains.

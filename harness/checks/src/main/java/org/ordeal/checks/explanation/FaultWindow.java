@@ -15,7 +15,7 @@ final class FaultWindow {
   /** Offset of a clock fault that names none. */
   private static final long DEFAULT_SKEW_MILLIS = 60_000;
 
-  final ClusterEvent.Fault fault;
+  final ClusterEvent.FaultInfo fault;
   final FaultTraits traits;
   final long beganAt;
   final long beganNanos;
@@ -29,7 +29,7 @@ final class FaultWindow {
   /**
    * The event by which its nodes had lost all that it takes from them, if that is its injection.
    */
-  long struckAt = Long.MAX_VALUE;
+  long hitAt = Long.MAX_VALUE;
 
   long healedAt = Long.MAX_VALUE;
   long healedNanos = Long.MAX_VALUE;
@@ -40,7 +40,7 @@ final class FaultWindow {
   /** Beginning of the first fault after {@link #settledAt}. */
   long followedAt = Long.MAX_VALUE;
 
-  FaultWindow(ClusterEvent.Fault fault, long beganAt, long beganNanos, long reachesBackTo) {
+  FaultWindow(ClusterEvent.FaultInfo fault, long beganAt, long beganNanos, long reachesBackTo) {
     this.fault = fault;
     this.traits = fault.traits();
     this.nodes = fault.nodes();
@@ -49,10 +49,10 @@ final class FaultWindow {
     this.reachesBackTo = reachesBackTo;
   }
 
-  void inForce(List<String> hit, long position) {
+  void active(List<String> hit, long position) {
     nodes = hit.isEmpty() ? nodes : hit;
     if (traits.has(Trait.DROPS_UNSYNCED, Trait.DAMAGES_FILES, Trait.LOSES_DISK)) {
-      struckAt = position;
+      hitAt = position;
     }
   }
 

@@ -99,7 +99,7 @@ record LossFacts(
   /** Returns whether the fault left it on a node that it hit, or came too early to take it. */
   private Optional<Boolean> kept(String node) {
     Optional<Long> reading = after(fault, node);
-    return gone.sentAt() > Math.min(fault.struckAt, reading.orElse(Long.MAX_VALUE))
+    return gone.sentAt() > Math.min(fault.hitAt, reading.orElse(Long.MAX_VALUE))
         ? Optional.of(true)
         : held(node, reading);
   }

@@ -21,13 +21,13 @@ public final class OccurrenceTimes {
   /**
    * Notes an occurrence.
    *
-   * @param shown the last of the operations that show it; one of a drain has no time, since a drain
-   *     begins when all faults are healed and the cluster has recovered
+   * @param shown the last of the operations that show it; one of a final read has no time, since a
+   *     final read begins when all faults are healed and the cluster has recovered
    */
   public void add(AnomalyKind anomaly, Operation shown) {
     if (!Occurrences.timed(anomaly)
-        || shown.f().equals(LogOperations.DRAIN)
-        || shown.f().equals(LogOperations.DRAIN_END)) {
+        || shown.f().equals(LogOperations.FINAL_READ)
+        || shown.f().equals(LogOperations.FINAL_READ_END)) {
       return;
     }
     long nanos = shown.time();

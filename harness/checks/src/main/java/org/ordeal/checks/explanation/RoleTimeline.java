@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import org.ordeal.history.BrokerRole;
 import org.ordeal.history.ClusterEvent.RoleChanged;
 import org.ordeal.history.FaultProof.Hit;
-import org.ordeal.history.FaultProof.Role;
+import org.ordeal.history.FaultProof.NodeRole;
 import org.ordeal.history.NodeKind;
 
 /** The roles of the brokers over the time of a history. Not thread-safe. */
@@ -68,11 +68,11 @@ public final class RoleTimeline {
   /** Returns a node with the role that it had just before a time. */
   public Hit hit(String node, long nanos) {
     var last = roles.getOrDefault(node, Collections.emptyNavigableMap()).lowerEntry(nanos);
-    Role role =
+    NodeRole role =
         switch (last == null ? BrokerRole.DOWN : last.getValue()) {
-          case LEADER -> Role.LEADER;
-          case FOLLOWER -> Role.FOLLOWER;
-          case DOWN -> NodeKind.isNoBroker(node) ? Role.NO_BROKER : Role.UNKNOWN;
+          case LEADER -> NodeRole.LEADER;
+          case FOLLOWER -> NodeRole.FOLLOWER;
+          case DOWN -> NodeKind.isNoBroker(node) ? NodeRole.NO_BROKER : NodeRole.UNKNOWN;
         };
     return new Hit(node, groups.getOrDefault(node, ""), role);
   }

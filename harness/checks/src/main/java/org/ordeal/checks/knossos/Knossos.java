@@ -205,7 +205,7 @@ public final class Knossos {
     Verdict verdict = Verdict.PASS;
     String reason = "Knossos found a linearization of every object";
     for (Map.Entry<String, List<Operation>> object : objects.entrySet()) {
-      Answer answer = checkOne(object.getValue(), model, initial, remaining(budget, start));
+      KnossosAnswer answer = checkOne(object.getValue(), model, initial, remaining(budget, start));
       if (verdict.and(answer.verdict) != verdict) {
         verdict = answer.verdict;
         reason = (objects.size() > 1 ? object.getKey() + ": " : "") + answer.reason;
@@ -237,16 +237,16 @@ public final class Knossos {
         Map.of());
   }
 
-  private record Answer(Verdict verdict, String reason) {}
+  private record KnossosAnswer(Verdict verdict, String reason) {}
 
-  private Answer checkOne(
+  private KnossosAnswer checkOne(
       List<Operation> operations, String model, @Nullable Object initial, Duration left) {
     if (left.isZero()) {
-      return new Answer(Verdict.UNKNOWN, "the time budget is used up");
+      return new KnossosAnswer(Verdict.UNKNOWN, "the time budget is used up");
     }
     String inexpressible = inexpressible(operations, model);
     if (inexpressible != null) {
-      return new Answer(Verdict.UNKNOWN, inexpressible);
+      return new KnossosAnswer(Verdict.UNKNOWN, inexpressible);
     }
     String history = edn(operations, model);
     String first = CanonicalText.of(initial);
@@ -270,24 +270,25 @@ public final class Knossos {
     try {
       return parse(answer.get(left.toMillis() + 2000, TimeUnit.MILLISECONDS));
     } catch (TimeoutException e) {
-      return new Answer(Verdict.UNKNOWN, "Knossos did not finish within its time");
+      return new KnossosAnswer(Verdict.UNKNOWN, "Knossos did not finish within its time");
     } catch (ExecutionException e) {
-      return new Answer(Verdict.UNKNOWN, "Knossos has failed: " + e.getCause());
+      return new KnossosAnswer(Verdict.UNKNOWN, "Knossos has failed: " + e.getCause());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("interrupted while Knossos was at work", e);
     }
   }
 
-  private static Answer parse(String text) {
+  private static KnossosAnswer parse(String text) {
     String[] words = text.split(" ", 3);
     return switch (words[0]) {
-      case "true" -> new Answer(Verdict.PASS, "Knossos found a linearization");
+      case "true" -> new KnossosAnswer(Verdict.PASS, "Knossos found a linearization");
       case "false" ->
-          new Answer(
+          new KnossosAnswer(
               Verdict.FAIL,
               "Knossos found no linearization at the completion with index " + words[1]);
-      default -> new Answer(Verdict.UNKNOWN, "Knossos does not know: " + words[words.length - 1]);
+      default ->
+          new KnossosAnswer(Verdict.UNKNOWN, "Knossos does not know: " + words[words.length - 1]);
     };
   }
 

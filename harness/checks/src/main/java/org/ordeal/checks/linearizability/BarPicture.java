@@ -17,10 +17,10 @@ import org.ordeal.history.Operation;
 final class BarPicture {
 
   private static final int COLUMNS_PER_EVENT = 3;
-  private static final int LONGEST_LABEL = 44;
+  private static final int MAX_LABEL = 44;
 
   /** Strength of the constraint that an operation puts on the order. */
-  enum Standing {
+  enum Constraint {
     /** It is one of those that cannot be put in order. */
     KEPT,
     /** Its completion is the one at which no order is left. */
@@ -36,7 +36,7 @@ final class BarPicture {
    * @param completion end, or null if it never completed
    * @param standing how it is drawn
    */
-  record Bar(Operation invocation, @Nullable Operation completion, Standing standing) {
+  record Bar(Operation invocation, @Nullable Operation completion, Constraint standing) {
 
     String label() {
       StringBuilder text = new StringBuilder(invocation.f());
@@ -108,7 +108,7 @@ final class BarPicture {
   private static Set<Long> indexes(List<Bar> bars) {
     Set<Long> indexes = new TreeSet<>();
     for (Bar bar : bars) {
-      if (bar.standing != Standing.LOOSENED) {
+      if (bar.standing != Constraint.LOOSENED) {
         indexes.add(bar.invocation.index());
         if (bar.completion != null) {
           indexes.add(bar.completion.index());
@@ -120,15 +120,15 @@ final class BarPicture {
 
   private static String heading(Bar bar) {
     String label = bar.label();
-    if (label.length() > LONGEST_LABEL) {
-      label = label.substring(0, LONGEST_LABEL - 3) + "...";
+    if (label.length() > MAX_LABEL) {
+      label = label.substring(0, MAX_LABEL - 3) + "...";
     }
     return "#" + bar.invocation.index() + " process " + bar.invocation.process() + "  " + label;
   }
 
   private static void appendBar(StringBuilder text, Bar bar, List<Long> order) {
     int end = order.size() * COLUMNS_PER_EVENT;
-    if (bar.standing == Standing.LOOSENED) {
+    if (bar.standing == Constraint.LOOSENED) {
       text.append(". ".repeat(Math.max(1, end / 2))).append(" at any time");
       return;
     }
@@ -140,7 +140,7 @@ final class BarPicture {
     }
     int to = order.indexOf(bar.completion.index()) * COLUMNS_PER_EVENT;
     text.append("-".repeat(Math.max(0, to - from - 1))).append('|');
-    if (bar.standing == Standing.FAILING) {
+    if (bar.standing == Constraint.FAILING) {
       text.append("  <-- no order of the operations explains this");
     }
   }

@@ -68,7 +68,7 @@ record CompiledHistory(
   }
 
   /** One operation; its completion is filled in when it comes. */
-  private static final class Row {
+  private static final class CompiledRow {
     private final Builder object;
     private final Cells cells;
     private final int call;
@@ -77,7 +77,7 @@ record CompiledHistory(
     /** True if it failed and says nothing. */
     private boolean dropped;
 
-    Row(Builder object, Cells cells, int call) {
+    CompiledRow(Builder object, Cells cells, int call) {
       this.object = object;
       this.cells = cells;
       this.call = call;
@@ -87,7 +87,7 @@ record CompiledHistory(
   /** The operations on one object while they are read. */
   private static final class Builder {
     private final ValueTable values = new ValueTable();
-    private final List<Row> rows = new ArrayList<>();
+    private final List<CompiledRow> rows = new ArrayList<>();
     private final LongArrayList events = new LongArrayList();
 
     /** Adds the event at a position of the history, and returns its position in the object. */
@@ -99,7 +99,7 @@ record CompiledHistory(
     /** Leaves out the rows that were dropped, and those that never completed and have no effect. */
     Partition finish(@Nullable String key, ObjectModel model) {
       Partition.Rows kept = new Partition.Rows(rows.size());
-      for (Row row : rows) {
+      for (CompiledRow row : rows) {
         if (!row.dropped && (row.ret != Partition.NEVER || model.forget(row.cells))) {
           kept.add(row.cells, row.call, row.ret);
         }
@@ -112,7 +112,7 @@ record CompiledHistory(
   private static final class Compiler {
     private final ObjectModel model;
     private final Map<@Nullable String, Builder> byKey = new LinkedHashMap<>();
-    private final Map<Integer, Row> openByProcess = new HashMap<>();
+    private final Map<Integer, CompiledRow> openByProcess = new HashMap<>();
     private long operations;
 
     Compiler(ObjectModel model) {
@@ -123,7 +123,7 @@ record CompiledHistory(
       if (operation.byNemesis() || model.ignores(operation.f())) {
         return;
       }
-      Row open = openByProcess.remove(operation.process());
+      CompiledRow open = openByProcess.remove(operation.process());
       byte code = code(operation);
       try {
         if (operation.type() == OperationType.INVOKE) {
@@ -139,8 +139,8 @@ record CompiledHistory(
     private void invoke(Operation operation, byte code, long position) {
       operations++;
       Builder object = byKey.computeIfAbsent(operation.key(), absent -> new Builder());
-      Row row =
-          new Row(
+      CompiledRow row =
+          new CompiledRow(
               object,
               new Cells(code, Partition.UNKNOWN, Partition.UNKNOWN),
               object.event(position));
@@ -149,7 +149,7 @@ record CompiledHistory(
       openByProcess.put(operation.process(), row);
     }
 
-    private void complete(Operation operation, Row row, long position) {
+    private void complete(Operation operation, CompiledRow row, long position) {
       int ret = row.object.event(position);
       if (operation.type() == OperationType.OK) {
         model.completed(row.cells, operation.value(), row.object.values);

@@ -25,8 +25,8 @@ import org.ordeal.checks.linearizability.search.Values;
 import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
-import org.ordeal.history.Endings;
-import org.ordeal.history.Endings.Ending;
+import org.ordeal.history.ObligationLog;
+import org.ordeal.history.ObligationLog.ObligationStatus;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationStream;
 import org.ordeal.history.Verdict;
@@ -41,10 +41,10 @@ import org.ordeal.history.format.HistorySource;
 public class LinearizabilityCheck implements HistoryCheck {
 
   private static final int ROWS_WORTH_A_THREAD = 4000;
-  private static final int MOST_ANOMALIES = 10;
+  private static final int MAX_ANOMALIES = 10;
 
   /** Failures beyond these have no time, so that nothing waives them. */
-  private static final int MOST_TIMED = 100;
+  private static final int MAX_TIMED = 100;
 
   private final ObjectModel model;
 
@@ -171,7 +171,7 @@ public class LinearizabilityCheck implements HistoryCheck {
     Map<Partition, Integer> invented = new LinkedHashMap<>();
     failures.forEach(
         (partition, decision) -> {
-          if (examples.size() < MOST_TIMED) {
+          if (examples.size() < MAX_TIMED) {
             Counterexample example = Counterexample.find(partition, decision, limits);
             examples.put(partition, example);
             example.rows().stream().forEach(row -> witnesses.want(partition, row));
@@ -194,13 +194,13 @@ public class LinearizabilityCheck implements HistoryCheck {
       times.add(anomaly.kind(), operations.get(operations.size() - 1));
     }
     List<Anomaly> anomalies =
-        new ArrayList<>(timed.subList(0, Math.min(timed.size(), MOST_ANOMALIES)));
+        new ArrayList<>(timed.subList(0, Math.min(timed.size(), MAX_ANOMALIES)));
     Map<String, Long> counts = new TreeMap<>();
     List<Partition> failed = List.copyOf(failures.keySet());
     failed.forEach(any -> counts.merge(AnomalyKind.NOT_LINEARIZABLE.id(), 1L, Long::sum));
     invented.forEach(
         (partition, row) -> {
-          if (counts.merge(AnomalyKind.UNEXPECTED.id(), 1L, Long::sum) <= MOST_ANOMALIES) {
+          if (counts.merge(AnomalyKind.UNEXPECTED.id(), 1L, Long::sum) <= MAX_ANOMALIES) {
             anomalies.add(invented(partition, row, witnesses));
           }
         });
@@ -237,19 +237,19 @@ public class LinearizabilityCheck implements HistoryCheck {
   }
 
   /** Ends the obligations of writes: those in front of the counterexample of their object held. */
-  private static Endings writes(List<Anomaly> failures) {
+  private static ObligationLog writes(List<Anomaly> failures) {
     Map<@Nullable String, List<Operation>> witnesses = new HashMap<>();
     failures.forEach(failure -> witnesses.put(failure.key(), failure.operations()));
-    return new Endings(
+    return new ObligationLog(
         write -> {
           List<Operation> against = witnesses.getOrDefault(write.key(), List.of());
           if (!write.f().equals("write") && !write.f().equals("cas")) {
             return Optional.empty();
           }
           return against.stream().anyMatch(witness -> witness.index() == write.index())
-              ? Optional.of(Ending.broken(AnomalyKind.NOT_LINEARIZABLE))
-              : Optional.of(Ending.MET)
-                  .filter(met -> against.isEmpty() || write.index() < against.get(0).index());
+              ? Optional.of(ObligationStatus.violated(AnomalyKind.NOT_LINEARIZABLE))
+              : Optional.of(ObligationStatus.SATISFIED)
+                  .filter(satisfied -> against.isEmpty() || write.index() < against.get(0).index());
         });
   }
 
@@ -292,13 +292,13 @@ public class LinearizabilityCheck implements HistoryCheck {
       if (completion != null) {
         operations.add(completion);
       }
-      BarPicture.Standing standing =
+      BarPicture.Constraint standing =
           row == counterexample.failing()
-              ? BarPicture.Standing.FAILING
+              ? BarPicture.Constraint.FAILING
               : counterexample.kept().get(row)
-                  ? BarPicture.Standing.KEPT
-                  : BarPicture.Standing.LOOSENED;
-      if (standing == BarPicture.Standing.FAILING) {
+                  ? BarPicture.Constraint.KEPT
+                  : BarPicture.Constraint.LOOSENED;
+      if (standing == BarPicture.Constraint.FAILING) {
         failing = completion;
       }
       bars.add(new BarPicture.Bar(invocation, completion, standing));
@@ -345,7 +345,7 @@ public class LinearizabilityCheck implements HistoryCheck {
       Partition partition, Counterexample counterexample, Witnesses witnesses) {
     List<Map<String, Object>> list = new ArrayList<>();
     BitSet rows = counterexample.rows();
-    for (Decision.Configuration configuration : counterexample.configurations()) {
+    for (Decision.SearchState configuration : counterexample.configurations()) {
       List<Long> tookEffect = new ArrayList<>();
       for (int row : configuration.tookEffect()) {
         if (rows.get(row)) {

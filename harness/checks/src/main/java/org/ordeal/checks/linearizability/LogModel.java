@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.linearizability.search.Automaton;
-import org.ordeal.checks.linearizability.search.Automaton.Kind;
+import org.ordeal.checks.linearizability.search.Automaton.Transition;
 import org.ordeal.checks.linearizability.search.Cells;
 import org.ordeal.checks.linearizability.search.Decision;
 import org.ordeal.checks.linearizability.search.ObjectModel;
@@ -36,7 +36,7 @@ final class LogModel extends ObjectModel {
   /** Offsets from here on are all the same: no history has that many appends. */
   private static final int FAR = 1 << 30;
 
-  private static final int MOST_SHOWN = 8;
+  private static final int MAX_SHOWN = 8;
 
   private final long base;
 
@@ -55,8 +55,8 @@ final class LogModel extends ObjectModel {
   public boolean ignores(String f) {
     return switch (f) {
       case LogOperations.POLL,
-          LogOperations.DRAIN,
-          LogOperations.DRAIN_END,
+          LogOperations.FINAL_READ,
+          LogOperations.FINAL_READ_END,
           LogOperations.FOUND_IN_FILES,
           LogOperations.COMMIT,
           LogOperations.COMMITTED ->
@@ -133,7 +133,7 @@ final class LogModel extends ObjectModel {
         List.of(), LogModel::step, log -> show(log, partition.values), limits);
   }
 
-  private static List<List<Integer>> step(List<Integer> log, Kind kind) {
+  private static List<List<Integer>> step(List<Integer> log, Transition kind) {
     int offset = kind.b();
     boolean fits =
         offset != Partition.IMPOSSIBLE
@@ -150,7 +150,7 @@ final class LogModel extends ObjectModel {
   }
 
   private static String show(List<Integer> log, ValueTable values) {
-    String last = values.show(log.subList(Math.max(0, log.size() - MOST_SHOWN), log.size()));
+    String last = values.show(log.subList(Math.max(0, log.size() - MAX_SHOWN), log.size()));
     return "the log has "
         + log.size()
         + " entries"

@@ -64,7 +64,7 @@ final class LossesOfObjects {
     if (!(partition.model instanceof RegisterModel || partition.model instanceof LogModel)) {
       // What began after the object had gone wrong explains nothing.
       return windows.stream()
-          .filter(window -> sound(partition, 0, countBelow(positions, window.beganAt()), limits))
+          .filter(window -> valid(partition, 0, countBelow(positions, window.beganAt()), limits))
           .map(LossWindow::faults)
           .reduce(Suspects::or)
           .stream()
@@ -85,23 +85,23 @@ final class LossesOfObjects {
   }
 
   /** Returns whether a log is linearizable before, between and after the windows. */
-  private static boolean soundInQuietTimes(
-      Partition partition, List<Window> windows, RemainingBudget limits) {
+  private static boolean validWithoutFaults(
+      Partition partition, List<EventRange> windows, RemainingBudget limits) {
     int settled = 0;
-    for (Window window : windows) {
-      if (!sound(partition, settled, window.began, limits)) {
+    for (EventRange window : windows) {
+      if (!valid(partition, settled, window.began, limits)) {
         return false;
       }
       settled = window.settled;
     }
-    return sound(partition, settled, partition.length, limits);
+    return valid(partition, settled, partition.length, limits);
   }
 
   /**
    * Returns whether a stretch of events is linearizable, wherever the operations that began before
    * it took effect, if they did.
    */
-  private static boolean sound(Partition partition, int from, int to, RemainingBudget limits) {
+  private static boolean valid(Partition partition, int from, int to, RemainingBudget limits) {
     if (from >= to) {
       return true;
     }
@@ -119,44 +119,44 @@ final class LossesOfObjects {
       LongArrayList positions,
       List<LossWindow> windows,
       RemainingBudget limits) {
-    List<Window> own = new ArrayList<>();
+    List<EventRange> own = new ArrayList<>();
     for (LossWindow window : windows) {
       int settled =
           window.settledAt() == Long.MAX_VALUE
               ? positions.size()
               : countBelow(positions, window.settledAt() + 1);
       own.add(
-          new Window(
+          new EventRange(
               countBelow(positions, window.reachesBackTo()),
               countBelow(positions, window.beganAt()),
               settled));
     }
     if (!(partition.model instanceof RegisterModel register)) {
-      return soundInQuietTimes(partition, own, limits);
+      return validWithoutFaults(partition, own, limits);
     }
     Partition relaxed = new Relaxation(partition, register, own).relaxed();
     return FrontierEngine.decide(relaxed, limits).verdict() == Verdict.PASS;
   }
 
   /** A window, in events of one object: each number is that of the first event since then. */
-  private record Window(int reachesBackTo, int began, int settled) {}
+  private record EventRange(int reachesBackTo, int began, int settled) {}
 
   /** The history of a register without what happened during faults, and with a loss for each. */
-  private record Relaxation(Partition partition, RegisterModel register, List<Window> windows) {
+  private record Relaxation(Partition partition, RegisterModel register, List<EventRange> windows) {
 
     /** Room for a loss between any two events. */
     private static final int SPACE = 4;
 
-    private record Row(Cells cells, int call, int ret) {}
+    private record RelaxedRow(Cells cells, int call, int ret) {}
 
     Partition relaxed() {
-      List<Row> rows = new ArrayList<>();
+      List<RelaxedRow> rows = new ArrayList<>();
 
       for (int i = 0; i < windows.size(); i++) {
-        Window window = windows.get(i);
+        EventRange window = windows.get(i);
 
         rows.add(
-            new Row(
+            new RelaxedRow(
                 new Cells(RegisterModel.LOSS, i, 0),
                 SPACE * window.began,
                 SPACE * window.settled + 1));
@@ -164,7 +164,7 @@ final class LossesOfObjects {
       for (int row = 0; row < partition.size; row++) {
         add(rows, row);
       }
-      rows.sort(Comparator.comparingInt(Row::call));
+      rows.sort(Comparator.comparingInt(RelaxedRow::call));
       Partition.Rows sorted = new Partition.Rows(rows.size());
       rows.forEach(row -> sorted.add(row.cells, row.call, row.ret));
       return sorted.partition(
@@ -174,9 +174,9 @@ final class LossesOfObjects {
           SPACE * partition.length + SPACE);
     }
 
-    private void add(List<Row> rows, int row) {
+    private void add(List<RelaxedRow> rows, int row) {
       int ret = partition.ret[row];
-      for (Window window : windows) {
+      for (EventRange window : windows) {
         boolean during = partition.call[row] < window.settled && ret >= window.began;
         if (during && partition.completed(row)) {
           if (!effect(row) || ret < window.settled) {
@@ -186,7 +186,7 @@ final class LossesOfObjects {
         }
       }
       rows.add(
-          new Row(
+          new RelaxedRow(
               partition.cells(row),
               SPACE * partition.call[row] + 2,
               ret == Partition.NEVER ? ret : SPACE * ret + 2));
@@ -206,7 +206,7 @@ final class LossesOfObjects {
     }
 
     /** Returns the values, read afterwards, that the register held or was given in a window. */
-    private int[] restored(Window window) {
+    private int[] restored(EventRange window) {
       int overwritten = -1;
       for (int row = 0; row < partition.size; row++) {
         if (effect(row) && partition.ret[row] < window.reachesBackTo && !undone(row)) {

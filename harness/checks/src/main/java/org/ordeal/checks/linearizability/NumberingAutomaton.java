@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.ordeal.checks.linearizability.search.Automaton;
-import org.ordeal.checks.linearizability.search.Automaton.Kind;
+import org.ordeal.checks.linearizability.search.Automaton.Transition;
 import org.ordeal.checks.linearizability.search.RemainingBudget;
 
 /**
@@ -20,7 +20,7 @@ final class NumberingAutomaton<S> implements Automaton {
   private static final int BYTES_PER_STATE = 400;
   private static final int BYTES_PER_ELEMENT = 4;
 
-  private final BiFunction<S, Kind, List<S>> step;
+  private final BiFunction<S, Transition, List<S>> step;
   private final Function<S, String> words;
   private final RemainingBudget limits;
   private final List<S> states = new ArrayList<>();
@@ -34,7 +34,7 @@ final class NumberingAutomaton<S> implements Automaton {
    */
   NumberingAutomaton(
       S initial,
-      BiFunction<S, Kind, List<S>> step,
+      BiFunction<S, Transition, List<S>> step,
       Function<S, String> words,
       RemainingBudget limits) {
     this.step = step;
@@ -61,7 +61,7 @@ final class NumberingAutomaton<S> implements Automaton {
   }
 
   @Override
-  public int next(int state, Kind kind, int n) {
+  public int next(int state, Transition kind, int n) {
     List<S> next = step.apply(states.get(state), kind);
     return n < next.size() ? number(next.get(n)) : NONE;
   }

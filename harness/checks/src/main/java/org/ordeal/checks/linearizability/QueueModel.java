@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.linearizability.search.Automaton;
-import org.ordeal.checks.linearizability.search.Automaton.Kind;
+import org.ordeal.checks.linearizability.search.Automaton.Transition;
 import org.ordeal.checks.linearizability.search.Cells;
 import org.ordeal.checks.linearizability.search.Decision;
 import org.ordeal.checks.linearizability.search.ObjectModel;
@@ -29,7 +29,7 @@ final class QueueModel extends ObjectModel {
   /** Cell {@code a}: the value, {@link ValueTable#NULL} for empty, or {@link Partition#UNKNOWN}. */
   static final byte DEQUEUE = 1;
 
-  private static final int MOST_SHOWN = 12;
+  private static final int MAX_SHOWN = 12;
 
   final boolean fifo;
 
@@ -78,7 +78,7 @@ final class QueueModel extends ObjectModel {
   }
 
   /** A state is what is in the queue: in order of age, or in order of number if unordered. */
-  private List<List<Integer>> step(List<Integer> queue, Kind kind) {
+  private List<List<Integer>> step(List<Integer> queue, Transition kind) {
     if (kind.f() == ENQUEUE) {
       Stream<Integer> longer = Stream.concat(queue.stream(), Stream.of(kind.a()));
       return List.of((fifo ? longer : longer.sorted()).toList());
@@ -104,7 +104,7 @@ final class QueueModel extends ObjectModel {
     if (queue.isEmpty()) {
       return "the queue is empty";
     }
-    int more = Math.max(0, queue.size() - MOST_SHOWN);
+    int more = Math.max(0, queue.size() - MAX_SHOWN);
     return (fifo ? "the queue holds, oldest first, " : "it holds ")
         + values.show(queue.subList(0, queue.size() - more))
         + (more == 0 ? "" : " and " + more + " more");

@@ -39,7 +39,7 @@ final class QueueSweep {
   static final String NAME = "queue-sweep";
 
   private static final int NONE = -1;
-  private static final int MOST_WITNESSES = 40;
+  private static final int MAX_WITNESSES = 40;
 
   private final Partition partition;
   private final int[] enqueue;
@@ -132,7 +132,7 @@ final class QueueSweep {
   private int[] rowsOf(int value, int until) {
     return IntStream.range(0, partition.size)
         .filter(row -> partition.a[row] == value && partition.call[row] <= until)
-        .limit(MOST_WITNESSES)
+        .limit(MAX_WITNESSES)
         .toArray();
   }
 
@@ -263,7 +263,7 @@ final class QueueSweep {
   }
 
   private Decision tooFewCrashed(long[] urgent, int last, int[] events) {
-    int[] rows = new int[Math.min(2 * last + 4, MOST_WITNESSES) + last];
+    int[] rows = new int[Math.min(2 * last + 4, MAX_WITNESSES) + last];
     int count = 0;
     for (int i = last; i >= 0 && count + 2 < rows.length; i--) {
       rows[count++] = enqueue[(int) urgent[i]];
@@ -338,11 +338,11 @@ final class QueueSweep {
 
   /** The empty dequeue with values that, one after the other, were in the queue all its time. */
   private int[] cover(int emptyRow) {
-    int[] rows = new int[MOST_WITNESSES + 2];
+    int[] rows = new int[MAX_WITNESSES + 2];
     int count = 0;
     rows[count++] = emptyRow;
     int reached = partition.call[emptyRow];
-    while (reached < partition.ret[emptyRow] && count < MOST_WITNESSES) {
+    while (reached < partition.ret[emptyRow] && count < MAX_WITNESSES) {
       int best = NONE;
       for (int value = 1; value < enqueue.length; value++) {
         if (enqueue[value] != NONE

@@ -62,7 +62,8 @@ final class RegisterModel extends ObjectModel {
   @Override
   public boolean ignores(String f) {
     return switch (f) {
-      case LogOperations.DRAIN, LogOperations.DRAIN_END, LogOperations.FOUND_IN_FILES -> true;
+      case LogOperations.FINAL_READ, LogOperations.FINAL_READ_END, LogOperations.FOUND_IN_FILES ->
+          true;
       default -> LogOperations.inspects(f);
     };
   }
@@ -172,7 +173,7 @@ final class RegisterModel extends ObjectModel {
       }
 
       @Override
-      public int next(int state, Kind kind, int n) {
+      public int next(int state, Transition kind, int n) {
         if (kind.f() == LOSS && n > 0) {
           int[] values = restored.get(kind.a());
           // A value that nobody reads afterwards stands for all others like it.

@@ -48,8 +48,8 @@ public final class ConsumptionCheck extends JudgedCheck {
   @Override
   public CheckResult check(History history, CheckBudget budget, AnomalyJudge judge) {
     long start = System.nanoTime();
-    AnomalyCollector findings = new AnomalyCollector(history);
-    GroupOffsets offsets = new GroupOffsets(findings, FaultTimeline.of(history), judge);
+    AnomalyCollector anomalies = new AnomalyCollector(history);
+    GroupOffsets offsets = new GroupOffsets(anomalies, FaultTimeline.of(history), judge);
     Optional<String> undecided =
         budget
             .replay(
@@ -58,11 +58,11 @@ public final class ConsumptionCheck extends JudgedCheck {
                 () -> offsets.size() * BYTES_PER_OFFSET,
                 at -> take(history, at, offsets))
             .or(() -> truncation(history))
-            .or(offsets::doubt);
-    history.ok(PollOp.class).forEach(poll -> polled(findings, poll));
+            .or(offsets::inconclusive);
+    history.ok(PollOp.class).forEach(poll -> polled(anomalies, poll));
     long polls = history.ok(PollOp.class).count();
     long answers = history.ok(CommittedOp.class).count();
-    if (findings.none() && history.ok(PollOp.class).allMatch(poll -> poll.sightings().isEmpty())) {
+    if (anomalies.none() && history.ok(PollOp.class).allMatch(poll -> poll.sightings().isEmpty())) {
       undecided =
           undecided.or(
               () ->
@@ -70,7 +70,7 @@ public final class ConsumptionCheck extends JudgedCheck {
                       "Nothing was consumed, so nothing was tested: %d polls returned no message."
                           .formatted(polls)));
     }
-    return findings.result(
+    return anomalies.result(
         name(),
         undecided.orElse(null),
         "%d polls returned every offset in order; %d committed offsets were ones that the group committed."
@@ -92,7 +92,7 @@ public final class ConsumptionCheck extends JudgedCheck {
     }
   }
 
-  private static void polled(AnomalyCollector findings, PollOp poll) {
+  private static void polled(AnomalyCollector anomalies, PollOp poll) {
     String key = LogPass.keyOf(poll);
     long expected = poll.from();
     for (Sighting seen : poll.sightings()) {
@@ -100,7 +100,7 @@ public final class ConsumptionCheck extends JudgedCheck {
       long wanted = expected;
       if (offset != wanted) {
         String gap = offset < wanted ? "" : ": %d were left out".formatted(offset - wanted);
-        findings.add(
+        anomalies.add(
             offset < wanted ? AnomalyKind.NONMONOTONIC_POLL : AnomalyKind.POLL_SKIP,
             key,
             AnomalyDetails.NONE.offset(offset).with("expected", wanted),

@@ -21,12 +21,12 @@ final class CopiesVerdict {
 
   private final LogPass pass;
   private final ValueRecords values;
-  private final AnomalyCollector findings;
+  private final AnomalyCollector anomalies;
 
   CopiesVerdict(LogPass pass) {
     this.pass = pass;
     this.values = pass.values;
-    this.findings = pass.findings;
+    this.anomalies = pass.anomalies;
   }
 
   /** Adds everything to the findings. */
@@ -64,7 +64,7 @@ final class CopiesVerdict {
 
   private void elsewhere(int value, QueueOffset place) {
     String key = place.queue();
-    findings.add(
+    anomalies.add(
         AnomalyKind.UNEXPECTED,
         key,
         AnomalyDetails.of(values.value(value)).offset(place.offset()),
@@ -82,7 +82,7 @@ final class CopiesVerdict {
     long offset = there.get(there.size() - 1).offset();
     AnomalyDetails details =
         AnomalyDetails.of(values.value(value)).offset(offset).with("copies", there.size());
-    findings.add(
+    anomalies.add(
         possible == 0 ? AnomalyKind.ABORTED_READ : AnomalyKind.DUPLICATE,
         queue,
         details,
@@ -106,7 +106,7 @@ final class CopiesVerdict {
     if (before == OffsetTable.NOTHING) {
       return;
     }
-    findings.add(
+    anomalies.add(
         AnomalyKind.NONMONOTONIC_OFFSET,
         queue.key,
         AnomalyDetails.of(values.value(value))
@@ -120,7 +120,7 @@ final class CopiesVerdict {
         send.invokedAt(),
         send.completedAt());
     int toldAt = queue.told.position(pass.after(send));
-    findings.explainAt(
+    anomalies.explainAt(
         AnomalyKind.NONMONOTONIC_OFFSET,
         pass.faults.explain(
             AnomalyKind.NONMONOTONIC_OFFSET,
@@ -135,7 +135,7 @@ final class CopiesVerdict {
     if (!queue.inconsistent.add(one.offset())) {
       return;
     }
-    findings.add(
+    anomalies.add(
         AnomalyKind.INCONSISTENT_OFFSET,
         queue.key,
         AnomalyDetails.of(values.value(value)).offset(one.offset()),
@@ -148,7 +148,7 @@ final class CopiesVerdict {
         other.completedAt());
     SendOp first = one.completedAt() < other.completedAt() ? one : other;
     SendOp second = one.completedAt() < other.completedAt() ? other : one;
-    findings.explainAt(
+    anomalies.explainAt(
         AnomalyKind.INCONSISTENT_OFFSET,
         pass.faults.explain(
             AnomalyKind.INCONSISTENT_OFFSET,

@@ -37,15 +37,15 @@ final class Expiry {
   }
 
   /** Returns whether a node has let the message at an offset expire. */
-  boolean on(QueueLog.NodeDrain drain, long offset, long sentAt) {
-    return offset < drain.min && isOld(sentAt);
+  boolean on(QueueLog.ReplicaRead finalRead, long offset, long sentAt) {
+    return offset < finalRead.min && isOld(sentAt);
   }
 
   /** Returns whether every node has, and no other message has taken its offset. */
   boolean everywhere(QueueLog queue, long offset, int value, long sentAt) {
     int latest = queue.latestValue(offset);
     return (latest == value || latest == OffsetTable.NOTHING)
-        && !queue.drains.isEmpty()
-        && queue.drains.values().stream().allMatch(drain -> on(drain, offset, sentAt));
+        && !queue.finalReads.isEmpty()
+        && queue.finalReads.values().stream().allMatch(finalRead -> on(finalRead, offset, sentAt));
   }
 }

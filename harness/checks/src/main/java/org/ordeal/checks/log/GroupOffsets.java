@@ -16,8 +16,8 @@ import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.checks.explanation.Risk;
 import org.ordeal.checks.explanation.TimeSpans;
 import org.ordeal.history.AnomalyKind;
-import org.ordeal.history.Endings.Ending;
-import org.ordeal.history.Obligations.State;
+import org.ordeal.history.ObligationLog.ObligationStatus;
+import org.ordeal.history.Obligations.ObligationState;
 import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.history.typed.Op.CommitOp;
 import org.ordeal.history.typed.Op.CommittedOp;
@@ -32,8 +32,9 @@ import org.ordeal.history.typed.Op.CommittedOp;
  */
 final class GroupOffsets {
 
-  private static final Ending NOT_STORED_YET =
-      Ending.of(State.WAIVED, "the master ended or was replaced before they had to be stored");
+  private static final ObligationStatus NOT_STORED_YET =
+      ObligationStatus.of(
+          ObligationState.WAIVED, "the master ended or was replaced before they had to be stored");
 
   private static final class Committed {
     final Set<Long> tried = new HashSet<>();
@@ -69,7 +70,7 @@ final class GroupOffsets {
     }
   }
 
-  private final AnomalyCollector findings;
+  private final AnomalyCollector anomalies;
   private final Map<String, Committed> queues = new HashMap<>();
   private final FaultTimeline faults;
   private final AnomalyJudge judge;
@@ -78,14 +79,14 @@ final class GroupOffsets {
   /** Queues whose offset a fault took when it may have been in a broker's memory only. */
   private final Set<String> goneEarly = new HashSet<>();
 
-  GroupOffsets(AnomalyCollector findings, FaultTimeline faults, AnomalyJudge judge) {
+  GroupOffsets(AnomalyCollector anomalies, FaultTimeline faults, AnomalyJudge judge) {
     this.faults = faults;
     this.judge = judge;
-    this.findings = findings;
+    this.anomalies = anomalies;
   }
 
   /** Returns a sentence where offsets are gone that were too young to prove anything. */
-  Optional<String> doubt() {
+  Optional<String> inconclusive() {
     return goneEarly.isEmpty()
         ? Optional.empty()
         : Optional.of(
@@ -114,7 +115,11 @@ final class GroupOffsets {
     committed.unanswered.remove(offset);
     committed
         .beyond(offset, position)
-        .forEach(later -> end(later, Ending.of(State.EXPIRED, "the group itself went back")));
+        .forEach(
+            later ->
+                end(
+                    later,
+                    ObligationStatus.of(ObligationState.EXPIRED, "the group itself went back")));
     committed.standing.add(commit);
     committed.presentAt = position;
   }
@@ -126,7 +131,7 @@ final class GroupOffsets {
     int position = told.completedAt();
     Committed committed = queue(key);
     if (offset != 0 && !committed.tried.contains(offset)) {
-      findings.add(
+      anomalies.add(
           AnomalyKind.GROUP_OFFSET_REGRESSION,
           key,
           AnomalyDetails.NONE.offset(offset),
@@ -141,13 +146,17 @@ final class GroupOffsets {
       if (kept.offset() > offset) {
         break;
       }
-      end(kept, Ending.MET);
+      end(kept, ObligationStatus.SATISFIED);
     }
     if (undone.isEmpty()) {
       committed.presentAt = position;
     } else if (committed.unanswered.getOrDefault(offset, 0) > 0) {
       committed.unanswered.merge(offset, -1, Integer::sum);
-      undone.forEach(commit -> end(commit, Ending.of(State.EXPIRED, "an older commit came late")));
+      undone.forEach(
+          commit ->
+              end(
+                  commit,
+                  ObligationStatus.of(ObligationState.EXPIRED, "an older commit came late")));
     } else {
       wentBack(key, told, undone);
     }
@@ -188,7 +197,7 @@ final class GroupOffsets {
       }
       return;
     }
-    findings.add(
+    anomalies.add(
         kind,
         key,
         AnomalyDetails.NONE.offset(offset),
@@ -201,12 +210,12 @@ final class GroupOffsets {
         first.completedAt(),
         told.invokedAt(),
         position);
-    undone.forEach(commit -> end(commit, Ending.broken(kind)));
-    findings.explainAt(
+    undone.forEach(commit -> end(commit, ObligationStatus.violated(kind)));
+    anomalies.explainAt(
         kind, explaining, undone.stream().mapToLong(c -> c.completion().index()).toArray());
   }
 
-  private void end(CommitOp commit, Ending ending) {
-    findings.endings().end(commit.completion().index(), ending);
+  private void end(CommitOp commit, ObligationStatus status) {
+    anomalies.statuses().end(commit.completion().index(), status);
   }
 }

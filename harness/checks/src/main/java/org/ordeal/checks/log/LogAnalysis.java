@@ -15,22 +15,22 @@ import org.ordeal.history.Verdict;
 import org.ordeal.history.typed.History;
 
 /** Runs the pass and turns what it found into a result. */
-record LogAnalysis(String check, boolean drainRequired) {
+record LogAnalysis(String check, boolean finalReadRequired) {
 
   CheckResult run(History history, CheckBudget budget) {
     long start = System.nanoTime();
     LogPass pass = new LogPass(history);
-    AnomalyCollector findings = pass.findings;
+    AnomalyCollector anomalies = pass.anomalies;
     String spent = budget.replay(history, start, pass::bytes, pass::take).orElse(null);
     Optional<String> truncated = DescribedCheck.truncation(history);
     if (spent != null) {
       return undecided(pass, spent);
     }
-    DrainCoverage coverage = new DrainCoverage(pass.queueList);
+    ReadCoverage coverage = new ReadCoverage(pass.queueList);
     LogVerdict judge = new LogVerdict(pass, coverage, budget.deadline(start));
     boolean whole = judge.judge();
-    List<QueueLog> undrained = undrained(pass, coverage);
-    Verdict verdict = verdict(pass, undrained);
+    List<QueueLog> notReadToEnd = notReadToEnd(pass, coverage);
+    Verdict verdict = verdict(pass, notReadToEnd);
     if (!whole && verdict == Verdict.PASS) {
       return undecided(pass, budget.timeIsUp());
     }
@@ -38,83 +38,87 @@ record LogAnalysis(String check, boolean drainRequired) {
       return undecided(pass, truncated.get());
     }
     String reason =
-        reason(pass, verdict, coverage, undrained) + truncated.map(text -> " " + text).orElse("");
-    return findings
+        reason(pass, verdict, coverage, notReadToEnd)
+            + truncated.map(text -> " " + text).orElse("");
+    return anomalies
         .resultWith(check, verdict, reason, pass.judged(), details(pass, judge))
-        .inDoubt(verdict == Verdict.FAIL ? doubt(pass, undrained, coverage, whole, budget) : null);
+        .inconclusive(
+            verdict == Verdict.FAIL
+                ? inconclusive(pass, notReadToEnd, coverage, whole, budget)
+                : null);
   }
 
   /** Returns why there may be more anomalies than were found; null where everything was judged. */
-  private static @Nullable String doubt(
+  private static @Nullable String inconclusive(
       LogPass pass,
-      List<QueueLog> undrained,
-      DrainCoverage coverage,
+      List<QueueLog> notReadToEnd,
+      ReadCoverage coverage,
       boolean whole,
       CheckBudget budget) {
     if (!whole) {
       return budget.timeIsUp();
     }
-    long undecided = pass.findings.count(MessageCounts.UNDECIDED);
-    if (undecided > 0 && undrained.isEmpty()) {
+    long undecided = pass.anomalies.count(MessageCounts.UNDECIDED);
+    if (undecided > 0 && notReadToEnd.isEmpty()) {
       return "The history has no final read, so %d acknowledged messages are undecided."
           .formatted(undecided);
     }
-    return undecided > 0 ? reason(pass, Verdict.UNKNOWN, coverage, undrained) : null;
+    return undecided > 0 ? reason(pass, Verdict.UNKNOWN, coverage, notReadToEnd) : null;
   }
 
   private CheckResult undecided(LogPass pass, String reason) {
-    return pass.findings.resultWith(check, Verdict.UNKNOWN, reason, pass.judged(), Map.of());
+    return pass.anomalies.resultWith(check, Verdict.UNKNOWN, reason, pass.judged(), Map.of());
   }
 
-  private static Verdict verdict(LogPass pass, List<QueueLog> undrained) {
-    if (!pass.findings.none()) {
+  private static Verdict verdict(LogPass pass, List<QueueLog> notReadToEnd) {
+    if (!pass.anomalies.none()) {
       return Verdict.FAIL;
     }
-    boolean tested = pass.findings.count("acknowledged") > 0;
-    return tested && undrained.isEmpty() ? Verdict.PASS : Verdict.UNKNOWN;
+    boolean tested = pass.anomalies.count("acknowledged") > 0;
+    return tested && notReadToEnd.isEmpty() ? Verdict.PASS : Verdict.UNKNOWN;
   }
 
   /** Queues whose end is not known, as far as that matters. */
-  private List<QueueLog> undrained(LogPass pass, DrainCoverage coverage) {
+  private List<QueueLog> notReadToEnd(LogPass pass, ReadCoverage coverage) {
     boolean due =
-        drainRequired || pass.queueList.stream().anyMatch(queue -> !queue.drains.isEmpty());
+        finalReadRequired || pass.queueList.stream().anyMatch(queue -> !queue.finalReads.isEmpty());
     return pass.queueList.stream()
-        .filter(queue -> drainRequired || queue.told.size() > 0 || !queue.drains.isEmpty())
+        .filter(queue -> finalReadRequired || queue.told.size() > 0 || !queue.finalReads.isEmpty())
         .filter(queue -> due && !coverage.complete(queue))
         .toList();
   }
 
   private static String reason(
-      LogPass pass, Verdict verdict, DrainCoverage coverage, List<QueueLog> undrained) {
-    AnomalyCollector findings = pass.findings;
-    long expired = findings.count(MessageClass.EXPIRED.count());
+      LogPass pass, Verdict verdict, ReadCoverage coverage, List<QueueLog> notReadToEnd) {
+    AnomalyCollector anomalies = pass.anomalies;
+    long expired = anomalies.count(MessageClass.EXPIRED.count());
     return switch (verdict) {
       case FAIL ->
           "Of %d acknowledged messages in %d queues: %s."
               .formatted(
-                  findings.count("acknowledged"),
+                  anomalies.count("acknowledged"),
                   pass.queueList.size(),
                   String.join(
                       ", ",
-                      findings.failures().entrySet().stream()
+                      anomalies.failures().entrySet().stream()
                           .map(entry -> entry.getValue() + " " + entry.getKey())
                           .toList()));
       case UNKNOWN ->
-          undrained.isEmpty()
+          notReadToEnd.isEmpty()
               ? "No send was acknowledged, so nothing was tested."
               : "%d of %d queues were not read to their end from every node (%s), so %d acknowledged messages are undecided."
                   .formatted(
-                      undrained.size(),
+                      notReadToEnd.size(),
                       pass.queueList.size(),
-                      coverage.reason(undrained.get(0)),
-                      findings.count(MessageCounts.UNDECIDED));
+                      coverage.reason(notReadToEnd.get(0)),
+                      anomalies.count(MessageCounts.UNDECIDED));
       case PASS ->
           "All %d acknowledged messages of %d queues are where they were acknowledged%s%s."
               .formatted(
-                  findings.count("acknowledged"),
+                  anomalies.count("acknowledged"),
                   pass.queueList.size(),
                   expired == 0 ? "" : " or have expired (%d)".formatted(expired),
-                  pass.queueList.stream().allMatch(QueueLog::drained)
+                  pass.queueList.stream().allMatch(QueueLog::readToEnd)
                       ? ", on every node that was read"
                       : ", as far as reads went; the history has no final read, so losses were not"
                           + " looked for");
@@ -127,10 +131,10 @@ record LogAnalysis(String check, boolean drainRequired) {
       Map<String, Object> entry = new HashMap<>();
       entry.put("key", queue.key);
       entry.put("end", queue.provenEnd());
-      entry.put("drained", queue.drained());
+      entry.put("drained", queue.readToEnd());
       Map<String, Object> nodes = new HashMap<>();
-      for (QueueLog.NodeDrain drain : queue.drains.values()) {
-        nodes.put(drain.node, drain.values.size());
+      for (QueueLog.ReplicaRead finalRead : queue.finalReads.values()) {
+        nodes.put(finalRead.node, finalRead.values.size());
       }
       entry.put("nodes", nodes);
       queues.add(entry);

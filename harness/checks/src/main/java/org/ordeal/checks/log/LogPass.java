@@ -39,7 +39,7 @@ final class LogPass {
 
   final History history;
   final ValueRecords values;
-  final AnomalyCollector findings;
+  final AnomalyCollector anomalies;
   final FaultTimeline faults;
   final Expiry expiry;
 
@@ -47,7 +47,7 @@ final class LogPass {
   final Map<String, QueueLog> queues = new LinkedHashMap<>();
   final List<QueueLog> queueList = new ArrayList<>();
   private final OffsetAssignments places;
-  private final DrainReader drains;
+  private final FinalReadPass finalReads;
 
   /** By position of the invocation of an open read: what had been proved by then. */
   private final Map<Integer, @Nullable EndProof> proved = new HashMap<>();
@@ -64,10 +64,10 @@ final class LogPass {
     this.history = history;
     this.expiry = history.shared(Expiry.class, Expiry::new);
     this.faults = FaultTimeline.of(history);
-    this.findings = new AnomalyCollector(history);
+    this.anomalies = new AnomalyCollector(history);
     this.values = new ValueRecords(List.copyOf(history.messages()));
-    this.places = new OffsetAssignments(values, findings, consequences, faults, queueList);
-    this.drains = new DrainReader(values, places);
+    this.places = new OffsetAssignments(values, anomalies, consequences, faults, queueList);
+    this.finalReads = new FinalReadPass(values, places);
   }
 
   /** Returns the index of the event at a position. */
@@ -85,8 +85,8 @@ final class LogPass {
     long bytes = values.bytes() + consequences.bytes();
     for (QueueLog queue : queueList) {
       bytes += queue.told.bytes() + queue.retold.bytes();
-      for (QueueLog.NodeDrain drain : queue.drains.values()) {
-        bytes += drain.values.bytes() + drain.earlier.bytes();
+      for (QueueLog.ReplicaRead finalRead : queue.finalReads.values()) {
+        bytes += finalRead.values.bytes() + finalRead.earlier.bytes();
       }
     }
     return bytes;
@@ -172,7 +172,7 @@ final class LogPass {
         values.queue[value] = queue.number;
       }
     } else if (op.isFinalRead()) {
-      queue.drains.computeIfAbsent(op.node(), QueueLog.NodeDrain::new);
+      queue.finalReads.computeIfAbsent(op.node(), QueueLog.ReplicaRead::new);
     } else {
       proved.put(op.invokedAt(), queue.proof);
     }
@@ -183,9 +183,9 @@ final class LogPass {
     if (op instanceof SendOp send) {
       sent(send, queue);
     } else if (op instanceof ScanEndOp end) {
-      drains.ended(end, queue);
+      finalReads.ended(end, queue);
     } else if (op instanceof ScanOp scan && op.ok()) {
-      drains.returned(scan, queue);
+      finalReads.returned(scan, queue);
     } else if (op instanceof ReadOp read && op.ok()) {
       read(read, queue, before);
     } else if (op instanceof MaxOffsetOp max && op.ok()) {
@@ -224,7 +224,7 @@ final class LogPass {
     if (!other && send.offset() >= 0) {
       return;
     }
-    findings.add(
+    anomalies.add(
         AnomalyKind.INCONSISTENT_OFFSET,
         send.key(),
         AnomalyDetails.of(send.message().recorded()).offset(send.offset()),
@@ -241,7 +241,7 @@ final class LogPass {
   private void read(ReadOp read, QueueLog queue, @Nullable EndProof before) {
     long offset = read.offset();
     if (read.asked() != offset) {
-      findings.add(
+      anomalies.add(
           AnomalyKind.INCONSISTENT_OFFSET,
           queue.key,
           AnomalyDetails.NONE.offset(offset),
@@ -315,7 +315,7 @@ final class LogPass {
       Supplier<String> summary) {
     int position = read.completedAt();
     consequences.add(
-        new PossibleConsequences.Candidate(
+        new PossibleConsequences.Consequence(
             kind,
             queue(read).key,
             queue(read).latestValue(offset),

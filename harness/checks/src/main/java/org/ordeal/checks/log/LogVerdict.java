@@ -15,8 +15,8 @@ final class LogVerdict {
 
   private final LogPass pass;
   private final ValueRecords values;
-  private final AnomalyCollector findings;
-  private final DrainCoverage coverage;
+  private final AnomalyCollector anomalies;
+  private final ReadCoverage coverage;
   private final MessageAccounts accounts;
   private final ReplicaComparison replicas;
 
@@ -25,13 +25,13 @@ final class LogVerdict {
    *
    * @param deadlineNanos by {@link System#nanoTime}
    */
-  LogVerdict(LogPass pass, DrainCoverage coverage, long deadlineNanos) {
+  LogVerdict(LogPass pass, ReadCoverage coverage, long deadlineNanos) {
     this.pass = pass;
     this.values = pass.values;
-    this.findings = pass.findings;
+    this.anomalies = pass.anomalies;
     this.coverage = coverage;
     this.accounts = new MessageAccounts(pass, coverage);
-    this.replicas = new ReplicaComparison(pass, findings, deadlineNanos);
+    this.replicas = new ReplicaComparison(pass, anomalies, deadlineNanos);
   }
 
   /**
@@ -74,19 +74,19 @@ final class LogVerdict {
   private void endWentBack(QueueLog queue) {
     long end = 0;
     int endedAt = ValueRecords.NONE;
-    for (QueueLog.NodeDrain drain : queue.drains.values()) {
-      end = Math.max(end, drain.values.end());
-      int last = queue.latestValue(drain.min - 1);
+    for (QueueLog.ReplicaRead finalRead : queue.finalReads.values()) {
+      end = Math.max(end, finalRead.values.end());
+      int last = queue.latestValue(finalRead.min - 1);
       if (last != OffsetTable.NOTHING && pass.expiry.isOld(values.sentAt[last])) {
-        end = Math.max(end, drain.min);
+        end = Math.max(end, finalRead.min);
       }
-      endedAt = Math.max(endedAt, drain.endedAt);
+      endedAt = Math.max(endedAt, finalRead.endedAt);
     }
     long served = end;
     EndProof proof = EndProof.beyond(queue.proof, served);
     if (proof != null) {
       pass.consequences.add(
-          new PossibleConsequences.Candidate(
+          new PossibleConsequences.Consequence(
               AnomalyKind.END_OFFSET_REGRESSION,
               queue.key,
               queue.latestValue(served),
@@ -110,7 +110,7 @@ final class LogVerdict {
     AnomalyDetails details =
         AnomalyDetails.of(values.value(value)).offset(values.seenOffset[value]);
     if (!values.has(value, ValueRecords.SENT)) {
-      findings.add(
+      anomalies.add(
           AnomalyKind.UNEXPECTED,
           key,
           details,
@@ -119,7 +119,7 @@ final class LogVerdict {
                   .formatted(values.value(value), values.seenOffset[value]),
           values.seenAt[value]);
     } else if (values.seenAt[value] < values.sentAt[value]) {
-      findings.add(
+      anomalies.add(
           AnomalyKind.UNEXPECTED,
           key,
           details,
@@ -130,7 +130,7 @@ final class LogVerdict {
           values.sentAt[value]);
     } else if (pass.sends(value).stream().noneMatch(send -> send.key().equals(key))) {
       String sentTo = pass.queueList.get(values.queue[value]).key;
-      findings.add(
+      anomalies.add(
           AnomalyKind.UNEXPECTED,
           key,
           details,
@@ -141,7 +141,7 @@ final class LogVerdict {
           values.seenAt[value]);
     } else if (values.has(value, ValueRecords.FAILED)
         && !values.has(value, ValueRecords.SENT_TWICE)) {
-      findings.add(
+      anomalies.add(
           AnomalyKind.ABORTED_READ,
           key,
           details,
@@ -163,7 +163,7 @@ final class LogVerdict {
         && values.seenOffset[value] != offset
         && !values.has(value, ValueRecords.SENT_TWICE)
         && pass.queueList.get(values.queue[value]).inconsistent.add(offset)) {
-      findings.add(
+      anomalies.add(
           AnomalyKind.INCONSISTENT_OFFSET,
           pass.queueList.get(values.queue[value]).key,
           AnomalyDetails.of(values.value(value)).offset(offset),
@@ -195,11 +195,12 @@ final class LogVerdict {
     }
     // Where both are there in the end, they stand in the wrong order, whatever was lost.
     boolean both =
-        values.has(before, ValueRecords.DRAINED) && values.has(value, ValueRecords.DRAINED);
+        values.has(before, ValueRecords.IN_FINAL_READ)
+            && values.has(value, ValueRecords.IN_FINAL_READ);
     int toldAt = acknowledged ? values.endedAt[value] : values.seenAt[value];
     int storedAt = values.endedAt[before];
     pass.consequences.add(
-        new PossibleConsequences.Candidate(
+        new PossibleConsequences.Consequence(
             AnomalyKind.NONMONOTONIC_OFFSET,
             queue.key,
             before,

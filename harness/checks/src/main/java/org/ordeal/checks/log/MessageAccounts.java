@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.explanation.AnomalyCollector;
 import org.ordeal.checks.explanation.Disappearance;
 import org.ordeal.history.AnomalyKind;
-import org.ordeal.history.Endings.Ending;
 import org.ordeal.history.MessageCounts;
-import org.ordeal.history.Obligations.State;
+import org.ordeal.history.ObligationLog.ObligationStatus;
+import org.ordeal.history.Obligations.ObligationState;
 import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.history.typed.Op.SendOp;
 import org.ordeal.history.typed.QueueOffset;
@@ -28,17 +28,17 @@ final class MessageAccounts {
 
   private final LogPass pass;
   private final ValueRecords values;
-  private final AnomalyCollector findings;
-  private final DrainCoverage coverage;
+  private final AnomalyCollector anomalies;
+  private final ReadCoverage coverage;
   private final Map<MessageClass, Long> sizes = new EnumMap<>(MessageClass.class);
   private final @Nullable MessageClass[] classes;
   private final Map<String, Long> undecided = new TreeMap<>();
   private long acknowledged;
 
-  MessageAccounts(LogPass pass, DrainCoverage coverage) {
+  MessageAccounts(LogPass pass, ReadCoverage coverage) {
     this.pass = pass;
     this.values = pass.values;
-    this.findings = pass.findings;
+    this.anomalies = pass.anomalies;
     this.coverage = coverage;
     this.classes = new MessageClass[values.size()];
   }
@@ -57,7 +57,7 @@ final class MessageAccounts {
         classes[value] = found;
         account(found, queue, values.endedAt[value]);
         if (found == MessageClass.PARTLY_SERVED && leaderLacks(queue, value)) {
-          findings.count(MessageCounts.FOLLOWER_ONLY, 1);
+          anomalies.count(MessageCounts.FOLLOWER_ONLY, 1);
         }
       } else if (values.seen(value)
           && values.seenQueue[value] == queue.number
@@ -66,7 +66,7 @@ final class MessageAccounts {
         // That bytes of it are somewhere is no comfort: nothing guarantees that it is kept.
         classes[value] = found == MessageClass.UNREADABLE ? MessageClass.LOST : found;
       }
-      boolean served = values.has(value, ValueRecords.DRAINED);
+      boolean served = values.has(value, ValueRecords.IN_FINAL_READ);
       if (classes[value] == MessageClass.LOST || (gone(classes[value]) && !served)) {
         values.set(value, ValueRecords.GONE);
       }
@@ -76,13 +76,13 @@ final class MessageAccounts {
   /** Returns whether the leader was read to its end, and returned a message in no final read. */
   private boolean leaderLacks(QueueLog queue, int value) {
     long offset = values.ackOffset[value];
-    return queue.drains.values().stream()
+    return queue.finalReads.values().stream()
         .anyMatch(
-            drain ->
-                (drain.complete || drain.endsShort)
-                    && pass.faults.leads(drain.node)
-                    && drain.earlier.value(offset) != value
-                    && !serves(queue, drain, value, offset));
+            finalRead ->
+                (finalRead.complete || finalRead.endsShort)
+                    && pass.faults.leads(finalRead.node)
+                    && finalRead.earlier.value(offset) != value
+                    && !serves(queue, finalRead, value, offset));
   }
 
   /** Returns whether every replica serves a message in the end. */
@@ -95,37 +95,38 @@ final class MessageAccounts {
   }
 
   private void count(int value, boolean counts) {
-    findings.count("attempted", 1);
+    anomalies.count("attempted", 1);
     if (counts) {
       return;
     }
     if (values.has(value, ValueRecords.WEAKER)) {
-      findings.count("weaker", 1);
+      anomalies.count("weaker", 1);
     } else if (values.has(value, ValueRecords.FAILED)) {
-      findings.count("failed", 1);
+      anomalies.count("failed", 1);
     } else {
-      findings.count("indeterminate", 1);
+      anomalies.count("indeterminate", 1);
       if (values.seen(value)) {
-        findings.count("unseen-recovered", 1);
+        anomalies.count("unseen-recovered", 1);
       }
     }
   }
 
   private void account(MessageClass found, QueueLog queue, int acknowledgedAt) {
-    findings
-        .endings()
+    anomalies
+        .statuses()
         .end(
             pass.index(acknowledgedAt),
             switch (found) {
-              case SERVED -> Ending.MET;
+              case SERVED -> ObligationStatus.SATISFIED;
               case PARTLY_SERVED ->
                   coverage.decided(queue)
-                      ? Ending.broken(AnomalyKind.DIVERGENCE, found.count())
-                      : Ending.untested(found.count());
-              case EXPIRED -> Ending.of(State.EXPIRED, "older than the retention time");
-              case UNREADABLE -> Ending.broken(AnomalyKind.UNREADABLE);
-              case LOST -> Ending.broken(AnomalyKind.LOST);
-              case UNDECIDED -> Ending.untested(coverage.reason(queue));
+                      ? ObligationStatus.violated(AnomalyKind.DIVERGENCE, found.count())
+                      : ObligationStatus.untested(found.count());
+              case EXPIRED ->
+                  ObligationStatus.of(ObligationState.EXPIRED, "older than the retention time");
+              case UNREADABLE -> ObligationStatus.violated(AnomalyKind.UNREADABLE);
+              case LOST -> ObligationStatus.violated(AnomalyKind.LOST);
+              case UNDECIDED -> ObligationStatus.untested(coverage.reason(queue));
             });
     acknowledged++;
     sizes.merge(found, 1L, Long::sum);
@@ -155,10 +156,10 @@ final class MessageAccounts {
   private int serving(QueueLog queue, int value, long offset) {
     int serving = 0;
     int expired = 0;
-    for (QueueLog.NodeDrain drain : queue.drains.values()) {
-      if (serves(queue, drain, value, offset)) {
+    for (QueueLog.ReplicaRead finalRead : queue.finalReads.values()) {
+      if (serves(queue, finalRead, value, offset)) {
         serving++;
-      } else if (pass.expiry.on(drain, offset, values.sentAt[value])) {
+      } else if (pass.expiry.on(finalRead, offset, values.sentAt[value])) {
         expired++;
       }
     }
@@ -168,7 +169,7 @@ final class MessageAccounts {
   private MessageClass classOf(QueueLog queue, int value, int serving) {
     boolean decided = coverage.decided(queue);
     if (serving > 0) {
-      return decided && serving == queue.drains.size()
+      return decided && serving == queue.finalReads.size()
           ? MessageClass.SERVED
           : MessageClass.PARTLY_SERVED;
     }
@@ -179,8 +180,8 @@ final class MessageAccounts {
   }
 
   /** Returns whether a node served the message in its last final read, at whatever offset. */
-  private boolean serves(QueueLog queue, QueueLog.NodeDrain drain, int value, long offset) {
-    if (drain.values.value(offset) == value) {
+  private boolean serves(QueueLog queue, QueueLog.ReplicaRead finalRead, int value, long offset) {
+    if (finalRead.values.value(offset) == value) {
       return true;
     }
     boolean moved = values.seen(value) && values.seenOffset[value] != offset;
@@ -188,7 +189,8 @@ final class MessageAccounts {
         && pass.places(value).stream()
             .anyMatch(
                 place ->
-                    place.queue().equals(queue.key) && drain.values.value(place.offset()) == value);
+                    place.queue().equals(queue.key)
+                        && finalRead.values.value(place.offset()) == value);
   }
 
   /** Adds what is lost, unreadable or was read and is gone. */
@@ -213,10 +215,10 @@ final class MessageAccounts {
     pass.resent.forEach(value -> copies(value, pass.sends(value)));
     for (MessageClass found : MessageClass.values()) {
       if (!gone(found) && (found != MessageClass.EXPIRED || sizes.containsKey(found))) {
-        findings.count(found.count(), sizes.getOrDefault(found, 0L));
+        anomalies.count(found.count(), sizes.getOrDefault(found, 0L));
       }
     }
-    findings.count("acknowledged", acknowledged);
+    anomalies.count("acknowledged", acknowledged);
   }
 
   private void missing(int value, MessageClass found) {
@@ -224,10 +226,10 @@ final class MessageAccounts {
     String why =
         found == MessageClass.LOST
             ? "no replica returned it at the end"
-            : values.has(value, ValueRecords.DRAINED)
+            : values.has(value, ValueRecords.IN_FINAL_READ)
                 ? "no replica returned it in the first final read, only in a later one"
                 : "it is in the log of a replica, but none returns it";
-    findings.add(
+    anomalies.add(
         found == MessageClass.LOST ? AnomalyKind.LOST : AnomalyKind.UNREADABLE,
         pass.queueList.get(values.queue[value]).key,
         AnomalyDetails.of(values.value(value))
@@ -239,7 +241,7 @@ final class MessageAccounts {
         values.endedAt[value],
         values.seenAt[value]);
     if (found == MessageClass.LOST) {
-      findings.explainAt(
+      anomalies.explainAt(
           AnomalyKind.LOST,
           pass.explainGone(AnomalyKind.LOST, value),
           pass.index(values.endedAt[value]));
@@ -247,7 +249,7 @@ final class MessageAccounts {
   }
 
   private void consumedThenLost(int value) {
-    findings.add(
+    anomalies.add(
         AnomalyKind.CONSUMED_THEN_LOST,
         pass.queueList.get(values.queue[value]).key,
         AnomalyDetails.of(values.value(value)).offset(values.seenOffset[value]),
@@ -256,7 +258,7 @@ final class MessageAccounts {
                 .formatted(values.value(value), values.seenOffset[value]),
         values.sentAt[value],
         values.seenAt[value]);
-    findings.explainAt(
+    anomalies.explainAt(
         AnomalyKind.CONSUMED_THEN_LOST, pass.explainGone(AnomalyKind.CONSUMED_THEN_LOST, value));
   }
 
@@ -264,14 +266,14 @@ final class MessageAccounts {
   private void copies(int value, List<SendOp> sends) {
     Set<QueueOffset> taken = new HashSet<>();
     for (SendOp send : sends) {
-      findings.count("attempted", 1);
+      anomalies.count("attempted", 1);
       switch (send.outcome()) {
         case OK -> {
           QueueLog queue = pass.queue(send);
           boolean first = taken.add(new QueueOffset(send.key(), send.offset()));
           long serving =
-              queue.drains.values().stream()
-                  .filter(drain -> drain.values.value(send.offset()) == value)
+              queue.finalReads.values().stream()
+                  .filter(finalRead -> finalRead.values.value(send.offset()) == value)
                   .count();
           MessageClass found = classOf(queue, value, first ? (int) serving : 0);
           account(found, queue, send.completedAt());
@@ -279,18 +281,18 @@ final class MessageAccounts {
             copyMissing(value, queue, send, found);
           }
         }
-        case FAIL -> findings.count("failed", 1);
-        default -> findings.count("indeterminate", 1);
+        case FAIL -> anomalies.count("failed", 1);
+        default -> anomalies.count("indeterminate", 1);
       }
     }
     if (sends.stream().noneMatch(send -> send.ok()) && values.seen(value)) {
-      findings.count("unseen-recovered", 1);
+      anomalies.count("unseen-recovered", 1);
     }
   }
 
   private void copyMissing(int value, QueueLog queue, SendOp send, MessageClass found) {
     AnomalyKind kind = found == MessageClass.LOST ? AnomalyKind.LOST : AnomalyKind.UNREADABLE;
-    findings.add(
+    anomalies.add(
         kind,
         queue.key,
         AnomalyDetails.of(values.value(value)).offset(send.offset()),
@@ -299,7 +301,7 @@ final class MessageAccounts {
                 .formatted(values.value(value), send.offset()),
         send.invokedAt(),
         send.completedAt());
-    findings.explainAt(
+    anomalies.explainAt(
         kind,
         pass.faults.explain(
             kind,

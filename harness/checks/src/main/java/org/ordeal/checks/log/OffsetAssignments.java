@@ -19,7 +19,7 @@ import org.ordeal.history.anomaly.AnomalyDetails;
  */
 record OffsetAssignments(
     ValueRecords values,
-    AnomalyCollector findings,
+    AnomalyCollector anomalies,
     PossibleConsequences consequences,
     FaultTimeline faults,
     List<QueueLog> queues) {
@@ -79,7 +79,7 @@ record OffsetAssignments(
       int position,
       Suspects explaining) {
     consequences.add(
-        new PossibleConsequences.Candidate(
+        new PossibleConsequences.Consequence(
             AnomalyKind.INCONSISTENT_OFFSET,
             queue.key,
             first,
@@ -115,7 +115,7 @@ record OffsetAssignments(
     String otherKey = queues.get(values.seenQueue[value]).key;
     long otherOffset = values.seenOffset[value];
     boolean byClient = values.has(value, ValueRecords.SENT_TWICE);
-    findings.add(
+    anomalies.add(
         byClient ? AnomalyKind.DUPLICATE_BY_CLIENT : AnomalyKind.DUPLICATE,
         queue.key,
         AnomalyDetails.of(values.value(value))

@@ -15,21 +15,21 @@ final class OffsetTable {
   private static final int PAGE_BITS = 12;
   private static final int PAGE = 1 << PAGE_BITS;
 
-  private static final class Page {
+  private static final class OffsetPage {
     final int[] values = new int[PAGE];
     final int[] positions = new int[PAGE];
 
-    Page() {
+    OffsetPage() {
       Arrays.fill(values, NOTHING);
     }
   }
 
-  private final TreeMap<Long, Page> pages = new TreeMap<>();
+  private final TreeMap<Long, OffsetPage> pages = new TreeMap<>();
   private long lastNumber = Long.MIN_VALUE;
-  private @Nullable Page lastPage;
+  private @Nullable OffsetPage lastPage;
   private long size;
 
-  private @Nullable Page page(long offset) {
+  private @Nullable OffsetPage page(long offset) {
     long number = offset >> PAGE_BITS;
     if (number != lastNumber) {
       lastPage = pages.get(number);
@@ -40,21 +40,21 @@ final class OffsetTable {
 
   /** Number of the value at an offset, or {@link #NOTHING}. */
   int value(long offset) {
-    Page page = page(offset);
+    OffsetPage page = page(offset);
     return page == null ? NOTHING : page.values[(int) offset & (PAGE - 1)];
   }
 
   /** Position of the event that told the value. */
   int position(long offset) {
-    Page page = page(offset);
+    OffsetPage page = page(offset);
     return page == null ? NOTHING : page.positions[(int) offset & (PAGE - 1)];
   }
 
   /** Notes a value at an offset that has none yet. */
   void put(long offset, int value, int position) {
-    Page page = page(offset);
+    OffsetPage page = page(offset);
     if (page == null) {
-      page = new Page();
+      page = new OffsetPage();
       pages.put(offset >> PAGE_BITS, page);
       lastPage = page;
       lastNumber = offset >> PAGE_BITS;
@@ -69,7 +69,7 @@ final class OffsetTable {
 
   /** One past the highest offset that has a value; 0 if none has. */
   long end() {
-    Map.Entry<Long, Page> last = pages.lastEntry();
+    Map.Entry<Long, OffsetPage> last = pages.lastEntry();
     if (last == null) {
       return 0;
     }
@@ -92,15 +92,15 @@ final class OffsetTable {
 
   /** Takes one entry. */
   @FunctionalInterface
-  interface Visitor {
+  interface OffsetVisitor {
     void visit(long offset, int value, int position);
   }
 
   /** Visits every entry in order of offset. */
-  void forEach(Visitor visitor) {
-    for (Map.Entry<Long, Page> entry : pages.entrySet()) {
+  void forEach(OffsetVisitor visitor) {
+    for (Map.Entry<Long, OffsetPage> entry : pages.entrySet()) {
       long base = entry.getKey() << PAGE_BITS;
-      Page page = entry.getValue();
+      OffsetPage page = entry.getValue();
       for (int i = 0; i < PAGE; i++) {
         if (page.values[i] != NOTHING) {
           visitor.visit(base + i, page.values[i], page.positions[i]);

@@ -32,7 +32,7 @@ final class PossibleConsequences {
    * @param faults the faults that explain the anomaly
    * @param position of the event that shows it
    */
-  record Candidate(
+  record Consequence(
       AnomalyKind kind,
       String key,
       int message,
@@ -45,7 +45,7 @@ final class PossibleConsequences {
 
   private static final long BYTES_EACH = 400;
 
-  private final List<Candidate> candidates = new ArrayList<>();
+  private final List<Consequence> candidates = new ArrayList<>();
 
   /** Numbers of the anomalies that are only consequences of reported losses, by name. */
   final Map<String, Long> counts = new TreeMap<>();
@@ -54,7 +54,7 @@ final class PossibleConsequences {
     counts.merge(kind.id(), 1L, Long::sum);
   }
 
-  void add(Candidate candidate) {
+  void add(Consequence candidate) {
     candidates.add(candidate);
   }
 
@@ -71,7 +71,7 @@ final class PossibleConsequences {
    */
   void settle(LogPass pass, IntPredicate served) {
     ValueRecords values = pass.values;
-    for (Candidate candidate : candidates) {
+    for (Consequence candidate : candidates) {
       int gone = gone(candidate, values);
       if (gone == OffsetTable.NOTHING
           || !provesGone(candidate.kind)
@@ -83,26 +83,26 @@ final class PossibleConsequences {
         values.missedAt[gone] = Math.min(values.missedAt[gone], candidate.position);
       }
     }
-    for (Candidate candidate : candidates) {
+    for (Consequence candidate : candidates) {
       int gone = gone(candidate, values);
-      if (gone != OffsetTable.NOTHING && excusedWith(candidate, gone, pass)) {
+      if (gone != OffsetTable.NOTHING && waivedWith(candidate, gone, pass)) {
         count(candidate.kind);
       } else {
-        pass.findings.add(
+        pass.anomalies.add(
             candidate.kind,
             candidate.key,
             candidate.details,
             candidate.summary,
             candidate.witnesses.stream().mapToInt(Integer::intValue).toArray());
         if (candidate.message == OffsetTable.NOTHING || !served.test(candidate.message)) {
-          pass.findings.explainAt(candidate.kind, candidate.faults);
+          pass.anomalies.explainAt(candidate.kind, candidate.faults);
         }
       }
     }
   }
 
   /** Returns the message whose loss may have caused an anomaly, or {@link OffsetTable#NOTHING}. */
-  private static int gone(Candidate candidate, ValueRecords values) {
+  private static int gone(Consequence candidate, ValueRecords values) {
     if (candidate.message == OffsetTable.NOTHING
         || values.has(candidate.message, ValueRecords.GONE)) {
       return candidate.message;
@@ -120,7 +120,7 @@ final class PossibleConsequences {
   }
 
   /** Returns whether each fault that explains the loss explains the anomaly too. */
-  private static boolean excusedWith(Candidate candidate, int gone, LogPass pass) {
+  private static boolean waivedWith(Consequence candidate, int gone, LogPass pass) {
     if (pass.values.has(gone, ValueRecords.IN_FILES)) {
       return true; // Nothing waives a message that is stored and not served.
     }

@@ -19,7 +19,7 @@ final class QueueLog {
   final OffsetTable retold = new OffsetTable();
 
   /** Values returned by the final read of each node. */
-  final Map<String, NodeDrain> drains = new LinkedHashMap<>();
+  final Map<String, ReplicaRead> finalReads = new LinkedHashMap<>();
 
   /** Offsets at which two values were already found. */
   final Set<Long> inconsistent = new HashSet<>();
@@ -64,24 +64,26 @@ final class QueueLog {
   }
 
   /** Returns whether each node of the final read was read to its end. */
-  boolean drained() {
-    return !drains.isEmpty() && drains.values().stream().allMatch(drain -> drain.complete);
+  boolean readToEnd() {
+    return !finalReads.isEmpty()
+        && finalReads.values().stream().allMatch(finalRead -> finalRead.complete);
   }
 
   /** Returns whether each node told everything that it serves, even if one of them ends short. */
   boolean answered() {
-    return drains.values().stream().allMatch(drain -> drain.complete || drain.endsShort)
-        && drains.values().stream().anyMatch(drain -> drain.complete);
+    return finalReads.values().stream()
+            .allMatch(finalRead -> finalRead.complete || finalRead.endsShort)
+        && finalReads.values().stream().anyMatch(finalRead -> finalRead.complete);
   }
 
   /** Returns whether any node served a message at this offset in its last final read. */
   boolean served(long offset) {
-    return drains.values().stream()
-        .anyMatch(drain -> drain.values.value(offset) != OffsetTable.NOTHING);
+    return finalReads.values().stream()
+        .anyMatch(finalRead -> finalRead.values.value(offset) != OffsetTable.NOTHING);
   }
 
   /** Final reads of one node for the queue. */
-  static final class NodeDrain {
+  static final class ReplicaRead {
     final String node;
 
     /** Values of the latest round. */
@@ -110,7 +112,7 @@ final class QueueLog {
     int endedAt = ValueRecords.NONE;
     @Nullable String failure = "the final read was not finished";
 
-    NodeDrain(String node) {
+    ReplicaRead(String node) {
       this.node = node;
     }
 

@@ -18,21 +18,21 @@ final class ReplicaComparison {
 
   private final ValueRecords values;
   private final Expiry expiry;
-  private final AnomalyCollector findings;
+  private final AnomalyCollector anomalies;
   private final long deadlineNanos;
   private boolean outOfTime;
 
   /**
    * Makes it.
    *
-   * @param findings where the differences are added
+   * @param anomalies where the differences are added
    * @param deadlineNanos by {@link System#nanoTime}: a hostile history can have a message at an
    *     offset that no walk reaches
    */
-  ReplicaComparison(LogPass pass, AnomalyCollector findings, long deadlineNanos) {
+  ReplicaComparison(LogPass pass, AnomalyCollector anomalies, long deadlineNanos) {
     this.values = pass.values;
     this.expiry = pass.expiry;
-    this.findings = findings;
+    this.anomalies = anomalies;
     this.deadlineNanos = deadlineNanos;
   }
 
@@ -48,40 +48,40 @@ final class ReplicaComparison {
 
   /** Adds the differences and gaps of a queue to the findings. */
   void compare(QueueLog queue) {
-    List<QueueLog.NodeDrain> complete =
-        queue.drains.values().stream().filter(drain -> drain.complete).toList();
+    List<QueueLog.ReplicaRead> complete =
+        queue.finalReads.values().stream().filter(finalRead -> finalRead.complete).toList();
     if (complete.isEmpty()) {
       return;
     }
-    complete.forEach(drain -> beginsLater(queue, complete, drain));
-    long from = complete.stream().mapToLong(drain -> drain.min).min().orElse(0);
-    long served = complete.stream().mapToLong(drain -> drain.values.end()).max().orElse(0);
+    complete.forEach(finalRead -> beginsLater(queue, complete, finalRead));
+    long from = complete.stream().mapToLong(finalRead -> finalRead.min).min().orElse(0);
+    long served = complete.stream().mapToLong(finalRead -> finalRead.values.end()).max().orElse(0);
     for (long offset = from; offset < served && !timeIsUp(offset - from); offset++) {
       compare(queue, complete, offset);
     }
-    QueueLog.NodeDrain lowest =
+    QueueLog.ReplicaRead lowest =
         complete.stream().min(java.util.Comparator.comparingLong(d -> d.named)).orElseThrow();
     if (lowest.named > Math.max(from, served)) {
       unservedEnd(queue, Math.max(from, served), lowest);
     }
   }
 
-  private void compare(QueueLog queue, List<QueueLog.NodeDrain> complete, long offset) {
+  private void compare(QueueLog queue, List<QueueLog.ReplicaRead> complete, long offset) {
     int first = OffsetTable.NOTHING;
-    QueueLog.NodeDrain lacking = null;
-    QueueLog.NodeDrain having = null;
+    QueueLog.ReplicaRead lacking = null;
+    QueueLog.ReplicaRead having = null;
     boolean differ = false;
-    for (QueueLog.NodeDrain drain : complete) {
-      int value = drain.values.value(offset);
+    for (QueueLog.ReplicaRead finalRead : complete) {
+      int value = finalRead.values.value(offset);
       if (value == OffsetTable.NOTHING) {
         // What a node lacks before its beginning is told once, not offset by offset.
-        lacking = offset >= drain.min ? drain : lacking;
+        lacking = offset >= finalRead.min ? finalRead : lacking;
       } else if (having == null) {
-        having = drain;
+        having = finalRead;
         first = value;
       } else if (value != first) {
         differ = true;
-        divergence(queue, offset, having, drain);
+        divergence(queue, offset, having, finalRead);
       }
     }
     if (having == null && lacking != null) {
@@ -96,8 +96,8 @@ final class ReplicaComparison {
    * the leader, nobody could read them. Each node lets old ones expire at its own time.
    */
   private void beginsLater(
-      QueueLog queue, List<QueueLog.NodeDrain> complete, QueueLog.NodeDrain late) {
-    for (QueueLog.NodeDrain other : complete) {
+      QueueLog queue, List<QueueLog.ReplicaRead> complete, QueueLog.ReplicaRead late) {
+    for (QueueLog.ReplicaRead other : complete) {
       long[] lackedAndLast = {0, -1};
       other.values.forEach(
           (offset, value, position) -> {
@@ -108,7 +108,7 @@ final class ReplicaComparison {
           });
       long lacked = lackedAndLast[0];
       if (lacked > 0) {
-        findings.add(
+        anomalies.add(
             AnomalyKind.DIVERGENCE,
             queue.key,
             AnomalyDetails.NONE
@@ -126,40 +126,40 @@ final class ReplicaComparison {
     }
   }
 
-  private void gap(QueueLog queue, long offset, QueueLog.NodeDrain drain) {
-    findings.add(
+  private void gap(QueueLog queue, long offset, QueueLog.ReplicaRead finalRead) {
+    anomalies.add(
         AnomalyKind.OFFSET_GAP,
         queue.key,
-        AnomalyDetails.NONE.offset(offset).node(drain.node),
+        AnomalyDetails.NONE.offset(offset).node(finalRead.node),
         () ->
             "No node returned a message at offset %d of %s, though one was returned beyond it."
                 .formatted(offset, queue.key),
         queue.told.position(offset),
-        drain.endedAt);
+        finalRead.endedAt);
   }
 
   /** One entry for the whole tail, however long it is said to be. */
-  private void unservedEnd(QueueLog queue, long served, QueueLog.NodeDrain drain) {
-    findings.add(
+  private void unservedEnd(QueueLog queue, long served, QueueLog.ReplicaRead finalRead) {
+    anomalies.add(
         AnomalyKind.OFFSET_GAP,
         queue.key,
-        AnomalyDetails.NONE.offset(served).node(drain.node).with("end", drain.named),
+        AnomalyDetails.NONE.offset(served).node(finalRead.node).with("end", finalRead.named),
         () ->
             "Every node names an end of %d or more, and none returned a message from offset %d of %s on."
-                .formatted(drain.named, served, queue.key),
+                .formatted(finalRead.named, served, queue.key),
         queue.told.position(served),
-        drain.endedAt);
+        finalRead.endedAt);
   }
 
   private void divergence(
-      QueueLog queue, long offset, QueueLog.NodeDrain one, QueueLog.NodeDrain other) {
+      QueueLog queue, long offset, QueueLog.ReplicaRead one, QueueLog.ReplicaRead other) {
     int first = one.values.value(offset);
     int second = other.values.value(offset);
     AnomalyDetails details = AnomalyDetails.of(values.value(first)).offset(offset).node(other.node);
     String otherServes =
         second == OffsetTable.NOTHING ? "nothing" : String.valueOf(values.value(second));
 
-    findings.add(
+    anomalies.add(
         AnomalyKind.DIVERGENCE,
         queue.key,
         second == OffsetTable.NOTHING

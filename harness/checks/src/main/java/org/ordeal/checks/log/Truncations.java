@@ -15,8 +15,8 @@ final class Truncations {
 
   private final LogPass pass;
   private final QueueLog queue;
-  private final List<Run> runs = new ArrayList<>();
-  private @Nullable Run current;
+  private final List<TruncatedRange> runs = new ArrayList<>();
+  private @Nullable TruncatedRange current;
   private long first = Long.MAX_VALUE;
   private long last = -1;
 
@@ -25,13 +25,13 @@ final class Truncations {
     this.queue = queue;
   }
 
-  private static final class Run {
+  private static final class TruncatedRange {
     final long from;
     final Suspects explaining;
     long to;
     long length = 1;
 
-    Run(long offset, Suspects explaining) {
+    TruncatedRange(long offset, Suspects explaining) {
       this.from = offset;
       this.to = offset;
       this.explaining = explaining;
@@ -41,7 +41,7 @@ final class Truncations {
   /** Adds them to the findings. */
   void find() {
     queue.told.forEach((offset, value, position) -> take(offset, value));
-    for (Run run : runs) {
+    for (TruncatedRange run : runs) {
       String where = run.to == last ? "tail" : run.from == first ? "head" : "middle";
       if (run.length >= 2 || where.equals("tail")) {
         report(run, where);
@@ -59,9 +59,9 @@ final class Truncations {
     }
     // A fault explains a run where it explains each message of it.
     Suspects explaining = pass.explainGone(AnomalyKind.TRUNCATED, value);
-    Run run = current;
+    TruncatedRange run = current;
     if (run == null) {
-      current = new Run(offset, explaining);
+      current = new TruncatedRange(offset, explaining);
       runs.add(current);
     } else {
       run.to = offset;
@@ -70,8 +70,8 @@ final class Truncations {
     }
   }
 
-  private void report(Run run, String where) {
-    pass.findings.add(
+  private void report(TruncatedRange run, String where) {
+    pass.anomalies.add(
         AnomalyKind.TRUNCATED,
         queue.key,
         AnomalyDetails.NONE
@@ -84,6 +84,6 @@ final class Truncations {
                 .formatted(run.from, run.to, run.length, where),
         queue.told.position(run.from),
         queue.told.position(run.to));
-    pass.findings.explainAt(AnomalyKind.TRUNCATED, run.explaining);
+    pass.anomalies.explainAt(AnomalyKind.TRUNCATED, run.explaining);
   }
 }

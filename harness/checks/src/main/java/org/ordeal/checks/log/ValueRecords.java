@@ -21,7 +21,7 @@ final class ValueRecords {
   static final int FAILED = 1 << 3;
 
   static final int CONSUMED = 1 << 5;
-  static final int DRAINED = 1 << 6;
+  static final int IN_FINAL_READ = 1 << 6;
   static final int IN_FILES = 1 << 7;
   static final int DUPLICATE = 1 << 8;
   static final int SENT_TWICE = 1 << 9;
@@ -135,7 +135,7 @@ final class ValueRecords {
 
   /** Returns whether any read returned it. */
   boolean seen(int number) {
-    return (flags[number] & (CONSUMED | DRAINED)) != 0;
+    return (flags[number] & (CONSUMED | IN_FINAL_READ)) != 0;
   }
 
   void set(int number, int flag) {

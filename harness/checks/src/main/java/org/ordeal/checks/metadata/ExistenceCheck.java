@@ -16,8 +16,8 @@ import org.ordeal.checks.explanation.Disappearance;
 import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
-import org.ordeal.history.Endings.Ending;
-import org.ordeal.history.Obligations.State;
+import org.ordeal.history.ObligationLog.ObligationStatus;
+import org.ordeal.history.Obligations.ObligationState;
 import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.history.anomaly.AnomalyDetails.MetadataKind;
 import org.ordeal.history.messaging.MetadataOperations;
@@ -79,7 +79,10 @@ public final class ExistenceCheck extends DescribedCheck {
           report(anomalies, faults, change, listing, before, wrong);
         } else if (change.completedAt() > before) {
           anomalies.end(
-              change.completion(), undone ? Ending.of(State.EXPIRED, "deleted again") : Ending.MET);
+              change.completion(),
+              undone
+                  ? ObligationStatus.of(ObligationState.EXPIRED, "deleted again")
+                  : ObligationStatus.SATISFIED);
         }
         if (undone || wrong != null) {
           changes.remove();
@@ -90,7 +93,7 @@ public final class ExistenceCheck extends DescribedCheck {
     for (NameChangeOp change : history.ok(NameChangeOp.class).toList()) {
       if (change.completedAt() > listedAt.getOrDefault(change.key(), -1)) {
         String why = "no leader of %s told what exists after them".formatted(change.key());
-        anomalies.end(change.completion(), Ending.untested(why));
+        anomalies.end(change.completion(), ObligationStatus.untested(why));
       }
     }
 

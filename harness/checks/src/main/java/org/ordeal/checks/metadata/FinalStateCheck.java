@@ -74,7 +74,7 @@ public final class FinalStateCheck {
   /** The time until which sent messages may have expired. */
   private long expiredUntilNanos = NO_EXPIRY;
 
-  private @Nullable String doubt;
+  private @Nullable String reason;
   private boolean restarted;
 
   /** Checks a history. */
@@ -187,7 +187,7 @@ public final class FinalStateCheck {
     if (op.ok()) {
       counts.merge(op.invocation().f(), 1L, Long::sum);
     } else if (op.error().startsWith(LogOperations.UNANSWERED) || op.node().isEmpty()) {
-      doubt = "%s could not be inspected (%s).".formatted(op.node(), op.error());
+      reason = "%s could not be inspected (%s).".formatted(op.node(), op.error());
     } else {
       unrouted.put(op.node(), "For a new client, %s %s.".formatted(op.node(), op.error()));
     }
@@ -198,7 +198,7 @@ public final class FinalStateCheck {
     AnomalyKind kind = path.usesKeyIndex() ? AnomalyKind.NOT_FOUND_BY_KEY : AnomalyKind.NOT_FOUND;
     String summary =
         "%s serves %s of %s, but does not find it by its %s."
-            .formatted(lookup.node(), wanted, lookup.key(), path.words());
+            .formatted(lookup.node(), wanted, lookup.key(), path.describe());
     report(kind, lookup, summary, AnomalyDetails.NONE.with("found", found));
   }
 
@@ -284,7 +284,7 @@ public final class FinalStateCheck {
 
   /** Returns the result; empty for a history without an inspection. */
   public Optional<CheckResult> result() {
-    String open = doubt != null || !restarted ? doubt : notRepeated();
+    String open = reason != null || !restarted ? reason : notRepeated();
     long operations = counts.values().stream().mapToLong(Long::longValue).sum();
     String passed =
         "%d answers of NameServers had every route, %d lookups found their message, and %d copies of messages were read again after a restart of all brokers. %s"
@@ -292,7 +292,7 @@ public final class FinalStateCheck {
                 count(LogOperations.ROUTES),
                 count(LogOperations.LOOKUP),
                 count("read-again"),
-                idleSentence());
+                idleMessage());
     return Optional.of(anomalies.result("inspection", open, passed, operations, counts))
         .filter(any -> operations > 0 || open != null || !anomalies.none());
   }
@@ -308,7 +308,7 @@ public final class FinalStateCheck {
         : "Not every broker was asked for its topics, groups and offsets after the faults.";
   }
 
-  private String idleSentence() {
+  private String idleMessage() {
     return count(IDLE_VALUES) > 0
         ? "Unused settings and offsets were unchanged in %d comparisons."
             .formatted(count(IDLE_VALUES))

@@ -12,11 +12,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.checks.explanation.AnomalyJudge;
-import org.ordeal.history.Doubt;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultTarget;
-import org.ordeal.history.OlderFaults;
+import org.ordeal.history.InconclusiveReason;
 import org.ordeal.history.OperationType;
+import org.ordeal.history.SampleFaults;
 import org.ordeal.history.typed.History;
 
 /** Tests each floor below which a run proves nothing: one history below it, one above. */
@@ -30,38 +30,44 @@ class LivenessCheckTest {
   @Test
   void shouldAskForSendsAfterTheFaults() throws Exception {
     HistorySketch all = history().sent(5, 0).sent(11, 1).sent(20, 2);
-    assertThat(doubts(all, false, KILL)).isEmpty();
+    assertThat(inconclusive(all, false, KILL)).isEmpty();
 
     HistorySketch polls = history().sent(5, 0).sent(11, 1).read(20, "poll", 0, 2);
-    assertThat(doubts(polls, false, KILL)).singleElement().asString().contains("after the faults");
+    assertThat(inconclusive(polls, false, KILL))
+        .singleElement()
+        .asString()
+        .contains("after the faults");
   }
 
   @Test
   void shouldDoubtARunThatAcknowledgedNothing() throws Exception {
     HistorySketch refused = history().add(5, "send", "m1", OperationType.FAIL, "m1");
-    assertThat(doubts(refused, false)).containsExactly("Not one message was acknowledged.");
+    assertThat(inconclusive(refused, false)).containsExactly("Not one message was acknowledged.");
   }
 
   @Test
   void shouldAskThatConsumersCameToTheEnd() throws Exception {
     HistorySketch served =
         sent(5).read(6, "poll", 0, 5).committed(6.5, 5).read(7, "poll", 5, 5).read(8, "poll", 5, 5);
-    assertThat(doubts(served, true)).isEmpty();
+    assertThat(inconclusive(served, true)).isEmpty();
 
     HistorySketch nothing =
         sent(5).committed(5, 0).read(6, "poll", 0, 0).read(7, "poll", 0, 0).read(8, "poll", 0, 0);
-    assertThat(doubts(nothing, true)).singleElement().asString().contains("the last 5 messages");
-    assertThat(doubts(nothing, false)).hasSize(1);
+    assertThat(inconclusive(nothing, true))
+        .singleElement()
+        .asString()
+        .contains("the last 5 messages");
+    assertThat(inconclusive(nothing, false)).hasSize(1);
     HistorySketch some =
         sent(5).read(6, "poll", 0, 2).committed(6.5, 2).read(7, "poll", 2, 2).read(8, "poll", 2, 2);
-    assertThat(doubts(some, true)).singleElement().asString().contains("the last 3 messages");
-    assertThat(doubts(sent(5).committed(6, 0), true))
+    assertThat(inconclusive(some, true)).singleElement().asString().contains("the last 3 messages");
+    assertThat(inconclusive(sent(5).committed(6, 0), true))
         .singleElement()
         .asString()
         .contains("the last 5 messages");
   }
 
-  /** Also where the promise is about something else than consumers. */
+  /** Also where the guarantee is about something else than consumers. */
   @Test
   void shouldDoubtARunWithOneQueueWhoseConsumersAreServedNothing() throws Exception {
     HistorySketch nothing = sent(5);
@@ -69,61 +75,70 @@ class LivenessCheckTest {
       nothing.read(6 + i, "poll", 0, 0);
     }
     nothing.on("q1").sent(26, 0).read(27, "poll", 0, 1).on("q0").read(40, "drain", 0, 5);
-    assertThat(doubts(nothing, false))
+    assertThat(inconclusive(nothing, false))
         .singleElement()
         .asString()
         .contains("the last 5 messages of q0");
-    assertThat(doubts(nothing.read(41, "poll", 0, 1), false)).isEmpty();
+    assertThat(inconclusive(nothing.read(41, "poll", 0, 1), false)).isEmpty();
   }
 
   /** Consumers that are ahead of a shortened queue, or at its end, rightly get nothing. */
   @ParameterizedTest
   @CsvSource({"25, 0, 1", "25, 1, 0", "5, 0, 0"})
-  void shouldDoubtARunWhoseConsumersAreServedNothingAfterTheFaults(int end, int got, int doubts)
-      throws Exception {
+  void shouldDoubtARunWhoseConsumersAreServedNothingAfterTheFaults(
+      int end, int got, int inconclusive) throws Exception {
     HistorySketch history = sent(5).read(6, "poll", 0, 5).sent(13, end - 1);
     for (int i = 0; i < LivenessCheck.ATTEMPTS; i++) {
       history.read(14 + i, "poll", 5, 5);
     }
     history.read(35, "poll", 5, 5 + got).read(40, "drain", 0, end);
-    assertThat(doubts(history, false, KILL)).hasSize(doubts);
+    assertThat(inconclusive(history, false, KILL)).hasSize(inconclusive);
   }
 
   @Test
   void shouldAskThatConsumersGoOnUntilTheLoadEnds() throws Exception {
     HistorySketch left = sent(5).read(6, "poll", 0, 5).committed(7, 5).sent(10.9, 5);
-    assertThat(doubts(left, true)).as("4.9 s before the last message").isEmpty();
+    assertThat(inconclusive(left, true)).as("4.9 s before the last message").isEmpty();
 
     HistorySketch stopped = sent(5).read(6, "poll", 0, 5).committed(7, 5).sent(11.1, 5);
-    assertThat(doubts(stopped, true)).singleElement().asString().contains("the last 1 messages");
+    assertThat(inconclusive(stopped, true))
+        .singleElement()
+        .asString()
+        .contains("the last 1 messages");
   }
 
   @Test
   void shouldNotMissWhatAFaultTookFromTheEnd() throws Exception {
     HistorySketch truncated =
         sent(5).read(6, "poll", 0, 3).committed(6.5, 3).read(7, "poll", 3, 3).read(8, "poll", 3, 3);
-    assertThat(doubts(truncated, true)).hasSize(1);
-    assertThat(doubts(truncated.read(30, "drain", 0, 3), true)).isEmpty();
+    assertThat(inconclusive(truncated, true)).hasSize(1);
+    assertThat(inconclusive(truncated.read(30, "drain", 0, 3), true)).isEmpty();
   }
 
   @ParameterizedTest
   @CsvSource({"0, 0", "5, 1"})
-  void shouldMissNothingOfAQueueThatAFaultEmptied(long end, int doubts) throws Exception {
+  void shouldMissNothingOfAQueueThatAFaultEmptied(long end, int inconclusive) throws Exception {
     HistorySketch history =
         sent(5).read(6, "poll", 0, 0).read(7, "poll", 0, 0).read(8, "poll", 0, 0);
     history.add(30, "drain-end", null, OperationType.OK, List.of(end, end));
-    assertThat(doubts(history, false)).hasSize(doubts);
+    assertThat(inconclusive(history, false)).hasSize(inconclusive);
   }
 
   @Test
   void shouldAskThatOffsetsWereCommitted() throws Exception {
     HistorySketch done = sent(1).read(5, "poll", 0, 1).committed(6, 1);
-    assertThat(doubts(done, true)).isEmpty();
+    assertThat(inconclusive(done, true)).isEmpty();
     HistorySketch refused =
         sent(1).read(5, "poll", 0, 1).add(6, "commit", 1L, OperationType.FAIL, 1L);
-    assertThat(doubts(refused, true)).singleElement().asString().contains("Only 0 of 1 commits");
+    assertThat(inconclusive(refused, true))
+        .singleElement()
+        .asString()
+        .contains("Only 0 of 1 commits");
     HistorySketch untried = sent(1).read(5, "poll", 0, 1);
-    assertThat(doubts(untried, true)).singleElement().asString().contains("Only 0 of 0 commits");
+    assertThat(inconclusive(untried, true))
+        .singleElement()
+        .asString()
+        .contains("Only 0 of 0 commits");
   }
 
   @Test
@@ -132,11 +147,12 @@ class LivenessCheckTest {
     for (int i = 0; i < LivenessCheck.ATTEMPTS; i++) {
       refused.add(5 + i, "max-offset", null, OperationType.FAIL, null);
     }
-    assertThat(doubts(refused, false))
+    assertThat(inconclusive(refused, false))
         .singleElement()
         .asString()
         .contains("Not one of 20 operations 'max-offset' succeeded");
-    assertThat(doubts(refused.add(40, "max-offset", null, OperationType.OK, 5L), false)).isEmpty();
+    assertThat(inconclusive(refused.add(40, "max-offset", null, OperationType.OK, 5L), false))
+        .isEmpty();
   }
 
   @Test
@@ -145,12 +161,12 @@ class LivenessCheckTest {
     for (int i = 0; i < 3; i++) {
       refused.add(5 + i, "send", "x" + i, OperationType.FAIL, "x" + i);
     }
-    assertThat(doubts(refused, false)).singleElement().asString().contains("q1 served none");
-    assertThat(doubts(refused.sent(40, 0), false)).isEmpty();
+    assertThat(inconclusive(refused, false)).singleElement().asString().contains("q1 served none");
+    assertThat(inconclusive(refused.sent(40, 0), false)).isEmpty();
     for (int i = 0; i < LivenessCheck.ATTEMPTS; i++) {
       refused.add(41 + i, "send", "y" + i, OperationType.FAIL, "y" + i);
     }
-    assertThat(doubts(refused, false))
+    assertThat(inconclusive(refused, false))
         .contains("With no fault active, only 11 of 34 sends were acknowledged.");
   }
 
@@ -166,13 +182,14 @@ class LivenessCheckTest {
           .on("q0");
     }
     history.add(5.5, f, 0L, OperationType.FAIL, 0L);
-    assertThat(doubts(history, false)).as("for less than 2 s").isEmpty();
+    assertThat(inconclusive(history, false)).as("for less than 2 s").isEmpty();
 
-    assertThat(doubts(history.add(6.5, f, 0L, OperationType.FAIL, 0L), false))
+    assertThat(inconclusive(history.add(6.5, f, 0L, OperationType.FAIL, 0L), false))
         .singleElement()
         .asString()
         .contains("q0 served none of its last 4 operations '%s'".formatted(f));
-    assertThat(doubts(history.add(7, f, 0L, OperationType.OK, answer(f, 11)), false)).isEmpty();
+    assertThat(inconclusive(history.add(7, f, 0L, OperationType.OK, answer(f, 11)), false))
+        .isEmpty();
   }
 
   @ParameterizedTest
@@ -221,18 +238,18 @@ class LivenessCheckTest {
     return history;
   }
 
-  private List<String> doubts(HistorySketch history, boolean consumes, FaultRecord... faults)
+  private List<String> inconclusive(HistorySketch history, boolean consumes, FaultRecord... faults)
       throws IOException {
-    List<Doubt> doubts =
+    List<InconclusiveReason> inconclusive =
         new LivenessCheck(History.of(history.in(directory)), List.of(faults), AnomalyJudge.STRICT)
-            .doubts(1, consumes);
-    return doubts.stream().map(Doubt::sentence).toList();
+            .inconclusive(1, consumes);
+    return inconclusive.stream().map(InconclusiveReason::message).toList();
   }
 
   private static FaultRecord fault(String name, long from, long to) {
     return new FaultRecord(
         name,
-        OlderFaults.traits(name, Map.of()),
+        SampleFaults.traits(name, Map.of()),
         FaultTarget.ONE,
         List.of("n0"),
         Map.of(),

@@ -20,27 +20,27 @@ class BatchCheckTest {
 
   @Test
   void shouldPassABatchInOnePiece() {
-    CheckResult result = acknowledged().drained("x", part(0), part(1), part(2)).check(check);
+    CheckResult result = acknowledged().readToEnd("x", part(0), part(1), part(2)).check(check);
     assertThat(result.verdict()).as(result.reason()).isEqualTo(Verdict.PASS);
   }
 
   @Test
   void shouldFindABatchOfWhichAPartIsMissing() {
-    CheckResult result = acknowledged().drained("x", part(0), part(1)).check(check);
+    CheckResult result = acknowledged().readToEnd("x", part(0), part(1)).check(check);
     assertThat(result.counts()).containsEntry("torn-batch", 1L);
     assertThat(result.reason()).contains("serves 2 of them");
   }
 
   @Test
   void shouldFindABatchWithAStrangerInIt() {
-    CheckResult result = acknowledged().drained(part(0), "x", part(1), part(2)).check(check);
+    CheckResult result = acknowledged().readToEnd(part(0), "x", part(1), part(2)).check(check);
     assertThat(result.counts()).containsEntry("torn-batch", 1L);
     assertThat(result.reason()).contains("not at consecutive offsets");
   }
 
   @Test
   void shouldLeaveToOthersABatchThatIsGoneAltogether() {
-    assertThat(acknowledged().drained("x").check(check).verdict()).isEqualTo(Verdict.PASS);
+    assertThat(acknowledged().readToEnd("x").check(check).verdict()).isEqualTo(Verdict.PASS);
   }
 
   @Test
@@ -48,14 +48,15 @@ class BatchCheckTest {
     Script script = new Script().sent("other", 0).sent(BatchCheck.value("2.0", 0, 1), 1);
     script.invoke(1, "send", part(0)).info(1, part(0), "timeout");
     CheckResult result =
-        script.drained("other", BatchCheck.value("2.0", 0, 1), part(0)).check(check);
+        script.readToEnd("other", BatchCheck.value("2.0", 0, 1), part(0)).check(check);
     assertThat(result.verdict()).isEqualTo(Verdict.PASS);
     assertThat(result.counts()).containsEntry("partly-stored", 1L);
   }
 
   @Test
   void shouldBelieveTheSecondDrain() {
-    Script script = acknowledged().drained("x", part(0)).drained("x", part(0), part(1), part(2));
+    Script script =
+        acknowledged().readToEnd("x", part(0)).readToEnd("x", part(0), part(1), part(2));
     assertThat(script.check(check).verdict()).isEqualTo(Verdict.PASS);
   }
 }

@@ -49,7 +49,7 @@ class DeliveryHistoryTest {
     return List.of(new TransactionCheck(), new DelayCheck(), new GroupsCheck.Ordered());
   }
 
-  private static String drained(String node, String pairs, int end) {
+  private static String readToEnd(String node, String pairs, int end) {
     return """
     {"process":9,"type":"invoke","f":"drain","value":0,"key":"q","node":"%1$s","time":99000000000}
     {"process":9,"type":"ok","f":"drain","value":%2$s,"key":"q","node":"%1$s"}
@@ -72,11 +72,11 @@ class DeliveryHistoryTest {
   @ParameterizedTest
   @MethodSource("checks")
   void shouldCompareReplicas(HistoryCheck check, @TempDir Path directory) throws IOException {
-    String one = POLLED + drained("n0", "[[0,\"0ms-a\"]]", 1);
-    CheckResult same = check(check, directory, LINES + one + drained("n1", "[[0,\"0ms-a\"]]", 1));
+    String one = POLLED + readToEnd("n0", "[[0,\"0ms-a\"]]", 1);
+    CheckResult same = check(check, directory, LINES + one + readToEnd("n1", "[[0,\"0ms-a\"]]", 1));
     assertThat(same.verdict()).as(same.reason()).isEqualTo(Verdict.PASS);
 
-    CheckResult other = check(check, directory, LINES + one + drained("n1", "[]", 0));
+    CheckResult other = check(check, directory, LINES + one + readToEnd("n1", "[]", 0));
     assertThat(other.verdict()).isEqualTo(Verdict.FAIL);
     assertThat(other.counts()).containsEntry("divergence", 1L);
   }
@@ -97,8 +97,8 @@ class DeliveryHistoryTest {
         LINES
             + later
             + (check instanceof GroupsCheck
-                ? drained("n0", "[[0,\"0ms-a\"],[1,\"0ms-c\"]]", 2)
-                : drained("n0", "[[0,\"0ms-a\"]]", 1));
+                ? readToEnd("n0", "[[0,\"0ms-a\"],[1,\"0ms-c\"]]", 2)
+                : readToEnd("n0", "[[0,\"0ms-a\"]]", 1));
     assertThat(check(check, directory, missing).verdict()).isEqualTo(Verdict.FAIL);
 
     CheckResult cut = check(check, directory, missing + "{\"process\":9,\"type\":\"inv");
@@ -111,10 +111,10 @@ class DeliveryHistoryTest {
   void shouldMissWhatAConsumerHadReceived(HistoryCheck check, @TempDir Path directory)
       throws IOException {
     CheckResult kept =
-        check(check, directory, LINES + POLLED + drained("n0", "[[0,\"0ms-a\"]]", 1));
+        check(check, directory, LINES + POLLED + readToEnd("n0", "[[0,\"0ms-a\"]]", 1));
     assertThat(kept.verdict()).as(kept.reason()).isEqualTo(Verdict.PASS);
 
-    CheckResult gone = check(check, directory, LINES + POLLED + drained("n0", "[]", 0));
+    CheckResult gone = check(check, directory, LINES + POLLED + readToEnd("n0", "[]", 0));
     assertThat(gone.verdict()).isEqualTo(Verdict.FAIL);
     assertThat(gone.counts()).containsEntry("consumed-then-lost", 1L);
   }
@@ -124,9 +124,10 @@ class DeliveryHistoryTest {
   void shouldNotMissWhatHasExpired(HistoryCheck check, @TempDir Path directory) throws IOException {
     String expiry =
         "{\"process\":\"nemesis\",\"type\":\"info\",\"f\":\"expiry\",\"value\":{\"beforeNanos\":0}}\n";
-    String deleted = drained("n0", "[]", 1).replace("[0,1]", "[1,1]");
+    String deleted = readToEnd("n0", "[]", 1).replace("[0,1]", "[1,1]");
     assertThat(check(check, directory, LINES + POLLED + deleted).verdict()).isEqualTo(Verdict.FAIL);
-    assertThat(check(check, directory, LINES + POLLED + expiry + drained("n0", "[]", 0)).verdict())
+    assertThat(
+            check(check, directory, LINES + POLLED + expiry + readToEnd("n0", "[]", 0)).verdict())
         .isEqualTo(Verdict.FAIL);
 
     CheckResult old = check(check, directory, LINES + POLLED + expiry + deleted);
@@ -153,17 +154,17 @@ class DeliveryHistoryTest {
         {"process":"nemesis","type":"invoke","f":"power-loss","value":{"traits":["ends-process","drops-unsynced"],"stage":"inject"}}
         {"process":"nemesis","type":"info","f":"power-loss","value":{"traits":["ends-process","drops-unsynced"],"stage":"healed"}}
         """;
-    String drained = drained("n0", "[]", 0);
+    String readToEnd = readToEnd("n0", "[]", 0);
     TransactionCheck check = new TransactionCheck();
     String unconsumed = LINES.replaceAll(".*consume.*\n", "");
-    assertThat(check(check, directory, unconsumed + fault + drained).explanations())
+    assertThat(check(check, directory, unconsumed + fault + readToEnd).explanations())
         .extracting(Explanation::anomaly)
         .contains(AnomalyKind.COMMITTED_MISSING);
     String latency =
         fault
             .replace("power-loss", "latency")
             .replaceAll("ends-process|drops-unsynced", "slows-network");
-    assertThat(check(check, directory, latency + LINES + drained))
+    assertThat(check(check, directory, latency + LINES + readToEnd))
         .satisfies(result -> assertThat(result.verdict()).isEqualTo(Verdict.FAIL))
         .satisfies(result -> assertThat(result.explanations()).isEmpty());
   }
@@ -173,9 +174,9 @@ class DeliveryHistoryTest {
       throws IOException {
     String unconsumed = LINES.replaceAll(".*consume.*\n", "");
     HistoryCheck check = new GroupsCheck.Ordered();
-    assertThat(check(check, directory, unconsumed + drained("n0", "[[0,\"0ms-a\"]]", 1)).counts())
+    assertThat(check(check, directory, unconsumed + readToEnd("n0", "[[0,\"0ms-a\"]]", 1)).counts())
         .containsEntry("never-delivered-in-queue", 1L);
-    assertThat(check(check, directory, unconsumed + drained("n0", "[]", 0)).counts())
+    assertThat(check(check, directory, unconsumed + readToEnd("n0", "[]", 0)).counts())
         .doesNotContainKeys("never-delivered", "never-delivered-in-queue");
   }
 
@@ -190,11 +191,11 @@ class DeliveryHistoryTest {
         """;
     String unsettled = LINES.replaceAll(".*settle.*\n", "");
     CheckResult result =
-        check(new TransactionCheck(), directory, unsettled + drained("n0", "[]", 0) + search);
+        check(new TransactionCheck(), directory, unsettled + readToEnd("n0", "[]", 0) + search);
     assertThat(result.counts())
         .containsEntry("consumed-then-lost", 1L)
         .doesNotContainKey("consumed-then-lost-in-log");
-    assertThat(result.doubt()).contains("open transactions");
+    assertThat(result.inconclusive()).contains("open transactions");
   }
 
   @ParameterizedTest
@@ -216,7 +217,7 @@ class DeliveryHistoryTest {
     for (HistoryCheck check : List.of(new TransactionCheck(), new DelayCheck())) {
       for (String polls : List.of("", POLLED)) {
         CheckResult result =
-            check(check, directory, unconsumed + polls + fault + drained("n0", "[]", 0) + search);
+            check(check, directory, unconsumed + polls + fault + readToEnd("n0", "[]", 0) + search);
         assertThat(result.anomalies()).hasSize(1);
         assertThat(result.counts().getOrDefault(result.anomalies().get(0).kind().inLog(), 0L))
             .isEqualTo(inLog);
@@ -230,9 +231,9 @@ class DeliveryHistoryTest {
   void shouldFindADamagedMessageWhateverPartsItsReaderSaw(
       String stored, long gone, @TempDir Path directory) throws IOException {
     String polled = POLLED.replace("0,\"0ms-a", "1,\"corrupt:b differs in TAGS");
-    String drain = drained("n0", "[[0,\"0ms-a\"],[1,\"%s\"]]".formatted(stored), 2);
+    String finalRead = readToEnd("n0", "[[0,\"0ms-a\"],[1,\"%s\"]]".formatted(stored), 2);
 
-    CheckResult result = check(new DelayCheck(), directory, LINES + polled + drain);
+    CheckResult result = check(new DelayCheck(), directory, LINES + polled + finalRead);
 
     assertThat(result.verdict()).isEqualTo(Verdict.FAIL);
     assertThat(result.counts().getOrDefault("consumed-then-lost", 0L)).isEqualTo(gone);

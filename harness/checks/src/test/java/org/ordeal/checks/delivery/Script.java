@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.HistoryCheck;
 import org.ordeal.history.CheckResult;
-import org.ordeal.history.OlderFaults;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
+import org.ordeal.history.SampleFaults;
 import org.ordeal.history.format.HistorySource;
 
 /** A small history, event by event, 1 ms apart unless told otherwise. */
@@ -75,8 +75,8 @@ public final class Script {
     return done("send", value, List.of(offset, value));
   }
 
-  /** A drain of one node that finds these, from offset 0 on. */
-  public Script drained(String... values) {
+  /** A final read of one node that finds these, from offset 0 on. */
+  public Script readToEnd(String... values) {
     List<Object> pairs = new ArrayList<>();
     for (String value : values) {
       pairs.add(List.of((long) pairs.size(), value));
@@ -89,7 +89,7 @@ public final class Script {
   }
 
   public Script nemesis(OperationType type, String f, @Nullable Object value) {
-    event(Operation.NEMESIS, type, f, OlderFaults.withTraits(f, value), null, null);
+    event(Operation.NEMESIS, type, f, SampleFaults.withTraits(f, value), null, null);
     return this;
   }
 

@@ -13,7 +13,7 @@ class TagCheckTest {
 
   private static CheckResult skipping(Script script, String offsets) {
     return script
-        .invoke(9, LogOperations.DRAIN, 0L)
+        .invoke(9, LogOperations.FINAL_READ, 0L)
         .end(
             9,
             OperationType.OK,
@@ -49,7 +49,7 @@ class TagCheckTest {
 
   @Test
   void shouldBeQuietWhereNothingIsSkipped() {
-    assertThat(new Script().sent("a", 0).drained("a").check(new TagCheck()).verdict())
+    assertThat(new Script().sent("a", 0).readToEnd("a").check(new TagCheck()).verdict())
         .isEqualTo(Verdict.PASS);
   }
 }

@@ -7,7 +7,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.ordeal.checks.linearizability.BarPicture.Bar;
-import org.ordeal.checks.linearizability.BarPicture.Standing;
+import org.ordeal.checks.linearizability.BarPicture.Constraint;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 
@@ -18,7 +18,7 @@ class BarPictureTest {
     return new Operation(index, index, process, type, f, value, "orders-0", null, null);
   }
 
-  private static Bar read(long index, int process, @Nullable Object found, Standing standing) {
+  private static Bar read(long index, int process, @Nullable Object found, Constraint standing) {
     return new Bar(
         event(index, process, OperationType.INVOKE, "read", Arrays.asList(83L, null)),
         event(index + 1, process, OperationType.OK, "read", Arrays.asList(83L, found)),
@@ -31,9 +31,9 @@ class BarPictureTest {
         BarPicture.text(
             List.of(
                 new Bar(
-                    event(1, 16, OperationType.INVOKE, "send", "16.11"), null, Standing.LOOSENED),
-                read(2, 41, "16.11", Standing.KEPT),
-                read(4, 38, null, Standing.FAILING)));
+                    event(1, 16, OperationType.INVOKE, "send", "16.11"), null, Constraint.LOOSENED),
+                read(2, 41, "16.11", Constraint.KEPT),
+                read(4, 38, null, Constraint.FAILING)));
 
     assertThat(text.lines().map(String::stripTrailing))
         .containsExactly(
@@ -48,7 +48,7 @@ class BarPictureTest {
         new Bar(
             event(1, 1, OperationType.INVOKE, "read", null),
             event(2, 1, OperationType.OK, "read", null),
-            Standing.KEPT);
+            Constraint.KEPT);
 
     assertThat(bar.label()).isEqualTo("read -> null");
   }

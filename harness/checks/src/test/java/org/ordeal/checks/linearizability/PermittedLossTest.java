@@ -14,9 +14,9 @@ import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.Explanation;
-import org.ordeal.history.OlderFaults;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
+import org.ordeal.history.SampleFaults;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.format.HistorySource;
 
@@ -34,7 +34,7 @@ class PermittedLossTest {
             process,
             type,
             f,
-            OlderFaults.withTraits(f, value),
+            SampleFaults.withTraits(f, value),
             null,
             null,
             null));
@@ -132,7 +132,7 @@ class PermittedLossTest {
         new LinearizabilityCheck("register")
             .check(HistorySource.of("test", operations), CheckBudget.standard());
     assertThat(result.explanations().getFirst().faults())
-        .extracting(Explanation.Candidate::fault)
+        .extracting(Explanation.Suspect::fault)
         .containsOnly("kill");
   }
 

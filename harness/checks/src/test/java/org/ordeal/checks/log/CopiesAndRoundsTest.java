@@ -35,26 +35,26 @@ class CopiesAndRoundsTest {
   void shouldJudgeANodeByWhatItServesInItsLastRound() {
     assertFails(
         three()
-            .drain("n0", "a", "b", "c")
-            .drain("n1", "a", "b", "c")
-            .drain("n0", "a", "b", "c")
-            .drain("n1", "a"),
+            .finalRead("n0", "a", "b", "c")
+            .finalRead("n1", "a", "b", "c")
+            .finalRead("n0", "a", "b", "c")
+            .finalRead("n1", "a"),
         "divergence");
     assertFails(
         three()
-            .drain("n0", "a", "b", "c")
-            .drain("n1", "a", "b", "c")
-            .drain("n0", "a", "b", "c")
-            .drain("n1", "a", "", "c"),
+            .finalRead("n0", "a", "b", "c")
+            .finalRead("n1", "a", "b", "c")
+            .finalRead("n0", "a", "b", "c")
+            .finalRead("n1", "a", "", "c"),
         "divergence");
     assertPasses(
         three()
-            .drain("n0", "a", "b", "c")
-            .drain("n1", "a", "b", "c")
-            .drain("n0", "a", "b", "c")
-            .drain("n1", "a", "b", "c"));
+            .finalRead("n0", "a", "b", "c")
+            .finalRead("n1", "a", "b", "c")
+            .finalRead("n0", "a", "b", "c")
+            .finalRead("n1", "a", "b", "c"));
     CheckResult unfinished =
-        three().drain("n0", "a", "b", "c").drain("n0", "a").drainFails("n0").durability();
+        three().finalRead("n0", "a", "b", "c").finalRead("n0", "a").drainFails("n0").durability();
     assertThat(unfinished.verdict()).as(unfinished.reason()).isNotEqualTo(Verdict.PASS);
   }
 
@@ -65,7 +65,7 @@ class CopiesAndRoundsTest {
             .sent("a", 0)
             .sent("a", 1)
             .sent("b", 2)
-            .drain("n0", "a", "a", "b")
+            .finalRead("n0", "a", "a", "b")
             .drainFrom("n0", 0, "", "", "b"),
         "lost");
   }
@@ -73,30 +73,30 @@ class CopiesAndRoundsTest {
   @Test
   void shouldNotTakeASecondFailureForALeaveToStore() {
     assertFails(
-        three().sendFails("x").sendFails("x").drain("n0", "a", "b", "c", "x"), "aborted-read");
-    assertPasses(three().sendFails("x").sendFails("x").drain("n0", "a", "b", "c"));
-    assertPasses(three().sendFails("x").sent("x", 3).drain("n0", "a", "b", "c", "x"));
+        three().sendFails("x").sendFails("x").finalRead("n0", "a", "b", "c", "x"), "aborted-read");
+    assertPasses(three().sendFails("x").sendFails("x").finalRead("n0", "a", "b", "c"));
+    assertPasses(three().sendFails("x").sent("x", 3).finalRead("n0", "a", "b", "c", "x"));
   }
 
   @Test
   void shouldAllowAsManyCopiesAsSendsThatMayHaveStoredOne() {
-    assertFails(three().sendFails("a").drain("n0", "a", "b", "c", "a"), "duplicate");
-    assertFails(three().sent("a", 3).drain("n0", "a", "b", "c", "a", "a"), "duplicate");
-    assertPasses(three().sent("a", 3).drain("n0", "a", "b", "c", "a"));
-    assertPasses(three().sendUnknown("a").drain("n0", "a", "b", "c", "a"));
-    assertPasses(three().sendUnknown("a").drain("n0", "a", "b", "c"));
+    assertFails(three().sendFails("a").finalRead("n0", "a", "b", "c", "a"), "duplicate");
+    assertFails(three().sent("a", 3).finalRead("n0", "a", "b", "c", "a", "a"), "duplicate");
+    assertPasses(three().sent("a", 3).finalRead("n0", "a", "b", "c", "a"));
+    assertPasses(three().sendUnknown("a").finalRead("n0", "a", "b", "c", "a"));
+    assertPasses(three().sendUnknown("a").finalRead("n0", "a", "b", "c"));
   }
 
   @Test
   void shouldJudgeEachQueueByTheSendsToIt() {
-    LogHistory history = three().sendFails("x").on("r").sent("x", 0).drain("n0", "x").on("q");
-    assertFails(history.drain("n0", "a", "b", "c", "x"), "aborted-read");
+    LogHistory history = three().sendFails("x").on("r").sent("x", 0).finalRead("n0", "x").on("q");
+    assertFails(history.finalRead("n0", "a", "b", "c", "x"), "aborted-read");
   }
 
   @Test
   void shouldNotFindACopyInAQueueThatItWasNeverSentTo() {
-    LogHistory history = three().sent("a", 3).drain("n0", "a", "b", "c", "a");
-    assertFails(history.on("r").drain("n0", "a"), "unexpected");
+    LogHistory history = three().sent("a", 3).finalRead("n0", "a", "b", "c", "a");
+    assertFails(history.on("r").finalRead("n0", "a"), "unexpected");
   }
 
   /** Each send and each place is looked at once, or this would take minutes. */
@@ -110,19 +110,20 @@ class CopiesAndRoundsTest {
     }
     String[] all = new String[copies];
     Arrays.fill(all, "a");
-    assertPasses(history.drain("n0", all));
+    assertPasses(history.finalRead("n0", all));
   }
 
   @Test
   void shouldHoldEachSendToItsOwnPlaceInTheOrder() {
-    assertFails(new LogHistory().sent("a", 0).sent("a", 0).drain("n0", "a"), "nonmonotonic-offset");
+    assertFails(
+        new LogHistory().sent("a", 0).sent("a", 0).finalRead("n0", "a"), "nonmonotonic-offset");
     assertFails(
         new LogHistory()
             .sendUnknown("x")
             .sent("a", 2)
             .sent("b", 3)
             .sent("b", 1)
-            .drain("n0", "x", "b", "a", "b"),
+            .finalRead("n0", "x", "b", "a", "b"),
         "nonmonotonic-offset");
   }
 
@@ -145,15 +146,15 @@ class CopiesAndRoundsTest {
   void shouldNotBelieveAnAcknowledgementOfAnotherMessageOrOfNoPlace() {
     LogHistory other = new LogHistory();
     other.invoke(1, "send", "a", null).ok(1, LogHistory.at(0, "zz"));
-    assertFails(other.drain("n0", "a"), "inconsistent-offset");
+    assertFails(other.finalRead("n0", "a"), "inconsistent-offset");
     LogHistory nowhere = new LogHistory();
     nowhere.invoke(1, "send", "a", null).ok(1, LogHistory.at(-1, "a"));
-    assertFails(nowhere.drain("n0", "a"), "inconsistent-offset");
+    assertFails(nowhere.finalRead("n0", "a"), "inconsistent-offset");
   }
 
   @Test
   void shouldEndWithinItsBudgetWhateverANodeSaysOfItsBeginning() throws IOException {
-    LogHistory history = three().drain("n0", "a", "b", "c");
+    LogHistory history = three().finalRead("n0", "a", "b", "c");
     long far = 9_000_000_000_000_000_000L;
     history.invoke(90, "drain-end", null, "n0").ok(90, List.of(0L, far));
     history.invoke(91, "drain-end", null, "n1").ok(91, List.of(far, far));

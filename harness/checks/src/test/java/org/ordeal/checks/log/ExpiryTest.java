@@ -43,7 +43,7 @@ class ExpiryTest {
     assertThat(sent().drainFrom("n0", 2, ALL).durability().count(AnomalyKind.LOST)).isEqualTo(2);
     assertThat(expiring(sent()).drainFrom("n0", 4, ALL).durability().count(AnomalyKind.LOST))
         .isOne();
-    CheckResult one = expiring(sent()).drainFrom("n0", 4, ALL).drain("n1", ALL).durability();
+    CheckResult one = expiring(sent()).drainFrom("n0", 4, ALL).finalRead("n1", ALL).durability();
     assertThat(one.count(AnomalyKind.DIVERGENCE)).isOne();
   }
 

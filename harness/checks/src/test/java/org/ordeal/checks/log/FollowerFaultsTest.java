@@ -106,7 +106,7 @@ class FollowerFaultsTest {
     fault("power-loss", "n1");
     history.sent("b", 0);
     roles("n0 down, n1 leader");
-    assertThat(explaining(history.drain("n1", "b").durability())).containsExactly("power-loss");
+    assertThat(explaining(history.finalRead("n1", "b").durability())).containsExactly("power-loss");
   }
 
   private void acknowledge() {
@@ -134,7 +134,7 @@ class FollowerFaultsTest {
   }
 
   private List<String> explaining() {
-    return explaining(history.drain("n0").durability());
+    return explaining(history.finalRead("n0").durability());
   }
 
   private static List<String> explaining(CheckResult result) {
@@ -142,7 +142,7 @@ class FollowerFaultsTest {
     return result.explanations().stream()
         .filter(explanation -> explanation.anomaly() == AnomalyKind.LOST)
         .flatMap(explanation -> explanation.faults().stream())
-        .map(Explanation.Candidate::fault)
+        .map(Explanation.Suspect::fault)
         .distinct()
         .toList();
   }

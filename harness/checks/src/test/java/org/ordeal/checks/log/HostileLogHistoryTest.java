@@ -75,7 +75,11 @@ class HostileLogHistoryTest {
   @Test
   void shouldLetAClientSendAValueAgainAfterATimeOut() {
     CheckResult result =
-        new LogHistory().sendUnknown("1.0").sent("1.0", 1).drain("n0", "1.0", "1.0").durability();
+        new LogHistory()
+            .sendUnknown("1.0")
+            .sent("1.0", 1)
+            .finalRead("n0", "1.0", "1.0")
+            .durability();
 
     assertThat(result.verdict()).as(result.reason()).isEqualTo(Verdict.PASS);
     assertThat(result.counts()).containsEntry("duplicate-by-client", 1L);
@@ -88,9 +92,9 @@ class HostileLogHistoryTest {
             .sendUnknown("1.0")
             .on("t0-b-1")
             .sent("1.0", 0)
-            .drain("n0", "1.0")
+            .finalRead("n0", "1.0")
             .on(LogHistory.KEY)
-            .drain("n0")
+            .finalRead("n0")
             .durability();
 
     assertThat(result.verdict()).as(result.reason()).isEqualTo(Verdict.PASS);
@@ -103,7 +107,7 @@ class HostileLogHistoryTest {
             .sent("1.0", 0)
             .sent("1.1", 1)
             .sent("1.0", 2)
-            .drain("n0", "", "1.1", "1.0")
+            .finalRead("n0", "", "1.1", "1.0")
             .durability();
 
     assertThat(result.verdict()).isEqualTo(Verdict.FAIL);
@@ -116,13 +120,18 @@ class HostileLogHistoryTest {
         new LogHistory()
             .sent("1.0", 0)
             .sent("1.1", 1)
-            .drain("n0", "1.0", "1.1")
-            .drain("n0", "1.0")
+            .finalRead("n0", "1.0", "1.1")
+            .finalRead("n0", "1.0")
             .durability();
 
     assertThat(result.verdict()).isEqualTo(Verdict.FAIL);
     assertThat(result.counts()).containsEntry("lost", 1L);
-    assertThat(new LogHistory().sent("1.0", 0).drain("n0", "1.0").drain("n0", "1.0").durability())
+    assertThat(
+            new LogHistory()
+                .sent("1.0", 0)
+                .finalRead("n0", "1.0")
+                .finalRead("n0", "1.0")
+                .durability())
         .extracting(CheckResult::verdict)
         .isEqualTo(Verdict.PASS);
   }
@@ -143,7 +152,7 @@ class HostileLogHistoryTest {
   @Test
   void shouldNotPassAQueueThatWasLeftOutOfTheDrain() {
     CheckResult result =
-        new LogHistory().sent("1.0", 0).on("t0-b-1").sent("1.1", 0).drain("n0", "1.1").log();
+        new LogHistory().sent("1.0", 0).on("t0-b-1").sent("1.1", 0).finalRead("n0", "1.1").log();
 
     assertThat(result.verdict()).isEqualTo(Verdict.UNKNOWN);
     assertThat(result.reason()).contains("not read to their end");

@@ -151,7 +151,7 @@ class LogCheckPropertyTest {
       }
     }
 
-    void drain() {
+    void finalRead() {
       for (String node : List.of("n0", "n1")) {
         logs.forEach(
             (key, log) -> {
@@ -189,7 +189,7 @@ class LogCheckPropertyTest {
   @Property
   void shouldBeQuietAboutCorrectLogs(@ForAll long seed) throws IOException {
     Simulation simulation = new Simulation(seed);
-    simulation.drain();
+    simulation.finalRead();
 
     CheckResult result = durability(simulation.operations);
 
@@ -211,7 +211,7 @@ class LogCheckPropertyTest {
     }
     Operation victim = acknowledged.get(simulation.random.nextInt(acknowledged.size()));
     simulation.log(String.valueOf(victim.key())).remove(valueOf(victim));
-    simulation.drain();
+    simulation.finalRead();
 
     CheckResult result = durability(simulation.operations);
 
@@ -232,7 +232,7 @@ class LogCheckPropertyTest {
       return;
     }
     Collections.swap(log, last, last - 1);
-    simulation.drain();
+    simulation.finalRead();
 
     assertThat(durability(simulation.operations).counts()).containsEntry("inconsistent-offset", 2L);
   }

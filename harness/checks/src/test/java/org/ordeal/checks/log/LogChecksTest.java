@@ -63,8 +63,8 @@ class LogChecksTest {
               .sent("1.0", 0)
               .sendUnknown("1.1")
               .sendUnknown("1.2")
-              .drain("n0", "1.0", "1.1")
-              .drain("n1", "1.0", served)
+              .finalRead("n0", "1.0", "1.1")
+              .finalRead("n1", "1.0", served)
               .durability();
 
       assertThat(result.anomalies())
@@ -86,8 +86,8 @@ class LogChecksTest {
             .sendWeaker("1.4")
             .sent("1.5", 2)
             .poll(0, "1.0", "1.2")
-            .drain("n0", "1.0", "1.2", "1.5")
-            .drain("n1", "1.0", "1.2", "1.5")
+            .finalRead("n0", "1.0", "1.2", "1.5")
+            .finalRead("n1", "1.0", "1.2", "1.5")
             .durability();
 
     assertPasses(result);
@@ -102,8 +102,8 @@ class LogChecksTest {
             .sent("1.0", 0)
             .sent("1.1", 1)
             .sent("1.2", 2)
-            .drain("n0", "1.0", "", "1.2")
-            .drain("n1", "1.0", "", "1.2")
+            .finalRead("n0", "1.0", "", "1.2")
+            .finalRead("n1", "1.0", "", "1.2")
             .durability();
 
     assertFails(result, "lost", 1, "offset-gap", 1);
@@ -124,8 +124,8 @@ class LogChecksTest {
             .sent("1.0", 0)
             .sent("1.1", 1)
             .sent("1.2", 2)
-            .drain("n0", "1.0")
-            .drain("n1", "1.0")
+            .finalRead("n0", "1.0")
+            .finalRead("n1", "1.0")
             .durability();
 
     assertFails(result, "lost", 2, "truncated", 1);
@@ -145,11 +145,11 @@ class LogChecksTest {
     CheckResult result =
         new LogHistory()
             .sent("1.0", 0)
-            .drain("n0", "1.0")
-            .drain("n1", "1.0")
+            .finalRead("n0", "1.0")
+            .finalRead("n1", "1.0")
             .on("t0-b-1")
             .sent("1.1", 0)
-            .drain("n0", "1.1")
+            .finalRead("n0", "1.1")
             .durability();
 
     assertThat(result.verdict()).isEqualTo(Verdict.UNKNOWN);
@@ -158,10 +158,10 @@ class LogChecksTest {
     assertPasses(
         new LogHistory()
             .sent("1.0", 0)
-            .drain("n0", "1.0")
+            .finalRead("n0", "1.0")
             .on("t0-c-0")
             .sent("1.1", 0)
-            .drain("n3", "1.1")
+            .finalRead("n3", "1.1")
             .durability());
   }
 
@@ -183,7 +183,8 @@ class LogChecksTest {
 
   @Test
   void shouldNotCountAWeakAcknowledgementAsLost() {
-    assertPasses(new LogHistory().sent("1.0", 0).sendWeaker("1.1").drain("n0", "1.0").durability());
+    assertPasses(
+        new LogHistory().sent("1.0", 0).sendWeaker("1.1").finalRead("n0", "1.0").durability());
   }
 
   @Test
@@ -193,13 +194,14 @@ class LogChecksTest {
             .sendUnknown("1.0")
             .sent("1.1", 0)
             .sent("1.2", 1)
-            .drain("n0", "1.1", "1.2", "1.0")
+            .finalRead("n0", "1.1", "1.2", "1.0")
             .durability());
   }
 
   @Test
   void shouldNotKnowWhereANodeCouldNotBeRead() {
-    CheckResult result = new LogHistory().sent("1.0", 0).drain("n0").drainFails("n1").durability();
+    CheckResult result =
+        new LogHistory().sent("1.0", 0).finalRead("n0").drainFails("n1").durability();
 
     assertThat(result.verdict()).isEqualTo(Verdict.UNKNOWN);
     assertThat(result.counts()).containsEntry("undecided", 1L).doesNotContainKey("lost");
@@ -209,7 +211,7 @@ class LogChecksTest {
   @Test
   void shouldNotKnowWithoutADrainOrWithoutAnAcknowledgement() {
     assertThat(new LogHistory().sent("1.0", 0).durability().verdict()).isEqualTo(Verdict.UNKNOWN);
-    assertThat(new LogHistory().sendUnknown("1.0").drain("n0").durability().verdict())
+    assertThat(new LogHistory().sendUnknown("1.0").finalRead("n0").durability().verdict())
         .isEqualTo(Verdict.UNKNOWN);
     assertThat(new LogHistory().durability().verdict()).isEqualTo(Verdict.UNKNOWN);
   }
@@ -224,10 +226,10 @@ class LogChecksTest {
     assertFails(
         new LogHistory()
             .sent("1.0", 0)
-            .drain("n0")
-            .drain("n1")
-            .drain("n0", "1.0")
-            .drain("n1", "1.0")
+            .finalRead("n0")
+            .finalRead("n1")
+            .finalRead("n0", "1.0")
+            .finalRead("n1", "1.0")
             .durability(),
         "unreadable",
         1);
@@ -239,7 +241,7 @@ class LogChecksTest {
         new LogHistory()
             .sent("1.0", 0)
             .sent("1.1", 1)
-            .drain("n0", "1.0")
+            .finalRead("n0", "1.0")
             .foundInFiles("n0", "1.1")
             .durability();
 
@@ -249,7 +251,7 @@ class LogChecksTest {
   @Test
   void shouldFindAMessageThatNobodySent() {
     assertFails(
-        new LogHistory().sent("1.0", 0).drain("n0", "1.0", "corrupt:17 bytes").durability(),
+        new LogHistory().sent("1.0", 0).finalRead("n0", "1.0", "corrupt:17 bytes").durability(),
         "unexpected",
         1);
   }
@@ -257,7 +259,7 @@ class LogChecksTest {
   @Test
   void shouldFindAMessageThatWasReadBeforeItWasSent() {
     assertFails(
-        new LogHistory().read(0, "1.0").sent("1.0", 0).drain("n0", "1.0").durability(),
+        new LogHistory().read(0, "1.0").sent("1.0", 0).finalRead("n0", "1.0").durability(),
         "unexpected",
         1);
   }
@@ -267,10 +269,10 @@ class LogChecksTest {
     assertFails(
         new LogHistory()
             .sendUnknown("1.0")
-            .drain("n0")
+            .finalRead("n0")
             .on("other")
             .sent("1.1", 0)
-            .drain("n0", "1.1", "1.0")
+            .finalRead("n0", "1.1", "1.0")
             .durability(),
         "unexpected",
         1);
@@ -279,7 +281,7 @@ class LogChecksTest {
   @Test
   void shouldFindAReadOfWhatCertainlyFailed() {
     assertFails(
-        new LogHistory().sent("1.0", 0).sendFails("1.1").drain("n0", "1.0", "1.1").durability(),
+        new LogHistory().sent("1.0", 0).sendFails("1.1").finalRead("n0", "1.0", "1.1").durability(),
         "aborted-read",
         1);
   }
@@ -287,10 +289,14 @@ class LogChecksTest {
   @Test
   void shouldFindADuplicateButTellTheClientsOwn() {
     assertFails(
-        new LogHistory().sent("1.0", 0).drain("n0", "1.0", "1.0").durability(), "duplicate", 1);
+        new LogHistory().sent("1.0", 0).finalRead("n0", "1.0", "1.0").durability(), "duplicate", 1);
 
     CheckResult twice =
-        new LogHistory().sendUnknown("1.0").sent("1.0", 1).drain("n0", "1.0", "1.0").durability();
+        new LogHistory()
+            .sendUnknown("1.0")
+            .sent("1.0", 1)
+            .finalRead("n0", "1.0", "1.0")
+            .durability();
     assertThat(anomalies(twice)).doesNotContainKey("duplicate");
     assertThat(twice.counts()).containsEntry("duplicate-by-client", 1L);
   }
@@ -298,7 +304,7 @@ class LogChecksTest {
   @Test
   void shouldNotTakeASecondDrainOfTheSameForADuplicate() {
     assertPasses(
-        new LogHistory().sent("1.0", 0).drain("n0", "1.0").drain("n0", "1.0").durability());
+        new LogHistory().sent("1.0", 0).finalRead("n0", "1.0").finalRead("n0", "1.0").durability());
   }
 
   @Test
@@ -322,7 +328,11 @@ class LogChecksTest {
   @Test
   void shouldFindAMessageThatMoved() {
     assertFails(
-        new LogHistory().sendUnknown("1.1").sent("1.0", 0).drain("n0", "1.1", "1.0").durability(),
+        new LogHistory()
+            .sendUnknown("1.1")
+            .sent("1.0", 0)
+            .finalRead("n0", "1.1", "1.0")
+            .durability(),
         "inconsistent-offset",
         1);
   }
@@ -333,8 +343,8 @@ class LogChecksTest {
         new LogHistory()
             .sent("1.0", 0)
             .sent("1.1", 2)
-            .drain("n0", "1.0", "", "1.1")
-            .drain("n1", "1.0", "", "1.1")
+            .finalRead("n0", "1.0", "", "1.1")
+            .finalRead("n1", "1.0", "", "1.1")
             .durability(),
         "offset-gap",
         1);
@@ -343,7 +353,7 @@ class LogChecksTest {
   @Test
   void shouldFindOffsetsThatContradictRealTime() {
     assertFails(
-        new LogHistory().sent("1.0", 1).sent("1.1", 0).drain("n0", "1.1", "1.0").durability(),
+        new LogHistory().sent("1.0", 1).sent("1.1", 0).finalRead("n0", "1.1", "1.0").durability(),
         "nonmonotonic-offset",
         1);
   }
@@ -351,7 +361,11 @@ class LogChecksTest {
   @Test
   void shouldFindAnIndeterminateSendBeforeOneThatWasAcknowledgedEarlier() {
     assertFails(
-        new LogHistory().sent("1.0", 1).sendUnknown("1.1").drain("n0", "1.1", "1.0").durability(),
+        new LogHistory()
+            .sent("1.0", 1)
+            .sendUnknown("1.1")
+            .finalRead("n0", "1.1", "1.0")
+            .durability(),
         "nonmonotonic-offset",
         1);
   }
@@ -364,7 +378,7 @@ class LogChecksTest {
             .invoke(2, "send", "2.0", null)
             .ok(1, LogHistory.at(1, "1.0"))
             .ok(2, LogHistory.at(0, "2.0"))
-            .drain("n0", "2.0", "1.0")
+            .finalRead("n0", "2.0", "1.0")
             .durability());
   }
 
@@ -392,7 +406,7 @@ class LogChecksTest {
 
   @Test
   void shouldNotExpectAFollowingConsumerToSeeTheEnd() {
-    assertPasses(new LogHistory().sent("1.0", 0).poll(0).drain("n0", "1.0").durability());
+    assertPasses(new LogHistory().sent("1.0", 0).poll(0).finalRead("n0", "1.0").durability());
   }
 
   @Test
@@ -411,7 +425,7 @@ class LogChecksTest {
             .sent("1.0", 0)
             .sendUnknown("1.1")
             .poll(0, "1.0", "1.1")
-            .drain("n0", "1.0")
+            .finalRead("n0", "1.0")
             .durability(),
         "consumed-then-lost",
         1,
@@ -425,8 +439,8 @@ class LogChecksTest {
         new LogHistory()
             .sent("1.0", 0)
             .sendUnknown("1.1")
-            .drain("n0", "1.0", "1.1")
-            .drain("n1", "1.0", "")
+            .finalRead("n0", "1.0", "1.1")
+            .finalRead("n1", "1.0", "")
             .durability();
 
     assertFails(result, "divergence", 1);
@@ -437,7 +451,7 @@ class LogChecksTest {
   void shouldFindANodeThatNoLongerServesTheHeadOfAQueue() {
     String[] values = {"1.0", "1.1", "1.2"};
     LogHistory sent = new LogHistory().sent("1.0", 0).sent("1.1", 1).sent("1.2", 2);
-    CheckResult result = sent.drain("n0", values).drainFrom("n1", 2, values).durability();
+    CheckResult result = sent.finalRead("n0", values).drainFrom("n1", 2, values).durability();
 
     assertFails(result, "divergence", 1);
     assertThat(result.anomalies().getFirst().summary())
@@ -464,9 +478,9 @@ class LogChecksTest {
             .sent("1.0", 0)
             .sendUnknown("1.1")
             .sendUnknown("1.2")
-            .drain("n0", "1.0", "1.1")
-            .drain("n1", "1.0", "1.2")
-            .drain("n2", "1.0", "1.2")
+            .finalRead("n0", "1.0", "1.1")
+            .finalRead("n1", "1.0", "1.2")
+            .finalRead("n2", "1.0", "1.2")
             .durability(),
         "divergence",
         2);
@@ -478,7 +492,7 @@ class LogChecksTest {
     for (int i = 0; i < 100; i++) {
       history.sent("1." + i, i);
     }
-    CheckResult result = history.drain("n0").durability();
+    CheckResult result = history.finalRead("n0").durability();
 
     assertThat(result.counts()).containsEntry("lost", 100L).containsEntry("truncated", 1L);
     assertThat(result.anomalies().stream().filter(a -> a.kind().id().equals("lost")))

@@ -53,14 +53,14 @@ class LogExplanationsTest {
             .nemesis(OperationType.INVOKE, other, begun)
             .nemesis(
                 OperationType.INFO, "role", Map.of("node", "n1", "group", "g0", "role", "leader"))
-            .drain("n1")
+            .finalRead("n1")
             .durability()
             .explanations();
 
     assertThat(
             explanations.stream()
                 .flatMap(explanation -> explanation.faults().stream())
-                .map(Explanation.Candidate::fault)
+                .map(Explanation.Suspect::fault)
                 .distinct())
         .containsExactly(blamed.split(" "));
   }
@@ -75,7 +75,7 @@ class LogExplanationsTest {
                 OperationType.INVOKE,
                 "a-plug-in",
                 Map.of("stage", "inject", "traits", List.of(trait)))
-            .drain("n0")
+            .finalRead("n0")
             .durability()
             .explanations();
 
@@ -93,7 +93,7 @@ class LogExplanationsTest {
         fault(new LogHistory().sent("a", 0).sent("b", 1), "power-loss")
             .sent("c", 1)
             .maxOffset(2)
-            .drain("n0", "a", "c")
+            .finalRead("n0", "a", "c")
             .durability();
     assertExplained(result, AnomalyKind.LOST, 1, 1);
     assertThat(result.anomalies()).hasSize(1);
@@ -107,7 +107,7 @@ class LogExplanationsTest {
         recovered(fault(new LogHistory().sent("a", 0), "power-loss"))
             .sent("b", 1)
             .sent("c", 1)
-            .drain("n0", "a", "c")
+            .finalRead("n0", "a", "c")
             .durability();
     assertExplained(result, AnomalyKind.LOST, 0, 1);
   }
@@ -119,7 +119,7 @@ class LogExplanationsTest {
             .sent("b", 0)
             .read(0, "b")
             .read(0, "d")
-            .drain("n0", "b")
+            .finalRead("n0", "b")
             .durability();
     assertExplained(result, AnomalyKind.LOST, 1, 1);
     assertExplained(result, AnomalyKind.INCONSISTENT_OFFSET, 0, 1);
@@ -132,7 +132,7 @@ class LogExplanationsTest {
         fault(new LogHistory().sent("a", 0), fault)
             .sent("b", 0)
             .maxOffset(0)
-            .drain("n0", "b")
+            .finalRead("n0", "b")
             .durability();
     assertThat(result.anomalies()).isNotEmpty();
     assertThat(result.explanations()).isEmpty();
@@ -152,7 +152,7 @@ class LogExplanationsTest {
   })
   void shouldNameTheCausesOfEachFault(String fault, LossCause cause, boolean named) {
     List<Explanation> explanations =
-        fault(new LogHistory().sent("a", 0), fault).drain("n0").durability().explanations();
+        fault(new LogHistory().sent("a", 0), fault).finalRead("n0").durability().explanations();
     assertThat(explanations)
         .filteredOn(explanation -> explanation.anomaly() == AnomalyKind.LOST)
         .singleElement()
@@ -175,7 +175,11 @@ class LogExplanationsTest {
             .nemesis(OperationType.INFO, "power-loss", "healed")
             .sent("c", 2);
     CheckResult result =
-        recovered(history).sent("d", 3).sent("e", 4).drain("n0", "", "", "", "", "e").durability();
+        recovered(history)
+            .sent("d", 3)
+            .sent("e", 4)
+            .finalRead("n0", "", "", "", "", "e")
+            .durability();
     assertExplained(result, AnomalyKind.LOST, 3, 4);
     assertExplained(result, AnomalyKind.TRUNCATED, 0, 1);
   }
@@ -188,7 +192,7 @@ class LogExplanationsTest {
             .sent("a", 0)
             .at(10_500)
             .sent("b", 1)
-            .drain("n0")
+            .finalRead("n0")
             .durability();
     assertExplained(result, AnomalyKind.LOST, 1, 2);
   }
@@ -198,7 +202,7 @@ class LogExplanationsTest {
   void shouldExplainLossesOfOldMessagesByDamageOnly(String fault, long explained) {
     CheckResult result =
         fault(new LogHistory().sent("a", 0).at(30_000).sent("b", 1).at(60_000), fault)
-            .drain("n0")
+            .finalRead("n0")
             .durability();
     assertExplained(result, AnomalyKind.LOST, explained, 2);
   }
@@ -219,7 +223,7 @@ class LogExplanationsTest {
             .at(145_000)
             .sent("d", 3);
     List<Explanation> explanations =
-        fault(history, "power-loss").drain("n0").durability().explanations();
+        fault(history, "power-loss").finalRead("n0").durability().explanations();
     long byPowerLoss =
         explanations.stream()
             .filter(explanation -> explanation.anomaly() == AnomalyKind.LOST)
@@ -239,7 +243,7 @@ class LogExplanationsTest {
   void shouldNeverExplainAMessageThatIsStoredButNotServed() {
     CheckResult result =
         recovered(fault(new LogHistory().sent("a", 0), "bit-flip"))
-            .drain("n0")
+            .finalRead("n0")
             .foundInFiles("n0", "a")
             .durability();
     assertExplained(result, AnomalyKind.UNREADABLE, 0, 1);
@@ -250,8 +254,8 @@ class LogExplanationsTest {
     CheckResult result =
         recovered(fault(new LogHistory().sent("a", 0), "power-loss"))
             .sent("b", 1)
-            .drain("n0", "a", "b")
-            .drain("n0")
+            .finalRead("n0", "a", "b")
+            .finalRead("n0")
             .durability();
     assertExplained(result, AnomalyKind.LOST, 0, 2);
   }
@@ -281,7 +285,7 @@ class LogExplanationsTest {
     CheckResult result =
         fault(new LogHistory().sent("a", 0), "power-loss")
             .read(0, null)
-            .drain("n0", inTheEnd)
+            .finalRead("n0", inTheEnd)
             .log();
     assertExplained(result, AnomalyKind.STALE_READ, explained, count);
   }
@@ -307,7 +311,7 @@ class LogExplanationsTest {
                 OperationType.INVOKE,
                 "power-loss",
                 Map.of("stage", "inject", "flush_interval_ms", interval))
-            .drain("n0")
+            .finalRead("n0")
             .durability();
     assertExplained(result, AnomalyKind.LOST, explained, 1);
   }
@@ -324,7 +328,7 @@ class LogExplanationsTest {
             .on("t0-g0-0")
             .sent("a", 0)
             .nemesis(OperationType.INVOKE, "kill", Map.of("stage", "inject", "nodes", List.of(hit)))
-            .drain("n0")
+            .finalRead("n0")
             .durability();
     assertExplained(result, AnomalyKind.LOST, explained, 1);
   }
@@ -344,7 +348,7 @@ class LogExplanationsTest {
             .sent("a", 0)
             .nemesis(
                 OperationType.INVOKE, "kill", Map.of("stage", "inject", "nodes", List.of("n0")))
-            .drain("n0")
+            .finalRead("n0")
             .durability();
     assertExplained(result, AnomalyKind.LOST, explained, 1);
   }
@@ -360,7 +364,7 @@ class LogExplanationsTest {
                 OperationType.INVOKE,
                 "power-loss",
                 Map.of("stage", "inject", "attributes", Map.of("data_age_ms", age)))
-            .drain("n0")
+            .finalRead("n0")
             .durability();
     assertExplained(result, AnomalyKind.LOST, explained, 1);
   }
@@ -378,7 +382,7 @@ class LogExplanationsTest {
         role(recovered(history), "n0", role)
             .at(millis)
             .sentTo("n0", "a", 0)
-            .drain("n1")
+            .finalRead("n1")
             .durability();
 
     assertExplained(result, AnomalyKind.LOST, explained, 1);
@@ -396,7 +400,7 @@ class LogExplanationsTest {
             .sendUnknown("a")
             .pollOf(servedBy, 0, "a")
             .nemesis(OperationType.INFO, "partition", "healed")
-            .drain("n1")
+            .finalRead("n1")
             .durability();
 
     assertExplained(result, AnomalyKind.CONSUMED_THEN_LOST, explained, 1);

@@ -12,9 +12,9 @@ import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.HistoryCheck;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.LogOperations;
-import org.ordeal.history.OlderFaults;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
+import org.ordeal.history.SampleFaults;
 import org.ordeal.history.format.HistorySource;
 import org.ordeal.history.typed.History;
 
@@ -140,8 +140,10 @@ public final class LogHistory {
     return pairs;
   }
 
-  /** A whole drain of one node: values from offset 0 on; an empty text leaves its offset out. */
-  public LogHistory drain(String node, String... values) {
+  /**
+   * A whole final read of one node: values from offset 0 on; an empty text leaves its offset out.
+   */
+  public LogHistory finalRead(String node, String... values) {
     return drainFrom(node, 0, values);
   }
 
@@ -182,7 +184,7 @@ public final class LogHistory {
             Operation.NEMESIS,
             type,
             fault,
-            OlderFaults.withTraits(fault, value),
+            SampleFaults.withTraits(fault, value),
             null,
             null,
             null));

@@ -31,7 +31,7 @@ class MessageAccountsTest {
     return values;
   }
 
-  /** A drain of a node that names a longer queue than it serves. */
+  /** A final read of a node that names a longer queue than it serves. */
   private static LogHistory drainNaming(
       LogHistory history, String node, long named, String... served) {
     List<Object> pairs = new ArrayList<>();
@@ -60,26 +60,30 @@ class MessageAccountsTest {
 
   @Test
   void shouldCountWhatOnlyAFollowerServesButNotWhatOnlyTheLeaderDoes() {
-    assertThat(followerOnly(ledBy("n0").drain("n0", values(2)).drain("n1", values(5))))
+    assertThat(followerOnly(ledBy("n0").finalRead("n0", values(2)).finalRead("n1", values(5))))
         .isEqualTo(3);
-    assertThat(followerOnly(ledBy("n1").drain("n0", values(2)).drain("n1", values(5)))).isZero();
-    assertThat(followerOnly(ledBy("nobody").drain("n0", values(2)).drain("n1", values(5))))
+    assertThat(followerOnly(ledBy("n1").finalRead("n0", values(2)).finalRead("n1", values(5))))
+        .isZero();
+    assertThat(followerOnly(ledBy("nobody").finalRead("n0", values(2)).finalRead("n1", values(5))))
         .isZero();
   }
 
   @Test
   void shouldNotSayThatALeaderLacksWhatItOnceServedOrWasNotAskedFor() {
-    assertThat(followerOnly(ledBy("n0").drainFails("n0").drain("n1", values(5)))).isZero();
+    assertThat(followerOnly(ledBy("n0").drainFails("n0").finalRead("n1", values(5)))).isZero();
     // Roles are not watched across the restart between two drains.
     assertThat(
             followerOnly(
-                ledBy("n0").drain("n0", values(5)).drain("n0", values(2)).drain("n1", values(5))))
+                ledBy("n0")
+                    .finalRead("n0", values(5))
+                    .finalRead("n0", values(2))
+                    .finalRead("n1", values(5))))
         .isZero();
   }
 
   @Test
   void shouldNotBelieveATruncatedNodeThatNamesTheOldEnd() {
-    LogHistory history = sent(9).drain("n0", values(4)).drain("n1", values(4));
+    LogHistory history = sent(9).finalRead("n0", values(4)).finalRead("n1", values(4));
     CheckResult result = drainNaming(history, "n2", 9, values(4)).durability();
 
     MessageCounts counts = MessageCounts.of(result.counts());
@@ -88,7 +92,7 @@ class MessageAccountsTest {
     assertThat(result.counts()).doesNotContainKeys("offset-gap", "undecided", "unreadable");
   }
 
-  /** A drain of a node that ends the queue before the others do. */
+  /** A final read of a node that ends the queue before the others do. */
   private static LogHistory drainShort(LogHistory history, String node, String... served) {
     List<Object> pairs = new ArrayList<>();
     for (int i = 0; i < served.length; i++) {
@@ -103,7 +107,7 @@ class MessageAccountsTest {
 
   @Test
   void shouldCountAsLostWhatNoNodeServesThoughOneEndsShort() {
-    LogHistory history = sent(9).drain("n0", values(5)).drain("n1", values(5));
+    LogHistory history = sent(9).finalRead("n0", values(5)).finalRead("n1", values(5));
     CheckResult result = drainShort(history, "n2", values(3)).durability();
 
     MessageCounts counts = MessageCounts.of(result.counts());
@@ -111,20 +115,20 @@ class MessageAccountsTest {
     assertThat(counts.served()).isEqualTo(3);
     assertThat(counts.partlyServed()).isEqualTo(2);
     assertThat(counts.undecided()).isZero();
-    assertThat(result.doubt()).isNull();
+    assertThat(result.inconclusive()).isNull();
   }
 
   @Test
   void shouldTellOfAQueueThatNobodyReadBesideALoss() {
-    CheckResult result = sent(9).drain("n0", values(5)).on("q2").sent("2.0", 0).durability();
+    CheckResult result = sent(9).finalRead("n0", values(5)).on("q2").sent("2.0", 0).durability();
 
     assertThat(result.verdict()).isEqualTo(Verdict.FAIL);
-    assertThat(result.doubt()).contains("q2: no final read");
+    assertThat(result.inconclusive()).contains("q2: no final read");
   }
 
   @Test
   void shouldNotPassWhereANodeEndsShortAndNothingIsLost() {
-    LogHistory history = sent(5).drain("n0", values(5)).drain("n1", values(5));
+    LogHistory history = sent(5).finalRead("n0", values(5)).finalRead("n1", values(5));
     CheckResult result = drainShort(history, "n2", values(3)).durability();
 
     assertThat(result.verdict()).isEqualTo(Verdict.UNKNOWN);
@@ -133,7 +137,7 @@ class MessageAccountsTest {
 
   @Test
   void shouldLeaveUndecidedWhatANodeThatCannotBeReadMayHave() {
-    LogHistory history = sent(9).drain("n0", values(5)).drainFails("n1");
+    LogHistory history = sent(9).finalRead("n0", values(5)).drainFails("n1");
     CheckResult result = drainShort(history, "n2", values(3)).durability();
 
     assertThat(MessageCounts.of(result.counts()).undecided()).isEqualTo(4);
@@ -144,7 +148,7 @@ class MessageAccountsTest {
 
   @Test
   void shouldCallUnreadableWhatAShortNodeHasInItsLog() {
-    LogHistory history = sent(6).drain("n0", values(4)).foundInFiles("n2", "1.5");
+    LogHistory history = sent(6).finalRead("n0", values(4)).foundInFiles("n2", "1.5");
     MessageCounts counts =
         MessageCounts.of(drainShort(history, "n2", values(3)).durability().counts());
 
@@ -166,8 +170,8 @@ class MessageAccountsTest {
   void shouldPutEveryMessageIntoOneClass() {
     LogHistory history =
         sent(4)
-            .drain("n0", "1.0", "1.1")
-            .drain("n1", "1.0")
+            .finalRead("n0", "1.0", "1.1")
+            .finalRead("n1", "1.0")
             .foundInFiles("n1", "1.2")
             .nemesis(OperationType.INFO, "recovery", Map.of());
     MessageCounts counts = MessageCounts.of(history.durability().counts());
@@ -181,7 +185,7 @@ class MessageAccountsTest {
 
   @Test
   void shouldSayWhyMessagesAreUndecided() {
-    CheckResult result = sent(3).drain("n0", "1.0").drainFails("n1").durability();
+    CheckResult result = sent(3).finalRead("n0", "1.0").drainFails("n1").durability();
 
     assertThat(MessageCounts.of(result.counts()).undecided()).isEqualTo(2);
     assertThat(MessageCounts.of(result.counts()).partlyServed()).isEqualTo(1);
@@ -198,7 +202,7 @@ class MessageAccountsTest {
             .invoke(2, "send", "b", null)
             .ok(1, LogHistory.at(1, "b"))
             .ok(2, LogHistory.at(1, "b"))
-            .drain("n0", "a", "b")
+            .finalRead("n0", "a", "b")
             .durability();
 
     MessageCounts counts = MessageCounts.of(result.counts());
@@ -210,7 +214,7 @@ class MessageAccountsTest {
   @Test
   void shouldFindAnEndThatNoReplicaReachesAfterTheLoad() {
     LogHistory history = sent(2).sendUnknown("2.0").maxOffset(3);
-    CheckResult result = history.drain("n0", values(2)).drain("n1", values(2)).log();
+    CheckResult result = history.finalRead("n0", values(2)).finalRead("n1", values(2)).log();
 
     assertThat(result.counts()).containsEntry("end-offset-regression", 1L);
     assertThat(result.verdict()).isEqualTo(Verdict.FAIL);

@@ -38,7 +38,7 @@ class TwoLeadersTest {
       String firstNode, String first, String secondNode, String second) {
     CheckResult result =
         healed(partitioned().sentTo(firstNode, first, 1).sentTo(secondNode, second, 1))
-            .drain("n0", "before", "new")
+            .finalRead("n0", "before", "new")
             .durability();
     assertThat(result.anomalies()).hasSize(1);
     assertThat(explained(result)).containsExactly(AnomalyKind.LOST);
@@ -50,7 +50,7 @@ class TwoLeadersTest {
   void shouldReportOnlyTheLossOfWhatTheDeposedLeaderDeliveredUnacknowledged() {
     CheckResult result =
         healed(partitioned().sentTo("n1", "new", 1).sendUnknown("old").pollOf("n0", 1, "old"))
-            .drain("n0", "before", "new")
+            .finalRead("n0", "before", "new")
             .durability();
     assertThat(result.anomalies()).hasSize(1);
     assertThat(explained(result)).containsExactly(AnomalyKind.CONSUMED_THEN_LOST);
@@ -62,7 +62,7 @@ class TwoLeadersTest {
       @Nullable String first, @Nullable String second) {
     CheckResult result =
         healed(partitioned().sentTo(first, "kept", 1).sentTo(second, "dropped", 1))
-            .drain("n0", "before", "kept")
+            .finalRead("n0", "before", "kept")
             .durability();
     assertThat(result.count(AnomalyKind.INCONSISTENT_OFFSET)).isOne();
     assertThat(explained(result)).containsExactly(AnomalyKind.LOST);
@@ -76,7 +76,7 @@ class TwoLeadersTest {
                     .sentTo("n1", "kept", 1)
                     .sentTo("n1", "dropped", 1)
                     .pollOf("n2", 1, "dropped"))
-            .drain("n0", "before", "kept")
+            .finalRead("n0", "before", "kept")
             .durability();
     assertThat(result.count(AnomalyKind.INCONSISTENT_OFFSET)).isOne();
     assertThat(explained(result)).doesNotContain(AnomalyKind.INCONSISTENT_OFFSET);
@@ -90,7 +90,7 @@ class TwoLeadersTest {
                     .sentTo("n0", "kept", 1)
                     .pollOf("n1", 1, "kept")
                     .sentTo("n1", "dropped", 1))
-            .drain("n0", "before", "kept")
+            .finalRead("n0", "before", "kept")
             .durability();
     assertThat(result.count(AnomalyKind.INCONSISTENT_OFFSET)).isOne();
     assertThat(explained(result)).containsExactly(AnomalyKind.LOST);
@@ -101,7 +101,7 @@ class TwoLeadersTest {
     CheckResult result =
         healed(partitioned().sentTo("n1", "new", 1).sentTo("n0", "old", 1))
             .pollOf("n0", 1, "new")
-            .drain("n0", "before", "new")
+            .finalRead("n0", "before", "new")
             .durability();
     assertThat(result.anomalies()).hasSize(1);
   }
@@ -110,7 +110,7 @@ class TwoLeadersTest {
   void shouldCountBothLossesWhereNeitherLeaderStoredAnything() {
     CheckResult result =
         healed(partitioned().sentTo("n1", "new", 1).sentTo("n0", "old", 1))
-            .drain("n0", "before")
+            .finalRead("n0", "before")
             .durability();
     assertThat(result.count(AnomalyKind.LOST)).isEqualTo(2);
   }
@@ -119,7 +119,7 @@ class TwoLeadersTest {
   void shouldNotExplainAMessageOfTheSecondLeaderThatIsStoredAndNotServed() {
     CheckResult result =
         healed(partitioned().sentTo("n1", "new", 1).sentTo("n0", "old", 1))
-            .drain("n0", "before", "new")
+            .finalRead("n0", "before", "new")
             .foundInFiles("n0", "old")
             .durability();
     assertThat(result.count(AnomalyKind.UNREADABLE)).isOne();
@@ -130,7 +130,7 @@ class TwoLeadersTest {
   void shouldNotExplainAMessageThatTheSecondLeaderWroteElsewhere() {
     CheckResult result =
         healed(partitioned().sentTo("n1", "new", 1).sentTo("n0", "old", 1))
-            .drain("n0", "before", "new", "old")
+            .finalRead("n0", "before", "new", "old")
             .durability();
     assertThat(result.count(AnomalyKind.INCONSISTENT_OFFSET)).isPositive();
     assertThat(explained(result)).isEmpty();
@@ -144,7 +144,7 @@ class TwoLeadersTest {
                     .sentTo("n1", "new", 0)
                     .sentTo("n0", "old", 0)
                     .nemesis(OperationType.INVOKE, "partition", "inject"))
-            .drain("n0", "new")
+            .finalRead("n0", "new")
             .durability();
     assertThat(result.count(AnomalyKind.INCONSISTENT_OFFSET)).isOne();
     assertThat(explained(result)).doesNotContain(AnomalyKind.INCONSISTENT_OFFSET);
@@ -156,7 +156,7 @@ class TwoLeadersTest {
         healed(partitioned())
             .sentTo("n1", "new", 1)
             .sentTo("n0", "old", 1)
-            .drain("n0", "before", "new")
+            .finalRead("n0", "before", "new")
             .durability();
     assertThat(result.count(AnomalyKind.LOST)).isOne();
     assertThat(explained(result)).isEmpty();
@@ -167,12 +167,12 @@ class TwoLeadersTest {
     CheckResult result =
         healed(partitioned().sentTo("n1", "new", 1).sentTo("n0", "old", 1).pollOf("n0", 1, "old"))
             .nemesis(OperationType.INVOKE, "power-loss", "inject")
-            .drain("n0", "before", "new")
+            .finalRead("n0", "before", "new")
             .durability();
     assertThat(result.anomalies()).hasSize(1);
     assertThat(result.explanations())
         .flatExtracting(Explanation::faults)
-        .extracting(Explanation.Candidate::fault)
+        .extracting(Explanation.Suspect::fault)
         .containsExactly("partition");
   }
 
@@ -180,8 +180,8 @@ class TwoLeadersTest {
   void shouldNotExplainOffsetsOfTwoLeadersThatBothKeepTheirMessages() {
     CheckResult result =
         healed(partitioned().sentTo("n1", "new", 1).sentTo("n0", "old", 1))
-            .drain("n0", "before", "old")
-            .drain("n1", "before", "new")
+            .finalRead("n0", "before", "old")
+            .finalRead("n1", "before", "new")
             .durability();
     assertThat(result.count(AnomalyKind.DIVERGENCE)).isPositive();
     assertThat(explained(result)).doesNotContain(AnomalyKind.DIVERGENCE);

@@ -67,8 +67,8 @@ public final class Console implements Output {
   }
 
   @Override
-  public void say(String line) {
-    progress.say(line);
+  public void log(String line) {
+    progress.log(line);
   }
 
   /** Prints the first line of every run. */
@@ -106,7 +106,7 @@ public final class Console implements Output {
     headlines.stream().skip(1).forEach(other -> lines.println("also: " + other.line()));
     results.recognition().forEach(lines::println);
     lines.printf("%n%s%n", results.reason());
-    results.notes().forEach(note -> lines.println("note: " + note.sentence()));
+    results.notes().forEach(note -> lines.println("note: " + note.message()));
     lines.println(sends(results.messages()));
     results.obligations().lines().forEach(line -> lines.println("  " + line));
     if (results.followerOnly() > 0) {
@@ -120,8 +120,8 @@ public final class Console implements Output {
           proof.number() + 1,
           proof.fault(),
           colour.name(proof.verdict()) + (after.words().isEmpty() ? "" : "; " + after.words()));
-      if (!results.reason().contains(proof.sentence())) {
-        lines.println("  " + proof.sentence());
+      if (!results.reason().contains(proof.message())) {
+        lines.println("  " + proof.message());
       }
     }
     RunDirectory run = outcome.directory();
@@ -166,10 +166,10 @@ public final class Console implements Output {
         new Thread(
             () -> {
               interruption.stop();
-              say("Stopping the nodes; the results so far are kept...");
+              log("Stopping the nodes; the results so far are kept...");
               try {
                 if (!done.await(CLEAN_STOP_SECONDS, TimeUnit.SECONDS)) {
-                  say("The run did not stop within %d s.".formatted(CLEAN_STOP_SECONDS));
+                  log("The run did not stop within %d s.".formatted(CLEAN_STOP_SECONDS));
                 }
               } catch (InterruptedException again) {
                 Thread.currentThread().interrupt();
@@ -184,7 +184,7 @@ public final class Console implements Output {
       code.set(result.number());
       return result.number();
     } catch (InterruptedException asked) {
-      say(interrupted);
+      log(interrupted);
       return ExitCode.INCONCLUSIVE.number();
     } catch (OrdealException refused) {
       code.set(refused.exitCode().number());

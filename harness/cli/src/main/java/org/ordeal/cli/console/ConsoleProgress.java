@@ -39,7 +39,7 @@ final class ConsoleProgress implements Progress {
   }
 
   @Override
-  public synchronized void say(String line) {
+  public synchronized void log(String line) {
     if (live) {
       err.print(ERASE_LINE);
       live = false;
@@ -50,7 +50,7 @@ final class ConsoleProgress implements Progress {
 
   @Override
   public synchronized void tick(
-      double elapsed, double total, long attempted, long ok, double perSecond, String inForce) {
+      double elapsed, double total, long attempted, long ok, double perSecond, String active) {
     String line =
         String.format(
             Locale.ROOT,
@@ -61,7 +61,7 @@ final class ConsoleProgress implements Progress {
             perSecond,
             ok,
             attempted,
-            inForce.isEmpty() ? "" : "  " + inForce);
+            active.isEmpty() ? "" : "  " + active);
     if (terminal) {
       err.print(ERASE_LINE + NO_WRAP + "  " + line + WRAP);
       err.flush();

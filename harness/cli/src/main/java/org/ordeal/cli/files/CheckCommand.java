@@ -30,7 +30,7 @@ import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.verdict.Judge;
 import org.ordeal.verdict.file.CheckRequest;
-import org.ordeal.verdict.file.CheckRequest.Engine;
+import org.ordeal.verdict.file.CheckRequest.CheckEngine;
 import org.ordeal.verdict.file.Convention;
 import org.ordeal.verdict.file.FileCheck;
 import picocli.CommandLine.Command;
@@ -141,7 +141,7 @@ public final class CheckCommand extends Subcommand {
         | HistoryFormatException
         | IllegalArgumentException
         | UncheckedIOException e) {
-      throw new UsageException(sentences(e));
+      throw new UsageException(messages(e));
     } catch (KnossosMissingException e) {
       throw new EnvironmentException(String.valueOf(e.getMessage()));
     }
@@ -149,24 +149,24 @@ public final class CheckCommand extends Subcommand {
 
   /** Returns the class path of Knossos, which is fetched if it is needed and not given. */
   private @Nullable String knossos() {
-    return knossosClasspath != null || engine() == Engine.NATIVE
+    return knossosClasspath != null || engine() == CheckEngine.NATIVE
         ? knossosClasspath
         : KnossosJars.classPath(
             System.getenv().getOrDefault(KnossosJars.REPOSITORY, ""), err()::println);
   }
 
   /** Joins the errors of a file and of each other file that could not be judged. */
-  private static String sentences(Exception failure) {
-    String all = sentence(failure);
+  private static String messages(Exception failure) {
+    String all = message(failure);
     for (Throwable other : failure.getSuppressed()) {
-      all += System.lineSeparator() + "ordeal: " + sentence(other);
+      all += System.lineSeparator() + "ordeal: " + message(other);
     }
     return all;
   }
 
-  private static String sentence(Throwable failure) {
+  private static String message(Throwable failure) {
     String text = String.valueOf(failure.getMessage());
-    String sentence =
+    String message =
         switch (failure) {
           case NoSuchFileException missing -> "There is no file " + text;
           case AccessDeniedException denied -> "The file " + text + " may not be read";
@@ -174,7 +174,7 @@ public final class CheckCommand extends Subcommand {
           case UncheckedIOException unreadable -> "A history cannot be read: " + text;
           default -> text;
         };
-    return sentence.endsWith(".") ? sentence : sentence + ".";
+    return message.endsWith(".") ? message : message + ".";
   }
 
   /** Checks runs again, each with the checks of its workload. */
@@ -182,7 +182,7 @@ public final class CheckCommand extends Subcommand {
     if (initial != null
         || knossosClasspath != null
         || !conventions().isEmpty()
-        || engine() != Engine.NATIVE) {
+        || engine() != CheckEngine.NATIVE) {
       throw new UsageException(
           "--initial, --independent, --unrecorded-reads and --engine need --model.");
     }
@@ -245,9 +245,9 @@ public final class CheckCommand extends Subcommand {
     return conventions;
   }
 
-  private Engine engine() {
+  private CheckEngine engine() {
     return UsageException.named(
-        "engine", Labeled.spelling(engine), List.of(Engine.values()), Engine::label);
+        "engine", Labeled.spelling(engine), List.of(CheckEngine.values()), CheckEngine::label);
   }
 
   /** Parses a value: a whole number becomes a number, everything else stays text. */

@@ -129,7 +129,7 @@ public final class GateCommand extends Subcommand {
                 storedBaseline().isEmpty() ? baseline : null,
                 name ->
                     digests.computeIfAbsent(
-                        name, _ -> Systems.resolve(name, console::say).digest())));
+                        name, _ -> Systems.resolve(name, console::log).digest())));
     if (!run) {
       return print(decide(gate)).number();
     }
@@ -169,7 +169,8 @@ public final class GateCommand extends Subcommand {
             true,
             List.of(kubernetes.share(), "--store=" + PodMain.RESULTS)),
         shards -> {
-          ExitCode made = ShardOptions.worst(shards.stream().map(ShardOptions.Shard::exitCode));
+          ExitCode made =
+              ShardOptions.worst(shards.stream().map(ShardOptions.ShardResult::exitCode));
           return made == ExitCode.PASS ? print(decide(gate)) : made;
         });
   }
@@ -191,7 +192,7 @@ public final class GateCommand extends Subcommand {
     return baseline == null || Gate.isSystem(baseline) ? List.of() : List.of(Path.of(baseline));
   }
 
-  private Gate.Decision decide(Gate gate) {
+  private Gate.GateResult decide(Gate gate) {
     List<Path> paths = new ArrayList<>(results);
     if ((run || results.isEmpty()) && Gate.hasResults(store.path())) {
       paths.add(store.path());
@@ -199,14 +200,14 @@ public final class GateCommand extends Subcommand {
     return gate.decide(policy, paths, storedBaseline(), builds);
   }
 
-  private ExitCode print(Gate.Decision decision) {
+  private ExitCode print(Gate.GateResult decision) {
     List<String> lines = new ArrayList<>();
-    decision.judged().forEach(build -> lines.add("Judged: " + build.words()));
-    decision.leftOut().forEach(build -> lines.add("Left out: " + build.words()));
-    decision.comparedWith().forEach(build -> lines.add("Compared with: " + build.words()));
+    decision.judged().forEach(build -> lines.add("Judged: " + build.describe()));
+    decision.leftOut().forEach(build -> lines.add("Left out: " + build.describe()));
+    decision.comparedWith().forEach(build -> lines.add("Compared with: " + build.describe()));
     decision.findings().stream()
-        .sorted(Comparator.comparing(Gate.Finding::status))
-        .forEach(finding -> lines.add(line(finding)));
+        .sorted(Comparator.comparing(Gate.RuleResult::status))
+        .forEach(result -> lines.add(line(result)));
 
     if (!decision.lacking().isEmpty()) {
       lines.add("These results are lacking; --run makes them:");
@@ -233,17 +234,17 @@ public final class GateCommand extends Subcommand {
     return decision.open() ? ExitCode.PASS : ExitCode.BROKEN;
   }
 
-  private String line(Gate.Finding finding) {
-    String status = finding.status().name();
+  private String line(Gate.RuleResult result) {
+    String status = result.status().name();
     return "%-5s %s: %s%s"
         .formatted(
-            finding.held() ? status.toLowerCase(Locale.ROOT) : status,
-            finding.line() > 0 ? policy + ":" + finding.line() : policy,
-            finding.sentence(),
-            finding.run() == null ? "" : " [" + finding.run() + "]");
+            result.held() ? status.toLowerCase(Locale.ROOT) : status,
+            result.line() > 0 ? policy + ":" + result.line() : policy,
+            result.message(),
+            result.run() == null ? "" : " [" + result.run() + "]");
   }
 
-  private static String conclusion(Gate.Decision decision) {
+  private static String conclusion(Gate.GateResult decision) {
     return "The gate is %s: %s, %s%s%s%s%s."
         .formatted(
             decision.open() ? "open" : "closed",
@@ -255,7 +256,7 @@ public final class GateCommand extends Subcommand {
             count(decision, Status.OLD, "old failure"));
   }
 
-  private static String count(Gate.Decision decision, Status status, String thing) {
+  private static String count(Gate.GateResult decision, Status status, String thing) {
     long count = decision.findings().stream().filter(each -> each.status() == status).count();
     return count == 0 ? "" : ", " + counted(count, thing);
   }

@@ -9,8 +9,8 @@ import org.ordeal.cluster.Systems;
 import org.ordeal.cluster.systems.RocketmqProvider;
 import org.ordeal.history.text.Plurals;
 import org.ordeal.lint.Lint;
-import org.ordeal.lint.rules.Finding;
-import org.ordeal.lint.rules.Finding.Severity;
+import org.ordeal.lint.rules.LintIssue;
+import org.ordeal.lint.rules.LintIssue.Severity;
 import org.ordeal.model.configuration.KnownKeys;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.failure.UsageException;
@@ -51,15 +51,15 @@ public final class LintCommand extends Subcommand {
   @Override
   public Integer call() {
     PrintWriter out = out();
-    boolean sound = true;
-    List<Lint.Report> reports = new Lint(version()).check(files);
-    for (Lint.Report report : reports) {
+    boolean valid = true;
+    List<Lint.LintReport> reports = new Lint(version()).check(files);
+    for (Lint.LintReport report : reports) {
       List<String> named =
           reports.size() == 1 ? files.stream().map(Path::toString).toList() : report.sources();
-      for (Finding finding : report.findings()) {
-        out.println(json ? Documents.tree(finding).toString() : finding.text());
+      for (LintIssue issue : report.findings()) {
+        out.println(json ? Documents.tree(issue).toString() : issue.text());
       }
-      sound &= report.findings().stream().allMatch(f -> f.severity() == Severity.NOTE);
+      valid &= report.findings().stream().allMatch(f -> f.severity() == Severity.NOTE);
       boolean broken = report.findings().stream().anyMatch(f -> f.severity() == Severity.ERROR);
       if (json || report.cluster().isEmpty()) {
         report.unread().forEach(err()::println);
@@ -90,7 +90,7 @@ public final class LintCommand extends Subcommand {
       }
     }
     out.flush();
-    return (sound ? ExitCode.PASS : ExitCode.BROKEN).number();
+    return (valid ? ExitCode.PASS : ExitCode.BROKEN).number();
   }
 
   /** Returns the name of a file as a word of a command that can be pasted. */
@@ -108,7 +108,7 @@ public final class LintCommand extends Subcommand {
             .formatted(system));
   }
 
-  private static String count(Lint.Report report, Severity severity) {
+  private static String count(Lint.LintReport report, Severity severity) {
     return Plurals.counted(
         report.findings().stream().filter(f -> f.severity() == severity).count(), severity.label());
   }

@@ -120,7 +120,7 @@ public final class ShowCommand extends Subcommand {
     stored.info();
     stored.readResults();
     try {
-      for (RunResults.Report report : RunResults.REPORTS) {
+      for (RunResults.ReportStep report : RunResults.REPORTS) {
         report.write(stored.path());
       }
     } catch (IOException unwritable) {

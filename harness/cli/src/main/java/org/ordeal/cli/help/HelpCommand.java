@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.ordeal.cli.console.Subcommand;
-import org.ordeal.cli.help.Topic.Item;
+import org.ordeal.cli.help.HelpTopic.Item;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.store.Documents;
 import picocli.CommandLine;
@@ -27,23 +27,23 @@ public final class HelpCommand extends Subcommand {
       description =
           "A command, or workloads, faults, targets, systems, topologies, runtimes, checks,"
               + " anomalies, findings or bugs. Add a name for its details.")
-  private List<String> words = List.of();
+  private List<String> args = List.of();
 
   @Option(names = "--json", description = "Print a topic as one JSON object.")
   private boolean json;
 
   @Override
   public Integer call() {
-    List<String> topics = Stream.of(Topic.values()).map(Topic::toString).toList();
-    if (!words.isEmpty() && topics.contains(words.getFirst())) {
+    List<String> topics = Stream.of(HelpTopic.values()).map(HelpTopic::toString).toList();
+    if (!args.isEmpty() && topics.contains(args.getFirst())) {
       print(
-          UsageException.parse("topic", Topic.class, words.getFirst()),
-          words.subList(1, words.size()));
+          UsageException.parse("topic", HelpTopic.class, args.getFirst()),
+          args.subList(1, args.size()));
       return 0;
     }
     refuse("needs a topic, such as faults", "--json");
     CommandLine command = spec.root().commandLine();
-    for (String word : words) {
+    for (String word : args) {
       CommandLine next = command.getSubcommands().get(word);
       if (next == null) {
         List<String> known = new ArrayList<>(command.getSubcommands().keySet());
@@ -56,7 +56,7 @@ public final class HelpCommand extends Subcommand {
     return 0;
   }
 
-  private void print(Topic topic, List<String> names) {
+  private void print(HelpTopic topic, List<String> names) {
     List<Item> all = topic.items();
     List<Item> items =
         names.isEmpty()
@@ -73,12 +73,12 @@ public final class HelpCommand extends Subcommand {
     }
     for (Item item : items) {
       row(item.name(), item.description());
-      if (!names.isEmpty() || topic == Topic.SYSTEMS) {
+      if (!names.isEmpty() || topic == HelpTopic.SYSTEMS) {
         item.lists().forEach((title, values) -> row("", title + ": " + String.join(", ", values)));
         item.terms().forEach((term, text) -> row("  " + term, text));
       }
     }
-    if (names.isEmpty() && topic != Topic.SYSTEMS && !all.getFirst().lists().isEmpty()) {
+    if (names.isEmpty() && topic != HelpTopic.SYSTEMS && !all.getFirst().lists().isEmpty()) {
       out().printf("%nDetails: ordeal help %s NAME%n", topic);
     }
   }

@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.ordeal.cli.console.Subcommand;
-import org.ordeal.cli.help.Topic.Item;
+import org.ordeal.cli.help.HelpTopic.Item;
 import org.ordeal.model.store.Documents;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -35,18 +35,18 @@ public final class ReferenceCommand extends Subcommand {
         "A fault is written `NAME[:TARGET][@ATTRIBUTE=VALUE]`, as in `power-loss:all@keep=0.5`."
             + " Most faults have these targets; `master` and `slave` may stand for `leader` and `follower`.");
     Map<String, String> targets = new LinkedHashMap<>();
-    Topic.TARGETS.items().forEach(target -> targets.put(target.name(), target.description()));
+    HelpTopic.TARGETS.items().forEach(target -> targets.put(target.name(), target.description()));
     table("Target", targets);
-    Topic.FAULTS.items().forEach(this::add);
+    HelpTopic.FAULTS.items().forEach(this::add);
     write("faults.md", "Faults");
 
     blocks.add(
         "A workload says what the clients do, and which checks must hold: `ordeal run NAME`.");
-    Topic.WORKLOADS.items().forEach(this::add);
+    HelpTopic.WORKLOADS.items().forEach(this::add);
     write("workloads.md", "Workloads");
 
     blocks.add("An anomaly is an observation that breaks a guarantee. Reports use these names.");
-    Topic.ANOMALIES.items().forEach(this::add);
+    HelpTopic.ANOMALIES.items().forEach(this::add);
     write("anomalies.md", "Anomalies");
     return 0;
   }

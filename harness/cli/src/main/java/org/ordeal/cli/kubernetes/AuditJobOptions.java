@@ -100,7 +100,7 @@ public final class AuditJobOptions extends JobOptions {
             upgrade,
             partition,
             request.load().recovery());
-    if (plan.has(PodFault.Kind.DISK_LOSS) && !allowDiskLoss) {
+    if (plan.has(PodFault.PodAction.DISK_LOSS) && !allowDiskLoss) {
       throw new UsageException(
           "disk-loss deletes a broker's volumes with all their data: add --allow-disk-loss.");
     }
@@ -127,16 +127,16 @@ public final class AuditJobOptions extends JobOptions {
       return ExitCode.PASS.number();
     }
     Map<String, String> account = new HashMap<>(System.getenv());
-    account.keySet().retainAll(AuditRequest.Target.ACCOUNT);
+    account.keySet().retainAll(AuditRequest.ClusterAddress.ACCOUNT);
     Path store = request.store().toAbsolutePath().normalize();
     JobRun run =
         new JobRun(
             where,
             job,
-            new JobRun.Cargo(Map.of(), account, survey.images(), _ -> store, false),
+            new JobRun.Uploads(Map.of(), account, survey.images(), _ -> store, false),
             terminal(command, console, true));
-    console.say(where.words());
-    survey.words().forEach(console::say);
+    console.log(where.describe());
+    survey.words().forEach(console::log);
     run.check();
     survey.rehearse();
     if (!yes && !plan.faults().isEmpty()) {

@@ -106,7 +106,7 @@ abstract class JobOptions {
    * @param files gets the files that options name, by their names in the pod
    */
   List<String> arguments(CommandSpec command, Set<String> without, Map<String, Path> files) {
-    List<String> words = new ArrayList<>(List.of(command.name()));
+    List<String> args = new ArrayList<>(List.of(command.name()));
     IdentityHashMap<ArgSpec, Iterator<String>> values = new IdentityHashMap<>();
     List<ArgSpec> all = new ArrayList<>(command.commandLine().getParseResult().matchedArgs());
     // An option whose default is a file.
@@ -135,10 +135,10 @@ abstract class JobOptions {
           value = PodMain.INPUT + "/" + there;
         }
         boolean flag = given.arity().max() == 0;
-        words.add(name.isEmpty() ? value : flag ? name : name + "=" + value);
+        args.add(name.isEmpty() ? value : flag ? name : name + "=" + value);
       }
     }
-    return words;
+    return args;
   }
 
   static JobRun.Terminal terminal(CommandSpec command, Console console, boolean resultIsFinal) {

@@ -30,7 +30,7 @@ import picocli.CommandLine.Option;
 /** The options that spread a campaign over pods, each of which runs whole clusters. */
 public final class ShardOptions extends JobOptions {
 
-  private static final int MOST_SHARDS = 1_000;
+  private static final int MAX_SHARDS = 1_000;
   private static final Set<String> OWN =
       Set.of(
           "--kubernetes",
@@ -77,7 +77,7 @@ public final class ShardOptions extends JobOptions {
       List<String> arguments) {}
 
   /** The folder of a shard's results, and the exit code of its command. */
-  public record Shard(Path folder, ExitCode exitCode) {}
+  public record ShardResult(Path folder, ExitCode exitCode) {}
 
   /** Returns the argument that gives each pod its share. */
   public String share() {
@@ -94,10 +94,10 @@ public final class ShardOptions extends JobOptions {
       CommandSpec command,
       Console console,
       PodWork campaign,
-      Function<List<Shard>, ExitCode> conclusion) {
+      Function<List<ShardResult>, ExitCode> conclusion) {
     refuse(command, "--shard", "--record", "--image", "--runtime");
-    if (shards < 1 || shards > MOST_SHARDS) {
-      throw new UsageException("--shards takes 1 to %d, not %d.".formatted(MOST_SHARDS, shards));
+    if (shards < 1 || shards > MAX_SHARDS) {
+      throw new UsageException("--shards takes 1 to %d, not %d.".formatted(MAX_SHARDS, shards));
     }
     Map<String, Path> files = new HashMap<>();
     Stream<String> replaced = campaign.arguments().stream().map(word -> word.split("=", -1)[0]);
@@ -120,13 +120,13 @@ public final class ShardOptions extends JobOptions {
             new JobRun(
                 where,
                 job,
-                new JobRun.Cargo(files, Map.of(), List.of(), folder, campaign.resumes()),
+                new JobRun.Uploads(files, Map.of(), List.of(), folder, campaign.resumes()),
                 terminal(command, console, false));
-        console.say(
+        console.log(
             "%d shard(s) in %s%s"
                 .formatted(
                     shards,
-                    where.words(),
+                    where.describe(),
                     campaign.faultDisks() ? "; privileged, for disk faults" : ""));
         return where.translated(
             () -> {
@@ -137,7 +137,7 @@ public final class ShardOptions extends JobOptions {
                     List<ExitCode> codes = run.run();
                     return conclusion.apply(
                         IntStream.range(0, shards)
-                            .mapToObj(i -> new Shard(folder.apply(i + 1), codes.get(i)))
+                            .mapToObj(i -> new ShardResult(folder.apply(i + 1), codes.get(i)))
                             .toList());
                   });
             });
@@ -150,7 +150,7 @@ public final class ShardOptions extends JobOptions {
   }
 
   private static void carry(String name, Console console, Path scratch, Map<String, Path> files) {
-    SystemUnderTest system = Systems.resolve(name, console::say);
+    SystemUnderTest system = Systems.resolve(name, console::log);
     Map<String, Path> copy = CarriedSystem.files(system, scratch);
     if (copy.isEmpty() && !name.equals(new ReferenceProvider().scheme())) { // which is in the image
       throw new UsageException(
@@ -164,16 +164,19 @@ public final class ShardOptions extends JobOptions {
    * Returns the exit code of merged results. Those in the folder of a shard whose command did not
    * reach a verdict may be of an earlier build, and must not pass.
    */
-  public static ExitCode merged(List<Shard> shards, ExitCode results, boolean interrupted) {
+  public static ExitCode merged(List<ShardResult> shards, ExitCode results, boolean interrupted) {
     // A shard that is done is inconclusive if it has only a part of a cell.
     Stream<ExitCode> failures =
         shards.stream()
-            .map(Shard::exitCode)
+            .map(ShardResult::exitCode)
             .filter(code -> interrupted || code != ExitCode.INCONCLUSIVE);
     return worst(Stream.concat(failures, Stream.of(results)));
   }
 
-  /** Returns the gravest of some exit codes: a violated guarantee, else an error, else a doubt. */
+  /**
+   * Returns the gravest of some exit codes: a violated guarantee, else an error, else an
+   * inconclusive reason.
+   */
   public static ExitCode worst(Stream<ExitCode> codes) {
     List<ExitCode> all = codes.sorted().toList();
     return all.contains(ExitCode.BROKEN) ? ExitCode.BROKEN : all.getLast();

@@ -65,7 +65,7 @@ final class AuditCanaryCommand extends Subcommand {
         () -> {
           Canary.Summary summary =
               Audits.canary(request, time, address, console.progress(), console.interruption());
-          console.verdict(summary.verdict(), summary.sentence());
+          console.verdict(summary.verdict(), summary.message());
           return ExitCode.of(summary.verdict());
         });
   }

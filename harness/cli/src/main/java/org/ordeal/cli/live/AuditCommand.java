@@ -75,7 +75,7 @@ public final class AuditCommand extends Subcommand {
   public Integer call() {
     AuditRequest request =
         where.request(commandLine(), "--time", time, new Breaker(during, faultLog));
-    AuditRequest.Target target = request.target();
+    AuditRequest.ClusterAddress target = request.target();
     boolean asJob = kubernetes.asked(spec);
     String door = endpoint;
     if (door != null) {

@@ -75,8 +75,9 @@ final class AuditTarget {
   AuditRequest request(
       List<String> command, Duration time, int rate, Breaker breaker, Requirement require) {
     nameServers.forEach(address -> checkAddress("--namesrv", "rocketmq-namesrv:9876", address));
-    var target = new AuditRequest.Target(nameServers, cluster, tls, credentials(System.getenv()));
-    var load = new AuditRequest.Load(topic, group, time, rate, recovery);
+    var target =
+        new AuditRequest.ClusterAddress(nameServers, cluster, tls, credentials(System.getenv()));
+    var load = new AuditRequest.AuditLoad(topic, group, time, rate, recovery);
     return new AuditRequest(command, target, load, breaker, require, store.path());
   }
 
@@ -101,8 +102,8 @@ final class AuditTarget {
 
   /** The options of the audits that send messages. */
   static final class WithLoad {
-    private static final int MOST_RATE = 10_000;
-    private static final Duration LEAST_TIME = Duration.ofSeconds(5);
+    private static final int MAX_RATE = 10_000;
+    private static final Duration MIN_TIME = Duration.ofSeconds(5);
 
     @Mixin private AuditTarget where;
 
@@ -123,12 +124,12 @@ final class AuditTarget {
 
     /** Returns the request to send for a time, which the named option gave. */
     AuditRequest request(List<String> command, String option, Duration time, Breaker breaker) {
-      if (rate < 1 || rate > MOST_RATE) {
-        throw new UsageException("--rate takes 1 to %d, not %d.".formatted(MOST_RATE, rate));
+      if (rate < 1 || rate > MAX_RATE) {
+        throw new UsageException("--rate takes 1 to %d, not %d.".formatted(MAX_RATE, rate));
       }
-      if (time.compareTo(LEAST_TIME) < 0) {
+      if (time.compareTo(MIN_TIME) < 0) {
         throw new UsageException(
-            "%s must be at least %d s.".formatted(option, LEAST_TIME.toSeconds()));
+            "%s must be at least %d s.".formatted(option, MIN_TIME.toSeconds()));
       }
       return where.request(command, time, rate, breaker, require);
     }

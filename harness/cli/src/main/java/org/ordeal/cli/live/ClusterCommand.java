@@ -146,7 +146,7 @@ public final class ClusterCommand extends Subcommand {
   /** Writes what a user needs to know of a cluster. */
   static void explain(ClusterFile file, PrintWriter out) {
     out.printf("%s, %s%n", file.system(), file.topology());
-    for (ClusterFile.Entry node : file.nodes()) {
+    for (ClusterFile.NodeEntry node : file.nodes()) {
       if (node.kind().equals(NodeKind.CLIENT.name())) {
         continue; // it stands for clients that the user starts
       }
@@ -167,7 +167,7 @@ public final class ClusterCommand extends Subcommand {
     out.flush();
   }
 
-  private static String role(ClusterFile.Entry node) {
+  private static String role(ClusterFile.NodeEntry node) {
     if (!node.kind().equals(NodeKind.BROKER.name())) {
       return "";
     }

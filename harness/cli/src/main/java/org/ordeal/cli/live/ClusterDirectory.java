@@ -105,12 +105,12 @@ final class ClusterDirectory {
                             .formatted(directory())));
     JsonNode answer = ask(cluster, name, command);
     int code = answer.path("exitCode").asInt(ExitCode.INTERNAL.number());
-    String sentence = answer.path("sentence").asText();
+    String message = answer.path("sentence").asText();
     PrintWriter out = spec.commandLine().getOut();
     if (code == ExitCode.PASS.number()) {
-      out.println(sentence);
+      out.println(message);
     } else {
-      spec.commandLine().getErr().println("ordeal: " + sentence);
+      spec.commandLine().getErr().println("ordeal: " + message);
     }
     return code;
   }

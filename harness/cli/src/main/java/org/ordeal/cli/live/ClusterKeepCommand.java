@@ -162,11 +162,11 @@ final class ClusterKeepCommand extends Subcommand {
         entries(cluster));
   }
 
-  private static List<ClusterFile.Entry> entries(RunningCluster cluster) {
+  private static List<ClusterFile.NodeEntry> entries(RunningCluster cluster) {
     return cluster.nodes().stream()
         .map(
             node ->
-                new ClusterFile.Entry(
+                new ClusterFile.NodeEntry(
                     node.name(),
                     node.member().kind().name(),
                     node.member().group(),

@@ -37,7 +37,7 @@ final class ClusterUpCommand extends Subcommand {
   @Override
   public Integer call() throws InterruptedException {
     options.spec(); // report bad options here, and not in the keeper's log
-    options.like.sentences().forEach(err()::println);
+    options.like.messages().forEach(err()::println);
     options.like.caveats().forEach(err()::println);
     Path directory = place.path();
     if (place.running().isPresent()) {
@@ -78,9 +78,9 @@ final class ClusterUpCommand extends Subcommand {
     }
     command.addAll(List.of("-cp", System.getProperty("java.class.path"), "org.ordeal.cli.Main"));
     // The keeper has the same options and the same working directory.
-    List<String> words = spec.root().commandLine().getParseResult().expandedArgs();
+    List<String> args = spec.root().commandLine().getParseResult().expandedArgs();
     command.addAll(List.of("cluster", "keep"));
-    command.addAll(words.subList(words.indexOf(spec.name()) + 1, words.size()));
+    command.addAll(args.subList(args.indexOf(spec.name()) + 1, args.size()));
     try {
       Files.createDirectories(directory);
       ClusterFile.remove(directory);

@@ -147,7 +147,7 @@ public record AdoptedProperties(
   /** Returns what a run assumes because the files do not say it, a sentence each. */
   public static List<String> assumptions(Deployment files) {
     List<String> assumed = new ArrayList<>(files.assumptions());
-    if (files.features().contains(Deployment.Feature.PASSING_STORE)) {
+    if (files.features().contains(Deployment.Component.PASSING_STORE)) {
       assumed.add(
           "Your stores are deleted with their pods; here a killed broker keeps its own. The fault disk-loss is like that.");
     }

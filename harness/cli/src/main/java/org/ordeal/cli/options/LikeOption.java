@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.campaigns.Testbed;
 import org.ordeal.history.Note;
 import org.ordeal.lint.Lint;
-import org.ordeal.lint.rules.Finding;
+import org.ordeal.lint.rules.LintIssue;
 import org.ordeal.runner.plan.RunPlan;
 import org.ordeal.workloads.Workload;
 import org.ordeal.workloads.Workloads;
@@ -33,7 +33,7 @@ public final class LikeOption {
               + " taken from them; differences are printed.")
   public List<Path> files = List.of();
 
-  @Nullable Likeness likeness;
+  @Nullable ConfigDiff diff;
 
   /**
    * Sets the options of a cluster to what the files describe, if there are any.
@@ -78,23 +78,23 @@ public final class LikeOption {
       Duration time) {
     Map<String, String> properties = new TreeMap<>();
     if (!files.isEmpty()) {
-      likeness =
-          Likeness.adopt(
+      diff =
+          ConfigDiff.adopt(
               files, tested, size, spec.commandLine().getParseResult(), needed, grpc, time);
-      properties.putAll(likeness.properties());
+      properties.putAll(diff.properties());
     }
     properties.putAll(tested.properties());
     return properties;
   }
 
   /** Returns what the cluster has in common with the files, and harmless differences. */
-  public List<String> sentences() {
-    return likeness == null ? List.of() : likeness.sentences();
+  public List<String> messages() {
+    return diff == null ? List.of() : diff.messages();
   }
 
   /** Returns the reasons why a result may not hold for the cluster of the files. */
   public List<String> caveats() {
-    return likeness == null ? List.of() : likeness.caveats();
+    return diff == null ? List.of() : diff.caveats();
   }
 
   /**
@@ -103,15 +103,15 @@ public final class LikeOption {
    * @param settings what the servers of the run are told
    */
   public List<Note> notes(RunPlan plan, Map<String, String> settings) {
-    return likeness == null
+    return diff == null
         ? Testbed.untestedFeatures(settings)
-        : likeness.caveats(plan, settings).stream()
-            .map(sentence -> new Note(Note.Kind.UNLIKE_FILES, sentence))
+        : diff.caveats(plan, settings).stream()
+            .map(message -> new Note(Note.NoteKind.UNLIKE_FILES, message))
             .toList();
   }
 
   /** Returns what lint finds in some files, or in none, for a release that it may not know. */
-  public static Stream<Finding> lint(List<Path> paths, String release) {
+  public static Stream<LintIssue> lint(List<Path> paths, String release) {
     Lint lint = new Lint(release.matches("[45](\\.\\d+)*") ? release : "");
     return paths.isEmpty()
         ? Stream.empty()

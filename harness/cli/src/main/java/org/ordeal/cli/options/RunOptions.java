@@ -17,7 +17,7 @@ import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.store.Documents;
 import org.ordeal.model.store.SpecFile;
 import org.ordeal.runner.plan.ScheduleFile;
-import org.ordeal.verdict.findings.KnownFindings;
+import org.ordeal.verdict.findings.KnownDefects;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -192,8 +192,8 @@ public final class RunOptions {
       throw new UsageException(
           "--spec cannot be combined with --like or --schedule: the file has its own cluster and faults.");
     }
-    return file.startsWith(KnownFindings.SCHEME)
-        ? KnownFindings.run(file.substring(KnownFindings.SCHEME.length()))
+    return file.startsWith(KnownDefects.SCHEME)
+        ? KnownDefects.run(file.substring(KnownDefects.SCHEME.length()))
         : SpecFile.read(Path.of(file));
   }
 

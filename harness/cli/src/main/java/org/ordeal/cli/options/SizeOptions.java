@@ -28,9 +28,9 @@ public final class SizeOptions {
   public int proxies;
 
   /** Returns a cluster of this size. */
-  public RunSpec.Cluster cluster(
+  public RunSpec.Servers cluster(
       SystemOptions tested, String runtime, Map<String, String> properties) {
-    return new RunSpec.Cluster(
+    return new RunSpec.Servers(
         tested.topology, tested.flush, nodes, groups, nameServers, proxies, runtime, properties);
   }
 }

@@ -18,8 +18,8 @@ import org.ordeal.cli.options.SystemOptions;
 import org.ordeal.cluster.ClusterException;
 import org.ordeal.cluster.Systems;
 import org.ordeal.explore.Exploration;
-import org.ordeal.explore.Member;
-import org.ordeal.explore.check.Outcome;
+import org.ordeal.explore.IsolatedMember;
+import org.ordeal.explore.check.ImageResult;
 import org.ordeal.explore.results.ExplorationResults;
 import org.ordeal.explore.results.ExplorationSpec;
 import org.ordeal.explore.results.FailureGroup;
@@ -108,7 +108,7 @@ public final class ExploreCommand extends Subcommand {
     ExplorationSpec request = earlier == null ? fresh() : stored(earlier);
     console.seed(seed, Systems.traits(request.system()));
     if (!like.files.isEmpty()) {
-      console.say(
+      console.log(
           "From your files: %s with %s.".formatted(tested.topology, tested.flush.property()));
     }
     if (kubernetes.asked(spec)) {
@@ -149,12 +149,12 @@ public final class ExploreCommand extends Subcommand {
               one ->
                   console.summary(
                       "exit code %d: %s".formatted(one.exitCode().number(), one.folder())));
-          return ShardOptions.worst(shards.stream().map(ShardOptions.Shard::exitCode));
+          return ShardOptions.worst(shards.stream().map(ShardOptions.ShardResult::exitCode));
         });
   }
 
   private ExplorationSpec fresh() {
-    Map<String, String> properties = like.adoptOne(tested, Member.SMALL_STORE);
+    Map<String, String> properties = like.adoptOne(tested, IsolatedMember.SMALL_STORE);
     Configuration group = new Configuration(tested.topology, tested.flush, properties);
     MetadataMode rules = metadata != null ? metadata : Exploration.defaultMetadata(tested.system);
     return new ExplorationSpec(tested.system, group, rules, require, time, seed);
@@ -195,7 +195,7 @@ public final class ExploreCommand extends Subcommand {
     console.verdict(results.verdict(), results.reason());
     for (FailureGroup group : results.groups()) {
       console.summary(
-          "%n%s (images: %d): %s".formatted(group.status(), group.images(), group.sentence()));
+          "%n%s (images: %d): %s".formatted(group.status(), group.images(), group.message()));
       console.summary("  " + group.finding().example());
       group.story().losses().stream()
           .limit(group.shrunk() ? 3 : 0)
@@ -221,7 +221,7 @@ public final class ExploreCommand extends Subcommand {
 
   private Verdict repeat(Console console, Exploration exploration, Path kept)
       throws IOException, ClusterException, InterruptedException {
-    Outcome outcome = exploration.repeat(kept);
+    ImageResult outcome = exploration.repeat(kept);
     Verdict verdict = outcome.passed() ? Verdict.PASS : Verdict.FAIL;
     console.verdict(
         verdict,

@@ -199,7 +199,7 @@ public final class MatrixCommand extends Subcommand {
     Shard share = Shard.parse(shard);
     console.seed(firstSeed, Systems.traits(system));
     RunSpec usual = RunSpec.of(workload).withSystem(system).withSeed(firstSeed);
-    RunSpec.Cluster cluster =
+    RunSpec.Servers cluster =
         like.files.isEmpty() ? usual.cluster().withProperties(properties) : adopt(console);
     RunSpec common =
         usual
@@ -231,14 +231,14 @@ public final class MatrixCommand extends Subcommand {
   }
 
   /** Returns the cluster of {@code --like}, and makes it the only row. */
-  private RunSpec.Cluster adopt(Console console) {
+  private RunSpec.Servers adopt(Console console) {
     SystemOptions tested = new SystemOptions();
     tested.system = system;
     tested.single = properties;
     SizeOptions size = new SizeOptions();
     Map<String, String> adopted = like.adopt(tested, size, workload, time);
-    like.sentences().forEach(console::say);
-    like.caveats().forEach(console::say);
+    like.messages().forEach(console::log);
+    like.caveats().forEach(console::log);
     topologies = List.of(tested.topology);
     flushes = List.of(tested.flush);
     return size.cluster(tested, trial.runtime, adopted);
@@ -261,7 +261,7 @@ public final class MatrixCommand extends Subcommand {
         shards -> {
           List<Path> begun =
               shards.stream()
-                  .map(ShardOptions.Shard::folder)
+                  .map(ShardOptions.ShardResult::folder)
                   .filter(folder -> new MatrixDirectory(folder).plan().isPresent())
                   .toList();
           // The merged plan has every run, so that the share of a failed shard is seen to lack.

@@ -57,7 +57,7 @@ import picocli.CommandLine.Parameters;
 public final class ReproduceCommand extends Subcommand {
 
   /** Ways to read the node names of an executed schedule. */
-  enum Binding {
+  enum NodeBinding {
     ROLES,
     NODES
   }
@@ -86,7 +86,7 @@ public final class ReproduceCommand extends Subcommand {
       description =
           "With --once: faults hit the nodes with the same roles, or with the same names. Default:"
               + " ${DEFAULT-VALUE}.")
-  private Binding as;
+  private NodeBinding as;
 
   @Option(names = "--dry-run", description = "With --once: print the schedule as JSON and exit.")
   private boolean dryRun;
@@ -115,7 +115,7 @@ public final class ReproduceCommand extends Subcommand {
 
   private int replay(RunDirectory stored, Console console) {
     Schedule executed = ScheduleFile.read(stored.executed());
-    if (as == Binding.NODES) {
+    if (as == NodeBinding.NODES) {
       executed = executed.with(executed.faults().stream().map(Schedule.Entry::byName).toList());
     }
 
@@ -129,7 +129,7 @@ public final class ReproduceCommand extends Subcommand {
   private static List<Note> caveats(RunDirectory stored) {
     return Files.exists(stored.results())
         ? stored.readResults().notes().stream()
-            .filter(note -> note.kind() == Note.Kind.UNLIKE_FILES)
+            .filter(note -> note.kind() == Note.NoteKind.UNLIKE_FILES)
             .toList()
         : List.of();
   }
@@ -188,7 +188,7 @@ public final class ReproduceCommand extends Subcommand {
                 .map(other -> testbed.system(request.withSystem(other)).digest())
                 .orElse("");
     Signature signature = Signature.of(failed);
-    console.say("Looks for the anomaly '%s'.".formatted(signature.worst()));
+    console.log("Looks for the anomaly '%s'.".formatted(signature.worst()));
     CandidateRuns recorded =
         new CandidateRuns(
             testbed,
@@ -208,7 +208,7 @@ public final class ReproduceCommand extends Subcommand {
     List<List<String>> groups = RunPlan.groups(plan.spec());
     Variants variants = new Variants(groups.size() > 1 ? List.of() : groups.getFirst());
     Reproduction found =
-        new Reproducer(runs, variants, budget, console::say).search(Candidate.of(plan));
+        new Reproducer(runs, variants, budget, console::log).search(Candidate.of(plan));
     if (found.original().failures() == 0) {
       console.result(
           "The failure did not occur again in %d runs (95 %%: less than %.2f), %d more were inconclusive."
@@ -217,7 +217,7 @@ public final class ReproduceCommand extends Subcommand {
     }
     ReproductionReport report = new ReproductionReport(plan.request(), signature, found);
     if (!found.complete()) {
-      console.say("The search did not decide every step; a longer --budget continues it.");
+      console.log("The search did not decide every step; a longer --budget continues it.");
     }
     console.result(report.line());
     console.result(report.write(stored.path()).toString());

@@ -12,7 +12,7 @@ import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.runner.run.Invocation;
 import org.ordeal.verdict.findings.KnownBug;
-import org.ordeal.verdict.findings.KnownFindings;
+import org.ordeal.verdict.findings.KnownDefects;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.ArgSpec;
@@ -79,8 +79,8 @@ public final class RunCommand extends Subcommand {
     }
     List<KnownBug> bugs =
         name.equals("all")
-            ? KnownFindings.bugs()
-            : List.of(UsageException.named("bug", name, KnownFindings.bugs(), KnownBug::name));
+            ? KnownDefects.bugs()
+            : List.of(UsageException.named("bug", name, KnownDefects.bugs(), KnownBug::name));
     String system = given("--system") ? options.tested.system : null;
     Console console = Console.of(spec, false);
     return console.interruptible(
@@ -103,7 +103,7 @@ public final class RunCommand extends Subcommand {
     RunSpec request = options.request(workload);
     // A schedule on standard output is one that --schedule reads: nothing else goes there.
     Console console = Console.of(spec, json || dryRun);
-    options.like.sentences().forEach(console::say);
+    options.like.messages().forEach(console::log);
     Invocation invocation = new Invocation(commandLine(), options.store.path());
     SingleRun run = new SingleRun(console, request, invocation, options.like::notes);
     if (dryRun) {
@@ -114,7 +114,7 @@ public final class RunCommand extends Subcommand {
     }
     RunWatch watched = new RunWatch(console.progress());
     try (LiveServer page = LiveServer.start(watched, 0)) {
-      console.say("live page " + page.address());
+      console.log("live page " + page.address());
       return run.run(watched);
     }
   }

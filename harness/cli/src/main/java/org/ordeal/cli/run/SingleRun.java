@@ -37,7 +37,7 @@ record SingleRun(
     RunPlan plan = Testbed.plan(spec);
     notes
         .apply(plan, plan.configuration().properties())
-        .forEach(note -> console.say(note.sentence()));
+        .forEach(note -> console.log(note.message()));
     console.seed(plan.request().seed(), plan.traits());
     console.result(ScheduleFile.text(plan.schedule()).stripTrailing());
     return ExitCode.PASS.number();
@@ -47,28 +47,29 @@ record SingleRun(
   int run(Progress progress) {
     RunPlan plan = Testbed.plan(spec);
     console.seed(plan.request().seed(), plan.traits());
-    console.say(plan.promise().sentence());
+    console.log(plan.guarantee().message());
     Testbed testbed = console.testbed().showing(progress).noting(notes);
     SystemUnderTest system = testbed.system(plan.request());
-    console.say("Settings of every broker: " + words(system.settings(plan.spec())));
+    console.log("Settings of every broker: " + describe(system.settings(plan.spec())));
     if (!plan.store().properties().isEmpty()) {
-      console.say(
+      console.log(
           "The seed chose %s; give one of them with --property to have none chosen."
               .formatted(String.join(", ", plan.store().properties().keySet())));
     }
     if (!plan.spec().nameServerProperties().isEmpty()) {
-      console.say(
-          "Settings of NameServers and controllers: " + words(plan.spec().nameServerProperties()));
+      console.log(
+          "Settings of NameServers and controllers: "
+              + describe(plan.spec().nameServerProperties()));
     }
-    GivenProperties.unknown(plan.request().cluster().properties()).forEach(console::say);
-    testbed.notes(plan).forEach(note -> console.say(note.sentence()));
+    GivenProperties.unknown(plan.request().cluster().properties()).forEach(console::log);
+    testbed.notes(plan).forEach(note -> console.log(note.message()));
     List<Job<RunOutcome>> job = List.of(Job.ofRun("", spec, invocation, JobOutcome::run));
     return console.interruptible(
         "The run was interrupted.",
         () -> console.outcome(new Campaign<RunOutcome>(testbed, _ -> true).run(job).getFirst()));
   }
 
-  private static String words(Map<String, String> settings) {
+  private static String describe(Map<String, String> settings) {
     return Secrets.hidden(settings).entrySet().stream()
         .map(setting -> setting.getKey() + "=" + setting.getValue())
         .collect(Collectors.joining(", "));

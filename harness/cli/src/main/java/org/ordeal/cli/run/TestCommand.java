@@ -13,10 +13,10 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ordeal.campaigns.Testbed;
-import org.ordeal.campaigns.events.Event;
 import org.ordeal.campaigns.events.EventSuite;
-import org.ordeal.campaigns.events.EventSuite.Tested;
+import org.ordeal.campaigns.events.EventSuite.SuiteResult;
 import org.ordeal.campaigns.events.Fix;
+import org.ordeal.campaigns.events.TestEvent;
 import org.ordeal.campaigns.events.TestReport;
 import org.ordeal.cli.console.Console;
 import org.ordeal.cli.console.Subcommand;
@@ -28,7 +28,7 @@ import org.ordeal.cli.options.TrialOptions;
 import org.ordeal.cluster.systems.RocketmqProvider;
 import org.ordeal.history.text.Plurals;
 import org.ordeal.lint.deployment.Deployment;
-import org.ordeal.lint.rules.Finding;
+import org.ordeal.lint.rules.LintIssue;
 import org.ordeal.model.configuration.Secrets;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.run.RunSpec;
@@ -80,7 +80,7 @@ public final class TestCommand extends Subcommand {
       paramLabel = "EVENT",
       split = ",",
       description = "Only some of: ${COMPLETION-CANDIDATES}.")
-  private List<Event> events = List.of(Event.values());
+  private List<TestEvent> events = List.of(TestEvent.values());
 
   @Mixin private SystemOptions tested;
   @Mixin private LikeOption like;
@@ -101,7 +101,7 @@ public final class TestCommand extends Subcommand {
     if (!like.files.isEmpty() && !given("--system")) {
       tested.system = RocketmqProvider.nameOf(files.version());
     }
-    Map<String, String> properties = like.adopt(tested, size, WORKLOAD, Event.LOAD);
+    Map<String, String> properties = like.adopt(tested, size, WORKLOAD, TestEvent.LOAD);
     RunSpec cluster =
         RunSpec.of(WORKLOAD)
             .withSystem(tested.system)
@@ -114,46 +114,46 @@ public final class TestCommand extends Subcommand {
     RunPlan plan = Testbed.plan(cluster);
     Console console = Console.of(spec, json);
     Testbed testbed = console.testbed().showing(console.progress()).noting(like::notes);
-    TestReport.Subject subject = subject(plan, testbed);
-    console.say(subject.title());
-    Stream.concat(like.sentences().stream(), subject.caveats().stream()).forEach(console::say);
+    TestReport.TestedCluster subject = subject(plan, testbed);
+    console.log(subject.title());
+    Stream.concat(like.messages().stream(), subject.caveats().stream()).forEach(console::log);
     EventSuite runs = new EventSuite(testbed, new Invocation(commandLine(), store.path()));
     boolean volumes =
         like.files.isEmpty()
             || !Deployment.read(like.files, plan.traits().release())
                 .features()
-                .contains(Deployment.Feature.PASSING_STORE);
-    Function<RunSpec, Tested> test =
+                .contains(Deployment.Component.PASSING_STORE);
+    Function<RunSpec, SuiteResult> test =
         one -> volumes ? runs.run(one, events) : runs.run(one, events).withoutVolumes();
     return console.interruptible(
         "The test was interrupted.",
         () -> {
-          Tested before = test.apply(cluster);
+          SuiteResult before = test.apply(cluster);
           Fix fix = Fix.of(cluster, before.events());
           TestReport report = new TestReport(subject, before, fix, files.diff(fix), null);
           if (tryFix && !fix.settings().isEmpty() && !testbed.interrupted()) {
             console.progress().end();
             console.summary("Testing this change; your files stay as they are:");
             report.diff().forEach(console::summary);
-            Tested after = EventSuite.orNotTried(before, () -> test.apply(fix.apply(cluster)));
+            SuiteResult after = EventSuite.orNotTried(before, () -> test.apply(fix.apply(cluster)));
             report = new TestReport(subject, before, fix, report.diff(), after);
           }
           return print(report, console);
         });
   }
 
-  private TestReport.Subject subject(RunPlan plan, Testbed testbed) {
+  private TestReport.TestedCluster subject(RunPlan plan, Testbed testbed) {
     String release = plan.traits().release();
-    List<Finding> mistakes =
+    List<LintIssue> mistakes =
         LikeOption.lint(like.files, release)
-            .filter(finding -> finding.severity() != Finding.Severity.NOTE)
+            .filter(defect -> defect.severity() != LintIssue.Severity.NOTE)
             .toList();
-    List<String> caveats = new ArrayList<>(mistakes.stream().map(Finding::text).toList());
-    testbed.notes(plan).forEach(note -> caveats.add(note.sentence()));
+    List<String> caveats = new ArrayList<>(mistakes.stream().map(LintIssue::text).toList());
+    testbed.notes(plan).forEach(note -> caveats.add(note.message()));
     caveats.add(
         "Only plain messages are tested. For consumer groups, timers and transactions, use 'ordeal run' with --like.");
     int brokers = size.groups * RunPlan.groups(plan.spec()).getFirst().size();
-    return new TestReport.Subject(
+    return new TestReport.TestedCluster(
         "%s, %s mode, %s%s, %s%s"
             .formatted(
                 plan.traits().title(),
@@ -170,7 +170,7 @@ public final class TestCommand extends Subcommand {
             .filter(word -> !word.equals("--fix"))
             .map(ShellWords::quoted)
             .collect(Collectors.joining(" ")),
-        mistakes.stream().anyMatch(finding -> finding.severity() == Finding.Severity.ERROR),
+        mistakes.stream().anyMatch(defect -> defect.severity() == LintIssue.Severity.ERROR),
         caveats);
   }
 

@@ -32,7 +32,7 @@ record TestedFiles(List<PropertyLines> files) {
   String version() {
     List<String> named =
         files.stream()
-            .filter(file -> file.kind() == KnownKeys.Kind.BROKER)
+            .filter(file -> file.kind() == KnownKeys.ServerKind.BROKER)
             .flatMap(file -> file.pods().stream())
             .map(pods -> pods.launch().image().version())
             .filter(version -> !version.isEmpty())
@@ -75,6 +75,6 @@ record TestedFiles(List<PropertyLines> files) {
   private static boolean reads(PropertyLines file, String key) {
     return key.equals(Configuration.UNCLEAN_ELECTION)
         ? file.isTrue(key)
-        : file.kind() == KnownKeys.Kind.BROKER && (file.mayLead() || !key.equals(Fix.ROLE));
+        : file.kind() == KnownKeys.ServerKind.BROKER && (file.mayLead() || !key.equals(Fix.ROLE));
   }
 }

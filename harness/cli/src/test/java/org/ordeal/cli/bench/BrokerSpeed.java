@@ -42,7 +42,7 @@ public final class BrokerSpeed {
   private static final int PORTS_FROM = 21_000;
   private static final int QUEUES = 8;
   private static final int BATCH = 32;
-  private static final int MOST_REFUSALS = 100;
+  private static final int MAX_REFUSALS = 100;
   private static final long WARM_UP_MILLIS = 50_000;
   private static final long START_MILLIS = 90_000;
   private static final int SEND_MILLIS = 10_000;
@@ -303,7 +303,7 @@ public final class BrokerSpeed {
             if (acknowledged(() -> side.producer.send(batch, queue))) {
               sent += BATCH;
               refused = 0;
-            } else if (++refused > MOST_REFUSALS) {
+            } else if (++refused > MAX_REFUSALS) {
               throw new IllegalStateException(
                   "A broker refused %d batches in a row.".formatted(refused));
             }

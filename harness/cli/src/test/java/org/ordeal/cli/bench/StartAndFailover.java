@@ -45,7 +45,7 @@ import org.ordeal.model.configuration.Topology;
 public final class StartAndFailover {
 
   private static final int SEND_MESSAGE = 10;
-  private static final Duration SEND_BOUND = Duration.ofSeconds(1);
+  private static final Duration SEND_TIMEOUT = Duration.ofSeconds(1);
   private static final long PAUSE_MILLIS = 100;
 
   /** Columns of a round. */
@@ -54,7 +54,7 @@ public final class StartAndFailover {
   private static final int CPU = 1;
   private static final int FAILOVER = 2;
   private static final int MEMORY = 3;
-  private static final Duration ROUND_BOUND = Duration.ofMinutes(1);
+  private static final Duration ROUND_TIMEOUT = Duration.ofMinutes(1);
 
   private StartAndFailover() {}
 
@@ -196,7 +196,7 @@ public final class StartAndFailover {
   }
 
   private static void untilAcknowledged(RunningCluster cluster) throws InterruptedException {
-    long deadline = System.nanoTime() + ROUND_BOUND.toNanos();
+    long deadline = System.nanoTime() + ROUND_TIMEOUT.toNanos();
     while (System.nanoTime() < deadline) {
       for (ClusterNode node : cluster.nodes()) {
         if (node.member().kind() == NodeKind.BROKER
@@ -210,7 +210,7 @@ public final class StartAndFailover {
       TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
     }
     throw new IllegalStateException(
-        "No send was acknowledged within %d s.".formatted(ROUND_BOUND.toSeconds()));
+        "No send was acknowledged within %d s.".formatted(ROUND_TIMEOUT.toSeconds()));
   }
 
   private static boolean acknowledged(InetSocketAddress broker) {
@@ -228,7 +228,7 @@ public final class StartAndFailover {
     header.put("unitMode", "false");
     try {
       return WireConnection.call(
-              broker, SEND_MESSAGE, header, "x".getBytes(StandardCharsets.UTF_8), SEND_BOUND)
+              broker, SEND_MESSAGE, header, "x".getBytes(StandardCharsets.UTF_8), SEND_TIMEOUT)
           .succeeded();
     } catch (IOException e) {
       return false;

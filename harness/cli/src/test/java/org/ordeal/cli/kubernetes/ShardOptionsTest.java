@@ -21,7 +21,8 @@ class ShardOptionsTest {
   })
   void shouldNotPassByWhatAFailedShardHadBefore(
       ExitCode shard, ExitCode results, boolean interrupted, ExitCode expected) {
-    List<ShardOptions.Shard> shards = List.of(new ShardOptions.Shard(Path.of("1-of-1"), shard));
+    List<ShardOptions.ShardResult> shards =
+        List.of(new ShardOptions.ShardResult(Path.of("1-of-1"), shard));
 
     assertThat(ShardOptions.merged(shards, results, interrupted)).isEqualTo(expected);
   }

@@ -148,8 +148,8 @@ class AdoptedPropertiesTest {
 
   @ParameterizedTest
   @CsvSource({"SYNC_MASTER, ASYNC_MASTER, b", "ASYNC_MASTER, SYNC_MASTER, a"})
-  void shouldRunTheGroupThatPromisesLessWhenADiskIsLost(String first, String second, String weaker)
-      throws IOException {
+  void shouldRunTheGroupThatGuaranteesLessWhenADiskIsLost(
+      String first, String second, String weaker) throws IOException {
     String master = "brokerName=%s\nbrokerRole=%s\nflushDiskType=SYNC_FLUSH\ninSyncReplicas=2\n";
     String slave = "brokerName=%s\nbrokerRole=SLAVE\nbrokerId=1\n";
     Deployment files =
@@ -160,7 +160,7 @@ class AdoptedPropertiesTest {
             slave.formatted("b"));
     assertThat(files.topology()).isEqualTo(Topology.ASYNC_MASTER);
     assertThat(AdoptedProperties.assumptions(files))
-        .anyMatch(sentence -> sentence.contains("all are like " + weaker));
+        .anyMatch(message -> message.contains("all are like " + weaker));
   }
 
   @ParameterizedTest
@@ -169,7 +169,7 @@ class AdoptedPropertiesTest {
     "enableSlaveActingMaster, brokerName=a",
     "enableElectUncleanMaster, enableControllerInNamesrv=true"
   })
-  void shouldSayThatAPlaceholderMayWeakenThePromise(String key, String file) throws IOException {
+  void shouldSayThatAPlaceholderMayWeakenTheGuarantee(String key, String file) throws IOException {
     String broker = "brokerName=a\nbrokerId=0\n";
     assertThat(read(broker, file + "\n" + key + "=${X}\n").assumptions())
         .contains("The files leave %s open; its default is assumed.".formatted(key));
@@ -180,7 +180,7 @@ class AdoptedPropertiesTest {
   void shouldCountAModeThatItCannotTestAmongTheCaveats() throws IOException {
     Deployment files = read("brokerName=a\nenableSlaveActingMaster=true\n");
     assertThat(adopt(files).properties()).isEmpty();
-    assertThat(adopt(files).caveats()).anyMatch(said -> said.contains("may lose"));
+    assertThat(adopt(files).caveats()).anyMatch(output -> output.contains("may lose"));
   }
 
   @ParameterizedTest

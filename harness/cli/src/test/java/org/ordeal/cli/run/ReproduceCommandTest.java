@@ -25,7 +25,7 @@ import org.ordeal.campaigns.reproduce.Signature;
 import org.ordeal.cli.CommandRun;
 import org.ordeal.cli.Main;
 import org.ordeal.history.FaultTarget;
-import org.ordeal.history.OlderFaults;
+import org.ordeal.history.SampleFaults;
 import org.ordeal.history.Schedule;
 import org.ordeal.history.Schedule.Event;
 import org.ordeal.history.Schedule.Role;
@@ -54,18 +54,18 @@ class ReproduceCommandTest {
                   Map.of(),
                   new Trigger(Event.LEADER_ELECTED, 1, "g0", 1, 120),
                   List.of(Role.LEADER),
-                  OlderFaults.traits("kill", Map.of()))));
+                  SampleFaults.traits("kill", Map.of()))));
 
   private final ReproductionReport report =
       new ReproductionReport(
           RunSpec.of("durability")
               .withCluster(
-                  RunSpec.Cluster.of(Topology.DLEDGER, Flush.SYNC)
+                  RunSpec.Servers.of(Topology.DLEDGER, Flush.SYNC)
                       .withNameServers(1)
                       .withNodes(3)
                       .withProperties(Map.of("maxMessageSize", "65536")))
               .withLoad(
-                  new RunSpec.Load(
+                  new RunSpec.LoadSpec(
                       "durability",
                       Duration.ofSeconds(20),
                       300,
@@ -109,7 +109,7 @@ class ReproduceCommandTest {
     String command =
         page.lines().filter(line -> line.startsWith("ordeal run ")).findFirst().orElseThrow();
 
-    String[] words = (command + " --dry-run").split(" ");
+    String[] args = (command + " --dry-run").split(" ");
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();
 
@@ -117,7 +117,7 @@ class ReproduceCommandTest {
         Main.execute(
             new PrintWriter(out, true),
             new PrintWriter(err, true),
-            Arrays.copyOfRange(words, 1, words.length));
+            Arrays.copyOfRange(args, 1, args.length));
 
     assertThat(code).as(err.toString()).isZero();
     assertThat(out.toString()).isEqualTo(ScheduleFile.text(schedule));
@@ -132,7 +132,7 @@ class ReproduceCommandTest {
     RunSpec failed =
         SpecFile.defaults()
             .withLoad(
-                new RunSpec.Load(
+                new RunSpec.LoadSpec(
                     "application",
                     Duration.ofSeconds(20),
                     null,

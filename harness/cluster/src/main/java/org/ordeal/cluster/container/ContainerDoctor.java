@@ -1,7 +1,7 @@
 package org.ordeal.cluster.container;
 
-import static org.ordeal.cluster.runtime.Doctor.Finding.missing;
-import static org.ordeal.cluster.runtime.Doctor.Finding.ok;
+import static org.ordeal.cluster.runtime.Doctor.Diagnosis.missing;
+import static org.ordeal.cluster.runtime.Doctor.Diagnosis.ok;
 
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.model.Info;
@@ -10,8 +10,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.ordeal.cluster.image.Images;
-import org.ordeal.cluster.runtime.Doctor.Finding;
-import org.ordeal.cluster.runtime.Doctor.State;
+import org.ordeal.cluster.runtime.Doctor.Diagnosis;
+import org.ordeal.cluster.runtime.Doctor.Health;
 
 /** Checks what clusters and images need of a container engine. Changes nothing. */
 public final class ContainerDoctor {
@@ -23,10 +23,10 @@ public final class ContainerDoctor {
   private ContainerDoctor() {}
 
   /** Checks all prerequisites; the process runtime needs none of them. */
-  public static List<Finding> examine() {
-    Finding tools =
+  public static List<Diagnosis> examine() {
+    Diagnosis tools =
         Images.missing()
-            .map(sentence -> missing("image tools", sentence))
+            .map(message -> missing("image tools", message))
             .orElse(ok("image tools", "ldd is there: images can be made without a registry."));
     Optional<String> unreachable = Engine.unreachable();
     if (unreachable.isPresent()) {
@@ -46,7 +46,7 @@ public final class ContainerDoctor {
         space("image cache", Images.standard().cache()));
   }
 
-  private static Finding toxiproxy(Optional<String> official) {
+  private static Diagnosis toxiproxy(Optional<String> official) {
     if (ToxiproxyServer.chosen() == ToxiproxyServer.EMBEDDED) {
       return ok("Toxiproxy", "Ordeal's own server goes into the image of its clients.");
     }
@@ -62,7 +62,7 @@ public final class ContainerDoctor {
                     "--runtime container needs Toxiproxy's server, but " + NodeImages.NO_SERVER));
   }
 
-  static Finding space(String subject, Path directory) {
+  static Diagnosis space(String subject, Path directory) {
     Path there = directory.toAbsolutePath();
     while (!Files.exists(there) && there.getParent() != null) {
       there = there.getParent();
@@ -70,9 +70,9 @@ public final class ContainerDoctor {
     long free = there.toFile().getUsableSpace();
     return free >= COMFORTABLE_BYTES
         ? ok(subject, "%,d MB free at %s.".formatted(free / 1_000_000, directory))
-        : new Finding(
+        : new Diagnosis(
             subject,
-            State.TIGHT,
+            Health.TIGHT,
             false,
             "%,d MB free at %s; images and their layers want %,d MB."
                 .formatted(free / 1_000_000, directory, COMFORTABLE_BYTES / 1_000_000));

@@ -37,7 +37,7 @@ import org.testcontainers.containers.GenericContainer;
 
 /** A node that is a container. */
 final class ContainerNode extends ServerNode {
-  private static final Duration ACTION_BOUND = Duration.ofSeconds(20);
+  private static final Duration ACTION_TIMEOUT = Duration.ofSeconds(20);
 
   private final GenericContainer<?> container;
   private final Engine engine;
@@ -149,7 +149,7 @@ final class ContainerNode extends ServerNode {
         NodeState.PAUSED,
         () ->
             retry(
-                ACTION_BOUND,
+                ACTION_TIMEOUT,
                 () -> engine.client().pauseContainerCmd(id()).exec(),
                 () -> state() == NodeState.RUNNING));
   }
@@ -162,12 +162,12 @@ final class ContainerNode extends ServerNode {
    * @param worthwhile whether trying again makes sense after a failure
    * @throws InternalServerErrorException the last failure, where the time is over
    */
-  static void retry(Duration atMost, Runnable command, BooleanSupplier worthwhile)
+  static void retry(Duration timeout, Runnable command, BooleanSupplier worthwhile)
       throws InterruptedException {
     List<InternalServerErrorException> failures = new ArrayList<>();
     boolean done =
         Polling.until(
-            atMost,
+            timeout,
             () -> {
               try {
                 command.run();
@@ -267,7 +267,7 @@ final class ContainerNode extends ServerNode {
     // A program that ends at once counts as started: the wait for readiness reports the exit.
     await(
         what,
-        ACTION_BOUND,
+        ACTION_TIMEOUT,
         () -> state() == wanted || (wanted == NodeState.RUNNING && exitCode().isPresent()));
   }
 

@@ -157,7 +157,7 @@ record Engine(DockerClient client, String owner) {
     }
 
     /** Returns a one-line summary; empty if nothing was found. */
-    Optional<String> sentence() {
+    Optional<String> message() {
       if (containers == 0 && networks == 0 && stuck.isEmpty()) {
         return Optional.empty();
       }

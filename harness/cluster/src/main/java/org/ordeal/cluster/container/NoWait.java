@@ -14,7 +14,7 @@ enum NoWait implements WaitStrategy {
   }
 
   @Override
-  public WaitStrategy withStartupTimeout(Duration atMost) {
+  public WaitStrategy withStartupTimeout(Duration timeout) {
     return this;
   }
 }

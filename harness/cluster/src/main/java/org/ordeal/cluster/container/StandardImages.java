@@ -45,7 +45,7 @@ public final class StandardImages {
    */
   public static List<LoadedImage> fill(String tag, Consumer<String> progress) {
     DockerClient engine = Engine.connect().client();
-    List<LoadedImage> shelved = new ArrayList<>();
+    List<LoadedImage> deferred = new ArrayList<>();
     recipes(tag)
         .forEach(
             (purpose, recipe) -> {
@@ -56,10 +56,10 @@ public final class StandardImages {
               InspectImageResponse there = engine.inspectImageCmd(image.name()).exec();
               long size = Objects.requireNonNullElse(there.getSize(), 0L);
               double seconds = (System.nanoTime() - begun) / 1e9;
-              shelved.add(
+              deferred.add(
                   new LoadedImage(image.name(), purpose, there.getId(), size, loaded, seconds));
             });
-    return List.copyOf(shelved);
+    return List.copyOf(deferred);
   }
 
   /**

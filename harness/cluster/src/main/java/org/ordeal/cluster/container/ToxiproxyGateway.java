@@ -19,8 +19,8 @@ import org.testcontainers.containers.GenericContainer;
  * Toxiproxy's container, and the networks on which the nodes reach it. The engine gives a container
  * one address on each network, so each generation of addresses has networks of its own.
  */
-final class ToxiproxyGateway implements ProxyLinks.Server {
-  private static final Duration READY_BOUND = Duration.ofSeconds(30);
+final class ToxiproxyGateway implements ProxyLinks.ProxyServer {
+  private static final Duration READY_TIMEOUT = Duration.ofSeconds(30);
 
   private final Engine engine;
   private final GenericContainer<?> container;
@@ -43,7 +43,7 @@ final class ToxiproxyGateway implements ProxyLinks.Server {
   ContainerNetworks start() throws InterruptedException {
     container.start();
     ContainerNetworks first = addGeneration(run);
-    if (!Polling.until(READY_BOUND, this::answers)) {
+    if (!Polling.until(READY_TIMEOUT, this::answers)) {
       throw new EnvironmentException(
           "Toxiproxy's container does not answer at %s:%d; its log: %s"
               .formatted(host(), ToxiproxyMain.PORT, container.getLogs()));

@@ -152,10 +152,10 @@ final class RuntimeLayer {
     Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
     try (InputStream out = process.getInputStream()) {
       process.getOutputStream().close();
-      String said = new String(out.readAllBytes(), StandardCharsets.UTF_8);
+      String printed = new String(out.readAllBytes(), StandardCharsets.UTF_8);
       int exit = process.waitFor();
       if (exit != 0) {
-        throw new IOException("jlink failed with exit code " + exit + ": " + said.strip());
+        throw new IOException("jlink failed with exit code " + exit + ": " + printed.strip());
       }
     } catch (InterruptedException e) {
       process.destroyForcibly();

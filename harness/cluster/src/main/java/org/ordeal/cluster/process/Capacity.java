@@ -94,7 +94,7 @@ final class Capacity {
       throw new EnvironmentException(
           "The %s %s needs the port %d (%s) at %s, which is not available: %s. Another program may hold it; 'ss -ltnp' shows which."
               .formatted(
-                  member.kind().words(),
+                  member.kind().describe(),
                   member.name(),
                   wanted.getPort(),
                   port.name(),

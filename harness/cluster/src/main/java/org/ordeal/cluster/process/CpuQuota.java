@@ -107,7 +107,7 @@ record CpuQuota(Path group, Path home) implements Throttle {
   }
 
   /** Adds a process, unless the quota was ended. */
-  void addIfInForce(long pid) throws IOException {
+  void addIfActive(long pid) throws IOException {
     if (Files.exists(group)) {
       add(pid);
     }

@@ -30,7 +30,7 @@ import org.ordeal.faults.Throttle;
 /** A node that is a process on this machine, usually a JVM. */
 final class NodeProcess extends ServerNode {
 
-  private static final Duration SIGNAL_BOUND = Duration.ofSeconds(30);
+  private static final Duration SIGNAL_TIMEOUT = Duration.ofSeconds(30);
 
   /** Variables of the harness that a node gets too; nothing else leaks in. */
   private static final List<String> INHERITED = List.of("PATH", "HOME", "LANG", "LC_ALL", "TZ");
@@ -106,11 +106,11 @@ final class NodeProcess extends ServerNode {
   }
 
   /** Waits for the exit code: the JVM reaps the child shortly after its exit. */
-  private void awaitExit(Duration bound) {
+  private void awaitExit(Duration timeout) {
     Process last = process;
     if (last != null) {
       try {
-        last.waitFor(bound);
+        last.waitFor(timeout);
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
       }
@@ -229,7 +229,7 @@ final class NodeProcess extends ServerNode {
       }
       CpuQuota present = quota;
       if (present != null) {
-        present.addIfInForce(started.pid());
+        present.addIfActive(started.pid());
       }
     } catch (IOException e) {
       throw new FaultException(
@@ -271,7 +271,7 @@ final class NodeProcess extends ServerNode {
   public void destroy() {
     stat().ifPresent(now -> Signals.KILL.send(now.pid()));
     // What still waits for a disk then ends when the disk is unmounted.
-    awaitExit(SIGNAL_BOUND);
+    awaitExit(SIGNAL_TIMEOUT);
   }
 
   private ProcessBuilder builder() {
@@ -310,7 +310,7 @@ final class NodeProcess extends ServerNode {
   }
 
   private void await(String what, NodeState wanted) throws FaultException, InterruptedException {
-    await(what, SIGNAL_BOUND, () -> state() == wanted);
+    await(what, SIGNAL_TIMEOUT, () -> state() == wanted);
   }
 
   /**
@@ -319,10 +319,10 @@ final class NodeProcess extends ServerNode {
    */
   private void reap() throws FaultException, InterruptedException {
     Process last = process;
-    if (last != null && !last.waitFor(SIGNAL_BOUND.toMillis(), TimeUnit.MILLISECONDS)) {
+    if (last != null && !last.waitFor(SIGNAL_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
       throw new FaultException(
           "%s was killed, but within %d s not all of its threads ended: one may wait for a disk that hangs."
-              .formatted(member.name(), SIGNAL_BOUND.toSeconds()));
+              .formatted(member.name(), SIGNAL_TIMEOUT.toSeconds()));
     }
   }
 }

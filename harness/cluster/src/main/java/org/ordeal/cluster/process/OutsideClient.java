@@ -82,7 +82,7 @@ record OutsideClient(PlannedNode member, Path directory) implements ClusterNode 
   }
 
   @Override
-  public boolean awaitServing(Duration atMost) {
+  public boolean awaitServing(Duration timeout) {
     return true;
   }
 

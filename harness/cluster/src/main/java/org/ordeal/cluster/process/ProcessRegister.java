@@ -21,7 +21,7 @@ import org.ordeal.cluster.runtime.Signals;
  */
 record ProcessRegister(Path file) {
 
-  private static final Duration END_BOUND = Duration.ofSeconds(10);
+  private static final Duration END_TIMEOUT = Duration.ofSeconds(10);
 
   /** Records a started process. */
   synchronized void process(ProcStat process, String name) {
@@ -47,11 +47,11 @@ record ProcessRegister(Path file) {
     }
     List<String> stopped = new ArrayList<>();
     for (String line : lines) {
-      String[] words = line.split(" ", 4);
-      if (words.length == 4 && words[0].equals("process")) {
-        long pid = Long.parseLong(words[1]);
-        if (end(pid, Long.parseLong(words[2]))) {
-          stopped.add(words[3] + " (pid " + pid + ")");
+      String[] args = line.split(" ", 4);
+      if (args.length == 4 && args[0].equals("process")) {
+        long pid = Long.parseLong(args[1]);
+        if (end(pid, Long.parseLong(args[2]))) {
+          stopped.add(args[3] + " (pid " + pid + ")");
         }
       }
     }
@@ -65,7 +65,7 @@ record ProcessRegister(Path file) {
 
   private static boolean end(long pid, long startTicks) {
     boolean ended = false;
-    long deadline = System.nanoTime() + END_BOUND.toNanos();
+    long deadline = System.nanoTime() + END_TIMEOUT.toNanos();
     while (ProcStat.read(pid)
         .filter(now -> now.startTicks() == startTicks && now.state() != 'Z')
         .isPresent()) {

@@ -24,7 +24,7 @@ import org.ordeal.cluster.runtime.ProxyLinks;
 import org.ordeal.cluster.runtime.ServingCluster;
 import org.ordeal.cluster.runtime.Teardown;
 import org.ordeal.faults.FaultRequirement;
-import org.ordeal.faults.Link;
+import org.ordeal.faults.NetworkLink;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.toxiproxy.EmbeddedToxiproxy;
 import org.ordeal.history.NodeKind;
@@ -157,7 +157,7 @@ public final class ProcessRuntime implements ClusterRuntime {
 
   /** Proxies within this JVM, each on a loopback address of its own. */
   private record Proxies(EmbeddedToxiproxy server, SlotAddresses addresses)
-      implements ProxyLinks.Server {
+      implements ProxyLinks.ProxyServer {
 
     @Override
     public ToxiproxyClient client() {
@@ -170,12 +170,12 @@ public final class ProcessRuntime implements ClusterRuntime {
     }
 
     @Override
-    public Optional<Link.Traffic> traffic(String proxy) {
+    public Optional<NetworkLink.LinkTraffic> traffic(String proxy) {
       return server
           .statistics(proxy)
           .map(
               counted ->
-                  new Link.Traffic(
+                  new NetworkLink.LinkTraffic(
                       counted.upstreamBytes().received(),
                       counted.upstreamBytes().sent(),
                       counted.downstreamBytes().received(),

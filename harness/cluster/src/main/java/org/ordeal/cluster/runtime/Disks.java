@@ -21,8 +21,8 @@ import org.ordeal.faults.disk.DiskControl;
 import org.ordeal.faults.disk.DiskException;
 import org.ordeal.faults.disk.DiskOptions;
 import org.ordeal.faults.disk.FuseSupport;
-import org.ordeal.faults.disk.daemon.DiskCanary;
 import org.ordeal.faults.disk.daemon.DiskDaemon;
+import org.ordeal.faults.disk.daemon.DiskSelfTest;
 import org.ordeal.faults.disk.daemon.StaleMounts;
 import org.ordeal.faults.storage.DiskLinks;
 import org.ordeal.history.NodeKind;
@@ -36,7 +36,7 @@ import org.ordeal.model.store.FileTree;
  *
  * <p>To be mounted before any broker starts: the canary cuts the power of each.
  */
-public record Disks(DiskDaemon daemon, @Nullable DiskLinks links, List<DiskCanary> canaries) {
+public record Disks(DiskDaemon daemon, @Nullable DiskLinks links, List<DiskSelfTest> selfTests) {
 
   /** The directory beside a store that holds what is durable. */
   static final String BACKING = "disk";
@@ -46,8 +46,8 @@ public record Disks(DiskDaemon daemon, @Nullable DiskLinks links, List<DiskCanar
    * beside it such a daemon leaves copies that nobody reads any more, and those are deleted.
    */
   public static void sweep(Consumer<String> progress) {
-    for (StaleMounts.Removal removal : StaleMounts.removeStale()) {
-      progress.accept(removal.sentence());
+    for (StaleMounts.StaleMount removal : StaleMounts.removeStale()) {
+      progress.accept(removal.message());
       Path store = removal.mount().mountPoint();
       if (removal.unmounted() && isOurs(removal.mount())) {
         deleteCopies(store).ifPresent(progress);
@@ -56,7 +56,7 @@ public record Disks(DiskDaemon daemon, @Nullable DiskLinks links, List<DiskCanar
   }
 
   /** Returns whether a mount has the layout of {@link #mount}; only then is its backing known. */
-  private static boolean isOurs(StaleMounts.Mount mount) {
+  private static boolean isOurs(StaleMounts.OwnMount mount) {
     Path store = mount.mountPoint();
     return store.endsWith(Path.of(mount.disk(), "store"))
         && Files.isDirectory(store.resolveSibling(BACKING), LinkOption.NOFOLLOW_LINKS);
@@ -132,7 +132,7 @@ public record Disks(DiskDaemon daemon, @Nullable DiskLinks links, List<DiskCanar
         }
       }
       List<String> names = brokers.stream().map(PlannedNode::name).toList();
-      return new Disks(daemon, links, List.copyOf(DiskCanary.prove(daemon.control(), names)));
+      return new Disks(daemon, links, List.copyOf(DiskSelfTest.prove(daemon.control(), names)));
     } catch (DiskException e) {
       throw new EnvironmentException(
           "The fault disks of this run could not be mounted: " + e.getMessage(), e);

@@ -1,5 +1,6 @@
 package org.ordeal.cluster.runtime;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -24,7 +25,7 @@ public final class Doctor {
   private Doctor() {}
 
   /** State of a prerequisite. */
-  public enum State {
+  public enum Health {
     /** Available. */
     OK,
     /** Not available, so that some feature cannot run. */
@@ -43,23 +44,24 @@ public final class Doctor {
    * @param subject the prerequisite
    * @param state how it is
    * @param hinders whether nothing at all can be run without it
-   * @param sentence what was seen, and what to do where something is missing
+   * @param message what was seen, and what to do where something is missing
    */
-  public record Finding(String subject, State state, boolean hinders, String sentence) {
+  public record Diagnosis(
+      String subject, Health state, boolean hinders, @JsonProperty("sentence") String message) {
 
     /** Returns the result for something that is in order. */
-    public static Finding ok(String subject, String message) {
-      return new Finding(subject, State.OK, false, message);
+    public static Diagnosis ok(String subject, String message) {
+      return new Diagnosis(subject, Health.OK, false, message);
     }
 
     /** Returns the result for something that is missing, but that only some runs need. */
-    public static Finding missing(String subject, String message) {
-      return new Finding(subject, State.MISSING, false, message);
+    public static Diagnosis missing(String subject, String message) {
+      return new Diagnosis(subject, Health.MISSING, false, message);
     }
   }
 
   /** Checks all prerequisites except container engines. */
-  public static List<Finding> examine() {
+  public static List<Diagnosis> examine() {
     return List.of(
         java(),
         linux(),
@@ -74,16 +76,16 @@ public final class Doctor {
   }
 
   /** An older Java cannot load this class: the launcher reports that. */
-  private static Finding java() {
-    return Finding.ok(
+  private static Diagnosis java() {
+    return Diagnosis.ok(
         "JDK", "Java %s in %s.".formatted(Runtime.version(), System.getProperty("java.home")));
   }
 
-  private static Finding linux() {
+  private static Diagnosis linux() {
     Optional<String> missing = Runtimes.named("process").missing();
-    return new Finding(
+    return new Diagnosis(
         "process runtime",
-        missing.isEmpty() ? State.OK : State.MISSING,
+        missing.isEmpty() ? Health.OK : Health.MISSING,
         missing.isPresent(),
         missing.orElse(
             "%s %s, %d processors."
@@ -93,53 +95,53 @@ public final class Doctor {
                     Runtime.getRuntime().availableProcessors())));
   }
 
-  private static Finding addresses() {
+  private static Diagnosis addresses() {
     try (ServerSocket socket = new ServerSocket()) {
       socket.bind(new InetSocketAddress(InetAddress.ofLiteral("127.200.0.9"), 0));
-      return Finding.ok("loopback", "Every address of 127.0.0.0/8 answers.");
+      return Diagnosis.ok("loopback", "Every address of 127.0.0.0/8 answers.");
     } catch (IOException e) {
-      return new Finding(
+      return new Diagnosis(
           "loopback",
-          State.MISSING,
+          Health.MISSING,
           true,
           "127.200.0.9 cannot be listened on (%s); the process runtime needs all of 127.0.0.0/8."
               .formatted(e.getMessage()));
     }
   }
 
-  private static Finding memory() {
+  private static Diagnosis memory() {
     long available = Machine.availableMebibytes().orElse(-1L);
     if (available < 0) {
-      return new Finding("memory", State.TIGHT, false, "/proc/meminfo cannot be read.");
+      return new Diagnosis("memory", Health.TIGHT, false, "/proc/meminfo cannot be read.");
     }
     boolean enough = available >= COMFORTABLE_MEBIBYTES;
-    return new Finding(
+    return new Diagnosis(
         "memory",
-        enough ? State.OK : State.TIGHT,
+        enough ? Health.OK : Health.TIGHT,
         false,
         "%,d MiB available; a cluster of 3 brokers, 3 NameServers and 2 clients takes about %,d MiB."
             .formatted(available, COMFORTABLE_MEBIBYTES));
   }
 
-  static Finding cache(Path directory) {
+  static Diagnosis cache(Path directory) {
     try {
       Files.delete(Files.createTempFile(Files.createDirectories(directory), "doctor", null));
-      return Finding.ok("cache", directory.getParent() + " can be written.");
+      return Diagnosis.ok("cache", directory.getParent() + " can be written.");
     } catch (IOException e) {
-      return new Finding(
+      return new Diagnosis(
           "cache",
-          State.MISSING,
+          Health.MISSING,
           true,
           "%s cannot be written (%s). Set XDG_CACHE_HOME to a folder that you can write to."
               .formatted(directory, e));
     }
   }
 
-  private static Finding helper(String program, String use) {
+  private static Diagnosis helper(String program, String use) {
     boolean there = Machine.program(program).isPresent();
-    return new Finding(
+    return new Diagnosis(
         program,
-        there ? State.OK : State.TIGHT,
+        there ? Health.OK : Health.TIGHT,
         false,
         there
             ? "With it, " + use + "."
@@ -148,31 +150,31 @@ public final class Doctor {
                 + ". Without it the next command cleans up.");
   }
 
-  private static Finding reference() {
+  private static Diagnosis reference() {
     try {
       SystemUnderTest system = Systems.resolve("reference", line -> {});
-      return Finding.ok(
+      return Diagnosis.ok(
           "reference broker", "Built, SHA-256 %s.".formatted(system.digest().substring(0, 12)));
     } catch (EnvironmentException e) {
-      return Finding.missing("reference broker", String.valueOf(e.getMessage()));
+      return Diagnosis.missing("reference broker", String.valueOf(e.getMessage()));
     }
   }
 
-  static Finding clockLibrary(boolean built) {
+  static Diagnosis clockLibrary(boolean built) {
     return built
-        ? Finding.ok("clock library", "Built: clock faults can be injected.")
-        : Finding.missing(
+        ? Diagnosis.ok("clock library", "Built: clock faults can be injected.")
+        : Diagnosis.missing(
             "clock library",
             "Not in this build, so 'mixed' leaves clock faults out, and proxies, RocketMQ 4 and"
                 + " Apache's masters with slaves cannot run as processes. Install a C compiler, then"
                 + " run 'ORDEAL_BUILD=always ./ordeal doctor'.");
   }
 
-  private static Finding faultDisk() {
+  private static Diagnosis faultDisk() {
     FuseSupport support = FuseSupport.probe();
     return support.available()
-        ? Finding.ok(
+        ? Diagnosis.ok(
             "fault disk", "FUSE can be mounted: power loss and disk faults can be injected.")
-        : Finding.missing("fault disk", support.reason());
+        : Diagnosis.missing("fault disk", support.reason());
   }
 }

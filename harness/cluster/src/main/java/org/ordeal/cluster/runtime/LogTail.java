@@ -21,7 +21,7 @@ public final class LogTail {
   /** File in a node's directory that takes standard output and standard error. */
   public static final String CONSOLE = "console.log";
 
-  private static final int MOST_BYTES = 64 << 10;
+  private static final int MAX_BYTES = 64 << 10;
   private static final int DEPTH = 4;
 
   private LogTail() {}
@@ -66,7 +66,7 @@ public final class LogTail {
 
   private static List<String> tail(Path file, int atMost) {
     try (RandomAccessFile in = new RandomAccessFile(file.toFile(), "r")) {
-      long from = Math.max(0, in.length() - MOST_BYTES);
+      long from = Math.max(0, in.length() - MAX_BYTES);
       byte[] bytes = new byte[(int) (in.length() - from)];
       in.seek(from);
       in.readFully(bytes);

@@ -18,9 +18,9 @@ public final class Polling {
   }
 
   /** Polls until the condition holds or the time is over; returns whether it held. */
-  public static boolean until(Duration atMost, BooleanSupplier condition)
+  public static boolean until(Duration timeout, BooleanSupplier condition)
       throws InterruptedException {
-    long deadline = System.nanoTime() + atMost.toNanos();
+    long deadline = System.nanoTime() + timeout.toNanos();
     while (!condition.getAsBoolean()) {
       if (System.nanoTime() > deadline) {
         return false;

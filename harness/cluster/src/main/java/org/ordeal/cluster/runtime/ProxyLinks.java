@@ -17,7 +17,7 @@ import org.ordeal.cluster.Port;
 import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.cluster.wire.Probes;
 import org.ordeal.faults.FaultException;
-import org.ordeal.faults.Link;
+import org.ordeal.faults.NetworkLink;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.history.NodeKind;
 import org.ordeal.model.failure.EnvironmentException;
@@ -33,7 +33,7 @@ public final class ProxyLinks {
   private static final int GENERATIONS = 5;
 
   /** The Toxiproxy server of a runtime. */
-  public interface Server {
+  public interface ProxyServer {
 
     /** Returns a client of its API. */
     ToxiproxyClient client();
@@ -46,14 +46,14 @@ public final class ProxyLinks {
     String listenAddress(PlannedNode from, PlannedNode to, int generation);
 
     /** Returns the bytes that a proxy has passed on; empty if the server does not tell them. */
-    default Optional<Link.Traffic> traffic(String proxy) {
+    default Optional<NetworkLink.LinkTraffic> traffic(String proxy) {
       return Optional.empty();
     }
   }
 
   private final Launch launch;
   private final Addresses addresses;
-  private final Server server;
+  private final ProxyServer server;
   private final List<ProxiedLink> links = new ArrayList<>();
   private final Map<PlannedNode, Integer> generations = new HashMap<>();
 
@@ -62,7 +62,7 @@ public final class ProxyLinks {
    *
    * @throws EnvironmentException if a proxy cannot listen
    */
-  ProxyLinks(Launch launch, Addresses addresses, Server server) {
+  ProxyLinks(Launch launch, Addresses addresses, ProxyServer server) {
     this.launch = launch;
     this.addresses = addresses;
     this.server = server;
@@ -139,8 +139,8 @@ public final class ProxyLinks {
   }
 
   record ProxiedLink(
-      String from, String to, Port target, Proxy proxy, InetSocketAddress real, Server server)
-      implements Link {
+      String from, String to, Port target, Proxy proxy, InetSocketAddress real, ProxyServer server)
+      implements NetworkLink {
 
     private synchronized InetSocketAddress listen() {
       return HostPort.parse(proxy.getListen());
@@ -164,17 +164,17 @@ public final class ProxyLinks {
     }
 
     @Override
-    public Probe probe(int payloadBytes, Duration atMost) {
-      return Probes.probe(listen(), target.protocol(), payloadBytes, atMost);
+    public ProbeResult probe(int payloadBytes, Duration timeout) {
+      return Probes.probe(listen(), target.protocol(), payloadBytes, timeout);
     }
 
     @Override
-    public Probe probeDirectly(Duration atMost) {
-      return Probes.probe(real, target.protocol(), 0, atMost);
+    public ProbeResult probeDirectly(Duration timeout) {
+      return Probes.probe(real, target.protocol(), 0, timeout);
     }
 
     @Override
-    public Optional<Traffic> traffic() {
+    public Optional<LinkTraffic> traffic() {
       return server.traffic(proxy.getName());
     }
   }

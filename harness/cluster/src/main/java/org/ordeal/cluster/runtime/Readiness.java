@@ -18,7 +18,7 @@ import org.ordeal.history.NodeKind;
 record Readiness(Launch launch, ServingCluster cluster) {
 
   /** Timeout from launch until every node serves and every group has a registered leader. */
-  private static final Duration READY_BOUND = Duration.ofMinutes(2);
+  private static final Duration READY_TIMEOUT = Duration.ofMinutes(2);
 
   /** Time in which a broker that serves has usually registered. */
   private static final Duration REGISTRATION = Duration.ofMillis(700);
@@ -92,7 +92,7 @@ record Readiness(Launch launch, ServingCluster cluster) {
                 .formatted(
                     server.name(),
                     group,
-                    READY_BOUND.toSeconds(),
+                    READY_TIMEOUT.toSeconds(),
                     launch.directory().resolve("nodes")));
       }
     }
@@ -105,22 +105,23 @@ record Readiness(Launch launch, ServingCluster cluster) {
   private ClusterException failed(PlannedNode member, String what) {
     var node = cluster.node(member.name());
     boolean gone = node.state() == NodeState.GONE;
-    StringBuilder sentence = new StringBuilder();
-    sentence.append(
+    StringBuilder message = new StringBuilder();
+    message.append(
         gone
             ? "The %s %s ended while the cluster was starting (%s)."
-                .formatted(member.kind().words(), member.name(), node.stateEvidence())
+                .formatted(member.kind().describe(), member.name(), node.stateEvidence())
             : "The %s %s %s within %d s."
-                .formatted(member.kind().words(), member.name(), what, READY_BOUND.toSeconds()));
+                .formatted(
+                    member.kind().describe(), member.name(), what, READY_TIMEOUT.toSeconds()));
     List<String> lines = node.lastLogLines(LOG_LINES);
-    sentence.append(lines.isEmpty() ? " It logged nothing." : " Its last log lines:");
-    lines.forEach(line -> sentence.append("\n  ").append(line));
-    sentence.append("\nAll its files are in ").append(node.directory()).append('.');
-    return new ClusterException(sentence.toString());
+    message.append(lines.isEmpty() ? " It logged nothing." : " Its last log lines:");
+    lines.forEach(line -> message.append("\n  ").append(line));
+    message.append("\nAll its files are in ").append(node.directory()).append('.');
+    return new ClusterException(message.toString());
   }
 
   private static Duration remaining(long begun) {
-    Duration left = READY_BOUND.minusNanos(System.nanoTime() - begun);
+    Duration left = READY_TIMEOUT.minusNanos(System.nanoTime() - begun);
     return left.isNegative() ? Duration.ZERO : left;
   }
 }

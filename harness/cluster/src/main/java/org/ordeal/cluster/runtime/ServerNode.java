@@ -83,8 +83,8 @@ public abstract class ServerNode implements ClusterNode {
    * AbstractSystemMessageSyncer.createSysTopic}). It is started again, as a supervisor would do.
    */
   @Override
-  public boolean awaitServing(Duration atMost) throws InterruptedException {
-    long deadline = System.nanoTime() + atMost.toNanos();
+  public boolean awaitServing(Duration timeout) throws InterruptedException {
+    long deadline = System.nanoTime() + timeout.toNanos();
     while (!awaitPorts(Duration.ofNanos(Math.max(0, deadline - System.nanoTime())))) {
       if (member.kind() != NodeKind.PROXY || System.nanoTime() > deadline || !gaveUp()) {
         return false;
@@ -103,9 +103,9 @@ public abstract class ServerNode implements ClusterNode {
     return Polling.until(Duration.ofSeconds(1), () -> exitCode().orElse(0) == 1);
   }
 
-  private boolean awaitPorts(Duration atMost) throws InterruptedException {
+  private boolean awaitPorts(Duration timeout) throws InterruptedException {
     return Polling.until(
-            atMost,
+            timeout,
             () ->
                 state() == NodeState.GONE
                     || (state() == NodeState.RUNNING
@@ -129,12 +129,12 @@ public abstract class ServerNode implements ClusterNode {
   }
 
   /** Waits for the effect of an action; {@code what} completes "n0 should" in the error. */
-  protected void await(String what, Duration bound, BooleanSupplier reached)
+  protected void await(String what, Duration maxWait, BooleanSupplier reached)
       throws FaultException, InterruptedException {
-    if (!Polling.until(bound, reached)) {
+    if (!Polling.until(maxWait, reached)) {
       throw new FaultException(
           "%s should %s, but within %d s it did not: %s."
-              .formatted(member.name(), what, bound.toSeconds(), stateEvidence()));
+              .formatted(member.name(), what, maxWait.toSeconds(), stateEvidence()));
     }
   }
 }

@@ -40,14 +40,14 @@ import org.ordeal.cluster.wire.WireConnection;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.GroupCommands;
-import org.ordeal.faults.Link;
+import org.ordeal.faults.NetworkLink;
 import org.ordeal.faults.NodeHolds;
 import org.ordeal.faults.NodeState;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.disk.DiskControl;
 import org.ordeal.faults.disk.FuseSupport;
 import org.ordeal.faults.disk.StoreLayout;
-import org.ordeal.faults.disk.daemon.DiskCanary;
+import org.ordeal.faults.disk.daemon.DiskSelfTest;
 import org.ordeal.history.BrokerRole;
 import org.ordeal.history.NodeKind;
 import org.ordeal.model.configuration.HarnessSetting;
@@ -56,9 +56,9 @@ import org.ordeal.model.configuration.Topology;
 /** A running cluster of either runtime, which asks its nodes over the wire. */
 public final class ServingCluster implements RunningCluster {
 
-  private static final int MOST_REFUSALS = 15;
-  private static final Duration ROLE_BOUND = Duration.ofSeconds(1);
-  private static final Duration CHANGE_BOUND = Duration.ofSeconds(10);
+  private static final int MAX_REFUSALS = 15;
+  private static final Duration ROLE_TIMEOUT = Duration.ofSeconds(1);
+  private static final Duration CHANGE_TIMEOUT = Duration.ofSeconds(10);
   private static final int UPDATE_BROKER_CONFIG = 25;
 
   private final Launch launch;
@@ -78,7 +78,7 @@ public final class ServingCluster implements RunningCluster {
   public ServingCluster(
       Launch launch,
       Addresses addresses,
-      ProxyLinks.Server proxies,
+      ProxyLinks.ProxyServer proxies,
       @Nullable Disks disks,
       List<ClusterNode> nodes,
       Teardown teardown) {
@@ -119,7 +119,7 @@ public final class ServingCluster implements RunningCluster {
   }
 
   @Override
-  public List<Link> links(String from, String to) {
+  public List<NetworkLink> links(String from, String to) {
     return List.copyOf(links.between(from, to));
   }
 
@@ -193,8 +193,8 @@ public final class ServingCluster implements RunningCluster {
   }
 
   @Override
-  public List<DiskCanary> canaries() {
-    return disks == null ? List.of() : disks.canaries();
+  public List<DiskSelfTest> selfTests() {
+    return disks == null ? List.of() : disks.selfTests();
   }
 
   @Override
@@ -247,7 +247,7 @@ public final class ServingCluster implements RunningCluster {
   public List<String> unawareOf(Collection<String> topics) throws InterruptedException {
     List<String> unaware = new ArrayList<>();
     for (PlannedNode broker : spec().members(NodeKind.BROKER)) {
-      if (!BrokerTopics.knows(dialled(broker), topics, ROLE_BOUND)) {
+      if (!BrokerTopics.knows(dialled(broker), topics, ROLE_TIMEOUT)) {
         unaware.add(broker.name());
       }
       if (Thread.interrupted()) {
@@ -261,7 +261,8 @@ public final class ServingCluster implements RunningCluster {
   public void copyToSlaves(Collection<String> topics) {
     for (String group : groups()) {
       List<InetSocketAddress> brokers = brokers(group).stream().map(this::dialled).toList();
-      BrokerTopics.copy(brokers.getFirst(), brokers.subList(1, brokers.size()), topics, ROLE_BOUND);
+      BrokerTopics.copy(
+          brokers.getFirst(), brokers.subList(1, brokers.size()), topics, ROLE_TIMEOUT);
     }
   }
 
@@ -275,11 +276,11 @@ public final class ServingCluster implements RunningCluster {
         if (leader.isPresent()
             && OldMessages.send(dialled(node(leader.get().node()).member()), sent)) {
           sent++;
-        } else if (++refusals > MOST_REFUSALS) {
+        } else if (++refusals > MAX_REFUSALS) {
           return false;
         } else {
           leader = Optional.empty();
-          Thread.sleep(ROLE_BOUND); // A new group waits for its slaves.
+          Thread.sleep(ROLE_TIMEOUT); // A new group waits for its slaves.
         }
       }
     }
@@ -319,7 +320,7 @@ public final class ServingCluster implements RunningCluster {
   private void configure(PlannedNode broker, String property) {
     byte[] line = property.getBytes(StandardCharsets.US_ASCII);
     try {
-      WireConnection.call(dialled(broker), UPDATE_BROKER_CONFIG, Map.of(), line, CHANGE_BOUND);
+      WireConnection.call(dialled(broker), UPDATE_BROKER_CONFIG, Map.of(), line, CHANGE_TIMEOUT);
     } catch (IOException silent) {
       // Whoever asks this broker next will find that it does not answer.
     }
@@ -348,7 +349,7 @@ public final class ServingCluster implements RunningCluster {
 
   @Override
   public Optional<String> refusesWrites(String broker) {
-    return Probes.refusesWrites(dialled(node(broker).member()), ROLE_BOUND);
+    return Probes.refusesWrites(dialled(node(broker).member()), ROLE_TIMEOUT);
   }
 
   @Override
@@ -356,7 +357,7 @@ public final class ServingCluster implements RunningCluster {
     for (PlannedNode server : spec().controllers()) {
       for (Port port : system().ports(spec(), server)) {
         if (port.name().equals("controller")
-            && RoleObserver.leadsControllers(addresses.real(server, port), ROLE_BOUND)) {
+            && RoleObserver.leadsControllers(addresses.real(server, port), ROLE_TIMEOUT)) {
           return Optional.of(server.name());
         }
       }
@@ -370,14 +371,14 @@ public final class ServingCluster implements RunningCluster {
     for (PlannedNode server : spec().members(NodeKind.NAMESERVER)) {
       namedLeader(server, group).ifPresent(named -> votes.merge(named, 1, Integer::sum));
     }
-    int most = votes.values().stream().mapToInt(Integer::intValue).max().orElse(0);
-    votes.values().removeIf(count -> count < most);
+    int max = votes.values().stream().mapToInt(Integer::intValue).max().orElse(0);
+    votes.values().removeIf(count -> count < max);
     return votes.size() == 1 ? votes.keySet().stream().findFirst() : Optional.empty();
   }
 
   /** Returns the leader that one NameServer names. */
   Optional<String> namedLeader(PlannedNode server, String group) {
-    return RoleObserver.leaderAddress(dialled(server), group, ROLE_BOUND)
+    return RoleObserver.leaderAddress(dialled(server), group, ROLE_TIMEOUT)
         .map(address -> address.substring(0, address.lastIndexOf(':')));
   }
 
@@ -400,7 +401,7 @@ public final class ServingCluster implements RunningCluster {
     // A frozen or dead process answers nobody: no need to wait for that.
     RoleObserver.Claim claim =
         node(broker.name()).state() == NodeState.RUNNING
-            ? RoleObserver.ask(address, ROLE_BOUND)
+            ? RoleObserver.ask(address, ROLE_TIMEOUT)
             : new RoleObserver.Claim(BrokerRole.DOWN, OptionalLong.empty());
     return new RoleReport(broker.name(), broker.group(), claim.role(), claim.term(), nanos());
   }
@@ -423,9 +424,10 @@ public final class ServingCluster implements RunningCluster {
   }
 
   @Override
-  public void awaitRoutes(Duration bound) throws InterruptedException {
+  public void awaitRoutes(Duration timeout) throws InterruptedException {
     Polling.until(
-        bound, () -> spec().members(NodeKind.NAMESERVER).stream().allMatch(this::namesEveryLeader));
+        timeout,
+        () -> spec().members(NodeKind.NAMESERVER).stream().allMatch(this::namesEveryLeader));
   }
 
   private boolean namesEveryLeader(PlannedNode server) {

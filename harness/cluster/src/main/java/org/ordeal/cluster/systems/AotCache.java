@@ -38,7 +38,7 @@ public record AotCache(Path directory) {
   /** Caches that are kept; each has about 60 MB. */
   private static final int KEPT = 10;
 
-  private static final Duration BOUND = Duration.ofMinutes(3);
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
   private static final Duration RETRY_AFTER = Duration.ofDays(1);
 
   /** Returns the file for {@code -XX:AOTCache}. */
@@ -99,7 +99,7 @@ public record AotCache(Path directory) {
     try (FileChannel lock =
         FileChannel.open(
             directory.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-      if (Polling.until(BOUND, () -> locks(lock)) && wanted()) {
+      if (Polling.until(TIMEOUT, () -> locks(lock)) && wanted()) {
         try {
           FileTree.discard(work);
           train(training, work);
@@ -140,7 +140,7 @@ public record AotCache(Path directory) {
     Process process = builder.redirectErrorStream(true).redirectOutput(log.toFile()).start();
     try {
       Path made = work.resolve("nodes.aot");
-      if (process.waitFor(BOUND) && process.exitValue() == 0 && Files.exists(made)) {
+      if (process.waitFor(TIMEOUT) && process.exitValue() == 0 && Files.exists(made)) {
         try (FileChannel written = FileChannel.open(made)) {
           written.force(true);
         }

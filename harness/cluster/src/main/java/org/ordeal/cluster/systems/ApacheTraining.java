@@ -14,14 +14,14 @@ public final class ApacheTraining {
   private static final String APACHE = "org.apache.rocketmq.";
   private static final int NAME_SERVER = 21_876;
   private static final int CONTROLLER = 21_877;
-  private static final long BOUND_MILLIS = 90_000;
+  private static final long TIMEOUT_MILLIS = 90_000;
 
   private ApacheTraining() {}
 
   /** Trains in the current directory and ends the JVM. The argument is a loopback address. */
   public static void main(String[] arguments) throws InterruptedException {
     Thread training = Thread.ofPlatform().start(() -> train(arguments[0]));
-    training.join(BOUND_MILLIS);
+    training.join(TIMEOUT_MILLIS);
     Runtime.getRuntime().halt(1);
   }
 

@@ -67,7 +67,7 @@ public final class Digests {
     }
     List<Path> all = files.values().stream().flatMap(List::stream).toList();
     String question = "digest " + text + classPath.stream().map(Path::toAbsolutePath).toList();
-    return Remembered.ofUser().answer(question, _ -> all, () -> ofFiles(files, text));
+    return FileCache.ofUser().answer(question, _ -> all, () -> ofFiles(files, text));
   }
 
   private static String ofFiles(Map<String, List<Path>> files, String text) {

@@ -27,7 +27,7 @@ record DledgerCommands(Function<PlannedNode, InetSocketAddress> addresses)
   private static final int METADATA = 50_000;
   private static final int LEADERSHIP_TRANSFER = 51_005;
   private static final int SUCCESS = 200;
-  private static final Duration BOUND = Duration.ofSeconds(10);
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
   private static final ObjectMapper JSON = new ObjectMapper();
 
   @Override
@@ -75,7 +75,7 @@ record DledgerCommands(Function<PlannedNode, InetSocketAddress> addresses)
     try {
       WireAnswer answer =
           WireConnection.call(
-              addresses.apply(to), code, Map.of(), JSON.writeValueAsBytes(request), BOUND);
+              addresses.apply(to), code, Map.of(), JSON.writeValueAsBytes(request), TIMEOUT);
       JsonNode body = answer.json();
       if (body.path("code").asInt() != SUCCESS) {
         throw new FaultException(

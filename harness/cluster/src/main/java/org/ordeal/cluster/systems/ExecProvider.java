@@ -40,24 +40,24 @@ public final class ExecProvider implements SystemProvider {
 
   @Override
   public SystemUnderTest resolve(String command, Consumer<String> progress) {
-    List<String> words = new ArrayList<>(List.of(command.strip().split("\\s+")));
+    List<String> args = new ArrayList<>(List.of(command.strip().split("\\s+")));
     List<Path> build = new ArrayList<>();
-    while (!words.isEmpty() && words.getFirst().startsWith(BUILD)) {
-      build.add(Path.of(words.removeFirst().substring(BUILD.length())));
+    while (!args.isEmpty() && args.getFirst().startsWith(BUILD)) {
+      build.add(Path.of(args.removeFirst().substring(BUILD.length())));
     }
-    if (words.isEmpty() || words.getFirst().isEmpty()) {
+    if (args.isEmpty() || args.getFirst().isEmpty()) {
       throw new UsageException(
           "The system 'exec' needs a command: exec:<command>, such as 'exec:./broker --quiet'.");
     }
-    String typed = String.join(" ", words);
-    words.set(0, find(words.getFirst()).toString());
+    String typed = String.join(" ", args);
+    args.set(0, find(args.getFirst()).toString());
     if (build.isEmpty()) {
       progress.accept(
           "The files of this build are not named ('exec:build=DIR %s'): no earlier run is reused, and no gate opens."
               .formatted(typed));
     }
-    String digest = build.isEmpty() ? Digests.unknown() : digest(build, words, typed);
-    return new ExecSystem(scheme() + ":" + command, digest, words, ReferenceProvider.classPath());
+    String digest = build.isEmpty() ? Digests.unknown() : digest(build, args, typed);
+    return new ExecSystem(scheme() + ":" + command, digest, args, ReferenceProvider.classPath());
   }
 
   /** Returns the digest of the named files, of those in the command, and of the command's text. */

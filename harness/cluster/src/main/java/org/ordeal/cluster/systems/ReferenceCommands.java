@@ -27,7 +27,7 @@ record ReferenceCommands(Function<PlannedNode, InetSocketAddress> addresses)
   private static final int SHOW_GROUP = 9_004;
 
   /** Timeout of a command: a member that is added must catch up first. */
-  private static final Duration BOUND = Duration.ofSeconds(70);
+  private static final Duration TIMEOUT = Duration.ofSeconds(70);
 
   @Override
   public void transferLeadership(PlannedNode leader, PlannedNode successor) throws FaultException {
@@ -70,7 +70,7 @@ record ReferenceCommands(Function<PlannedNode, InetSocketAddress> addresses)
       throws FaultException {
     try {
       WireAnswer answer =
-          WireConnection.call(addresses.apply(leader), code, fields, new byte[0], BOUND);
+          WireConnection.call(addresses.apply(leader), code, fields, new byte[0], TIMEOUT);
       if (!answer.succeeded()) {
         throw new FaultException(
             "%s refused request %d %s: %s".formatted(leader.name(), code, fields, answer.remark()));

@@ -116,7 +116,7 @@ public final class RocketmqProvider implements SystemProvider {
     return paths(
         version.endsWith("SNAPSHOT")
             ? fetch(version, artifacts, progress)
-            : Remembered.ofUser()
+            : FileCache.ofUser()
                 .answer(
                     "jars of %s with %s".formatted(artifacts, MavenCentral.configuration()),
                     RocketmqProvider::paths,

@@ -37,9 +37,9 @@ public final class BrokerTopics {
 
   /** Returns whether a broker knows all of these topics; false if it does not answer in time. */
   public static boolean knows(
-      InetSocketAddress broker, Collection<String> topics, Duration atMost) {
+      InetSocketAddress broker, Collection<String> topics, Duration timeout) {
     try {
-      JsonNode table = ask(broker, GET_ALL_TOPIC_CONFIG, atMost).path("topicConfigTable");
+      JsonNode table = ask(broker, GET_ALL_TOPIC_CONFIG, timeout).path("topicConfigTable");
       return table.isObject() && topics.stream().allMatch(table::has);
     } catch (IOException e) {
       return false;
@@ -51,22 +51,22 @@ public final class BrokerTopics {
    * slave that knows the topics is taken to be ready for a load. A broker that refuses or does not
    * answer is left to learn them by itself.
    *
-   * @param atMost bound of each request
+   * @param timeout bound of each request
    */
   public static void copy(
       InetSocketAddress master,
       List<InetSocketAddress> slaves,
       Collection<String> topics,
-      Duration atMost) {
+      Duration timeout) {
     try {
-      if (ask(master, GET_BROKER_HA_STATUS, atMost).path("haConnectionInfo").size()
+      if (ask(master, GET_BROKER_HA_STATUS, timeout).path("haConnectionInfo").size()
           < slaves.size()) {
         return;
       }
-      JsonNode table = ask(master, GET_ALL_TOPIC_CONFIG, atMost).path("topicConfigTable");
+      JsonNode table = ask(master, GET_ALL_TOPIC_CONFIG, timeout).path("topicConfigTable");
       for (InetSocketAddress slave : slaves) {
         // First: a slave that knows the topics is taken to know the groups too.
-        copyGroups(master, slave, atMost);
+        copyGroups(master, slave, timeout);
         for (String topic : topics) {
           if (table.has(topic)) {
             WireConnection.call(
@@ -74,7 +74,7 @@ public final class BrokerTopics {
                 UPDATE_AND_CREATE_TOPIC,
                 fields(topic, table.get(topic)),
                 new byte[0],
-                atMost);
+                timeout);
           }
         }
       }
@@ -83,21 +83,21 @@ public final class BrokerTopics {
     }
   }
 
-  private static void copyGroups(InetSocketAddress master, InetSocketAddress slave, Duration atMost)
-      throws IOException {
-    JsonNode known = ask(slave, GET_ALL_GROUPS, atMost).path("subscriptionGroupTable");
+  private static void copyGroups(
+      InetSocketAddress master, InetSocketAddress slave, Duration timeout) throws IOException {
+    JsonNode known = ask(slave, GET_ALL_GROUPS, timeout).path("subscriptionGroupTable");
     for (Map.Entry<String, JsonNode> group :
-        ask(master, GET_ALL_GROUPS, atMost).path("subscriptionGroupTable").properties()) {
+        ask(master, GET_ALL_GROUPS, timeout).path("subscriptionGroupTable").properties()) {
       if (!known.has(group.getKey())) {
         byte[] settings = JSON.writeValueAsBytes(group.getValue());
-        WireConnection.call(slave, UPDATE_AND_CREATE_GROUP, Map.of(), settings, atMost);
+        WireConnection.call(slave, UPDATE_AND_CREATE_GROUP, Map.of(), settings, timeout);
       }
     }
   }
 
-  private static JsonNode ask(InetSocketAddress broker, int code, Duration atMost)
+  private static JsonNode ask(InetSocketAddress broker, int code, Duration timeout)
       throws IOException {
-    WireAnswer answer = WireConnection.call(broker, code, atMost);
+    WireAnswer answer = WireConnection.call(broker, code, timeout);
     return answer.succeeded() ? answer.json() : JSON.missingNode();
   }
 

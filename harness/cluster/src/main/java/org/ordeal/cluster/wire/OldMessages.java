@@ -22,7 +22,7 @@ public final class OldMessages {
   /** Bytes that one {@link #send} adds to a log, at least. */
   public static final int BATCH_BYTES = MESSAGES * BODY_BYTES;
 
-  private static final Duration BOUND = Duration.ofSeconds(10);
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   private OldMessages() {}
 
@@ -74,13 +74,13 @@ public final class OldMessages {
             "true");
     try {
       if (number == 0) {
-        WireConnection.call(leader, UPDATE_AND_CREATE_TOPIC, topic, new byte[0], BOUND);
+        WireConnection.call(leader, UPDATE_AND_CREATE_TOPIC, topic, new byte[0], TIMEOUT);
       } else if (number == 1) {
         createGroup(leader);
       } else if (number == 2) {
         commit(leader);
       }
-      return WireConnection.call(leader, SEND_BATCH_MESSAGE, header, batch(number), BOUND)
+      return WireConnection.call(leader, SEND_BATCH_MESSAGE, header, batch(number), TIMEOUT)
           .succeeded();
     } catch (IOException silent) {
       return false;
@@ -93,13 +93,13 @@ public final class OldMessages {
         "{\"groupName\":\"%s\",\"retryMaxTimes\":5,\"consumeBroadcastEnable\":false}"
             .formatted(TOPIC);
     WireConnection.call(
-        leader, UPDATE_AND_CREATE_GROUP, Map.of(), group.getBytes(StandardCharsets.UTF_8), BOUND);
+        leader, UPDATE_AND_CREATE_GROUP, Map.of(), group.getBytes(StandardCharsets.UTF_8), TIMEOUT);
   }
 
   private static void commit(InetSocketAddress leader) throws IOException {
     Map<String, String> offset =
         Map.of("consumerGroup", TOPIC, "topic", TOPIC, "queueId", "1", "commitOffset", "7");
-    WireConnection.call(leader, UPDATE_CONSUMER_OFFSET, offset, new byte[0], BOUND);
+    WireConnection.call(leader, UPDATE_CONSUMER_OFFSET, offset, new byte[0], TIMEOUT);
   }
 
   /** Each message is: length, magic, checksum, flag, body with length, properties with length. */

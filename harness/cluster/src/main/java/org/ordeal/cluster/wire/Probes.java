@@ -16,8 +16,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.ordeal.cluster.Port;
-import org.ordeal.faults.Link;
-import org.ordeal.faults.Link.Probe.Outcome;
+import org.ordeal.faults.NetworkLink;
+import org.ordeal.faults.NetworkLink.ProbeResult.Outcome;
 import org.ordeal.workloads.client.ClusterAccess;
 import org.ordeal.workloads.client.MessageBody;
 import org.ordeal.workloads.control.Request;
@@ -34,7 +34,7 @@ public final class Probes {
   private static final int BOLT_ANSWER_HEADER_BYTES = 20;
 
   private static final String HTTP2_PREFACE = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n";
-  private static final int HTTP2_LONGEST_FRAME = 16_384;
+  private static final int HTTP2_MAX_FRAME = 16_384;
   private static final int HTTP2_SETTINGS = 4;
   private static final int HTTP2_PING = 6;
   private static final int HTTP2_UNASSIGNED = 0xee;
@@ -47,20 +47,20 @@ public final class Probes {
    * @param address where to dial
    * @param protocol what is spoken there
    * @param payloadBytes how much to send along
-   * @param atMost bound on dial and wait, each
+   * @param timeout bound on dial and wait, each
    */
-  public static Link.Probe probe(
-      InetSocketAddress address, Port.Protocol protocol, int payloadBytes, Duration atMost) {
+  public static NetworkLink.ProbeResult probe(
+      InetSocketAddress address, Port.Protocol protocol, int payloadBytes, Duration timeout) {
     long start = System.nanoTime();
     Outcome outcome;
     try {
       switch (protocol) {
         case REMOTING ->
-            WireConnection.call(address, UNSERVED, Map.of(), new byte[payloadBytes], atMost);
-        case BOLT -> heartbeat(address, payloadBytes, atMost);
-        case GRPC -> ping(address, payloadBytes, atMost);
+            WireConnection.call(address, UNSERVED, Map.of(), new byte[payloadBytes], timeout);
+        case BOLT -> heartbeat(address, payloadBytes, timeout);
+        case GRPC -> ping(address, payloadBytes, timeout);
         case OPAQUE -> {
-          return new Link.Probe(Outcome.NOT_PROBED, 0);
+          return new NetworkLink.ProbeResult(Outcome.NOT_PROBED, 0);
         }
       }
       outcome = Outcome.ANSWERED;
@@ -73,18 +73,18 @@ public final class Probes {
     } catch (IOException e) {
       outcome = Outcome.CLOSED;
     }
-    return new Link.Probe(outcome, System.nanoTime() - start);
+    return new NetworkLink.ProbeResult(outcome, System.nanoTime() - start);
   }
 
   /** Sends a message to the probe topic, and returns the remark of an answer "not available". */
-  public static Optional<String> refusesWrites(InetSocketAddress broker, Duration atMost) {
+  public static Optional<String> refusesWrites(InetSocketAddress broker, Duration timeout) {
     Map<String, String> fields = new HashMap<>(Map.of("defaultTopic", "TBW102"));
     Stream.of("topic", "producerGroup").forEach(f -> fields.put(f, ClusterAccess.OWN.probeTopic()));
     Stream.of("queueId", "sysFlag", "flag", "bornTimestamp").forEach(f -> fields.put(f, "0"));
     fields.put("defaultTopicQueueNums", "1");
     try {
       byte[] body = MessageBody.of(Request.Probe.VALUE, 0);
-      return Optional.of(WireConnection.call(broker, SEND_MESSAGE, fields, body, atMost))
+      return Optional.of(WireConnection.call(broker, SEND_MESSAGE, fields, body, timeout))
           .filter(answer -> answer.code() == SERVICE_NOT_AVAILABLE)
           .map(WireAnswer::remark);
     } catch (IOException silent) {
@@ -97,16 +97,16 @@ public final class Probes {
    * that a server must ignore. A frame is {@code length(int24) type flags stream(int32) content}.
    * Source: RFC 9113, sections 3.4, 4.1 and 6.7.
    */
-  private static void ping(InetSocketAddress address, int payloadBytes, Duration atMost)
+  private static void ping(InetSocketAddress address, int payloadBytes, Duration timeout)
       throws IOException {
     ByteArrayOutputStream request = new ByteArrayOutputStream();
     request.write(HTTP2_PREFACE.getBytes(StandardCharsets.US_ASCII));
     request.write(frame(HTTP2_SETTINGS, 0));
-    for (int left = payloadBytes; left > 0; left -= HTTP2_LONGEST_FRAME) {
-      request.write(frame(HTTP2_UNASSIGNED, Math.min(left, HTTP2_LONGEST_FRAME)));
+    for (int left = payloadBytes; left > 0; left -= HTTP2_MAX_FRAME) {
+      request.write(frame(HTTP2_UNASSIGNED, Math.min(left, HTTP2_MAX_FRAME)));
     }
     request.write(frame(HTTP2_PING, Long.BYTES));
-    try (Socket socket = WireConnection.dial(address, atMost)) {
+    try (Socket socket = WireConnection.dial(address, timeout)) {
       request.writeTo(socket.getOutputStream());
       DataInputStream answer = new DataInputStream(socket.getInputStream());
       int lengthAndType;
@@ -133,9 +133,9 @@ public final class Probes {
    *
    * Source: {@code RpcCommandEncoder} of SOFABolt 1.6.
    */
-  private static void heartbeat(InetSocketAddress address, int payloadBytes, Duration atMost)
+  private static void heartbeat(InetSocketAddress address, int payloadBytes, Duration timeout)
       throws IOException {
-    int millis = Math.toIntExact(Math.max(1, atMost.toMillis()));
+    int millis = Math.toIntExact(Math.max(1, timeout.toMillis()));
     byte[] request =
         ByteBuffer.allocate(BOLT_REQUEST_HEADER_BYTES + payloadBytes)
             .put((byte) 1)
@@ -149,7 +149,7 @@ public final class Probes {
             .putShort((short) 0)
             .putInt(payloadBytes)
             .array();
-    try (Socket socket = WireConnection.dial(address, atMost)) {
+    try (Socket socket = WireConnection.dial(address, timeout)) {
       socket.getOutputStream().write(request);
       new DataInputStream(socket.getInputStream()).readFully(new byte[BOLT_ANSWER_HEADER_BYTES]);
     }

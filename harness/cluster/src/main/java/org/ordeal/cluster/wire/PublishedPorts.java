@@ -34,7 +34,7 @@ public final class PublishedPorts implements AutoCloseable {
 
   private static final int FIRST = 8139;
   private static final int LAST = 8160;
-  private static final int MOST_LOOKS = 600;
+  private static final int MAX_LOOKS = 600;
 
   private final List<TcpRelay> servers = new ArrayList<>();
   private final Map<String, String> published = new HashMap<>();
@@ -60,7 +60,7 @@ public final class PublishedPorts implements AutoCloseable {
       return new PublishedPorts(
           IntStream.rangeClosed(FIRST, LAST).mapToObj(port -> "127.0.0.1:" + port).toList());
     }
-    for (int look = 0; look < MOST_LOOKS; look++) {
+    for (int look = 0; look < MAX_LOOKS; look++) {
       String text = Files.exists(Path.of(told)) ? Files.readString(Path.of(told)) : "";
       if (text.endsWith("\n") && text.lines().count() > LAST - FIRST) {
         return new PublishedPorts(text.lines().toList());

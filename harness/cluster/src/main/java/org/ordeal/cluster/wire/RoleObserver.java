@@ -35,9 +35,9 @@ public final class RoleObserver {
   }
 
   /** Asks a broker for its role; {@link BrokerRole#DOWN} where it does not answer in time. */
-  public static Claim ask(InetSocketAddress broker, Duration atMost) {
+  public static Claim ask(InetSocketAddress broker, Duration timeout) {
     try {
-      WireAnswer answer = WireConnection.call(broker, GET_BROKER_CONFIG, atMost);
+      WireAnswer answer = WireConnection.call(broker, GET_BROKER_CONFIG, timeout);
       if (!answer.succeeded()) {
         return Claim.DOWN;
       }
@@ -56,10 +56,10 @@ public final class RoleObserver {
    * does not answer in time.
    */
   public static Optional<String> leaderAddress(
-      InetSocketAddress nameServer, String group, Duration atMost) {
+      InetSocketAddress nameServer, String group, Duration timeout) {
     try {
       WireAnswer answer =
-          WireConnection.call(nameServer, WireConnection.GET_BROKER_CLUSTER_INFO, atMost);
+          WireConnection.call(nameServer, WireConnection.GET_BROKER_CLUSTER_INFO, timeout);
       if (!answer.succeeded()) {
         return Optional.empty();
       }
@@ -72,9 +72,9 @@ public final class RoleObserver {
   }
 
   /** Returns whether a controller says that it leads; false where it does not answer in time. */
-  public static boolean leadsControllers(InetSocketAddress controller, Duration atMost) {
+  public static boolean leadsControllers(InetSocketAddress controller, Duration timeout) {
     try {
-      WireAnswer answer = WireConnection.call(controller, CONTROLLER_GET_METADATA_INFO, atMost);
+      WireAnswer answer = WireConnection.call(controller, CONTROLLER_GET_METADATA_INFO, timeout);
       return answer.succeeded() && Boolean.parseBoolean(answer.fields().get("isLeader"));
     } catch (IOException e) {
       return false;

@@ -55,9 +55,9 @@ public final class RouteGateway implements AutoCloseable {
       throws IOException {
     Map<String, String> hosts = new HashMap<>();
     for (String line : Files.readAllLines(hostsFile)) {
-      String[] words = line.strip().split("\\s+");
-      if (words.length == 2) {
-        hosts.put(words[1], words[0]);
+      String[] args = line.strip().split("\\s+");
+      if (args.length == 2) {
+        hosts.put(args[1], args[0]);
       }
     }
     List<InetSocketAddress> addresses = new ArrayList<>();

@@ -30,7 +30,7 @@ public final class WireConnection implements AutoCloseable {
   private static final int CLIENT_VERSION = 433;
 
   private final Socket socket;
-  private final Duration atMost;
+  private final Duration timeout;
   private final Object writing = new Object();
   private final Map<Integer, WireAnswer> answers = new HashMap<>();
   private final Deque<WireAnswer> requests = new ArrayDeque<>();
@@ -38,23 +38,23 @@ public final class WireConnection implements AutoCloseable {
   private volatile long readAtNanos = System.nanoTime();
 
   /** Result of waiting: what came, or why nothing did. */
-  public record Arrival(Optional<WireAnswer> command, boolean closed) {}
+  public record Incoming(Optional<WireAnswer> command, boolean closed) {}
 
   /**
    * Connects to a server. The bound holds for the dial and for each write.
    *
    * @throws IOException where nobody listens
    */
-  public WireConnection(InetSocketAddress server, Duration atMost) throws IOException {
-    this.socket = dial(server, atMost);
-    this.atMost = atMost;
+  public WireConnection(InetSocketAddress server, Duration timeout) throws IOException {
+    this.socket = dial(server, timeout);
+    this.timeout = timeout;
     socket.setSoTimeout(0);
     Thread.ofVirtual().name("wire-reader").start(this::read);
   }
 
   /** Returns a connected socket; the bound holds for the dial and for each read. */
-  static Socket dial(InetSocketAddress server, Duration atMost) throws IOException {
-    int millis = Math.clamp(atMost.toMillis(), 1, Integer.MAX_VALUE);
+  static Socket dial(InetSocketAddress server, Duration timeout) throws IOException {
+    int millis = Math.clamp(timeout.toMillis(), 1, Integer.MAX_VALUE);
     Socket socket = new Socket();
     try {
       socket.setTcpNoDelay(true);
@@ -76,28 +76,28 @@ public final class WireConnection implements AutoCloseable {
    * @throws IOException on anything else
    */
   public static WireAnswer call(
-      InetSocketAddress server, int code, Map<String, String> fields, byte[] body, Duration atMost)
+      InetSocketAddress server, int code, Map<String, String> fields, byte[] body, Duration timeout)
       throws IOException {
     Map<String, Object> header =
         new TreeMap<>(Map.of("code", code, "opaque", 1, "flag", 0, "extFields", fields));
     header.putAll(
         Map.of("language", "JAVA", "version", CLIENT_VERSION, "serializeTypeCurrentRPC", "JSON"));
-    try (Socket socket = dial(server, atMost)) {
+    try (Socket socket = dial(server, timeout)) {
       socket.getOutputStream().write(WireFormat.frame(header, body, false));
       return WireFormat.read(socket.getInputStream());
     }
   }
 
   /** Sends one request without fields and body, and waits for the answer. */
-  public static WireAnswer call(InetSocketAddress server, int code, Duration atMost)
+  public static WireAnswer call(InetSocketAddress server, int code, Duration timeout)
       throws IOException {
-    return call(server, code, Map.of(), new byte[0], atMost);
+    return call(server, code, Map.of(), new byte[0], timeout);
   }
 
   /** Sends bytes; a connection that the server has closed is seen when the answer is awaited. */
   public void send(byte[] frame) {
     Future<?> watchdog =
-        ForkJoinPool.commonPool().schedule(this::close, atMost.toNanos(), TimeUnit.NANOSECONDS);
+        ForkJoinPool.commonPool().schedule(this::close, timeout.toNanos(), TimeUnit.NANOSECONDS);
     try {
       synchronized (writing) {
         socket.getOutputStream().write(frame);
@@ -120,8 +120,8 @@ public final class WireConnection implements AutoCloseable {
   }
 
   /** Waits for the answer to a request. */
-  public Arrival answer(int opaque, Duration atMost) throws InterruptedException {
-    return await(atMost, () -> Optional.ofNullable(answers.remove(opaque)));
+  public Incoming answer(int opaque, Duration timeout) throws InterruptedException {
+    return await(timeout, () -> Optional.ofNullable(answers.remove(opaque)));
   }
 
   /**
@@ -129,9 +129,9 @@ public final class WireConnection implements AutoCloseable {
    *
    * @param code its code, in which case those before it stay; 0 for the next one
    */
-  public Arrival request(int code, Duration atMost) throws InterruptedException {
+  public Incoming request(int code, Duration timeout) throws InterruptedException {
     return await(
-        atMost,
+        timeout,
         () -> {
           for (Iterator<WireAnswer> each = requests.iterator(); each.hasNext(); ) {
             WireAnswer request = each.next();
@@ -144,14 +144,14 @@ public final class WireConnection implements AutoCloseable {
         });
   }
 
-  private synchronized Arrival await(Duration atMost, Supplier<Optional<WireAnswer>> search)
+  private synchronized Incoming await(Duration timeout, Supplier<Optional<WireAnswer>> search)
       throws InterruptedException {
-    long deadline = System.nanoTime() + atMost.toNanos();
+    long deadline = System.nanoTime() + timeout.toNanos();
     while (true) {
       Optional<WireAnswer> found = search.get();
       long left = deadline - System.nanoTime();
       if (found.isPresent() || closed || left <= 0) {
-        return new Arrival(found, closed);
+        return new Incoming(found, closed);
       }
       TimeUnit.NANOSECONDS.timedWait(this, left);
     }

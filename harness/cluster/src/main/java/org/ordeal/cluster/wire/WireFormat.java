@@ -35,7 +35,7 @@ import java.util.function.UnaryOperator;
 public final class WireFormat {
 
   /** Longest frame that is accepted, in bytes. */
-  private static final int MOST_BYTES = 64 << 20;
+  private static final int MAX_BYTES = 64 << 20;
 
   private static final int LENGTH_MASK = 0xFFFFFF;
   private static final int BINARY = 1;
@@ -84,7 +84,7 @@ public final class WireFormat {
   private static byte[] next(InputStream stream) throws IOException {
     DataInputStream in = new DataInputStream(stream);
     int length = in.readInt();
-    if (length < 4 || length > MOST_BYTES) {
+    if (length < 4 || length > MAX_BYTES) {
       throw new IOException("a frame of " + length + " bytes");
     }
     byte[] frame = new byte[length];

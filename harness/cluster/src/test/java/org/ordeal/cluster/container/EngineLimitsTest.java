@@ -54,6 +54,6 @@ class EngineLimitsTest {
     assertThat(Engine.elsewhere("tcp://one:2375/", "tcp://one:2375")).isEmpty();
     assertThat(Engine.elsewhere("tcp://one:2375", "unix:///var/run/docker.sock"))
         .hasValueSatisfying(
-            said -> assertThat(said).contains("DOCKER_HOST=tcp://one:2375", "docker.sock"));
+            output -> assertThat(output).contains("DOCKER_HOST=tcp://one:2375", "docker.sock"));
   }
 }

@@ -57,9 +57,9 @@ class SweepIT {
     String living = container(engine.labels("node"));
     String stranger = container(Map.of());
     try {
-      assertThat(engine.sweep().sentence())
+      assertThat(engine.sweep().message())
           .contains("Removed 1 container and 1 network of a run that was killed.");
-      assertThat(engine.sweep().sentence()).isEmpty();
+      assertThat(engine.sweep().message()).isEmpty();
 
       assertThatThrownBy(() -> client.inspectContainerCmd(left).exec())
           .isInstanceOf(NotFoundException.class);

@@ -27,7 +27,7 @@ import org.testcontainers.containers.GenericContainer;
 @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class ToxiproxyServerIT {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   @ParameterizedTest
   @EnumSource(ToxiproxyServer.class)
@@ -61,15 +61,15 @@ class ToxiproxyServerIT {
 
   private static void cutAndHeal(String host) throws IOException {
     ToxiproxyClient client = new ToxiproxyClient(host, ToxiproxyMain.PORT);
-    await().atMost(PATIENCE).ignoreExceptions().until(() -> client.version() != null);
+    await().atMost(TIMEOUT).ignoreExceptions().until(() -> client.version() != null);
     Proxy link = client.createProxy("itself", "0.0.0.0:9000", "127.0.0.1:" + ToxiproxyMain.PORT);
-    await().atMost(PATIENCE).ignoreExceptions().until(() -> ask(host) == 200);
+    await().atMost(TIMEOUT).ignoreExceptions().until(() -> ask(host) == 200);
 
     link.toxics().timeout("cut", ToxicDirection.DOWNSTREAM, 0);
     assertThatThrownBy(() -> ask(host)).isInstanceOf(HttpTimeoutException.class);
 
     link.toxics().get("cut").remove();
-    await().atMost(PATIENCE).ignoreExceptions().until(() -> ask(host) == 200);
+    await().atMost(TIMEOUT).ignoreExceptions().until(() -> ask(host) == 200);
     assertThat(link.toxics().getAll()).isEmpty();
   }
 

@@ -92,15 +92,15 @@ class ContainerImageTest {
         .save(directory.resolve("new/image.tar"));
   }
 
-  private byte[] member(String ending) throws IOException {
+  private byte[] member(String status) throws IOException {
     try (TarArchiveInputStream tar =
         new TarArchiveInputStream(Files.newInputStream(directory.resolve("new/image.tar")))) {
       for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
-        if (entry.getName().endsWith(ending)) {
+        if (entry.getName().endsWith(status)) {
           return tar.readAllBytes();
         }
       }
     }
-    throw new AssertionError("The archive has no " + ending);
+    throw new AssertionError("The archive has no " + status);
   }
 }

@@ -28,10 +28,10 @@ import org.ordeal.cluster.wire.WireConnection;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.FaultRegistry;
 import org.ordeal.faults.Injection;
-import org.ordeal.faults.Link;
+import org.ordeal.faults.InjectionRequest;
+import org.ordeal.faults.NetworkLink;
 import org.ordeal.faults.NodeState;
 import org.ordeal.faults.NotRecoveredException;
-import org.ordeal.faults.Order;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Topology;
@@ -41,7 +41,7 @@ import org.ordeal.model.configuration.Topology;
 @Timeout(120)
 class NodeFaultsIT {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final long HOUR = 3_600_000;
 
   @TempDir private static Path directory;
@@ -73,7 +73,8 @@ class NodeFaultsIT {
       throws FaultException, InterruptedException {
     return FaultRegistry.named(fault)
         .orElseThrow()
-        .inject(cluster, new Order(fault, FaultTarget.ONE, List.of(node), attributes, 42));
+        .inject(
+            cluster, new InjectionRequest(fault, FaultTarget.ONE, List.of(node), attributes, 42));
   }
 
   @Test
@@ -84,7 +85,7 @@ class NodeFaultsIT {
     Injection loss = inject("disk-loss", Map.of(), "n1");
     assertThat(cluster.node("n1").state()).isEqualTo(NodeState.GONE);
     assertThat(store).isEmptyDirectory();
-    assertThat(loss.took()).isTrue();
+    assertThat(loss.tookEffect()).isTrue();
     loss.heal();
     assertThat(cluster.node("n1").state()).isEqualTo(NodeState.RUNNING);
   }
@@ -92,7 +93,7 @@ class NodeFaultsIT {
   @Test
   void shouldSayThatTheLossOfAnEmptyDiskDidNotTake() throws Exception {
     Injection loss = inject("disk-loss", Map.of(), "n2");
-    assertThat(loss.took()).isFalse();
+    assertThat(loss.tookEffect()).isFalse();
     loss.heal();
   }
 
@@ -110,12 +111,12 @@ class NodeFaultsIT {
 
   @Test
   void shouldKeepANodeCutOffAtItsNewAddress() throws Exception {
-    Link link = cluster.links("n0", "n2").getFirst();
+    NetworkLink link = cluster.links("n0", "n2").getFirst();
     Injection cut = inject("blackhole", Map.of(), "n2");
     inject("new-address", Map.of(), "n2").heal();
     assertThat(link.probe(0, Duration.ofMillis(300)).answered()).isFalse();
     cut.heal();
-    assertThat(link.probe(0, PATIENCE).answered()).isTrue();
+    assertThat(link.probe(0, TIMEOUT).answered()).isTrue();
   }
 
   @Test
@@ -147,7 +148,7 @@ class NodeFaultsIT {
     Injection upgrade = inject("upgrade", Map.of("to", "toy:n2"), "n1");
     assertThat(commandLine("n1")).contains("-Dtoy=toy:n2");
     assertThat(commandLine("n0")).contains("-Dtoy=toy");
-    assertThat(upgrade.took()).isTrue();
+    assertThat(upgrade.tookEffect()).isTrue();
     assertThat(upgrade.completeNanos()).isGreaterThan(upgrade.startNanos());
     upgrade.heal();
     assertThat(commandLine("n1")).contains("-Dtoy=toy");
@@ -190,7 +191,7 @@ class NodeFaultsIT {
     assertThat(ahead("n0")).isBetween(HOUR / 2, 2 * HOUR);
     assertThat(ahead("n1")).isLessThan(HOUR / 2);
     clock.heal();
-    assertThat(clock.took()).isTrue();
+    assertThat(clock.tookEffect()).isTrue();
     assertThat(ahead("n0")).isLessThan(HOUR / 2);
   }
 
@@ -200,7 +201,7 @@ class NodeFaultsIT {
     try {
       Injection clock = inject("clock", Map.of("offset_ms", -HOUR), "n2");
       clock.heal();
-      assertThat(clock.took()).isFalse();
+      assertThat(clock.tookEffect()).isFalse();
     } finally {
       cluster.node("n2").resume();
     }
@@ -238,8 +239,7 @@ class NodeFaultsIT {
   /** Milliseconds by which a node's clock is ahead of this machine's. */
   private long ahead(String node) throws IOException {
     InetSocketAddress address = cluster.node(node).address().orElseThrow();
-    String now =
-        WireConnection.call(address, 9_999_999, PATIENCE).fields().getOrDefault("now", "0");
+    String now = WireConnection.call(address, 9_999_999, TIMEOUT).fields().getOrDefault("now", "0");
     return Long.parseLong(now) - System.currentTimeMillis();
   }
 }

@@ -26,9 +26,9 @@ import org.ordeal.faults.Fault;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.FaultRegistry;
 import org.ordeal.faults.Injection;
-import org.ordeal.faults.Link;
+import org.ordeal.faults.InjectionRequest;
+import org.ordeal.faults.NetworkLink;
 import org.ordeal.faults.NodeState;
-import org.ordeal.faults.Order;
 import org.ordeal.history.BrokerRole;
 import org.ordeal.history.FaultRecord.Evidence;
 import org.ordeal.history.FaultTarget;
@@ -39,7 +39,7 @@ import org.ordeal.model.configuration.Topology;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ProcessClusterIT {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   @TempDir private static Path directory;
 
@@ -90,7 +90,7 @@ class ProcessClusterIT {
     Fault named = FaultRegistry.named(fault).orElseThrow();
     return named.inject(
         cluster,
-        new Order(
+        new InjectionRequest(
             "order" + orders++,
             FaultTarget.named(target).orElseThrow(),
             List.of(nodes),
@@ -98,24 +98,27 @@ class ProcessClusterIT {
             42));
   }
 
-  private Link link(String from, String to) {
+  private NetworkLink link(String from, String to) {
     return cluster.links(from, to).getFirst();
   }
 
   private boolean answers(String from, String to) throws InterruptedException {
-    return link(from, to).probe(0, PATIENCE).answered();
+    return link(from, to).probe(0, TIMEOUT).answered();
   }
 
   /** Returns whether a link is dead, without waiting for long. */
   private boolean swallows(String from, String to) throws InterruptedException {
-    return link(from, to).probe(0, Duration.ofMillis(300)).outcome() == Link.Probe.Outcome.SILENT;
+    return link(from, to).probe(0, Duration.ofMillis(300)).outcome()
+        == NetworkLink.ProbeResult.Outcome.SILENT;
   }
 
   @Test
   void shouldHaveAProxyOnEveryDirectedLink() throws InterruptedException {
-    assertThat(cluster.links("n0", "n1")).extracting(Link::port).containsExactly("listen", "raft");
-    assertThat(cluster.links("c0", "n1")).extracting(Link::port).containsExactly("listen");
-    assertThat(cluster.links("n2", "ns0")).extracting(Link::port).containsExactly("listen");
+    assertThat(cluster.links("n0", "n1"))
+        .extracting(NetworkLink::port)
+        .containsExactly("listen", "raft");
+    assertThat(cluster.links("c0", "n1")).extracting(NetworkLink::port).containsExactly("listen");
+    assertThat(cluster.links("n2", "ns0")).extracting(NetworkLink::port).containsExactly("listen");
     assertThat(cluster.links("n0", "n0")).isEmpty();
     assertThat(answers("n0", "n1")).isTrue();
     assertThat(answers("c0", "ns0")).isTrue();
@@ -150,7 +153,7 @@ class ProcessClusterIT {
   void shouldAskBrokersWhoLeads() throws InterruptedException {
     assertThat(cluster.leader("g0")).contains("n0");
     await("an answer of each")
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .untilAsserted(
             () ->
                 assertThat(cluster.roles())
@@ -165,7 +168,7 @@ class ProcessClusterIT {
     assertThat(kill.nodes()).containsExactly("n0");
     assertThat(cluster.node("n0").state()).isEqualTo(NodeState.GONE);
     assertThat(cluster.node("n0").exitCode()).hasValue(137);
-    assertThat(kill.took()).isTrue();
+    assertThat(kill.tookEffect()).isTrue();
     assertThat(kill.evidence())
         .extracting(Evidence::observation)
         .anyMatch(o -> o.contains("is gone"));
@@ -179,7 +182,7 @@ class ProcessClusterIT {
   void shouldSayThatAKillOfADeadNodeDidNotTake() throws Exception {
     Injection first = inject("kill", "one", "n1");
     Injection second = inject("kill", "one", "n1");
-    assertThat(second.took()).isFalse();
+    assertThat(second.tookEffect()).isFalse();
     first.heal();
     assertThat(cluster.node("n1").state()).as("held down by the second").isEqualTo(NodeState.GONE);
     second.heal();
@@ -192,10 +195,10 @@ class ProcessClusterIT {
     String node = pause.nodes().getFirst();
     assertThat(pause.nodes()).hasSize(1);
     assertThat(cluster.node(node).state()).isEqualTo(NodeState.PAUSED);
-    assertThat(pause.took()).isTrue();
+    assertThat(pause.tookEffect()).isTrue();
     pause.heal();
     assertThat(cluster.node(node).state()).isEqualTo(NodeState.RUNNING);
-    assertThat(pause.took()).isTrue();
+    assertThat(pause.tookEffect()).isTrue();
   }
 
   @Test
@@ -203,7 +206,7 @@ class ProcessClusterIT {
     Injection pause = inject("pause", "one", "n2");
     cluster.node("n2").resume();
     pause.heal();
-    assertThat(pause.took()).isFalse();
+    assertThat(pause.tookEffect()).isFalse();
   }
 
   @Test
@@ -211,7 +214,7 @@ class ProcessClusterIT {
     List<Long> before = cluster.nodes().stream().map(node -> node.pid().orElse(-1)).toList();
     Injection rolling = inject("rolling-restart", "all");
     rolling.heal();
-    assertThat(rolling.took()).isTrue();
+    assertThat(rolling.tookEffect()).isTrue();
     List<Long> after = cluster.nodes().stream().map(node -> node.pid().orElse(-1)).toList();
     for (int i = 0; i < 3; i++) {
       assertThat(after.get(i)).isPositive().isNotEqualTo(before.get(i));
@@ -222,7 +225,7 @@ class ProcessClusterIT {
   @Test
   void shouldPartitionOneBrokerFromItsGroupAndFromNobodyElse() throws Exception {
     Injection partition = inject("partition", "one", "n1");
-    assertThat(partition.took()).isTrue();
+    assertThat(partition.tookEffect()).isTrue();
     assertThat(swallows("n0", "n1")).isTrue();
     assertThat(swallows("n1", "n2")).isTrue();
     assertThat(answers("n0", "n2")).isTrue();
@@ -235,13 +238,13 @@ class ProcessClusterIT {
   @Test
   void shouldLoseOnlyWhatTheMutedBrokerSays() throws Exception {
     Injection oneWay = inject("partition", "one-way", "n2");
-    assertThat(oneWay.took()).isTrue();
-    Link.Traffic before = link("n0", "n2").traffic().orElseThrow();
+    assertThat(oneWay.tookEffect()).isTrue();
+    NetworkLink.LinkTraffic before = link("n0", "n2").traffic().orElseThrow();
     assertThat(swallows("n0", "n2")).isTrue();
     await("the request's arrival")
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(() -> link("n0", "n2").traffic().orElseThrow().upstreamOut() > before.upstreamOut());
-    Link.Traffic after = link("n0", "n2").traffic().orElseThrow();
+    NetworkLink.LinkTraffic after = link("n0", "n2").traffic().orElseThrow();
     assertThat(after.downstreamOut()).as("the answer does not").isEqualTo(before.downstreamOut());
     oneWay.heal();
     assertThat(answers("n0", "n2")).isTrue();
@@ -252,18 +255,18 @@ class ProcessClusterIT {
     Injection latency = inject("latency", "one", Map.of("latency_ms", 600, "jitter_ms", 0), "n1");
     Injection partition = inject("partition", "one", "n1");
     partition.heal();
-    Link.Probe probe = link("n0", "n1").probe(0, PATIENCE);
+    NetworkLink.ProbeResult probe = link("n0", "n1").probe(0, TIMEOUT);
     assertThat(probe.answered()).isTrue();
     assertThat(probe.millis()).isGreaterThan(250);
     latency.heal();
-    assertThat(latency.took()).isTrue();
+    assertThat(latency.tookEffect()).isTrue();
     assertThat(link("n0", "n1").proxy().toxics().getAll()).isEmpty();
   }
 
   @Test
   void shouldSlowAConnectionDown() throws Exception {
     Injection bandwidth = inject("bandwidth", "one", Map.of("rate_kb_s", 64), "n0");
-    assertThat(bandwidth.took()).isTrue();
+    assertThat(bandwidth.tookEffect()).isTrue();
     bandwidth.heal();
     assertThat(bandwidth.healed()).isTrue();
   }
@@ -272,7 +275,7 @@ class ProcessClusterIT {
   void shouldBreakConnectionsOfAClient() throws Exception {
     Injection reset = inject("reset", "clients");
     assertThat(reset.nodes()).containsExactly("c0");
-    assertThat(reset.took()).isTrue();
+    assertThat(reset.tookEffect()).isTrue();
     assertThat(answers("c0", "n0")).isFalse();
     assertThat(answers("n1", "n0")).isTrue();
     reset.heal();
@@ -282,7 +285,7 @@ class ProcessClusterIT {
   @Test
   void shouldSwallowEverythingOfANameServer() throws Exception {
     Injection blackhole = inject("blackhole", "nameserver");
-    assertThat(blackhole.took()).isTrue();
+    assertThat(blackhole.tookEffect()).isTrue();
     assertThat(swallows("n0", "ns0")).isTrue();
     assertThat(swallows("c0", "ns0")).isTrue();
     assertThat(answers("n0", "n1")).isTrue();
@@ -294,13 +297,13 @@ class ProcessClusterIT {
   void shouldSayThatAFaultWithoutEffectDidNotTake() throws Exception {
     Injection partition = inject("partition", "one", "n1");
     // Somebody takes the toxics away: what should have been cut answers.
-    for (Link link : allLinks()) {
+    for (NetworkLink link : allLinks()) {
       for (var toxic : link.proxy().toxics().getAll()) {
         toxic.remove();
       }
     }
     partition.heal();
-    assertThat(partition.took()).isFalse();
+    assertThat(partition.tookEffect()).isFalse();
   }
 
   @Test
@@ -314,8 +317,8 @@ class ProcessClusterIT {
     kill.heal();
   }
 
-  private List<Link> allLinks() {
-    List<Link> all = new ArrayList<>();
+  private List<NetworkLink> allLinks() {
+    List<NetworkLink> all = new ArrayList<>();
     for (var from : cluster.nodes()) {
       for (var to : cluster.nodes()) {
         all.addAll(cluster.links(from.name(), to.name()));

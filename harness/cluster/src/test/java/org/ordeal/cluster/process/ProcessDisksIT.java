@@ -17,13 +17,13 @@ import org.ordeal.cluster.StoreDisks;
 import org.ordeal.faults.FaultRegistry;
 import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.Injection;
+import org.ordeal.faults.InjectionRequest;
 import org.ordeal.faults.NodeState;
-import org.ordeal.faults.Order;
 import org.ordeal.faults.disk.DiskControl;
 import org.ordeal.faults.disk.FuseSupport;
 import org.ordeal.faults.disk.MetadataMode;
 import org.ordeal.faults.disk.WriteBackPolicy;
-import org.ordeal.faults.disk.daemon.DiskCanary;
+import org.ordeal.faults.disk.daemon.DiskSelfTest;
 import org.ordeal.faults.disk.daemon.StaleMounts;
 import org.ordeal.history.FaultRecord.Evidence;
 import org.ordeal.history.FaultTarget;
@@ -55,7 +55,7 @@ class ProcessDisksIT {
 
   private List<Path> mounts() {
     return StaleMounts.list().stream()
-        .map(StaleMounts.Mount::mountPoint)
+        .map(StaleMounts.OwnMount::mountPoint)
         .filter(mount -> mount.startsWith(directory.toAbsolutePath()))
         .toList();
   }
@@ -67,10 +67,10 @@ class ProcessDisksIT {
     long daemon;
     try (RunningCluster cluster = launch(true)) {
       assertThat(cluster.offers()).contains(FaultRequirement.DISK);
-      assertThat(cluster.canaries())
-          .extracting(DiskCanary::disks)
+      assertThat(cluster.selfTests())
+          .extracting(DiskSelfTest::disks)
           .containsExactly(List.of("n0"), List.of("n1"), List.of("n2"), List.of("n0", "n1", "n2"));
-      assertThat(cluster.canaries()).allMatch(DiskCanary::trusted);
+      assertThat(cluster.selfTests()).allMatch(DiskSelfTest::trusted);
       assertThat(mounts()).hasSize(3);
       daemon =
           StaleMounts.list().stream()
@@ -87,9 +87,11 @@ class ProcessDisksIT {
       Injection cut =
           FaultRegistry.named("power-loss")
               .orElseThrow()
-              .inject(cluster, new Order("cut", FaultTarget.ONE, List.of("n1"), Map.of(), 42));
+              .inject(
+                  cluster,
+                  new InjectionRequest("cut", FaultTarget.ONE, List.of("n1"), Map.of(), 42));
       assertThat(cluster.node("n1").state()).isEqualTo(NodeState.GONE);
-      assertThat(cut.took()).isTrue();
+      assertThat(cut.tookEffect()).isTrue();
       assertThat(cut.evidence().stream().map(Evidence::observation).toList())
           .satisfiesExactly(
               kill -> assertThat(kill).contains("after SIGKILL"),
@@ -111,7 +113,7 @@ class ProcessDisksIT {
     try (RunningCluster cluster = launch(false)) {
       assertThat(cluster.disks()).isEmpty();
       assertThat(cluster.offers()).doesNotContain(FaultRequirement.DISK);
-      assertThat(cluster.canaries()).isEmpty();
+      assertThat(cluster.selfTests()).isEmpty();
       assertThat(mounts()).isEmpty();
     }
   }

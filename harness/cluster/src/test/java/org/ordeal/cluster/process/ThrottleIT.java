@@ -23,7 +23,7 @@ import org.ordeal.faults.NodeState;
 @Timeout(120)
 class ThrottleIT {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private final List<Process> started = new ArrayList<>();
 
@@ -45,7 +45,7 @@ class ThrottleIT {
     Process process = start("sh", "-c", "while :; do :; done");
     CpuQuota quota = quota(0.05);
     quota.add(process.pid());
-    await().atMost(PATIENCE).until(() -> quota.waits() > 3);
+    await().atMost(TIMEOUT).until(() -> quota.waits() > 3);
     quota.end();
     quota.end();
     assertThat(quota.waits()).isZero();
@@ -82,13 +82,13 @@ class ThrottleIT {
               }
             });
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(() -> throttle.waits() > 3 && state(process) == NodeState.RUNNING);
-    await().atMost(PATIENCE).until(() -> state(process) == NodeState.PAUSED);
+    await().atMost(TIMEOUT).until(() -> state(process) == NodeState.PAUSED);
     paused.set(true);
     // A turn that had begun may still let it go on; the next one does not.
     long before = throttle.waits();
-    await().atMost(PATIENCE).until(() -> throttle.waits() > before + 1);
+    await().atMost(TIMEOUT).until(() -> throttle.waits() > before + 1);
     throttle.end();
     assertThat(state(process)).isEqualTo(NodeState.PAUSED);
     assertThat(Signals.CONTINUE.send(process.pid())).isTrue();

@@ -10,9 +10,9 @@ class DoctorTest {
   void shouldSayWhatABuildWithoutTheClockLibraryLacks() {
     var missing = Doctor.clockLibrary(false);
 
-    assertThat(missing.state()).isEqualTo(Doctor.State.MISSING);
+    assertThat(missing.state()).isEqualTo(Doctor.Health.MISSING);
     assertThat(missing.hinders()).isFalse();
-    assertThat(missing.sentence()).contains("leaves clock faults out", "C compiler");
-    assertThat(Doctor.clockLibrary(true).state()).isEqualTo(Doctor.State.OK);
+    assertThat(missing.message()).contains("leaves clock faults out", "C compiler");
+    assertThat(Doctor.clockLibrary(true).state()).isEqualTo(Doctor.Health.OK);
   }
 }

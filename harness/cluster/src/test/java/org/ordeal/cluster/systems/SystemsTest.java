@@ -150,7 +150,7 @@ class SystemsTest {
         new ClusterSpec(Topology.CONTROLLER, Flush.SYNC, 1, 3, 3, 0, 0, Map.of(), Map.of(), false);
     assertThat(
             new ReferenceSystem("reference", "0", List.of(), Path.of("none")).refusal(controller))
-        .hasValueSatisfying(sentence -> assertThat(sentence).contains("no topology controller"));
+        .hasValueSatisfying(message -> assertThat(message).contains("no topology controller"));
   }
 
   @Test
@@ -198,7 +198,7 @@ class SystemsTest {
   }
 
   @Test
-  void shouldHoldVersion4ToItsOwnPromises() throws IOException {
+  void shouldHoldVersion4ToItsOwnGuarantees() throws IOException {
     SystemUnderTest system = release("4.9.8");
     assertThat(system.refusal(spec(Topology.DLEDGER, Map.of()))).isEmpty();
     assertThat(system.refusal(spec(Topology.CONTROLLER, Map.of()))).isPresent();

@@ -37,7 +37,7 @@ class BrokerTopicsTest implements NettyRequestProcessor {
         "attributes": {"message.type": "FIFO"}}}}
       """;
 
-  private static final Duration BOUND = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   /** An address at which nobody listens. */
   private static final InetSocketAddress NOBODY =
@@ -103,28 +103,28 @@ class BrokerTopicsTest implements NettyRequestProcessor {
     status = "no JSON";
     copy("A");
     status = "{\"haConnectionInfo\": [{}]}";
-    BrokerTopics.copy(NOBODY, List.of(node()), List.of("A"), BOUND);
+    BrokerTopics.copy(NOBODY, List.of(node()), List.of("A"), TIMEOUT);
 
     assertThat(created).isEmpty();
   }
 
   @Test
   void shouldTellABrokerThatKnowsEveryTopicFromOneThatLacksAny() {
-    assertThat(BrokerTopics.knows(node(), List.of("A"), BOUND)).isTrue();
-    assertThat(BrokerTopics.knows(node(), List.of("A", "other"), BOUND)).isTrue();
-    assertThat(BrokerTopics.knows(node(), List.of("A", "C"), BOUND)).isFalse();
+    assertThat(BrokerTopics.knows(node(), List.of("A"), TIMEOUT)).isTrue();
+    assertThat(BrokerTopics.knows(node(), List.of("A", "other"), TIMEOUT)).isTrue();
+    assertThat(BrokerTopics.knows(node(), List.of("A", "C"), TIMEOUT)).isFalse();
   }
 
   @Test
   void shouldNotTakeARefusalOrSilenceForKnowledge() {
     topics = "";
-    assertThat(BrokerTopics.knows(node(), List.of("A"), BOUND)).isFalse();
-    assertThat(BrokerTopics.knows(node(), List.of(), BOUND)).isFalse();
-    assertThat(BrokerTopics.knows(NOBODY, List.of("A"), BOUND)).isFalse();
+    assertThat(BrokerTopics.knows(node(), List.of("A"), TIMEOUT)).isFalse();
+    assertThat(BrokerTopics.knows(node(), List.of(), TIMEOUT)).isFalse();
+    assertThat(BrokerTopics.knows(NOBODY, List.of("A"), TIMEOUT)).isFalse();
   }
 
   private void copy(String... names) {
-    BrokerTopics.copy(node(), List.of(node()), List.of(names), BOUND);
+    BrokerTopics.copy(node(), List.of(node()), List.of(names), TIMEOUT);
   }
 
   private InetSocketAddress node() {

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class RouteGatewayTest {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   @TempDir private Path directory;
 
@@ -75,7 +75,7 @@ class RouteGatewayTest {
                 WireConnection.GET_BROKER_CLUSTER_INFO,
                 Map.of(),
                 new byte[0],
-                PATIENCE);
+                TIMEOUT);
         assertThat(answer.text())
             .isEqualTo("{\"brokerAddrs\":{0:\"127.9.1.10:10911\",1:\"other:1\"},\"name\":\"n0\"}");
       }

@@ -8,8 +8,8 @@ public final class Contradiction extends RuntimeException {
   private static final long serialVersionUID = 1;
 
   /** Creates it with a whole sentence for the report. */
-  public Contradiction(String sentence) {
-    super(sentence);
+  public Contradiction(String message) {
+    super(message);
   }
 
   static void require(boolean holds, Object subject, String otherwise) {

@@ -12,7 +12,7 @@ import java.util.Set;
  * Consumers that join and leave groups, and lock queues. Locks may end with a restart, or with
  * their topic.
  */
-final class Members extends Feature {
+final class Members extends ModelPart {
 
   private static final List<String> CLIENTS = List.of("c@1", "c@10", "c@2");
 
@@ -20,23 +20,23 @@ final class Members extends Feature {
   private static final long LEASE_MILLIS = 45_000;
 
   private final Topics topics;
-  private final Set<Member> members = new HashSet<>();
-  private final Map<Lock, String> owners = new HashMap<>();
+  private final Set<GroupMember> members = new HashSet<>();
+  private final Map<QueueLock, String> owners = new HashMap<>();
   private List<String> groups = List.of();
   private long sinceMillis;
   private int deletions;
 
-  private record Member(String group, String client) {}
+  private record GroupMember(String group, String client) {}
 
-  private record Lock(String group, MessageQueue queue) {}
+  private record QueueLock(String group, MessageQueue queue) {}
 
-  Members(Session session, Dice dice, Topics topics) {
-    super(session, dice);
+  Members(Session session, RandomSource random, Topics topics) {
+    super(session, random);
     this.topics = topics;
   }
 
   @Override
-  List<Operation> operations() {
+  List<ModelStep> operations() {
     return List.of(() -> several(this::joinOrLeave), () -> several(this::lockOrUnlock));
   }
 
@@ -46,10 +46,10 @@ final class Members extends Feature {
         && !session.disturbed(sinceMillis, Session.now());
   }
 
-  private void several(Operation step) throws InterruptedException {
+  private void several(ModelStep step) throws InterruptedException {
     if (!certain()) {
       sinceMillis = Session.now();
-      String name = session.transport().resolve("$group") + "-m" + dice.hex(8);
+      String name = session.transport().resolve("$group") + "-m" + random.hex(8);
       deletions = topics.deletions();
       groups = List.of(name, name + "0");
       members.clear();
@@ -61,24 +61,24 @@ final class Members extends Feature {
   }
 
   private void joinOrLeave() throws InterruptedException {
-    String client = dice.among(CLIENTS);
-    String group = dice.among(groups);
-    if (dice.oneIn(5)) {
+    String client = random.among(CLIENTS);
+    String group = random.among(groups);
+    if (random.oneIn(5)) {
       session.transport().disconnect(client);
       members.removeIf(each -> each.client().equals(client));
-    } else if (dice.oneIn(3)) {
+    } else if (random.oneIn(3)) {
       session
           .request("unregister")
           .from(client)
           .with("clientID", client)
           .with("consumerGroup", group)
           .ask();
-      members.remove(new Member(group, client));
+      members.remove(new GroupMember(group, client));
     } else {
-      members.add(new Member(group, client));
+      members.add(new GroupMember(group, client));
       List<?> joined =
           groups.stream()
-              .filter(each -> members.contains(new Member(each, client)))
+              .filter(each -> members.contains(new GroupMember(each, client)))
               .map(Members::consumer)
               .toList();
       session
@@ -106,7 +106,7 @@ final class Members extends Feature {
 
   private void awaitMembers(String group) throws InterruptedException {
     List<String> wanted =
-        CLIENTS.stream().filter(each -> members.contains(new Member(group, each))).toList();
+        CLIENTS.stream().filter(each -> members.contains(new GroupMember(group, each))).toList();
     session.await(
         () ->
             session
@@ -121,9 +121,10 @@ final class Members extends Feature {
   }
 
   private void lockOrUnlock() throws InterruptedException {
-    String client = dice.among(CLIENTS);
-    String group = dice.among(groups);
-    List<MessageQueue> queues = topics.draw().queues.stream().filter(_ -> !dice.oneIn(4)).toList();
+    String client = random.among(CLIENTS);
+    String group = random.among(groups);
+    List<MessageQueue> queues =
+        topics.generate().queues.stream().filter(_ -> !random.oneIn(4)).toList();
     Map<String, ?> body =
         Map.of(
             "consumerGroup",
@@ -137,16 +138,17 @@ final class Members extends Feature {
                         Map.of(
                             "topic", each.topic(), "brokerName", "$broker", "queueId", each.id()))
                 .toList());
-    if (dice.oneIn(3)) {
+    if (random.oneIn(3)) {
       session.request("unlock").with("body", body).ask();
-      queues.forEach(each -> owners.remove(new Lock(group, each), client));
+      queues.forEach(each -> owners.remove(new QueueLock(group, each), client));
       return;
     }
     List<String> granted = session.request("lock").with("body", body).ask().find(".*\\.queueId");
     List<String> free =
         queues.stream()
             .filter(
-                each -> owners.computeIfAbsent(new Lock(group, each), _ -> client).equals(client))
+                each ->
+                    owners.computeIfAbsent(new QueueLock(group, each), _ -> client).equals(client))
             .map(each -> Integer.toString(each.id()))
             .sorted()
             .toList();

@@ -25,34 +25,35 @@ record Message(Map<String, String> values) {
   private static final long DAY_MILLIS = 86_400_000;
 
   /** Generates a message whose body has up to about 2^bits bytes. */
-  static Message draw(Dice dice, int bits) {
+  static Message generate(RandomSource random, int bits) {
     Map<String, String> values = new TreeMap<>();
-    String id = dice.hex(32).toUpperCase(Locale.ROOT);
-    values.put("body", dice.hex(dice.size(bits)));
-    values.put("flag", dice.of(0, 1, -1, Integer.MIN_VALUE).toString());
+    String id = random.hex(32).toUpperCase(Locale.ROOT);
+    values.put("body", random.hex(random.size(bits)));
+    values.put("flag", random.of(0, 1, -1, Integer.MIN_VALUE).toString());
     values.put("reconsumeTimes", "0");
     values.put(PROPERTY + "UNIQ_KEY", id);
-    if (!dice.oneIn(5)) {
-      values.put(PROPERTY + "TAGS", dice.among(TAGS));
+    if (!random.oneIn(5)) {
+      values.put(PROPERTY + "TAGS", random.among(TAGS));
     }
-    if (!dice.oneIn(3)) {
-      values.put(PROPERTY + "KEYS", dice.among(KEYS) + dice.of("", " k" + id));
+    if (!random.oneIn(3)) {
+      values.put(PROPERTY + "KEYS", random.among(KEYS) + random.of("", " k" + id));
     }
-    if (!dice.oneIn(4)) {
-      values.put(PROPERTY + "n", Integer.toString(dice.below(20) - 5));
+    if (!random.oneIn(4)) {
+      values.put(PROPERTY + "n", Integer.toString(random.below(20) - 5));
     }
-    if (dice.oneIn(2)) {
+    if (random.oneIn(2)) {
       // Names that contain those of the broker's own properties.
-      String name = dice.of("MY_TAGS", "TAGS_2", "NO_DELAY", "AWAIT", "keys", "名");
+      String name = random.of("MY_TAGS", "TAGS_2", "NO_DELAY", "AWAIT", "keys", "名");
       values.put(
-          PROPERTY + name, dice.of("x", "é", "😀", "= ").repeat(dice.size(Math.min(bits - 3, 12))));
+          PROPERTY + name,
+          random.of("x", "é", "😀", "= ").repeat(random.size(Math.min(bits - 3, 12))));
     }
     return new Message(values);
   }
 
   /** Generates the time of a producer's clock, which may be wrong. */
-  static long drawBorn(Dice dice) {
-    return Session.now() + dice.of(0L, 0L, -DAY_MILLIS, DAY_MILLIS);
+  static long randomBornTime(RandomSource random) {
+    return Session.now() + random.of(0L, 0L, -DAY_MILLIS, DAY_MILLIS);
   }
 
   Message with(String name, Object value) {

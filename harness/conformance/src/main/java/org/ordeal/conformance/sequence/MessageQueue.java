@@ -79,12 +79,12 @@ final class MessageQueue {
     return offsets;
   }
 
-  Session.Request request(String call) {
+  Session.RequestBuilder request(String call) {
     return session.request(call).with("topic", topic).with("queue", id);
   }
 
   /** Notes that a message must come, and not before a time. */
-  Arrival expect(Message sent, long dueMillis, Session.Request cause) {
+  Arrival expect(Message sent, long dueMillis, Session.RequestBuilder cause) {
     Arrival arrival = new Arrival(sent, dueMillis);
     arrival.repeated = cause.repeated();
     arrivals.put(key(sent), arrival);
@@ -103,7 +103,7 @@ final class MessageQueue {
   /** Reads what is new, and returns the number of messages. */
   int catchUp() throws InterruptedException {
     while (true) {
-      Reply reply = request("pull").with("offset", log.size()).or(NO_MESSAGE_YET).ask();
+      Response reply = request("pull").with("offset", log.size()).or(NO_MESSAGE_YET).ask();
       reply.read().forEach(this::accept);
       if (reply.messages().isEmpty() || reply.number("maxOffset") <= log.size()) {
         return log.size();

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Offsets of groups that pull: committed, reset, copied, and deleted with their group. */
-final class Offsets extends Feature {
+final class Offsets extends ModelPart {
 
   private static final int OFFSET_MOVED = 21;
 
@@ -18,8 +18,8 @@ final class Offsets extends Feature {
   private final List<String> groups;
   private final Map<String, Integer> retryLimits = new HashMap<>();
 
-  Offsets(Session session, Dice dice, Topics topics) throws InterruptedException {
-    super(session, dice);
+  Offsets(Session session, RandomSource random, Topics topics) throws InterruptedException {
+    super(session, random);
     this.topics = topics;
     String name = session.transport().resolve("$group") + "-1";
     groups = List.of(name, name + "0", "x" + name);
@@ -29,7 +29,7 @@ final class Offsets extends Feature {
   }
 
   @Override
-  List<Operation> operations() {
+  List<ModelStep> operations() {
     return List.of(
         this::commit,
         this::commitByPull,
@@ -38,20 +38,20 @@ final class Offsets extends Feature {
         this::statistics,
         this::copy,
         this::createAgain,
-        () -> configure(dice.among(groups)),
-        () -> compare(topics.drawQueue()));
+        () -> configure(random.among(groups)),
+        () -> compare(topics.randomQueue()));
   }
 
   private void configure(String group) throws InterruptedException {
-    int limit = dice.below(20);
+    int limit = random.below(20);
     session.request("group").with("body", Map.of("groupName", group, "retryMaxTimes", limit)).ask();
     retryLimits.put(group, limit);
   }
 
   private void commit() throws InterruptedException {
-    MessageQueue queue = topics.drawQueue();
+    MessageQueue queue = topics.randomQueue();
     compare(queue);
-    commit(queue, dice.among(groups), dice.below(queue.log().size() + 1));
+    commit(queue, random.among(groups), random.below(queue.log().size() + 1));
   }
 
   private static void commit(MessageQueue queue, String group, long offset)
@@ -62,8 +62,8 @@ final class Offsets extends Feature {
 
   /** Nothing confirms such a commit, so consumers repeat it with each pull. */
   private void commitByPull() throws InterruptedException {
-    MessageQueue queue = topics.drawQueue();
-    String group = dice.among(groups);
+    MessageQueue queue = topics.randomQueue();
+    String group = random.among(groups);
     long end = queue.log().size();
     if (end > queue.offsets().getOrDefault(group, 0L)) {
       session.await(
@@ -80,7 +80,7 @@ final class Offsets extends Feature {
     }
   }
 
-  private static Session.Request pull(MessageQueue queue, String group) {
+  private static Session.RequestBuilder pull(MessageQueue queue, String group) {
     return queue
         .request("pull")
         .with("consumerGroup", group)
@@ -89,19 +89,19 @@ final class Offsets extends Feature {
   }
 
   private void reset() throws InterruptedException {
-    MessageQueue queue = topics.drawWritable();
-    String group = dice.among(groups);
-    long offset = dice.below(queue.log().size() + 1);
+    MessageQueue queue = topics.randomWritable();
+    String group = random.among(groups);
+    long offset = random.below(queue.log().size() + 1);
     resetTo(session, queue, group, offset);
     afterReset(queue, group, offset);
   }
 
   /** Resets all queues of a topic to their beginning, or to their end. */
   private void resetByTime() throws InterruptedException {
-    Topics.Topic topic = topics.draw();
-    String group = dice.among(groups);
-    boolean toEnd = dice.oneIn(2);
-    Session.Request reset =
+    Topics.Topic topic = topics.generate();
+    String group = random.among(groups);
+    boolean toEnd = random.oneIn(2);
+    Session.RequestBuilder reset =
         session
             .request("reset")
             .with("topic", topic.name)
@@ -119,9 +119,9 @@ final class Offsets extends Feature {
   }
 
   private void statistics() throws InterruptedException {
-    MessageQueue queue = topics.drawWritable();
-    String group = dice.among(groups);
-    Reply reply =
+    MessageQueue queue = topics.randomWritable();
+    String group = random.among(groups);
+    Response reply =
         session
             .request("consumeStats")
             .with("topic", queue.topic())
@@ -154,9 +154,9 @@ final class Offsets extends Feature {
   }
 
   private void copy() throws InterruptedException {
-    Topics.Topic topic = topics.draw();
+    Topics.Topic topic = topics.generate();
     String from = groups.getFirst();
-    String to = groups.get(1 + dice.below(2));
+    String to = groups.get(1 + random.below(2));
     // Brokers differ in what becomes of an offset that only the destination has.
     for (MessageQueue queue : topic.queues) {
       if (!queue.offsets().containsKey(from)) {
@@ -174,8 +174,8 @@ final class Offsets extends Feature {
   }
 
   private void createAgain() throws InterruptedException {
-    String group = dice.among(groups);
-    boolean clean = dice.oneIn(2);
+    String group = random.among(groups);
+    boolean clean = random.oneIn(2);
     session.request("deleteGroup").with("groupName", group).with("cleanOffset", clean).ask();
     if (clean) {
       topics.queues().forEach(each -> each.offsets().remove(group));
@@ -184,7 +184,7 @@ final class Offsets extends Feature {
   }
 
   private static long committed(MessageQueue queue, String group) throws InterruptedException {
-    Reply reply =
+    Response reply =
         queue
             .request("offset")
             .with("consumerGroup", group)

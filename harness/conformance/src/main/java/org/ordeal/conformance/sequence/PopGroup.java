@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * while it is invisible. No message overtakes one that was never popped; in an ordered group, none
  * overtakes one that is not acknowledged.
  */
-final class PopGroup extends Feature {
+final class PopGroup extends ModelPart {
 
   private static final int NOTHING = 210;
   private static final long SHORT_MILLIS = 4_000;
@@ -26,16 +26,16 @@ final class PopGroup extends Feature {
 
   private final Topics.Topic topic;
   private final boolean ordered;
-  private final Filter filter;
+  private final Selector filter;
 
   /** By the position of the message in the commit log. */
-  private final Map<Long, Delivery> deliveries = new LinkedHashMap<>();
+  private final Map<Long, PopState> deliveries = new LinkedHashMap<>();
 
   private String group = "";
   private int generation = -1;
 
   /** State of a message for the group. */
-  private static final class Delivery {
+  private static final class PopState {
     boolean popped;
     boolean acknowledged;
     long visibleMillis;
@@ -53,15 +53,16 @@ final class PopGroup extends Feature {
     }
   }
 
-  PopGroup(Session session, Dice dice, Topics.Topic topic, Filter filter, boolean ordered) {
-    super(session, dice);
+  PopGroup(
+      Session session, RandomSource random, Topics.Topic topic, Selector filter, boolean ordered) {
+    super(session, random);
     this.topic = topic;
     this.ordered = ordered;
     this.filter = filter;
   }
 
   @Override
-  List<Operation> operations() {
+  List<ModelStep> operations() {
     return List.of(this::consume, this::consume, this::reset);
   }
 
@@ -74,13 +75,13 @@ final class PopGroup extends Feature {
 
   private void beginGroup() throws InterruptedException {
     generation = topic.generation;
-    group = session.transport().resolve("$group") + (ordered ? "-fifo" : "-pop") + dice.hex(6);
+    group = session.transport().resolve("$group") + (ordered ? "-fifo" : "-pop") + random.hex(6);
     deliveries.clear();
     session.request("group").with("body", Map.of("groupName", group)).ask();
   }
 
-  private Delivery delivery(Message stored) {
-    return deliveries.computeIfAbsent(stored.number("commitLogOffset"), _ -> new Delivery());
+  private PopState delivery(Message stored) {
+    return deliveries.computeIfAbsent(stored.number("commitLogOffset"), _ -> new PopState());
   }
 
   private List<Message> selected(MessageQueue queue) {
@@ -91,39 +92,39 @@ final class PopGroup extends Feature {
     return topic.queues.stream().flatMap(each -> selected(each).stream()).toList();
   }
 
-  private List<Delivery> held() {
+  private List<PopState> held() {
     return deliveries.values().stream().filter(each -> each.receipt != null).toList();
   }
 
   private void consume() throws InterruptedException {
     followTopic();
-    pop(dice.of(1, 3, 32), dice.of(SHORT_MILLIS, LONG_MILLIS, LONG_MILLIS));
-    if (!held().isEmpty() && dice.oneIn(2)) {
-      hide(dice.among(held()), dice.of(SHORT_MILLIS, LONG_MILLIS, HOUR_MILLIS));
+    pop(random.of(1, 3, 32), random.of(SHORT_MILLIS, LONG_MILLIS, LONG_MILLIS));
+    if (!held().isEmpty() && random.oneIn(2)) {
+      hide(random.among(held()), random.of(SHORT_MILLIS, LONG_MILLIS, HOUR_MILLIS));
     }
-    int kept = dice.of(1, 3, 1_000);
-    List<Delivery> done = held().stream().filter(_ -> !dice.oneIn(kept)).toList();
-    acknowledge(dice.oneIn(2) ? done : done.reversed());
+    int kept = random.of(1, 3, 1_000);
+    List<PopState> done = held().stream().filter(_ -> !random.oneIn(kept)).toList();
+    acknowledge(random.oneIn(2) ? done : done.reversed());
   }
 
   /** Returns whether messages came. */
-  private boolean pop(int most, long invisibleMillis) throws InterruptedException {
+  private boolean pop(int max, long invisibleMillis) throws InterruptedException {
     long begun = Session.now();
-    Session.Request request =
+    Session.RequestBuilder request =
         session
             .request("pop")
             .with("topic", topic.name)
             .with("consumerGroup", group)
-            .with("queue", dice.oneIn(3) ? dice.among(topic.queues).id() : -1)
-            .with("most", most)
+            .with("queue", random.oneIn(3) ? random.among(topic.queues).id() : -1)
+            .with("most", max)
             .with("order", ordered)
-            .with(dice.oneIn(6) ? Map.of("pollTime", 1_000, "bornTime", begun) : Map.of())
+            .with(random.oneIn(6) ? Map.of("pollTime", 1_000, "bornTime", begun) : Map.of())
             .with("invisibleTime", invisibleMillis)
             .with("exp", filter.expression())
             .or(NOTHING, MessageQueue.NO_MESSAGE_YET);
-    Reply reply = request.ask();
+    Response reply = request.ask();
     long answered = Session.now();
-    require(reply.messages().size() <= most, request, "gave too many messages");
+    require(reply.messages().size() <= max, request, "gave too many messages");
     deliveries.values().stream()
         .filter(each -> !each.certainlyInvisible())
         .forEach(each -> each.receipt = null);
@@ -138,7 +139,7 @@ final class PopGroup extends Feature {
     }
     for (Message message : reply.read()) {
       require(filter.selects().test(message), message, "does not match " + filter.expression());
-      Delivery delivery = message.attempts() == 0 ? first(message, reply) : retry(message);
+      PopState delivery = message.attempts() == 0 ? first(message, reply) : retry(message);
       boolean revivedTwice =
           delivery.revivedMillis > 0
               && session.disturbed(
@@ -162,7 +163,7 @@ final class PopGroup extends Feature {
     return !reply.messages().isEmpty();
   }
 
-  private Delivery first(Message message, Reply reply) throws InterruptedException {
+  private PopState first(Message message, Response reply) throws InterruptedException {
     MessageQueue queue =
         topic.queues.stream()
             .filter(each -> each.id() == message.number("queueId"))
@@ -171,7 +172,7 @@ final class PopGroup extends Feature {
     Message stored = queue.at(message.offset());
     stored.requireIn(message);
     for (Message other : selected(queue)) {
-      Delivery state = delivery(other);
+      PopState state = delivery(other);
       if (other.offset() < message.offset()) {
         boolean inThisPop = state.receipt != null && state.receipt.pop().equals(reply);
         require(
@@ -188,11 +189,11 @@ final class PopGroup extends Feature {
     return delivery(stored);
   }
 
-  private Delivery retry(Message message) {
-    List<Delivery> copies = new ArrayList<>();
+  private PopState retry(Message message) {
+    List<PopState> copies = new ArrayList<>();
     for (MessageQueue queue : topic.queues) {
       for (Message stored : queue.log()) {
-        Delivery state = delivery(stored);
+        PopState state = delivery(stored);
         if (stored.id().equals(message.id()) && (state.popped || state.uncertain)) {
           queue.sent(stored).with("reconsumeTimes", message.attempts()).requireIn(message);
           copies.add(state);
@@ -207,15 +208,15 @@ final class PopGroup extends Feature {
   }
 
   /** Demands nothing more of a message whose state cannot be known. */
-  private static void giveUp(Delivery delivery) {
+  private static void giveUp(PopState delivery) {
     delivery.uncertain = true;
     delivery.acknowledged = true;
   }
 
-  private void hide(Delivery delivery, long millis) throws InterruptedException {
+  private void hide(PopState delivery, long millis) throws InterruptedException {
     Receipt receipt = Objects.requireNonNull(delivery.receipt);
     long begun = Session.now();
-    Session.Request request =
+    Session.RequestBuilder request =
         session
             .request("changeInvisible")
             .with(receipt.arguments(group, topic.name))
@@ -228,24 +229,24 @@ final class PopGroup extends Feature {
     }
   }
 
-  private void acknowledge(List<Delivery> done) throws InterruptedException {
+  private void acknowledge(List<PopState> done) throws InterruptedException {
     List<Receipt> receipts =
         done.stream().map(each -> Objects.requireNonNull(each.receipt)).toList();
-    Session.Request batch =
+    Session.RequestBuilder batch =
         session
             .request("ackSeveral")
             .with(
                 "body",
                 Map.of(
                     "brokerName", "$broker", "acks", Receipt.batch(group, topic.name, receipts)));
-    if (!done.isEmpty() && dice.oneIn(2)) {
+    if (!done.isEmpty() && random.oneIn(2)) {
       batch.ask();
     } else {
       for (Receipt receipt : receipts) {
         session.request("ack").with(receipt.arguments(group, topic.name)).ask();
       }
     }
-    for (Delivery each : done) {
+    for (PopState each : done) {
       each.uncertain |= !ordered && !each.certainlyInvisible();
       each.acknowledged = true;
       each.receipt = null;
@@ -255,8 +256,8 @@ final class PopGroup extends Feature {
   private void reset() throws InterruptedException {
     followTopic();
     acknowledge(held());
-    MessageQueue queue = dice.among(topic.writable());
-    int offset = dice.below(queue.log().size() + 1);
+    MessageQueue queue = random.among(topic.writable());
+    int offset = random.below(queue.log().size() + 1);
     boolean settled =
         selected(queue).stream()
             .map(this::delivery)
@@ -271,7 +272,7 @@ final class PopGroup extends Feature {
         deliveries.remove(stored.number("commitLogOffset"));
         delivery(stored).acknowledged = stored.offset() < offset;
       }
-    } else if (open().isEmpty() && dice.oneIn(3)) {
+    } else if (open().isEmpty() && random.oneIn(3)) {
       beginGroup();
     }
   }
@@ -283,7 +284,7 @@ final class PopGroup extends Feature {
   @Override
   void finish() throws InterruptedException {
     followTopic();
-    for (Delivery each : held()) {
+    for (PopState each : held()) {
       hide(each, SHORT_MILLIS);
       each.receipt = null;
     }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Every way to read a message must agree with its first read. */
-final class Reads extends Feature {
+final class Reads extends ModelPart {
 
   static final int NOT_FOUND = 22;
 
@@ -15,53 +15,53 @@ final class Reads extends Feature {
   private static final int HELD = 6;
 
   private static final long HOLD_MILLIS = 25_000;
-  private static final int MOST_BY_KEY = 32;
+  private static final int MAX_BY_KEY = 32;
 
   private final Topics topics;
   private final Sends sends;
 
-  Reads(Session session, Dice dice, Topics topics, Sends sends) {
-    super(session, dice);
+  Reads(Session session, RandomSource random, Topics topics, Sends sends) {
+    super(session, random);
     this.topics = topics;
     this.sends = sends;
   }
 
   @Override
-  List<Operation> operations() {
+  List<ModelStep> operations() {
     return List.of(
-        () -> pull(topics.drawQueue(), Filter.drawTags(dice)),
-        () -> pull(topics.drawWritable(), Filter.drawSelector(dice, 2)),
-        () -> heldPulls(topics.drawWritable(), dice.of(1, 2, 3)),
-        () -> bounds(topics.drawQueue()),
-        () -> lookUp(topics.drawQueue()));
+        () -> pull(topics.randomQueue(), Selector.randomTags(random)),
+        () -> pull(topics.randomWritable(), Selector.randomSelector(random, 2)),
+        () -> heldPulls(topics.randomWritable(), random.of(1, 2, 3)),
+        () -> bounds(topics.randomQueue()),
+        () -> lookUp(topics.randomQueue()));
   }
 
-  private void pull(MessageQueue queue, Filter filter) throws InterruptedException {
+  private void pull(MessageQueue queue, Selector filter) throws InterruptedException {
     pull(
         queue,
         filter,
-        dice.below(queue.log().size() + 1),
-        queue.request(dice.of("pull", "pullLite")));
+        random.below(queue.log().size() + 1),
+        queue.request(random.of("pull", "pullLite")));
   }
 
   /** Returns the offset at which to go on. */
-  private int pull(MessageQueue queue, Filter filter, int offset, Session.Request request)
+  private int pull(MessageQueue queue, Selector filter, int offset, Session.RequestBuilder request)
       throws InterruptedException {
-    int most = dice.of(1, 2, 7, 32, 32, 1_000);
-    Reply reply =
+    int max = random.of(1, 2, 7, 32, 32, 1_000);
+    Response reply =
         request
             .with("offset", offset)
-            .with("most", most)
+            .with("most", max)
             .with("expressionType", filter.type())
             .with("subscription", filter.expression())
             .or(MessageQueue.NO_MESSAGE_YET, MessageQueue.NO_MATCH)
             .ask();
-    require(reply.messages().size() <= most, request, "gave too many messages");
+    require(reply.messages().size() <= max, request, "gave too many messages");
     return compare(queue, filter, offset, reply);
   }
 
   /** Requires that a pull gave exactly the selected messages below its next offset. */
-  static int compare(MessageQueue queue, Filter filter, int offset, Reply reply)
+  static int compare(MessageQueue queue, Selector filter, int offset, Response reply)
       throws InterruptedException {
     String subject = "A pull of '%s' from %d in %s".formatted(filter.expression(), offset, queue);
     long next = reply.number("nextBeginOffset");
@@ -89,7 +89,7 @@ final class Reads extends Feature {
           .with("offset", queue.log().size())
           .with("sysFlag", HELD)
           .with("subscription", "none")
-          .with("suspendTimeoutMillis", dice.of(1, 3_000))
+          .with("suspendTimeoutMillis", random.of(1, 3_000))
           .tell();
       sends.sendSoon(queue);
       return;
@@ -97,7 +97,7 @@ final class Reads extends Feature {
 
     int end = queue.catchUp();
     long begun = Session.now();
-    Reply reply =
+    Response reply =
         queue
             .request("pull")
             .with("offset", end)
@@ -106,7 +106,7 @@ final class Reads extends Feature {
             .or(MessageQueue.NO_MESSAGE_YET, MessageQueue.NO_MATCH)
             .askDuring(() -> heldPulls(queue, pulls - 1));
     long answered = Session.now();
-    compare(queue, Filter.ALL, end, reply);
+    compare(queue, Selector.ALL, end, reply);
     require(
         answered - queue.at(end).storeMillis() < HOLD_MILLIS * 3 / 4
             || session.disturbed(begun, answered),
@@ -128,7 +128,7 @@ final class Reads extends Feature {
     if (queue.log().isEmpty()) {
       return;
     }
-    Message message = dice.among(queue.log());
+    Message message = random.among(queue.log());
     List<Message> viewed =
         session
             .request("viewMessage")
@@ -140,25 +140,25 @@ final class Reads extends Feature {
     message.requireIn(viewed.getFirst());
     long time = message.storeMillis();
     searchByTime(queue, time);
-    String key = dice.of((message.id() + " " + message.property("KEYS")).strip().split(" ", -1));
-    Session.Request query =
+    String key = random.of((message.id() + " " + message.property("KEYS")).strip().split(" ", -1));
+    Session.RequestBuilder query =
         session
             .request("queryMessage")
             .with("topic", queue.topic())
             .with("key", key)
-            .with("maxNum", MOST_BY_KEY)
+            .with("maxNum", MAX_BY_KEY)
             .or(NOT_FOUND);
     if (key.equals(message.id())) {
       query.with("_UNIQUE_KEY_QUERY", true);
     }
-    if (dice.oneIn(2)) {
+    if (random.oneIn(2)) {
       // Apache's index keeps whole seconds.
       query.with("beginTimestamp", time - 1_000).with("endTimestamp", time + 1_000);
     }
     session.await(
         () -> {
           List<Message> read = query.ask().read();
-          return read.contains(message) || read.size() >= MOST_BY_KEY;
+          return read.contains(message) || read.size() >= MAX_BY_KEY;
         },
         () -> query + " does not find " + message);
   }
@@ -178,13 +178,13 @@ final class Reads extends Feature {
     for (MessageQueue queue : topics.queues()) {
       bounds(queue);
       lookUp(queue);
-      readAll(queue, Filter.drawTags(dice), queue.request("pull"));
-      readAll(queue, Filter.ALL, queue.request("pull"));
-      readAll(queue, Filter.ALL, queue.request("pull").from(Transport.FOLLOWER));
+      readAll(queue, Selector.randomTags(random), queue.request("pull"));
+      readAll(queue, Selector.ALL, queue.request("pull"));
+      readAll(queue, Selector.ALL, queue.request("pull").from(Transport.FOLLOWER));
     }
   }
 
-  private void readAll(MessageQueue queue, Filter filter, Session.Request request)
+  private void readAll(MessageQueue queue, Selector filter, Session.RequestBuilder request)
       throws InterruptedException {
     AtomicInteger next = new AtomicInteger();
     while (next.get() < queue.log().size()) {

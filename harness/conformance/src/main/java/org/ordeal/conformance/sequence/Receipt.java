@@ -17,9 +17,9 @@ import java.util.TreeMap;
  * @param pop the answer that gave the message, or that changed its invisible time
  * @param message as it was popped; a retry has the queue and offset of the retry topic
  */
-record Receipt(long start, Reply pop, Message message, boolean retry) {
+record Receipt(long start, Response pop, Message message, boolean retry) {
 
-  static Receipt of(Reply pop, Message message) {
+  static Receipt of(Response pop, Message message) {
     boolean retry = message.attempts() > 0;
     String mark = (retry ? "1 " : "0 ") + message.value("queueId") + " ";
     for (String each : pop.field("startOffsetInfo").split(";", -1)) {
@@ -30,7 +30,7 @@ record Receipt(long start, Reply pop, Message message, boolean retry) {
     throw new Contradiction(message + " was popped without a start offset.");
   }
 
-  Receipt changedBy(Reply answer) {
+  Receipt changedBy(Response answer) {
     return new Receipt(message.offset(), answer, message, retry);
   }
 

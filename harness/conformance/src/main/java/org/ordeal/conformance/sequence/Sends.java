@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Sends: single, in batches, delayed and recalled, and given back by a consumer. */
-final class Sends extends Feature {
+final class Sends extends ModelPart {
 
   /** Apache's timers fire at the beginning of their second. */
   static final long TIMER_PRECISION_MILLIS = 1_000;
@@ -29,31 +29,33 @@ final class Sends extends Feature {
   private record Timer(String topic, String handle, MessageQueue.Arrival arrival) {}
 
   /** An acknowledged send. */
-  record Sent(Reply reply, MessageQueue.Arrival arrival) {}
+  record AckedSend(Response reply, MessageQueue.Arrival arrival) {}
 
-  Sends(Session session, Dice dice, Topics topics) {
-    super(session, dice);
+  Sends(Session session, RandomSource random, Topics topics) {
+    super(session, random);
     this.topics = topics;
   }
 
   @Override
-  List<Operation> operations() {
+  List<ModelStep> operations() {
     return List.of(
-        () -> single(topics.drawWritable()),
-        () -> batch(topics.drawWritable()),
-        () -> level(topics.drawWritable(), dice.of(1, 1, 2, LAST_LEVEL, LAST_LEVEL + 1)),
-        () -> timer(topics.drawWritable(), dice.of(1L, 1_500L, 4_000L, 9_000L, HOUR_MILLIS)),
+        () -> single(topics.randomWritable()),
+        () -> batch(topics.randomWritable()),
+        () -> level(topics.randomWritable(), random.of(1, 1, 2, LAST_LEVEL, LAST_LEVEL + 1)),
+        () -> timer(topics.randomWritable(), random.of(1L, 1_500L, 4_000L, 9_000L, HOUR_MILLIS)),
         () ->
             single(
                 topics.queue(
-                    session.transport().resolve("$topic") + "-new" + dice.below(8), dice.below(2))),
+                    session.transport().resolve("$topic") + "-new" + random.below(8),
+                    random.below(2))),
         this::recall,
         this::giveBack);
   }
 
   /** Makes a message come within about a second, in any way. */
   void sendSoon(MessageQueue queue) throws InterruptedException {
-    dice.<Operation>of(
+    random
+        .<ModelStep>of(
             () -> single(queue),
             () -> batch(queue),
             () -> level(queue, 1),
@@ -61,55 +63,57 @@ final class Sends extends Feature {
         .run();
   }
 
-  Message draw() {
-    return Message.draw(dice, dice.oneIn(4) ? 17 : 8).with("bornTimestamp", Message.drawBorn(dice));
+  Message generate() {
+    return Message.generate(random, random.oneIn(4) ? 17 : 8)
+        .with("bornTimestamp", Message.randomBornTime(random));
   }
 
   /** Sends a message with properties that may hold it back. */
-  Sent send(MessageQueue queue, Message message, Map<String, ?> properties, long dueMillis)
+  AckedSend send(MessageQueue queue, Message message, Map<String, ?> properties, long dueMillis)
       throws InterruptedException {
-    boolean longNames = dice.oneIn(4);
-    Session.Request request =
+    boolean longNames = random.oneIn(4);
+    Session.RequestBuilder request =
         queue
             .request(longNames ? "sendLong" : "send")
             .with(message.arguments(properties))
             .with(longNames ? "bornTimestamp" : "born", message.value("bornTimestamp"))
             .with("sysFlag", message.values().getOrDefault("sysFlag", "0"))
-            .with("binary", dice.oneIn(4));
-    Reply reply = request.ask();
+            .with("binary", random.oneIn(4));
+    Response reply = request.ask();
     MessageQueue.Arrival arrival = queue.expect(message, dueMillis, request);
     arrival.heldBack =
         session.transport().deliversOnce()
             ? properties.containsKey("DELAY")
             : !properties.isEmpty();
-    return new Sent(reply, arrival);
+    return new AckedSend(reply, arrival);
   }
 
-  private Sent send(MessageQueue queue, Map<String, ?> properties, long dueMillis)
+  private AckedSend send(MessageQueue queue, Map<String, ?> properties, long dueMillis)
       throws InterruptedException {
-    return send(queue, draw().with("sysFlag", dice.among(SYSTEM_FLAGS)), properties, dueMillis);
+    return send(
+        queue, generate().with("sysFlag", random.among(SYSTEM_FLAGS)), properties, dueMillis);
   }
 
   void single(MessageQueue queue) throws InterruptedException {
-    Sent sent = send(queue, Map.of(), 0);
+    AckedSend sent = send(queue, Map.of(), 0);
     requireStored(queue, List.of(sent.arrival().sent), sent.reply());
   }
 
   private void batch(MessageQueue queue) throws InterruptedException {
     List<Message> messages =
-        Stream.generate(() -> Message.draw(dice, 7)).limit(dice.size(6)).toList();
-    Session.Request request =
+        Stream.generate(() -> Message.generate(random, 7)).limit(random.size(6)).toList();
+    Session.RequestBuilder request =
         queue
             .request("sendBatch")
             .with(
                 "body",
                 Map.of("batch", messages.stream().map(each -> each.arguments(Map.of())).toList()));
-    Reply reply = request.ask();
+    Response reply = request.ask();
     messages.forEach(each -> queue.expect(each, 0, request));
     requireStored(queue, messages, reply);
   }
 
-  private static void requireStored(MessageQueue queue, List<Message> messages, Reply reply)
+  private static void requireStored(MessageQueue queue, List<Message> messages, Response reply)
       throws InterruptedException {
     requireEqual("Queue of a send", (long) queue.id(), reply.number("queueId"));
     Map<String, String> values = reply.values().get();
@@ -134,10 +138,10 @@ final class Sends extends Feature {
 
   private void timer(MessageQueue queue, long delayMillis) throws InterruptedException {
     long due = Session.now() + delayMillis;
-    Sent sent =
+    AckedSend sent =
         send(
             queue,
-            dice.of(
+            random.of(
                 Map.of("TIMER_DELIVER_MS", due),
                 Map.of("TIMER_DELAY_MS", delayMillis),
                 Map.of("TIMER_DELAY_SEC", Math.ceilDiv(delayMillis, 1_000))),
@@ -153,13 +157,13 @@ final class Sends extends Feature {
       return;
     }
     Timer timer = timers.removeLast();
-    Session.Request request =
+    Session.RequestBuilder request =
         session
             .request("recall")
             .with("topic", timer.topic())
             .with("recallHandle", timer.handle())
             .or(ILLEGAL_OPERATION);
-    Reply reply = request.ask();
+    Response reply = request.ask();
     timer.arrival().required = reply.code() != 0 && !request.repeated();
     if (isFar(timer)) {
       requireEqual("Code of a recall", 0, reply.code());
@@ -172,20 +176,20 @@ final class Sends extends Feature {
   }
 
   private void giveBack() throws InterruptedException {
-    MessageQueue from = topics.drawQueue();
+    MessageQueue from = topics.randomQueue();
     if (from.catchUp() == 0) {
       return;
     }
-    Message message = dice.among(from.log());
-    String group = session.transport().resolve("$group") + "-back" + dice.below(3);
+    Message message = random.among(from.log());
+    String group = session.transport().resolve("$group") + "-back" + random.below(3);
     if (!givenBack.add(group + message.id() + message.attempts())) {
       return;
     }
-    int level = dice.of(1, 1, 2, -1);
-    int limit = dice.of(0, 1, 2, 16, 16);
+    int level = random.of(1, 1, 2, -1);
+    int limit = random.of(0, 1, 2, 16, 16);
     boolean dead = level < 0 || message.attempts() >= limit;
     long due = dead ? 0 : Session.now() + levelMillis(level);
-    Session.Request request =
+    Session.RequestBuilder request =
         session
             .request("sendBack")
             .with("group", group)

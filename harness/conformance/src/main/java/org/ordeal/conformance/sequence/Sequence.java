@@ -22,34 +22,34 @@ public final class Sequence {
    * Runs one sequence. The seed chooses its topics, filters and mix of operations; which operation
    * meets a restart also depends on timing.
    *
-   * @param patience timeout of every wait outside restarts
+   * @param timeout timeout of every wait outside restarts
    * @param trace takes a line for each request and answer
    * @throws Contradiction at the first answer that the model does not allow
    */
-  public static void run(long seed, Transport transport, Duration patience, Consumer<String> trace)
+  public static void run(long seed, Transport transport, Duration timeout, Consumer<String> trace)
       throws InterruptedException {
-    Session session = new Session(transport, patience, trace);
-    Dice dice = new Dice(new SplittableRandom(seed));
+    Session session = new Session(transport, timeout, trace);
+    RandomSource random = new RandomSource(new SplittableRandom(seed));
     session.request("group").ask();
-    Topics topics = new Topics(session, dice);
-    Sends sends = new Sends(session, dice, topics);
+    Topics topics = new Topics(session, random);
+    Sends sends = new Sends(session, random, topics);
     // In the order in which they finish: writers first.
-    List<Feature> features =
+    List<ModelPart> features =
         List.of(
             sends,
-            new Transactions(session, dice, topics, sends),
-            new Members(session, dice, topics),
+            new Transactions(session, random, topics, sends),
+            new Members(session, random, topics),
             topics,
-            new PopGroup(session, dice, topics.draw(), Filter.drawTags(dice), false),
-            new PopGroup(session, dice, topics.draw(), Filter.drawTags(dice), true),
-            new Offsets(session, dice, topics),
-            new Reads(session, dice, topics, sends));
-    List<Operation> mix =
-        new ArrayList<>(Collections.nCopies(3, () -> sends.single(topics.drawWritable())));
-    for (Feature feature : features) {
+            new PopGroup(session, random, topics.generate(), Selector.randomTags(random), false),
+            new PopGroup(session, random, topics.generate(), Selector.randomTags(random), true),
+            new Offsets(session, random, topics),
+            new Reads(session, random, topics, sends));
+    List<ModelStep> mix =
+        new ArrayList<>(Collections.nCopies(3, () -> sends.single(topics.randomWritable())));
+    for (ModelPart feature : features) {
       feature
           .operations()
-          .forEach(each -> mix.addAll(Collections.nCopies(dice.of(0, 1, 1, 4), each)));
+          .forEach(each -> mix.addAll(Collections.nCopies(random.of(0, 1, 1, 4), each)));
     }
     try {
       for (int round = 0; round <= transport.restarts() && !transport.othersFailed(); round++) {
@@ -57,11 +57,11 @@ public final class Sequence {
           session.beginRestart();
         }
         while (session.restarting()) {
-          dice.among(mix).run();
+          random.among(mix).run();
           Thread.sleep(PAUSE_MILLIS);
         }
         for (int i = 0; i < OPERATIONS / (transport.restarts() + 1); i++) {
-          dice.among(mix).run();
+          random.among(mix).run();
         }
       }
     } catch (RuntimeException wrong) {
@@ -72,7 +72,7 @@ public final class Sequence {
       }
       throw wrong;
     }
-    for (Feature feature : features) {
+    for (ModelPart feature : features) {
       feature.finish();
     }
   }

@@ -27,27 +27,27 @@ final class Session {
   private static final long RECOVERY_MILLIS = 5_000;
 
   /** Failed requests that need no restart as a reason: a busy machine can cause an election. */
-  private static final int MOST_UNEXPLAINED = 2;
+  private static final int MAX_UNEXPLAINED = 2;
 
   private final Transport transport;
-  private final Duration patience;
+  private final Duration timeout;
   private final Consumer<String> trace;
-  private final List<Outage> outages = new ArrayList<>();
+  private final List<OutageSpan> outages = new ArrayList<>();
   private @Nullable Future<?> restart;
   private long restartMillis;
   private long recoveredMillis;
   private int unexplained;
 
-  private record Outage(long beginMillis, long endMillis) {}
+  private record OutageSpan(long beginMillis, long endMillis) {}
 
   /** A question to the broker. */
   interface Condition {
     boolean holds() throws InterruptedException;
   }
 
-  Session(Transport transport, Duration patience, Consumer<String> trace) {
+  Session(Transport transport, Duration timeout, Consumer<String> trace) {
     this.transport = transport;
-    this.patience = patience;
+    this.timeout = timeout;
     this.trace = trace;
   }
 
@@ -59,8 +59,8 @@ final class Session {
     return transport;
   }
 
-  Request request(String call) {
-    return new Request(call);
+  RequestBuilder request(String call) {
+    return new RequestBuilder(call);
   }
 
   /** Returns whether a restart, a failed request or a stall overlaps a span of time. */
@@ -101,56 +101,56 @@ final class Session {
   private void reconnect(long sinceMillis) {
     trace.accept("reconnecting");
     transport.reconnect();
-    outages.add(new Outage(sinceMillis, now()));
+    outages.add(new OutageSpan(sinceMillis, now()));
   }
 
   /** Asks until a condition holds. The time of a restart does not count. */
   void await(Condition condition, Supplier<String> otherwise) throws InterruptedException {
     long begun = now();
     for (long pause = 5; ; pause = Math.min(2 * pause, PAUSE_MILLIS)) {
-      boolean excused = restarting();
-      boolean last = now() - begun > patience.toMillis();
+      boolean waived = restarting();
+      boolean last = now() - begun > timeout.toMillis();
       if (condition.holds()) {
         return;
       }
       // The other sequences do not wait for this one, so a restart always ends.
-      begun = excused ? now() : begun;
-      if (last && !excused) {
+      begun = waived ? now() : begun;
+      if (last && !waived) {
         throw new Contradiction(
-            "After %d s, %.400s.".formatted(patience.toSeconds(), otherwise.get()));
+            "After %d s, %.400s.".formatted(timeout.toSeconds(), otherwise.get()));
       }
       Thread.sleep(pause);
     }
   }
 
   /** A request that is being put together. */
-  final class Request {
+  final class RequestBuilder {
     private final String call;
     private final Map<String, Object> arguments = new LinkedHashMap<>();
     private final Set<Integer> codes = new HashSet<>(Set.of(0));
     private String client = "main";
     private boolean repeated;
 
-    private Request(String call) {
+    private RequestBuilder(String call) {
       this.call = call;
     }
 
-    Request with(String name, Object value) {
+    RequestBuilder with(String name, Object value) {
       return with(Map.of(name, value));
     }
 
-    Request with(Map<String, ?> values) {
+    RequestBuilder with(Map<String, ?> values) {
       arguments.putAll(values);
       return this;
     }
 
-    Request from(String name) {
+    RequestBuilder from(String name) {
       client = name;
       return this;
     }
 
     /** Accepts these codes beside success. */
-    Request or(Integer... others) {
+    RequestBuilder or(Integer... others) {
       codes.addAll(List.of(others));
       return this;
     }
@@ -165,25 +165,25 @@ final class Session {
       send();
     }
 
-    Reply ask() throws InterruptedException {
+    Response ask() throws InterruptedException {
       return askDuring(() -> {});
     }
 
     /** Sends the request, runs an operation, and only then waits for the answer. */
-    Reply askDuring(Operation meanwhile) throws InterruptedException {
+    Response askDuring(ModelStep meanwhile) throws InterruptedException {
       restarting();
       long begun = now();
       int outagesBefore = outages.size();
       Transport.Pending pending = send();
       meanwhile.run();
       for (long failing = now(); ; pending = send()) {
-        Optional<Reply> reply = pending.await(patience);
-        String seen = reply.map(Reply::toString).orElse("no answer");
+        Optional<Response> reply = pending.await(timeout);
+        String seen = reply.map(Response::toString).orElse("no answer");
         trace.accept("  " + seen);
-        int code = reply.map(Reply::code).orElse(-1);
+        int code = reply.map(Response::code).orElse(-1);
         boolean slow = now() - failing > MessageQueue.PROGRESS_MILLIS;
         if (slow && !arguments.containsKey("suspendTimeoutMillis")) {
-          outages.add(new Outage(failing, now()));
+          outages.add(new OutageSpan(failing, now()));
         }
         if (codes.contains(code)) {
           return reply.orElseThrow();
@@ -202,10 +202,10 @@ final class Session {
           continue;
         }
         require(
-            unexplained <= MOST_UNEXPLAINED,
+            unexplained <= MAX_UNEXPLAINED,
             this,
             "is the third that fails without a restart: " + seen);
-        require(now() - failing < patience.toMillis(), this, "keeps failing: " + seen);
+        require(now() - failing < timeout.toMillis(), this, "keeps failing: " + seen);
         Thread.sleep(PAUSE_MILLIS);
         reconnect(begun);
       }

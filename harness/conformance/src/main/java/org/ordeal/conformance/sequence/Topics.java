@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Topics: their creation, changes, routes and deletion. */
-final class Topics extends Feature {
+final class Topics extends ModelPart {
 
   private static final int READ = 4;
   private static final int WRITE = 2;
@@ -42,11 +42,11 @@ final class Topics extends Feature {
   }
 
   /** Creates two topics, whose names are alike. */
-  Topics(Session session, Dice dice) throws InterruptedException {
-    super(session, dice);
+  Topics(Session session, RandomSource random) throws InterruptedException {
+    super(session, random);
     String name = session.transport().resolve("$topic");
     for (String end :
-        dice.of(
+        random.of(
             List.of("", "-0"),
             List.of("", "0"),
             List.of("Aa", "BB"),
@@ -60,25 +60,25 @@ final class Topics extends Feature {
   }
 
   @Override
-  List<Operation> operations() {
-    return List.of(() -> resize(draw()), this::forbid, this::createAgain);
+  List<ModelStep> operations() {
+    return List.of(() -> resize(generate()), this::forbid, this::createAgain);
   }
 
   int deletions() {
     return topics.stream().mapToInt(each -> each.generation).sum();
   }
 
-  Topic draw() {
-    return dice.among(topics);
+  Topic generate() {
+    return random.among(topics);
   }
 
-  MessageQueue drawWritable() {
-    return dice.among(draw().writable());
+  MessageQueue randomWritable() {
+    return random.among(generate().writable());
   }
 
   /** Picks any queue, now and then one of a topic that the broker has created. */
-  MessageQueue drawQueue() {
-    return dice.among(dice.oneIn(3) ? queues : draw().queues);
+  MessageQueue randomQueue() {
+    return random.among(random.oneIn(3) ? queues : generate().queues);
   }
 
   List<MessageQueue> queues() {
@@ -97,12 +97,12 @@ final class Topics extends Feature {
   }
 
   private void resize(Topic topic) throws InterruptedException {
-    if (topic.queues.size() < 3 && dice.oneIn(2)) {
+    if (topic.queues.size() < 3 && random.oneIn(2)) {
       topic.queues.add(
-          queue(topic.name, topic.queues.getLast().id() + dice.of(1, 1, 2, 10, 128, 256)));
+          queue(topic.name, topic.queues.getLast().id() + random.of(1, 1, 2, 10, 128, 256)));
     }
-    topic.readQueues = topic.queues.getLast().id() + dice.of(1, 1, 3);
-    topic.writeQueues = dice.oneIn(4) ? 1 + dice.below(topic.readQueues) : topic.readQueues;
+    topic.readQueues = topic.queues.getLast().id() + random.of(1, 1, 3);
+    topic.writeQueues = random.oneIn(4) ? 1 + random.below(topic.readQueues) : topic.readQueues;
     update(topic, READ | WRITE);
   }
 
@@ -117,10 +117,10 @@ final class Topics extends Feature {
   }
 
   private void forbid() throws InterruptedException {
-    Topic topic = draw();
+    Topic topic = generate();
     compare(topic);
     update(topic, WRITE);
-    Reply reply =
+    Response reply =
         topic
             .queues
             .getFirst()
@@ -132,14 +132,14 @@ final class Topics extends Feature {
   }
 
   private void createAgain() throws InterruptedException {
-    Topic topic = draw();
+    Topic topic = generate();
     for (MessageQueue queue : topic.queues) {
       queue.catchUp();
       if (!queue.missing().isEmpty()) {
         return;
       }
     }
-    if (dice.oneIn(3)) {
+    if (random.oneIn(3)) {
       session.request("deleteTopic").with("topic", topic.name).ask();
       session.request("forgetTopic").with("topic", topic.name).ask();
       topic.queues.forEach(MessageQueue::clear);
@@ -159,14 +159,14 @@ final class Topics extends Feature {
     return List.of(topic.readQueues, topic.writeQueues, READ | WRITE).toString();
   }
 
-  private static String settings(Reply reply) {
+  private static String settings(Response reply) {
     return Stream.of("readQueueNums", "writeQueueNums", "perm")
         .flatMap(name -> reply.find(".*\\." + name).stream())
         .toList()
         .toString();
   }
 
-  private Reply route(String topic) throws InterruptedException {
+  private Response route(String topic) throws InterruptedException {
     return session.request("route").with("topic", topic).or(NO_TOPIC).ask();
   }
 

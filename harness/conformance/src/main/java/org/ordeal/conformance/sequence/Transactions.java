@@ -9,12 +9,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Transactions that their producer ends by itself, or when the broker asks. */
-final class Transactions extends Feature {
+final class Transactions extends ModelPart {
 
   private static final int UNKNOWN = 0;
   private static final int COMMIT = 8;
   private static final int ROLLBACK = 12;
-  private static final int MOST_OPEN = 3;
+  private static final int MAX_OPEN = 3;
   private static final String PRODUCER = "producer";
 
   private final Topics topics;
@@ -22,28 +22,28 @@ final class Transactions extends Feature {
   private final List<Half> open = new ArrayList<>();
 
   /** Each has a producer group of its own, so that the broker asks only about the one wanted. */
-  private record Half(String topic, String group, Sends.Sent sent) {}
+  private record Half(String topic, String group, Sends.AckedSend sent) {}
 
-  Transactions(Session session, Dice dice, Topics topics, Sends sends) {
-    super(session, dice);
+  Transactions(Session session, RandomSource random, Topics topics, Sends sends) {
+    super(session, random);
     this.topics = topics;
     this.sends = sends;
   }
 
   @Override
-  List<Operation> operations() {
+  List<ModelStep> operations() {
     return List.of(this::begin, this::end);
   }
 
   private void begin() throws InterruptedException {
-    if (open.size() == MOST_OPEN) {
+    if (open.size() == MAX_OPEN) {
       end();
     }
-    MessageQueue queue = topics.drawWritable();
-    String group = session.transport().resolve("$group") + "-" + dice.hex(8);
+    MessageQueue queue = topics.randomWritable();
+    String group = session.transport().resolve("$group") + "-" + random.hex(8);
     // Apache's broker times its questions by the producer's clock, and loses the flag with them
     // (the finding half-message-flag). Recorded cases cover both.
-    Message message = sends.draw().with("bornTimestamp", Session.now()).with("flag", 0);
+    Message message = sends.generate().with("bornTimestamp", Session.now()).with("flag", 0);
     open.add(
         new Half(
             queue.topic(),
@@ -56,30 +56,30 @@ final class Transactions extends Feature {
     if (open.isEmpty()) {
       return;
     }
-    Half half = open.remove(dice.below(open.size()));
-    Session.Request end =
+    Half half = open.remove(random.below(open.size()));
+    Session.RequestBuilder end =
         session
             .request("endTransaction")
             .with("topic", half.topic())
             .with("producerGroup", half.group());
-    if (dice.oneIn(4)) {
+    if (random.oneIn(4)) {
       awaitCheck(half, end);
-      if (dice.oneIn(4)) {
-        if (dice.oneIn(2)) {
+      if (random.oneIn(4)) {
+        if (random.oneIn(2)) {
           end.with("decision", UNKNOWN).tell();
         }
         awaitCheck(half, end);
       }
       session.transport().disconnect(PRODUCER);
     } else {
-      Reply sent = half.sent().reply();
+      Response sent = half.sent().reply();
       end.with("tranStateTableOffset", sent.field("queueOffset"))
           .with("commitLogOffset", String.join("", sent.find("position")));
-      if (dice.oneIn(4)) {
+      if (random.oneIn(4)) {
         end.with("decision", UNKNOWN).tell();
       }
     }
-    int decision = dice.of(COMMIT, COMMIT, ROLLBACK);
+    int decision = random.of(COMMIT, COMMIT, ROLLBACK);
     end.with("decision", decision).ask();
     MessageQueue.Arrival arrival = half.sent().arrival();
     arrival.repeated = end.repeated() && !session.transport().deliversOnce();
@@ -88,7 +88,7 @@ final class Transactions extends Feature {
   }
 
   /** Waits for the broker's question, and makes a request its answer. */
-  private void awaitCheck(Half half, Session.Request end) throws InterruptedException {
+  private void awaitCheck(Half half, Session.RequestBuilder end) throws InterruptedException {
     Message sent = half.sent().arrival().sent;
     Map<String, Object> heartbeat =
         Map.of(
@@ -96,7 +96,7 @@ final class Transactions extends Feature {
     session.await(
         () -> {
           session.request("producerHeartbeat").from(PRODUCER).with("body", heartbeat).ask();
-          Optional<Reply> check =
+          Optional<Response> check =
               session.transport().transactionCheck(PRODUCER).await(Duration.ofSeconds(1));
           check.ifPresent(
               asked -> {

@@ -14,7 +14,7 @@ public interface Transport {
   /** A command that the server has yet to send. */
   interface Pending {
     /** Returns the command; empty if the connection has ended or the time is over. */
-    Optional<Reply> await(Duration atMost) throws InterruptedException;
+    Optional<Response> await(Duration timeout) throws InterruptedException;
   }
 
   /**

@@ -20,15 +20,15 @@ class ModelTest {
 
   private final ScriptedTransport broker = new ScriptedTransport();
   private final Session session = broker.session(Duration.ZERO);
-  private final Dice dice = new Dice(new SplittableRandom(1));
+  private final RandomSource random = new RandomSource(new SplittableRandom(1));
   private final Topics topics;
   private final Topics.Topic topic;
   private final MessageQueue queue;
-  private final Message sent = Message.draw(dice, 8);
+  private final Message sent = Message.generate(random, 8);
 
   ModelTest() throws InterruptedException {
-    topics = new Topics(session, dice);
-    topic = topics.draw();
+    topics = new Topics(session, random);
+    topic = topics.generate();
     queue = topic.queues.getFirst();
   }
 
@@ -49,7 +49,7 @@ class ModelTest {
 
   private void store(int messages) {
     for (int i = 0; i < messages; i++) {
-      Message message = Message.draw(dice, 8);
+      Message message = Message.generate(random, 8);
       expect(message, 0);
       queue.accept(stored(message));
     }
@@ -115,11 +115,11 @@ class ModelTest {
   @Test
   void shouldRefuseAPullThatSkipsAMessage() throws Exception {
     store(3);
-    Reply pulled = reply(0, Map.of("nextBeginOffset", "3"), queue.log().subList(1, 3));
+    Response pulled = reply(0, Map.of("nextBeginOffset", "3"), queue.log().subList(1, 3));
 
-    assertThatThrownBy(() -> Reads.compare(queue, Filter.ALL, 0, pulled))
+    assertThatThrownBy(() -> Reads.compare(queue, Selector.ALL, 0, pulled))
         .hasMessageContaining("[1, 2], not [0, 1, 2]");
-    assertThat(Reads.compare(queue, Filter.ALL, 1, pulled)).isEqualTo(3);
+    assertThat(Reads.compare(queue, Selector.ALL, 1, pulled)).isEqualTo(3);
   }
 
   /** Lets a group consume two messages; each word has the offsets that one pop gives. */
@@ -137,7 +137,7 @@ class ModelTest {
                 left.hasNext()
                     ? left.next().chars().mapToObj(each -> queue.log().get(each - '0')).toList()
                     : List.of()));
-    new PopGroup(session, dice, topic, Filter.ALL, ordered).finish();
+    new PopGroup(session, random, topic, Selector.ALL, ordered).finish();
   }
 
   @ParameterizedTest
@@ -154,22 +154,22 @@ class ModelTest {
     "true, 0 0, had acknowledged",
     "false, 00, invisible"
   })
-  void shouldRefuseWrongPops(boolean ordered, String answers, String sentence) {
-    assertThatThrownBy(() -> pop(ordered, answers)).hasMessageContaining(sentence);
+  void shouldRefuseWrongPops(boolean ordered, String answers, String description) {
+    assertThatThrownBy(() -> pop(ordered, answers)).hasMessageContaining(description);
   }
 
   @Test
   void shouldRefuseAnOffsetThatNobodyCommitted() throws Exception {
     broker.answers.put("offset", _ -> reply(0, Map.of("offset", "3"), List.of()));
 
-    assertThatThrownBy(new Offsets(session, dice, topics)::finish)
+    assertThatThrownBy(new Offsets(session, random, topics)::finish)
         .hasMessageContaining("3, not -1");
   }
 
   @Test
   void shouldRefuseABrokerThatForgetsTopicsAndMembers() {
     assertThatThrownBy(topics::finish).hasMessageContaining("Settings of");
-    assertThatThrownBy(new Members(session, dice, topics)::finish)
+    assertThatThrownBy(new Members(session, random, topics)::finish)
         .hasMessageContaining("the members of");
   }
 
@@ -185,7 +185,7 @@ class ModelTest {
     AtomicInteger tries = new AtomicInteger();
     broker.answers.put("send", _ -> reply(tries.incrementAndGet() % 2));
     Session patient = broker.session(Duration.ofHours(1));
-    Session.Request first = patient.request("send");
+    Session.RequestBuilder first = patient.request("send");
     first.ask();
     patient.request("send").ask();
 

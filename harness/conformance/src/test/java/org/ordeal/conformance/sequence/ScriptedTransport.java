@@ -13,21 +13,21 @@ import org.ordeal.cluster.wire.WireAnswer;
 /** A broker whose answers a test gives. Any other request succeeds. */
 final class ScriptedTransport implements Transport {
 
-  final Map<String, Function<Map<String, Object>, Reply>> answers = new HashMap<>();
+  final Map<String, Function<Map<String, Object>, Response>> answers = new HashMap<>();
 
-  static Reply reply(int code, Map<String, String> fields, List<Message> messages) {
-    return new Reply(
+  static Response reply(int code, Map<String, String> fields, List<Message> messages) {
+    return new Response(
         new WireAnswer(code, 0, 1, false, "", fields, new byte[0]),
         messages.stream().map(Message::values).toList(),
         () -> fields);
   }
 
-  static Reply reply(int code) {
+  static Response reply(int code) {
     return reply(code, Map.of(), List.of());
   }
 
-  Session session(Duration patience) {
-    return new Session(this, patience, _ -> {});
+  Session session(Duration timeout) {
+    return new Session(this, timeout, _ -> {});
   }
 
   @Override

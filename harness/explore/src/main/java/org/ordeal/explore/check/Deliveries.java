@@ -11,12 +11,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.apache.rocketmq.common.message.MessageDecoder;
 import org.apache.rocketmq.common.message.MessageExt;
-import org.ordeal.explore.check.Ledger.Request;
+import org.ordeal.explore.check.Ledger.LoadRequest;
 
 /** Compares the bytes that a broker serves with the messages that were sent. Thread-safe. */
 final class Deliveries {
 
-  private static final int MOST_REMEMBERED = 4096;
+  private static final int MAX_REMEMBERED = 4096;
 
   /**
    * One message that was served.
@@ -24,11 +24,11 @@ final class Deliveries {
    * @param name the message that it is; empty if it is damaged
    * @param damage the parts in which it differs from what was sent; empty if it is intact
    */
-  record Delivery(String name, int queue, long offset, List<String> damage) {}
+  record Served(String name, int queue, long offset, List<String> damage) {}
 
   /** The bytes of a message. Its header alone is hashed: that has its offset and its position. */
   @SuppressWarnings("ArrayRecordComponent") // compared by content
-  private record Key(byte[] bytes, int from, int to) {
+  private record MessageBytes(byte[] bytes, int from, int to) {
     private static final int HASHED_BYTES = 36;
 
     @Override
@@ -38,38 +38,38 @@ final class Deliveries {
 
     @Override
     public boolean equals(Object other) {
-      return other instanceof Key key
+      return other instanceof MessageBytes key
           && Arrays.equals(bytes, from, to, key.bytes, key.from, key.to);
     }
   }
 
-  private final Map<String, Request> sent;
+  private final Map<String, LoadRequest> sent;
 
   /** Thousands of images serve the same bytes; decoding them would take most of the time. */
-  private final Map<Key, Delivery> remembered = new ConcurrentHashMap<>();
+  private final Map<MessageBytes, Served> cached = new ConcurrentHashMap<>();
 
-  Deliveries(Collection<Request> messages) {
-    sent = messages.stream().collect(Collectors.toMap(Request::name, request -> request));
+  Deliveries(Collection<LoadRequest> messages) {
+    sent = messages.stream().collect(Collectors.toMap(LoadRequest::name, request -> request));
   }
 
   /** Returns the messages in the body of an answer. */
-  List<Delivery> of(byte[] body) {
-    List<Delivery> deliveries = new ArrayList<>();
+  List<Served> of(byte[] body) {
+    List<Served> deliveries = new ArrayList<>();
     ByteBuffer all = ByteBuffer.wrap(body);
     for (int at = 0; at < body.length; ) {
       int left = body.length - at;
       int size = left < Integer.BYTES ? 0 : all.getInt(at);
       if (size < Integer.BYTES || size > left) {
-        deliveries.add(new Delivery("", -1, -1, List.of("length (%d)".formatted(size))));
+        deliveries.add(new Served("", -1, -1, List.of("length (%d)".formatted(size))));
         break;
       }
-      Key key = new Key(body, at, at + size);
-      Delivery delivery = remembered.get(key);
+      MessageBytes key = new MessageBytes(body, at, at + size);
+      Served delivery = cached.get(key);
       if (delivery == null) {
         byte[] copy = Arrays.copyOfRange(body, at, at + size);
         delivery = decode(ByteBuffer.wrap(copy));
-        if (remembered.size() < MOST_REMEMBERED) {
-          remembered.put(new Key(copy, 0, size), delivery);
+        if (cached.size() < MAX_REMEMBERED) {
+          cached.put(new MessageBytes(copy, 0, size), delivery);
         }
       }
       deliveries.add(delivery);
@@ -78,13 +78,13 @@ final class Deliveries {
     return deliveries;
   }
 
-  private Delivery decode(ByteBuffer bytes) {
+  private Served decode(ByteBuffer bytes) {
     MessageExt message = MessageDecoder.decode(bytes);
     if (message == null) {
-      return new Delivery("", -1, -1, List.of("encoding"));
+      return new Served("", -1, -1, List.of("encoding"));
     }
     Map<String, String> properties = Objects.requireNonNullElse(message.getProperties(), Map.of());
-    Request request = sent.get(properties.getOrDefault("KEYS", "").split(" ", 2)[0]);
+    LoadRequest request = sent.get(properties.getOrDefault("KEYS", "").split(" ", 2)[0]);
     List<String> wrong = new ArrayList<>();
     if (request == null) {
       wrong.add("keys");
@@ -103,6 +103,6 @@ final class Deliveries {
       }
     }
     String name = request != null && wrong.isEmpty() ? request.name() : "";
-    return new Delivery(name, message.getQueueId(), message.getQueueOffset(), wrong);
+    return new Served(name, message.getQueueId(), message.getQueueOffset(), wrong);
   }
 }

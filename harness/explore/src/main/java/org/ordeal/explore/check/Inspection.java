@@ -11,17 +11,17 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.ordeal.checks.explanation.AnomalyJudge;
 import org.ordeal.checks.explanation.Risk;
-import org.ordeal.explore.check.Deliveries.Delivery;
-import org.ordeal.explore.check.Ledger.Action;
-import org.ordeal.explore.check.Ledger.Entry;
-import org.ordeal.explore.check.Ledger.Receipt;
-import org.ordeal.explore.check.Ledger.Request;
-import org.ordeal.explore.check.MessageAccess.Broker;
+import org.ordeal.explore.check.Deliveries.Served;
+import org.ordeal.explore.check.Ledger.LedgerEntry;
+import org.ordeal.explore.check.Ledger.LoadRequest;
+import org.ordeal.explore.check.Ledger.RequestType;
+import org.ordeal.explore.check.Ledger.SendReceipt;
+import org.ordeal.explore.check.MessageAccess.FullAccess;
 import org.ordeal.explore.check.MessageAccess.Refusal;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Obligations;
 import org.ordeal.history.Obligations.Count;
-import org.ordeal.history.Obligations.State;
+import org.ordeal.history.Obligations.ObligationState;
 import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.history.anomaly.AnomalyDetails.ObservedState;
 import org.ordeal.workloads.client.WholeMessage;
@@ -35,10 +35,10 @@ import org.ordeal.workloads.client.WholeMessage;
 public final class Inspection {
 
   /** The first is short: a stale entry of a queue hides a message that ends before its own end. */
-  private static final List<Request> PROBES =
+  private static final List<LoadRequest> PROBES =
       List.of(
-          new Request(Action.SEND, "new-0", 0, 1, -100),
-          new Request(Action.SEND, "new-1", 1, 64, -100));
+          new LoadRequest(RequestType.SEND, "new-0", 0, 1, -100),
+          new LoadRequest(RequestType.SEND, "new-1", 1, 64, -100));
 
   /** Apache rounds the time of a timer down to its precision of a second. */
   private static final long TIMER_PRECISION_MILLIS = 1000;
@@ -50,57 +50,59 @@ public final class Inspection {
   private static final long TIMER_EXPIRY_MILLIS = Duration.ofDays(1).toMillis();
 
   /** No queue of the load is that long; a broker that pulls on beyond it serves garbage. */
-  private static final int MOST_PULLS = 2000;
+  private static final int MAX_PULLS = 2000;
 
   private final Ledger ledger;
   private final AnomalyJudge judge;
   private final Deliveries deliveries;
-  private final Map<String, Entry> messages = new HashMap<>();
-  private final Map<String, Entry> decisions = new HashMap<>();
+  private final Map<String, LedgerEntry> messages = new HashMap<>();
+  private final Map<String, LedgerEntry> decisions = new HashMap<>();
   private final Map<String, String> tags = new HashMap<>();
 
   /** The judge is only asked what it would waive, which changes nothing in it. */
   public Inspection(Ledger ledger, AnomalyJudge judge) {
     this.ledger = ledger;
     this.judge = judge;
-    for (Entry entry : ledger.entries()) {
-      Request request = entry.request();
+    for (LedgerEntry entry : ledger.entries()) {
+      LoadRequest request = entry.request();
       if (request.bytes() > 0) {
         messages.put(request.name(), entry);
         tags.put(request.name(), request.message().tag());
-      } else if (request.action() == Action.COMMIT || request.action() == Action.ROLLBACK) {
+      } else if (request.action() == RequestType.COMMIT
+          || request.action() == RequestType.ROLLBACK) {
         decisions.put(request.name(), entry);
       }
     }
     deliveries =
         new Deliveries(
-            Stream.concat(messages.values().stream().map(Entry::request), PROBES.stream())
+            Stream.concat(messages.values().stream().map(LedgerEntry::request), PROBES.stream())
                 .toList());
   }
 
   /** Stores a message that belongs to no load in queue 0 or 1. */
-  static Receipt probe(MessageAccess store, int queue) throws IOException, InterruptedException {
-    Request probe = PROBES.get(queue);
+  static SendReceipt probe(MessageAccess store, int queue)
+      throws IOException, InterruptedException {
+    LoadRequest probe = PROBES.get(queue);
     return store.send(queue, probe.message().body(), probe.message().flag(), probe.properties());
   }
 
   /**
    * Returns the outcome of a store. It writes to the store.
    *
-   * @param patience the time in which the broker must take a message, and then the time in which it
+   * @param timeout the time in which the broker must take a message, and then the time in which it
    *     must deliver what is overdue
    * @throws IOException if the broker stops answering
    */
-  public Outcome of(MessageAccess store, Moment crash, Duration patience)
+  public ImageResult of(MessageAccess store, Moment crash, Duration timeout)
       throws IOException, InterruptedException {
-    return new Visit(store, crash).outcome(patience);
+    return new Visit(store, crash).outcome(timeout);
   }
 
   /** The inspection of one store. A read that the broker refuses shows as what is then missing. */
   private final class Visit {
     private final MessageAccess store;
     private final Moment crash;
-    private final List<Entry> owed;
+    private final List<LedgerEntry> owed;
     private final long crashMillis;
     private final List<ImageAnomaly> findings = new ArrayList<>();
     private final List<Count> counts = new ArrayList<>();
@@ -109,62 +111,70 @@ public final class Inspection {
       this.store = store;
       this.crash = crash;
       this.owed = ledger.acknowledged(crash.point());
-      this.crashMillis = owed.stream().mapToLong(Entry::millis).max().orElse(0);
+      this.crashMillis = owed.stream().mapToLong(LedgerEntry::millis).max().orElse(0);
     }
 
-    Outcome outcome(Duration patience) throws IOException, InterruptedException {
+    ImageResult outcome(Duration timeout) throws IOException, InterruptedException {
       try {
-        if (store instanceof Broker broker) {
-          Patience.retry(patience, broker::createGroup);
-          topics(broker, patience);
+        if (store instanceof FullAccess broker) {
+          RetryTimeout.retry(timeout, broker::createGroup);
+          topics(broker, timeout);
         }
-        newMessages(patience);
+        newMessages(timeout);
       } catch (Refusal refusal) {
         report(AnomalyKind.NOT_SERVING, "The broker refuses: " + refusal.getMessage() + ".");
       }
       // A helper only proposes, so it need not wait for the index.
-      plainMessages(store instanceof Broker ? patience.dividedBy(16) : Duration.ZERO);
+      plainMessages(store instanceof FullAccess ? timeout.dividedBy(16) : Duration.ZERO);
       // A broker that has failed is not waited for: that would make shrinking slow.
       boolean failed = findings.stream().anyMatch(ImageAnomaly::breaksPlainMessages);
-      if (store instanceof Broker broker && !failed) {
+      if (store instanceof FullAccess broker && !failed) {
         offsets(broker);
-        halfMessages(broker, patience);
-        timers(patience);
+        halfMessages(broker, timeout);
+        timers(timeout);
       } else {
         owed.stream()
-            .filter(entry -> entry.request().action() != Action.SEND)
-            .filter(entry -> entry.request().action() != Action.TOPIC || !(store instanceof Broker))
+            .filter(entry -> entry.request().action() != RequestType.SEND)
+            .filter(
+                entry ->
+                    entry.request().action() != RequestType.TOPIC || !(store instanceof FullAccess))
             .filter(entry -> !entry.equals(decisions.get(entry.request().name())))
             .forEach(
-                entry -> count(entry, State.UNTESTED, failed ? "after a failure" : "store alone"));
+                entry ->
+                    count(
+                        entry,
+                        ObligationState.UNTESTED,
+                        failed ? "after a failure" : "store alone"));
       }
-      return new Outcome(findings, new Obligations(counts));
+      return new ImageResult(findings, new Obligations(counts));
     }
 
-    private void topics(Broker broker, Duration patience) throws IOException, InterruptedException {
+    private void topics(FullAccess broker, Duration timeout)
+        throws IOException, InterruptedException {
       Set<String> topics = new HashSet<>();
-      Patience.accepted(() -> topics.addAll(broker.topics()));
-      for (Entry entry : owed(Action.TOPIC)) {
+      RetryTimeout.accepted(() -> topics.addAll(broker.topics()));
+      for (LedgerEntry entry : owed(RequestType.TOPIC)) {
         settle(entry, topics.contains(entry.request().name()), AnomalyKind.VANISHED);
       }
       if (!topics.contains(Ledger.TOPIC)) {
         // Its messages are a guarantee of their own.
-        Patience.retry(patience, () -> broker.createTopic(Ledger.TOPIC));
+        RetryTimeout.retry(timeout, () -> broker.createTopic(Ledger.TOPIC));
       }
     }
 
-    private void newMessages(Duration patience) throws IOException, InterruptedException {
-      List<Receipt> receipts = new ArrayList<>();
-      for (Request probe : PROBES) {
-        Patience.retry(patience, () -> receipts.add(probe(store, probe.queue())));
+    private void newMessages(Duration timeout) throws IOException, InterruptedException {
+      List<SendReceipt> receipts = new ArrayList<>();
+      for (LoadRequest probe : PROBES) {
+        RetryTimeout.retry(timeout, () -> receipts.add(probe(store, probe.queue())));
       }
-      for (Request probe : PROBES) {
+      for (LoadRequest probe : PROBES) {
         long offset = receipts.get(probe.queue()).offset();
-        Delivery wanted = new Delivery(probe.name(), probe.queue(), offset, List.of());
-        List<Delivery> served = new ArrayList<>();
-        Patience.Attempt pull =
+        Served wanted = new Served(probe.name(), probe.queue(), offset, List.of());
+        List<Served> served = new ArrayList<>();
+        RetryTimeout.BrokerCall pull =
             () -> served.addAll(deliveries.of(store.pull(probe.queue(), offset, "*").messages()));
-        if (!Patience.until(patience, () -> Patience.accepted(pull) && served.contains(wanted))) {
+        if (!RetryTimeout.until(
+            timeout, () -> RetryTimeout.accepted(pull) && served.contains(wanted))) {
           pull.run(); // A broker that refuses the pull is reported for that.
           report(
               AnomalyKind.NOT_SERVING,
@@ -179,7 +189,7 @@ public final class Inspection {
     private void plainMessages(Duration indexLag) throws IOException, InterruptedException {
       Set<String> byOffset = new HashSet<>();
       Set<String> byTag = new HashSet<>();
-      for (Request probe : PROBES) {
+      for (LoadRequest probe : PROBES) {
         byOffset.addAll(read(probe.queue(), "*"));
         for (String tag : WholeMessage.TAGS) {
           read(probe.queue(), tag).stream()
@@ -191,7 +201,7 @@ public final class Inspection {
           byKey(
               byOffset,
               ledger.untested().contains(AnomalyKind.NOT_FOUND_BY_KEY) ? Duration.ZERO : indexLag);
-      for (Entry entry : owed(Action.SEND)) {
+      for (LedgerEntry entry : owed(RequestType.SEND)) {
         String name = entry.request().name();
         if (!byOffset.contains(name)) {
           settle(entry, false, AnomalyKind.LOST);
@@ -201,7 +211,7 @@ public final class Inspection {
             && !ledger.untested().contains(AnomalyKind.NOT_FOUND_BY_KEY)) {
           breach(entry, AnomalyKind.NOT_FOUND_BY_KEY, false);
         } else {
-          count(entry, State.MET, "");
+          count(entry, ObligationState.MET, "");
         }
       }
     }
@@ -210,20 +220,20 @@ public final class Inspection {
     private Set<String> byKey(Set<String> served, Duration lag)
         throws IOException, InterruptedException {
       Set<String> found = new HashSet<>();
-      List<Request> wanted =
-          owed(Action.SEND).stream()
-              .map(Entry::request)
+      List<LoadRequest> wanted =
+          owed(RequestType.SEND).stream()
+              .map(LedgerEntry::request)
               .filter(send -> served.contains(send.name()))
               .toList();
-      Patience.until(
+      RetryTimeout.until(
           lag,
           () -> {
-            for (String key : wanted.stream().map(Request::sharedKey).distinct().toList()) {
+            for (String key : wanted.stream().map(LoadRequest::sharedKey).distinct().toList()) {
               // Clients drop what has another key, so the index may return more.
-              Patience.accepted(
+              RetryTimeout.accepted(
                   () -> deliveries.of(store.query(key)).forEach(one -> found.add(one.name())));
             }
-            return wanted.stream().map(Request::name).allMatch(found::contains);
+            return wanted.stream().map(LoadRequest::name).allMatch(found::contains);
           });
       return found;
     }
@@ -232,15 +242,15 @@ public final class Inspection {
     private Set<String> read(int queue, String subscription)
         throws IOException, InterruptedException {
       Set<String> names = new HashSet<>();
-      Patience.accepted(
+      RetryTimeout.accepted(
           () -> {
             long from = 0;
-            for (int pulls = 0; pulls < MOST_PULLS; pulls++) {
+            for (int pulls = 0; pulls < MAX_PULLS; pulls++) {
               MessageAccess.Batch batch = store.pull(queue, from, subscription);
-              List<Delivery> served = deliveries.of(batch.messages());
+              List<Served> served = deliveries.of(batch.messages());
               boolean dense = batch.next() - from == served.size();
               for (int i = 0; i < served.size(); i++) {
-                Delivery delivery = served.get(i);
+                Served delivery = served.get(i);
                 if (asSent(delivery, queue, dense ? from + i : delivery.offset())) {
                   names.add(delivery.name());
                 }
@@ -254,14 +264,16 @@ public final class Inspection {
       return names;
     }
 
-    private boolean asSent(Delivery delivery, int queue, long offset) {
-      Entry entry = messages.get(delivery.name());
+    private boolean asSent(Served delivery, int queue, long offset) {
+      LedgerEntry entry = messages.get(delivery.name());
       if (entry != null && entry.invoked() > crash.point()) {
         report(AnomalyKind.STORED_ELSEWHERE, "It serves %s.".formatted(delivery.name()));
         return false;
       }
       boolean placed =
-          entry != null && entry.request().action() == Action.SEND && entry.receipt().offset() >= 0;
+          entry != null
+              && entry.request().action() == RequestType.SEND
+              && entry.receipt().offset() >= 0;
       long own = entry != null && placed ? entry.receipt().offset() : offset;
       String parts = String.join(", ", delivery.damage());
       if (parts.isEmpty() && delivery.queue() == queue && own == offset) {
@@ -281,19 +293,19 @@ public final class Inspection {
     }
 
     /** The load commits rising offsets of one queue, one after the other. */
-    private void offsets(Broker broker) throws IOException, InterruptedException {
+    private void offsets(FullAccess broker) throws IOException, InterruptedException {
       long[] found = {0};
-      Patience.accepted(() -> found[0] = broker.offset(1));
+      RetryTimeout.accepted(() -> found[0] = broker.offset(1));
       boolean committed =
           ledger.entries().stream()
-              .filter(entry -> entry.request().action() == Action.OFFSET)
+              .filter(entry -> entry.request().action() == RequestType.OFFSET)
               .anyMatch(e -> e.request().number() == found[0] && e.invoked() <= crash.point());
       if (!committed && found[0] != 0) {
         report(
             AnomalyKind.GROUP_OFFSET_REGRESSION,
             "The offset of queue 1 is %d, which nobody committed.".formatted(found[0]));
       }
-      for (Entry entry : owed(Action.OFFSET)) {
+      for (LedgerEntry entry : owed(RequestType.OFFSET)) {
         settle(entry, found[0] >= entry.request().number(), AnomalyKind.GROUP_OFFSET_REGRESSION);
       }
     }
@@ -302,69 +314,71 @@ public final class Inspection {
      * Acts as the producer, who commits what was not rolled back: Apache does not sync a commit,
      * and asks for it again.
      */
-    private void halfMessages(Broker broker, Duration patience)
+    private void halfMessages(FullAccess broker, Duration timeout)
         throws IOException, InterruptedException {
       Set<String> visible = read(Ledger.HALF_QUEUE, "*");
       for (String name : visible) {
-        if (!decided(name, Action.COMMIT)) {
+        if (!decided(name, RequestType.COMMIT)) {
           report(AnomalyKind.UNCOMMITTED_VISIBLE, "It serves %s.".formatted(name));
         }
       }
-      List<Entry> open = new ArrayList<>();
-      for (Entry half : owed(Action.HALF)) {
+      List<LedgerEntry> open = new ArrayList<>();
+      for (LedgerEntry half : owed(RequestType.HALF)) {
         String name = half.request().name();
-        if (decided(name, Action.ROLLBACK)) {
-          count(half, visible.contains(name) ? State.BROKEN : State.MET, "");
+        if (decided(name, RequestType.ROLLBACK)) {
+          count(half, visible.contains(name) ? ObligationState.BROKEN : ObligationState.MET, "");
           continue;
         }
         open.add(half);
         if (!visible.contains(name)) {
-          Patience.accepted(() -> broker.decide(name, half.receipt(), true));
+          RetryTimeout.accepted(() -> broker.decide(name, half.receipt(), true));
         }
       }
-      await(Ledger.HALF_QUEUE, open, patience, AnomalyKind.COMMITTED_MISSING);
+      await(Ledger.HALF_QUEUE, open, timeout, AnomalyKind.COMMITTED_MISSING);
     }
 
-    private boolean decided(String name, Action how) {
-      Entry decision = decisions.get(name);
+    private boolean decided(String name, RequestType how) {
+      LedgerEntry decision = decisions.get(name);
       return decision != null
           && decision.request().action() == how
           && decision.invoked() <= crash.point();
     }
 
-    private void timers(Duration patience) throws IOException, InterruptedException {
+    private void timers(Duration timeout) throws IOException, InterruptedException {
       long now = System.currentTimeMillis();
-      List<Entry> due = new ArrayList<>();
-      List<Entry> later = new ArrayList<>();
-      for (Entry entry :
-          Stream.concat(owed(Action.TIMER).stream(), owed(Action.DELAY).stream()).toList()) {
+      List<LedgerEntry> due = new ArrayList<>();
+      List<LedgerEntry> later = new ArrayList<>();
+      for (LedgerEntry entry :
+          Stream.concat(owed(RequestType.TIMER).stream(), owed(RequestType.DELAY).stream())
+              .toList()) {
         long left = entry.request().number() - now;
         if (left < -TIMER_EXPIRY_MILLIS) {
-          count(entry, State.EXPIRED, "");
+          count(entry, ObligationState.EXPIRED, "");
         } else {
           (left < TIMER_SOON_MILLIS ? due : later).add(entry);
         }
       }
-      Set<String> visible = await(Ledger.DELAYED_QUEUE, due, patience, AnomalyKind.NEVER_DELIVERED);
-      for (Entry entry : later) {
+      Set<String> visible = await(Ledger.DELAYED_QUEUE, due, timeout, AnomalyKind.NEVER_DELIVERED);
+      for (LedgerEntry entry : later) {
         if (visible.contains(entry.request().name())
             && entry.request().number() - System.currentTimeMillis() > TIMER_PRECISION_MILLIS) {
           breach(entry, AnomalyKind.EARLY_DELIVERY, false);
         } else {
-          count(entry, State.UNTESTED, "not due");
+          count(entry, ObligationState.UNTESTED, "not due");
         }
       }
     }
 
     /** Reads a queue until it has these messages, and returns what it has. */
-    private Set<String> await(int queue, List<Entry> wanted, Duration patience, AnomalyKind missing)
+    private Set<String> await(
+        int queue, List<LedgerEntry> wanted, Duration timeout, AnomalyKind missing)
         throws IOException, InterruptedException {
       // A broker is given less time for what it may have lost.
       boolean guaranteed = wanted.stream().anyMatch(e -> !isLossWaived(e));
-      Duration bound = guaranteed ? patience : patience.dividedBy(16);
+      Duration maxWait = guaranteed ? timeout : timeout.dividedBy(16);
       Set<String> visible = new HashSet<>();
-      Patience.until(
-          ledger.untested().contains(missing) ? Duration.ZERO : bound,
+      RetryTimeout.until(
+          ledger.untested().contains(missing) ? Duration.ZERO : maxWait,
           () -> {
             visible.addAll(read(queue, "*"));
             return wanted.stream().allMatch(e -> visible.contains(e.request().name()));
@@ -373,34 +387,34 @@ public final class Inspection {
       return visible;
     }
 
-    private List<Entry> owed(Action action) {
+    private List<LedgerEntry> owed(RequestType action) {
       return owed.stream().filter(entry -> entry.request().action() == action).toList();
     }
 
-    private void settle(Entry entry, boolean kept, AnomalyKind loss) {
+    private void settle(LedgerEntry entry, boolean kept, AnomalyKind loss) {
       if (kept) {
-        count(entry, State.MET, "");
+        count(entry, ObligationState.MET, "");
       } else {
         breach(entry, loss, isLossWaived(entry));
       }
     }
 
     /** Tells the judge which state the crash put at risk, and for how long. */
-    private boolean isLossWaived(Entry entry) {
+    private boolean isLossWaived(LedgerEntry entry) {
       long from = entry.millis() * 1_000_000;
       long to = crashMillis * 1_000_000;
       Risk write = crash.lacksWriteOf(entry) ? Risk.UNSYNCED_WRITE : Risk.BUFFERED_WRITE;
       return judge.wouldWaive(write.during(from, to))
-          || (entry.request().action() == Action.OFFSET
+          || (entry.request().action() == RequestType.OFFSET
               && judge.wouldWaive(Risk.CONSUMER_OFFSET.during(from, to)));
     }
 
-    private void breach(Entry entry, AnomalyKind kind, boolean waived) {
-      State state = waived ? State.WAIVED : State.BROKEN;
-      count(entry, ledger.untested().contains(kind) ? State.UNTESTED : state, kind.id());
-      Request request = entry.request();
+    private void breach(LedgerEntry entry, AnomalyKind kind, boolean waived) {
+      ObligationState state = waived ? ObligationState.WAIVED : ObligationState.BROKEN;
+      count(entry, ledger.untested().contains(kind) ? ObligationState.UNTESTED : state, kind.id());
+      LoadRequest request = entry.request();
       String place =
-          request.action() == Action.SEND
+          request.action() == RequestType.SEND
               ? ", acknowledged at offset %d of queue %d"
                   .formatted(entry.receipt().offset(), request.queue())
               : "";
@@ -417,14 +431,14 @@ public final class Inspection {
       add(new ImageAnomaly(kind, false, example, -1, details));
     }
 
-    private void add(ImageAnomaly finding) {
-      if (!ledger.untested().contains(finding.kind())
-          && findings.stream().noneMatch(finding::resembles)) {
-        findings.add(finding);
+    private void add(ImageAnomaly anomaly) {
+      if (!ledger.untested().contains(anomaly.kind())
+          && findings.stream().noneMatch(anomaly::resembles)) {
+        findings.add(anomaly);
       }
     }
 
-    private void count(Entry entry, State state, String reason) {
+    private void count(LedgerEntry entry, ObligationState state, String reason) {
       counts.add(new Count(entry.request().action().kind, state, reason, 1));
     }
   }

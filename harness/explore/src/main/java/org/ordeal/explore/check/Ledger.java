@@ -19,7 +19,7 @@ import org.ordeal.workloads.client.WholeMessage;
  * @param untested the anomalies that the broker showed without any crash: it lacks the feature
  * @param form a hash of the messages as they were sent; the ledger has only their names
  */
-public record Ledger(List<Entry> entries, Set<AnomalyKind> untested, int form) {
+public record Ledger(List<LedgerEntry> entries, Set<AnomalyKind> untested, int form) {
 
   /** The point of an acknowledgement that never came, or of a write that was not lost. */
   public static final int NEVER = Integer.MAX_VALUE;
@@ -33,21 +33,21 @@ public record Ledger(List<Entry> entries, Set<AnomalyKind> untested, int form) {
   static final int QUEUES = 4;
 
   /** The kinds of request. */
-  public enum Action {
-    SEND(Obligations.Kind.SEND),
+  public enum RequestType {
+    SEND(Obligations.Category.SEND),
     /** A message with an exact time of delivery. */
-    TIMER(Obligations.Kind.DELAYED_SEND),
+    TIMER(Obligations.Category.DELAYED_SEND),
     /** A message with a delay level. */
-    DELAY(Obligations.Kind.DELAYED_SEND),
-    HALF(Obligations.Kind.HALF_MESSAGE),
-    COMMIT(Obligations.Kind.HALF_MESSAGE),
-    ROLLBACK(Obligations.Kind.HALF_MESSAGE),
-    OFFSET(Obligations.Kind.OFFSET_COMMIT),
-    TOPIC(Obligations.Kind.NAME_CHANGE);
+    DELAY(Obligations.Category.DELAYED_SEND),
+    HALF(Obligations.Category.HALF_MESSAGE),
+    COMMIT(Obligations.Category.HALF_MESSAGE),
+    ROLLBACK(Obligations.Category.HALF_MESSAGE),
+    OFFSET(Obligations.Category.OFFSET_COMMIT),
+    TOPIC(Obligations.Category.NAME_CHANGE);
 
-    final Obligations.Kind kind;
+    final Obligations.Category kind;
 
-    Action(Obligations.Kind kind) {
+    RequestType(Obligations.Category kind) {
       this.kind = kind;
     }
   }
@@ -59,7 +59,7 @@ public record Ledger(List<Entry> entries, Set<AnomalyKind> untested, int form) {
    * @param bytes length of a message's body
    * @param number the offset that is committed; the time of a timer, in milliseconds of the epoch
    */
-  public record Request(Action action, String name, int queue, int bytes, long number) {
+  public record LoadRequest(RequestType action, String name, int queue, int bytes, long number) {
 
     /** Messages that share a key, so that few queries find them all. */
     private static final int MESSAGES_OF_A_KEY = 16;
@@ -70,7 +70,7 @@ public record Ledger(List<Entry> entries, Set<AnomalyKind> untested, int form) {
 
     /** Returns the key that a plain message shares with its neighbours. */
     String sharedKey() {
-      return "shared-" + (action == Action.SEND ? number / MESSAGES_OF_A_KEY : "none");
+      return "shared-" + (action == RequestType.SEND ? number / MESSAGES_OF_A_KEY : "none");
     }
 
     /** Returns the properties that a consumer must get. */
@@ -87,9 +87,9 @@ public record Ledger(List<Entry> entries, Set<AnomalyKind> untested, int form) {
    * @param offset in its queue
    * @param position in the commit log
    */
-  public record Receipt(long offset, long position) {
+  public record SendReceipt(long offset, long position) {
     /** Stands for the answer to another request, or for none. */
-    public static final Receipt NONE = new Receipt(-1, -1);
+    public static final SendReceipt NONE = new SendReceipt(-1, -1);
   }
 
   /**
@@ -99,21 +99,21 @@ public record Ledger(List<Entry> entries, Set<AnomalyKind> untested, int form) {
    * @param acknowledged every image from this point on answers for it; or {@link #NEVER}
    * @param millis time of the answer, from the start of the load
    */
-  public record Entry(
-      Request request, Receipt receipt, int invoked, int acknowledged, long millis) {}
+  public record LedgerEntry(
+      LoadRequest request, SendReceipt receipt, int invoked, int acknowledged, long millis) {}
 
   public Ledger {
     entries = List.copyOf(entries);
     untested = Set.copyOf(untested);
   }
 
-  public Ledger(List<Entry> entries, Set<AnomalyKind> untested) {
+  public Ledger(List<LedgerEntry> entries, Set<AnomalyKind> untested) {
     this(entries, untested, form(entries));
   }
 
-  private static int form(List<Entry> entries) {
+  private static int form(List<LedgerEntry> entries) {
     return entries.stream()
-        .map(Entry::request)
+        .map(LedgerEntry::request)
         .filter(request -> request.bytes > 0)
         .mapToInt(r -> r.properties().hashCode() + Arrays.hashCode(r.message().body()))
         .sum();
@@ -135,7 +135,7 @@ public record Ledger(List<Entry> entries, Set<AnomalyKind> untested, int form) {
   }
 
   /** Returns the requests that were acknowledged up to a point. */
-  public List<Entry> acknowledged(int point) {
+  public List<LedgerEntry> acknowledged(int point) {
     return entries.stream()
         .filter(entry -> entry.acknowledged != NEVER && entry.acknowledged <= point)
         .toList();

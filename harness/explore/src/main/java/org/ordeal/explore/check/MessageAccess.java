@@ -34,11 +34,11 @@ public interface MessageAccess {
   byte[] query(String key) throws IOException, InterruptedException;
 
   /** Stores a message, and returns once it is acknowledged. */
-  Ledger.Receipt send(int queue, byte[] body, int flag, Map<String, String> properties)
+  Ledger.SendReceipt send(int queue, byte[] body, int flag, Map<String, String> properties)
       throws IOException, InterruptedException;
 
   /** A whole broker, which also has topics, groups, timers and transactions. */
-  interface Broker extends MessageAccess {
+  interface FullAccess extends MessageAccess {
 
     /** Creates {@link Ledger#GROUP}, or leaves it as it is. */
     void createGroup() throws IOException, InterruptedException;
@@ -51,7 +51,7 @@ public interface MessageAccess {
     long offset(int queue) throws IOException, InterruptedException;
 
     /** Commits a half message, or rolls it back. */
-    void decide(String name, Ledger.Receipt half, boolean commit)
+    void decide(String name, Ledger.SendReceipt half, boolean commit)
         throws IOException, InterruptedException;
   }
 }

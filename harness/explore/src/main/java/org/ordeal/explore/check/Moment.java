@@ -13,7 +13,7 @@ public record Moment(int point, int firstLost, int firstLostOfLog) {
   public static final Moment END = new Moment(Ledger.NEVER, Ledger.NEVER, Ledger.NEVER);
 
   /** Returns whether the image lacks a write that may hold the effect of a request. */
-  boolean lacksWriteOf(Ledger.Entry entry) {
+  boolean lacksWriteOf(Ledger.LedgerEntry entry) {
     return switch (entry.request().action()) {
       case SEND, HALF, COMMIT, ROLLBACK -> firstLostOfLog < entry.acknowledged();
       // The broker writes a delayed message again when it is due.

@@ -20,24 +20,24 @@ import org.ordeal.cluster.wire.WireConnection;
 import org.ordeal.cluster.wire.WireFormat;
 
 /** One connection to a broker, in RocketMQ's remoting protocol. For use by one thread. */
-public final class WireBroker implements MessageAccess.Broker, AutoCloseable {
+public final class WireBroker implements MessageAccess.FullAccess, AutoCloseable {
 
   private static final int CLIENT_VERSION = 433;
   private static final int WITH_SUBSCRIPTION = 4;
   private static final byte[] NOTHING = {};
 
   private final WireConnection connection;
-  private final Duration atMost;
+  private final Duration timeout;
   private int opaque;
 
   /**
    * Connects to a broker.
    *
-   * @param atMost bound of each request
+   * @param timeout bound of each request
    */
-  public WireBroker(InetSocketAddress address, Duration atMost) throws IOException {
-    this.connection = new WireConnection(address, atMost);
-    this.atMost = atMost;
+  public WireBroker(InetSocketAddress address, Duration timeout) throws IOException {
+    this.connection = new WireConnection(address, timeout);
+    this.timeout = timeout;
   }
 
   @Override
@@ -66,7 +66,7 @@ public final class WireBroker implements MessageAccess.Broker, AutoCloseable {
   }
 
   @Override
-  public Ledger.Receipt send(int queue, byte[] body, int flag, Map<String, String> properties)
+  public Ledger.SendReceipt send(int queue, byte[] body, int flag, Map<String, String> properties)
       throws IOException, InterruptedException {
     int system = properties.containsKey("TRAN_MSG") ? MessageSysFlag.TRANSACTION_PREPARED_TYPE : 0;
     Map<String, Object> fields =
@@ -80,7 +80,7 @@ public final class WireBroker implements MessageAccess.Broker, AutoCloseable {
         id.matches("\\p{XDigit}{32,}")
             ? HexFormat.fromHexDigitsToLong(id, id.length() - 16, id.length())
             : -1;
-    return new Ledger.Receipt(number(answer, "queueOffset"), position);
+    return new Ledger.SendReceipt(number(answer, "queueOffset"), position);
   }
 
   @Override
@@ -118,7 +118,7 @@ public final class WireBroker implements MessageAccess.Broker, AutoCloseable {
   }
 
   @Override
-  public void decide(String name, Ledger.Receipt half, boolean commit)
+  public void decide(String name, Ledger.SendReceipt half, boolean commit)
       throws IOException, InterruptedException {
     int decision =
         commit ? MessageSysFlag.TRANSACTION_COMMIT_TYPE : MessageSysFlag.TRANSACTION_ROLLBACK_TYPE;
@@ -150,7 +150,7 @@ public final class WireBroker implements MessageAccess.Broker, AutoCloseable {
     Map<String, Object> header = new HashMap<>(Map.of("code", code, "opaque", ++opaque, "flag", 0));
     header.putAll(Map.of("language", "JAVA", "version", CLIENT_VERSION, "extFields", texts));
     connection.send(WireFormat.frame(header, body, false));
-    WireConnection.Arrival arrival = connection.answer(opaque, atMost);
+    WireConnection.Incoming arrival = connection.answer(opaque, timeout);
     return arrival
         .command()
         .orElseThrow(
@@ -159,7 +159,7 @@ public final class WireBroker implements MessageAccess.Broker, AutoCloseable {
                     ? new EOFException("It closed the connection at request %d.".formatted(code))
                     : new SocketTimeoutException(
                         "It did not answer request %d within %d s."
-                            .formatted(code, atMost.toSeconds())));
+                            .formatted(code, timeout.toSeconds())));
   }
 
   private static WireAnswer succeeded(WireAnswer answer) throws Refusal {

@@ -1,6 +1,6 @@
 package org.ordeal.explore.recovery;
 
-import static org.ordeal.explore.recovery.Foreign.call;
+import static org.ordeal.explore.recovery.Reflection.call;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -34,11 +34,11 @@ final class ApacheStore implements HelperMain.OpenStore, MessageAccess {
   private static final InetSocketAddress LOOPBACK =
       new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
 
-  private final Foreign classes;
+  private final Reflection classes;
   private @Nullable Object opened;
 
   ApacheStore(ClassLoader loader) {
-    classes = new Foreign(loader, "org.apache.rocketmq.");
+    classes = new Reflection(loader, "org.apache.rocketmq.");
   }
 
   /** Returns the methods, by class, that have no part in a recovery and hinder the helper. */
@@ -195,7 +195,7 @@ final class ApacheStore implements HelperMain.OpenStore, MessageAccess {
   }
 
   @Override
-  public Ledger.Receipt send(int queue, byte[] body, int flag, Map<String, String> properties)
+  public Ledger.SendReceipt send(int queue, byte[] body, int flag, Map<String, String> properties)
       throws Refusal, InterruptedException {
     Object message =
         call(
@@ -222,7 +222,7 @@ final class ApacheStore implements HelperMain.OpenStore, MessageAccess {
       throw new Refusal(status);
     }
     Object appended = call(result, "getAppendMessageResult");
-    return new Ledger.Receipt(
+    return new Ledger.SendReceipt(
         (Long) call(appended, "getLogicsOffset"), (Long) call(appended, "getWroteOffset"));
   }
 

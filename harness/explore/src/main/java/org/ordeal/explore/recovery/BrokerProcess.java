@@ -11,9 +11,9 @@ import java.util.regex.Pattern;
 import org.ordeal.cluster.ClusterNode;
 import org.ordeal.cluster.runtime.LogTail;
 import org.ordeal.cluster.runtime.Polling;
+import org.ordeal.explore.check.ImageResult;
 import org.ordeal.explore.check.Inspection;
 import org.ordeal.explore.check.Moment;
-import org.ordeal.explore.check.Outcome;
 import org.ordeal.explore.check.WireBroker;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.NodeState;
@@ -31,14 +31,15 @@ public record BrokerProcess(ClusterNode node, Inspection inspection, Path direct
     implements Recoverer {
 
   /** Time for the start, and for each answer: ample on a busy machine, since it fails an image. */
-  private static final Duration BOUND = Duration.ofSeconds(40);
+  private static final Duration TIMEOUT = Duration.ofSeconds(40);
 
-  private static final Duration PATIENCE = Duration.ofSeconds(15);
+  private static final Duration RETRY_TIMEOUT = Duration.ofSeconds(15);
   private static final Pattern ERROR = Pattern.compile("(Exception|Error)\\b(?!=)|ERROR|mqbroker:");
   private static final int LOG_LINES = 2000;
 
   @Override
-  public Outcome recover(Store store, Moment crash) throws IOException, InterruptedException {
+  public ImageResult recover(StoreFiles store, Moment crash)
+      throws IOException, InterruptedException {
     kill();
     FileTree.delete(directory);
     store.writeTo(Files.createDirectories(directory));
@@ -51,7 +52,7 @@ public record BrokerProcess(ClusterNode node, Inspection inspection, Path direct
   }
 
   /** Starts the broker on a directory, inspects it, and kills it. */
-  public Outcome recover(Path store, Moment crash, Started started)
+  public ImageResult recover(Path store, Moment crash, Started started)
       throws IOException, InterruptedException {
     kill();
     Files.deleteIfExists(node.store());
@@ -62,8 +63,8 @@ public record BrokerProcess(ClusterNode node, Inspection inspection, Path direct
     Files.deleteIfExists(node.directory().resolve(LogTail.CONSOLE));
     try {
       node.start();
-      if (!node.awaitServing(BOUND)) {
-        return silent("It did not open its ports within %d s.".formatted(BOUND.toSeconds()));
+      if (!node.awaitServing(TIMEOUT)) {
+        return silent("It did not open its ports within %d s.".formatted(TIMEOUT.toSeconds()));
       }
       started.run();
       return inspect(crash);
@@ -75,29 +76,29 @@ public record BrokerProcess(ClusterNode node, Inspection inspection, Path direct
   }
 
   /** Inspects the broker as it runs. */
-  public Outcome inspect(Moment crash) throws InterruptedException {
+  public ImageResult inspect(Moment crash) throws InterruptedException {
     InetSocketAddress address = node.address().orElseThrow();
-    try (WireBroker broker = new WireBroker(address, BOUND)) {
-      Outcome outcome = inspection.of(broker, crash, PATIENCE);
+    try (WireBroker broker = new WireBroker(address, TIMEOUT)) {
+      ImageResult outcome = inspection.of(broker, crash, RETRY_TIMEOUT);
       return node.state() == NodeState.GONE ? silent("") : outcome;
     } catch (IOException e) {
       if (!(e instanceof SocketTimeoutException)) {
         // A process that ends closes its connections first.
-        boolean _ = Polling.until(PATIENCE, () -> node.state() == NodeState.GONE);
+        boolean _ = Polling.until(RETRY_TIMEOUT, () -> node.state() == NodeState.GONE);
       }
       return silent(String.valueOf(e.getMessage()));
     }
   }
 
-  private Outcome silent(String how) {
+  private ImageResult silent(String how) {
     if (node.state() != NodeState.GONE) {
-      return Outcome.failure(AnomalyKind.HANGS, how);
+      return ImageResult.failure(AnomalyKind.HANGS, how);
     }
     String _ = node.stateEvidence(); // waits for the exit code
     List<String> lines = node.lastLogLines(LOG_LINES);
     String error = lines.stream().filter(ERROR.asPredicate()).findFirst().orElse(null);
     int code = node.exitCode().orElse(-1);
-    return Outcome.failure(
+    return ImageResult.failure(
         AnomalyKind.DOES_NOT_START,
         "It ends with exit code " + code + (error == null ? "." : ": " + error.strip()),
         AnomalyDetails.NONE.ended(code, error));

@@ -24,8 +24,8 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.NodeProgram;
 import org.ordeal.cluster.runtime.Machine;
+import org.ordeal.explore.check.ImageResult;
 import org.ordeal.explore.check.Moment;
-import org.ordeal.explore.check.Outcome;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.model.store.Documents;
 import org.ordeal.model.store.FileTree;
@@ -36,8 +36,8 @@ import org.ordeal.model.store.FileTree;
  */
 public final class HelperJvm implements Recoverer, AutoCloseable {
 
-  private static final Duration BOUND = Duration.ofSeconds(30);
-  private static final long MOST_RESIDENT_KIB = 700 << 10;
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+  private static final long MAX_RESIDENT_KIB = 700 << 10;
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final String SILENT = "<configuration><root level=\"OFF\"/></configuration>";
 
@@ -55,7 +55,7 @@ public final class HelperJvm implements Recoverer, AutoCloseable {
    * @param directory for its files and the images
    * @param log takes its standard error
    */
-  public HelperJvm(HelperMain.Setup setup, List<String> flags, Path directory, Path log)
+  public HelperJvm(HelperMain.HelperSetup setup, List<String> flags, Path directory, Path log)
       throws IOException {
     this.directory = Files.createDirectories(directory);
     Path file = directory.resolve("setup.json");
@@ -78,7 +78,8 @@ public final class HelperJvm implements Recoverer, AutoCloseable {
   }
 
   @Override
-  public Outcome recover(Store store, Moment crash) throws IOException, InterruptedException {
+  public ImageResult recover(StoreFiles store, Moment crash)
+      throws IOException, InterruptedException {
     // Another image may have ended the JVM, so an image gets it for itself before it is blamed.
     for (Lock turn : List.of(company.readLock(), company.writeLock())) {
       turn.lockInterruptibly();
@@ -90,10 +91,10 @@ public final class HelperJvm implements Recoverer, AutoCloseable {
         turn.unlock();
       }
     }
-    return Outcome.failure(AnomalyKind.DOES_NOT_START, "The helper JVM ends.");
+    return ImageResult.failure(AnomalyKind.DOES_NOT_START, "The helper JVM ends.");
   }
 
-  private Outcome attempt(Store store, Moment crash)
+  private ImageResult attempt(StoreFiles store, Moment crash)
       throws IOException, InterruptedException, ExecutionException {
     long number = numbers.incrementAndGet();
     Path image = Files.createDirectory(directory.resolve("image-" + number));
@@ -101,12 +102,12 @@ public final class HelperJvm implements Recoverer, AutoCloseable {
     Life present = life(number % 25 == 0);
     try {
       return present
-          .ask(new HelperMain.Question(number, image.toString(), crash))
-          .get(BOUND.toSeconds(), TimeUnit.SECONDS);
+          .ask(new HelperMain.HelperRequest(number, image.toString(), crash))
+          .get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     } catch (TimeoutException e) {
       present.end();
-      return Outcome.failure(
-          AnomalyKind.HANGS, "No result after %d s.".formatted(BOUND.toSeconds()));
+      return ImageResult.failure(
+          AnomalyKind.HANGS, "No result after %d s.".formatted(TIMEOUT.toSeconds()));
     } finally {
       // A thread of the store may have outlived it. The whole directory is deleted at the end.
       FileTree.discard(image);
@@ -116,7 +117,7 @@ public final class HelperJvm implements Recoverer, AutoCloseable {
   private Life life(boolean weigh) throws IOException, InterruptedException {
     lock.lockInterruptibly();
     try {
-      if (life != null && weigh && life.residentKib() > MOST_RESIDENT_KIB) {
+      if (life != null && weigh && life.residentKib() > MAX_RESIDENT_KIB) {
         life.end();
       }
       if (life == null || life.ended || !life.process.isAlive()) {
@@ -145,7 +146,7 @@ public final class HelperJvm implements Recoverer, AutoCloseable {
   /** One process, and the questions that it has not answered. */
   private static final class Life {
     private final Process process;
-    private final Map<Long, CompletableFuture<Outcome>> open = new ConcurrentHashMap<>();
+    private final Map<Long, CompletableFuture<ImageResult>> open = new ConcurrentHashMap<>();
     private volatile boolean ended;
 
     Life(Process process) {
@@ -153,8 +154,8 @@ public final class HelperJvm implements Recoverer, AutoCloseable {
       Thread.ofPlatform().daemon().name("helper-answers").start(this::listen);
     }
 
-    synchronized CompletableFuture<Outcome> ask(HelperMain.Question question) {
-      CompletableFuture<Outcome> answer = new CompletableFuture<>();
+    synchronized CompletableFuture<ImageResult> ask(HelperMain.HelperRequest question) {
+      CompletableFuture<ImageResult> answer = new CompletableFuture<>();
       open.put(question.number(), answer);
       try {
         Writer out = process.outputWriter(StandardCharsets.UTF_8);
@@ -174,8 +175,8 @@ public final class HelperJvm implements Recoverer, AutoCloseable {
         for (String line = in.readLine(); line != null; line = in.readLine()) {
           // The JVM itself prints warnings to standard output.
           if (line.startsWith("{")) {
-            HelperMain.Answer answer = JSON.readValue(line, HelperMain.Answer.class);
-            CompletableFuture<Outcome> waiting = open.remove(answer.number());
+            HelperMain.HelperAnswer answer = JSON.readValue(line, HelperMain.HelperAnswer.class);
+            CompletableFuture<ImageResult> waiting = open.remove(answer.number());
             if (waiting != null) {
               waiting.complete(answer.outcome());
             }

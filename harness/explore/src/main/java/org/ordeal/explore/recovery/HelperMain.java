@@ -19,18 +19,18 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import org.ordeal.explore.check.ImageResult;
 import org.ordeal.explore.check.Inspection;
 import org.ordeal.explore.check.Ledger;
 import org.ordeal.explore.check.MessageAccess;
 import org.ordeal.explore.check.Moment;
-import org.ordeal.explore.check.Outcome;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.configuration.SystemTraits.Lineage;
 import org.ordeal.model.store.Documents;
-import org.ordeal.verdict.promise.WaiverTally;
+import org.ordeal.verdict.guarantee.WaiverTally;
 
 /**
  * The program of the {@link HelperJvm}: one question on each line of standard input, one answer on
@@ -38,7 +38,7 @@ import org.ordeal.verdict.promise.WaiverTally;
  */
 public final class HelperMain {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(2);
+  private static final Duration TIMEOUT = Duration.ofSeconds(2);
   private static final ObjectMapper JSON = new ObjectMapper();
 
   /**
@@ -47,7 +47,7 @@ public final class HelperMain {
    * @param classPath of the broker
    * @param properties of the broker
    */
-  public record Setup(
+  public record HelperSetup(
       SystemTraits system,
       List<String> classPath,
       Map<String, String> properties,
@@ -66,9 +66,9 @@ public final class HelperMain {
     }
   }
 
-  record Question(long number, String store, Moment crash) {}
+  record HelperRequest(long number, String store, Moment crash) {}
 
-  record Answer(long number, Outcome outcome) {}
+  record HelperAnswer(long number, ImageResult outcome) {}
 
   /** A store that the system's classes have recovered. */
   interface OpenStore extends AutoCloseable {
@@ -79,11 +79,11 @@ public final class HelperMain {
     void close();
   }
 
-  private final Setup setup;
+  private final HelperSetup setup;
   private final Inspection inspection;
   private final BlockingQueue<ClassLoader> loaders;
 
-  private HelperMain(Setup setup) throws IOException {
+  private HelperMain(HelperSetup setup) throws IOException {
     this.setup = setup;
     this.inspection =
         new Inspection(
@@ -97,16 +97,16 @@ public final class HelperMain {
     }
   }
 
-  /** Answers questions; the argument is the file of the {@link Setup}. */
+  /** Answers questions; the argument is the file of the {@link HelperSetup}. */
   public static void main(String[] args) throws IOException {
     PrintStream answers = new PrintStream(System.out, true, StandardCharsets.UTF_8);
     System.setOut(System.err);
-    HelperMain helper = new HelperMain(Documents.read(Path.of(args[0]), Setup.class));
+    HelperMain helper = new HelperMain(Documents.read(Path.of(args[0]), HelperSetup.class));
     ExecutorService threads = Executors.newCachedThreadPool();
     BufferedReader in =
         new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
     for (String line = in.readLine(); line != null; line = in.readLine()) {
-      Question question = JSON.readValue(line, Question.class);
+      HelperRequest question = JSON.readValue(line, HelperRequest.class);
       threads.execute(() -> answers.println(helper.answer(question)));
     }
     Runtime.getRuntime().halt(0);
@@ -120,12 +120,13 @@ public final class HelperMain {
     return new BrokerLoader(jars.toArray(URL[]::new), ApacheStore.needless(setup.properties));
   }
 
-  private String answer(Question question) {
+  private String answer(HelperRequest question) {
     try {
       ClassLoader loader = loaders.take();
       try {
         Thread.currentThread().setContextClassLoader(loader);
-        return JSON.writeValueAsString(new Answer(question.number, outcome(question, loader)));
+        return JSON.writeValueAsString(
+            new HelperAnswer(question.number, outcome(question, loader)));
       } finally {
         loaders.add(loader);
       }
@@ -136,7 +137,7 @@ public final class HelperMain {
     }
   }
 
-  private Outcome outcome(Question question, ClassLoader loader) {
+  private ImageResult outcome(HelperRequest question, ClassLoader loader) {
     Map<String, String> properties = new HashMap<>(setup.properties);
     properties.remove("namesrvAddr");
     properties.put("storePathRootDir", question.store);
@@ -152,14 +153,14 @@ public final class HelperMain {
       kind = AnomalyKind.HANGS;
       // The inspection uses the client of the harness, whose logging looks for services.
       Thread.currentThread().setContextClassLoader(HelperMain.class.getClassLoader());
-      return inspection.of(access, question.crash, PATIENCE);
+      return inspection.of(access, question.crash, TIMEOUT);
     } catch (Exception | Error e) {
       Throwable cause = e;
       while (cause.getCause() != null) {
         cause = cause.getCause();
       }
       StackTraceElement[] trace = cause.getStackTrace();
-      return Outcome.failure(kind, cause + (trace.length == 0 ? "" : " at " + trace[0]));
+      return ImageResult.failure(kind, cause + (trace.length == 0 ? "" : " at " + trace[0]));
     }
   }
 }

@@ -2,14 +2,14 @@ package org.ordeal.explore.recovery;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import org.ordeal.explore.check.ImageResult;
 import org.ordeal.explore.check.Moment;
-import org.ordeal.explore.check.Outcome;
 
 /** A way to recover a store with the broker's own code, and to inspect it. */
 public interface Recoverer {
 
   /** The files of a store. */
-  interface Store {
+  interface StoreFiles {
     /** Writes the files into an empty directory. */
     void writeTo(Path directory) throws IOException;
   }
@@ -19,5 +19,5 @@ public interface Recoverer {
    *
    * @throws IOException if this machine fails, and not the broker
    */
-  Outcome recover(Store store, Moment crash) throws IOException, InterruptedException;
+  ImageResult recover(StoreFiles store, Moment crash) throws IOException, InterruptedException;
 }

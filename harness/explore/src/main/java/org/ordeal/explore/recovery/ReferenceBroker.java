@@ -20,14 +20,14 @@ import org.ordeal.explore.check.WireBroker;
 /** The whole reference broker, or a mutant, within the helper JVM. For use by one thread. */
 final class ReferenceBroker implements HelperMain.OpenStore {
 
-  private static final Duration ANSWER_BOUND = Duration.ofSeconds(10);
+  private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(10);
 
-  private final Foreign classes;
+  private final Reflection classes;
   private @Nullable Object broker;
   private @Nullable WireBroker connection;
 
   ReferenceBroker(ClassLoader loader) {
-    classes = new Foreign(loader, "org.ordeal.");
+    classes = new Reflection(loader, "org.ordeal.");
   }
 
   @Override
@@ -40,9 +40,9 @@ final class ReferenceBroker implements HelperMain.OpenStore {
     try (OutputStream out = Files.newOutputStream(file)) {
       properties.store(out, null);
     }
-    Object read = Foreign.call(classes.type("settings.PropertyFile"), "read", file);
+    Object read = Reflection.call(classes.type("settings.PropertyFile"), "read", file);
     Files.delete(file);
-    Object settings = Foreign.call(classes.type("broker.node.BrokerSettings"), "from", read, "");
+    Object settings = Reflection.call(classes.type("broker.node.BrokerSettings"), "from", read, "");
     Class<?> factory = classes.type("replication.api.ReplicaFactory");
     Method open =
         classes
@@ -57,7 +57,7 @@ final class ReferenceBroker implements HelperMain.OpenStore {
             .getDeclaredMethod("start", settings.getClass(), factory, clock);
     start.setAccessible(true);
     broker = start.invoke(null, settings, replicas, clock.getField("SYSTEM").get(null));
-    connection = new WireBroker(address, ANSWER_BOUND);
+    connection = new WireBroker(address, ANSWER_TIMEOUT);
     return connection;
   }
 
@@ -73,7 +73,7 @@ final class ReferenceBroker implements HelperMain.OpenStore {
       connection.close();
     }
     if (broker != null) {
-      Foreign.call(broker, "close");
+      Reflection.call(broker, "close");
     }
   }
 }

@@ -31,7 +31,8 @@ public final class ExplorationPage {
     for (Obligations.Count count : all.counts()) {
       Obligations ofKind = all.only(other -> other.kind() == count.kind());
       obligations.put(
-          count.kind().label(), Stream.of(Obligations.State.values()).map(ofKind::count).toList());
+          count.kind().label(),
+          Stream.of(Obligations.ObligationState.values()).map(ofKind::count).toList());
     }
     Map<String, Object> model =
         new HashMap<>(Map.of("results", results, "obligations", obligations));

@@ -1,5 +1,6 @@
 package org.ordeal.explore.results;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.nio.file.Path;
 import java.util.List;
 import org.ordeal.history.Obligations;
@@ -12,20 +13,20 @@ import org.ordeal.model.store.Documents;
  *
  * @param reason the verdict in one sentence
  * @param groups the worst first
- * @param doubts reasons why it would prove nothing without its failures, as sentences
+ * @param inconclusive reasons why it would prove nothing without its failures, as sentences
  * @param notes limits of the verdict, as sentences
  */
 public record ExplorationResults(
     Verdict verdict,
     String reason,
-    Subject subject,
+    ExploredBroker subject,
     Effort effort,
     List<FailureGroup> groups,
-    List<String> doubts,
+    @JsonProperty("doubts") List<String> inconclusive,
     List<String> notes) {
 
   public ExplorationResults {
-    doubts = List.copyOf(doubts);
+    inconclusive = List.copyOf(inconclusive);
   }
 
   /** The name of the document in the directory of an exploration. */
@@ -38,7 +39,7 @@ public record ExplorationResults(
    * @param digest of the system's build
    * @param startedAt in ISO 8601
    */
-  public record Subject(ExplorationSpec spec, String digest, String startedAt) {}
+  public record ExploredBroker(ExplorationSpec spec, String digest, String startedAt) {}
 
   /**
    * The images that were judged.

@@ -3,11 +3,11 @@ package org.ordeal.explore.results;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.explore.check.ImageAnomaly;
-import org.ordeal.history.Results.KnownDefect;
+import org.ordeal.history.Results.DefectMatch;
 import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.verdict.findings.ImageEvidence;
-import org.ordeal.verdict.findings.KnownFindings;
+import org.ordeal.verdict.findings.KnownDefects;
 
 /**
  * Images that show one anomaly for one cause, and the smallest of them.
@@ -20,16 +20,16 @@ import org.ordeal.verdict.findings.KnownFindings;
  */
 public record FailureGroup(
     ImageAnomaly finding,
-    Standing standing,
+    Confirmation standing,
     List<String> cause,
     long images,
     boolean shrunk,
     Story story,
     String directory,
-    @Nullable KnownDefect known) {
+    @Nullable DefectMatch known) {
 
   /** What the broker's process says. Only a confirmed group can fail an exploration. */
-  public enum Standing {
+  public enum Confirmation {
     CONFIRMED,
     /** The helper JVM showed it, and no process has been started on it. */
     PROPOSED,
@@ -47,26 +47,24 @@ public record FailureGroup(
 
   /** Returns whether a real broker violated a guarantee. */
   public boolean fails() {
-    return standing == Standing.CONFIRMED && !finding.waived();
+    return standing == Confirmation.CONFIRMED && !finding.waived();
   }
 
   /** Returns the group with the known defect of a system that it shows, if it fails. */
   public FailureGroup recognised(SystemTraits system, Configuration member, ImageEvidence image) {
-    var possible = KnownFindings.of(system, member);
-    KnownDefect defect =
-        fails()
-            ? KnownFindings.recognise(possible, finding.kind(), finding.details(), image)
-            : null;
+    var possible = KnownDefects.of(system, member);
+    DefectMatch defect =
+        fails() ? KnownDefects.recognise(possible, finding.kind(), finding.details(), image) : null;
     return new FailureGroup(finding, standing, cause, images, shrunk, story, directory, defect);
   }
 
   /** Says whether its failure is known, and what to do; empty if it does not fail. */
   public String recognition() {
-    return fails() ? KnownDefect.sentence(known) : "";
+    return fails() ? DefectMatch.message(known) : "";
   }
 
   /** Returns the anomaly and its cause, as a sentence. */
-  public String sentence() {
+  public String message() {
     if (!shrunk) {
       return "After a power loss, %s.".formatted(finding.clause());
     }

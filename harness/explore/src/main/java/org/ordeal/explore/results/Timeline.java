@@ -9,7 +9,7 @@ import java.util.List;
  * @param crash the point of the crash; all events are before it
  * @param millis the time between both
  */
-public record Timeline(int from, int crash, long millis, List<Row> rows) {
+public record Timeline(int from, int crash, long millis, List<Lane> rows) {
 
   /** The kinds of event; a later one is drawn over an earlier one. */
   public enum Sign {
@@ -34,5 +34,5 @@ public record Timeline(int from, int crash, long millis, List<Row> rows) {
   public record Tick(int event, Sign sign) {}
 
   /** The events of one page, one file, or the clients. */
-  public record Row(String label, List<Tick> ticks) {}
+  public record Lane(String label, List<Tick> ticks) {}
 }

@@ -15,7 +15,7 @@ import org.ordeal.explore.check.Ledger;
 import org.ordeal.explore.check.Moment;
 import org.ordeal.explore.results.FailureGroup.Story;
 import org.ordeal.explore.results.Timeline;
-import org.ordeal.explore.results.Timeline.Row;
+import org.ordeal.explore.results.Timeline.Lane;
 import org.ordeal.explore.results.Timeline.Sign;
 import org.ordeal.explore.results.Timeline.Tick;
 import org.ordeal.faults.disk.crash.CrashImage;
@@ -27,8 +27,8 @@ import org.ordeal.history.anomaly.LostWrite;
 /** An image by the rules of the fault disk. */
 record Crash(Recording recording, CrashPoint point, CrashImage image) implements Image {
 
-  private static final int MOST_TOLD = 12;
-  private static final int MOST_DRAWN = 3;
+  private static final int MAX_TOLD = 12;
+  private static final int MAX_DRAWN = 3;
   private static final int EVENTS_BEFORE = 12;
 
   @Override
@@ -47,7 +47,8 @@ record Crash(Recording recording, CrashPoint point, CrashImage image) implements
     for (UnsyncedWrite write : lostWrites()) {
       any = Math.min(any, write.event());
       // A lost name may be that of a directory above the log.
-      if (write.kind() == UnsyncedWrite.Kind.METADATA || recording.holdsMessages(write.path())) {
+      if (write.kind() == UnsyncedWrite.WriteKind.METADATA
+          || recording.holdsMessages(write.path())) {
         log = Math.min(log, write.event());
       }
     }
@@ -64,7 +65,7 @@ record Crash(Recording recording, CrashPoint point, CrashImage image) implements
   }
 
   @Override
-  public List<Loss> losses() {
+  public List<MissingWrite> losses() {
     Set<Integer> lost = point.lost(image);
     Set<Integer> named = Set.copyOf(image.lost());
     // Of the versions of a page, the first lost one stands for all.
@@ -80,10 +81,13 @@ record Crash(Recording recording, CrashPoint point, CrashImage image) implements
         .toList();
   }
 
-  private Loss loss(int number, boolean torn) {
+  private MissingWrite loss(int number, boolean torn) {
     UnsyncedWrite write = point.writes().get(number);
-    return new Loss(
-        number, torn, write.kind() == UnsyncedWrite.Kind.METADATA, recording.classOf(write.path()));
+    return new MissingWrite(
+        number,
+        torn,
+        write.kind() == UnsyncedWrite.WriteKind.METADATA,
+        recording.classOf(write.path()));
   }
 
   @Override
@@ -96,20 +100,21 @@ record Crash(Recording recording, CrashPoint point, CrashImage image) implements
   }
 
   @Override
-  public Crash with(List<Loss> losses) {
-    List<Integer> torn = losses.stream().filter(Loss::torn).map(Loss::write).toList();
+  public Crash with(List<MissingWrite> losses) {
+    List<Integer> torn =
+        losses.stream().filter(MissingWrite::torn).map(MissingWrite::write).toList();
     return new Crash(
         recording,
         point,
         new CrashImage(
             image.point(),
-            losses.stream().filter(loss -> !loss.torn()).map(Loss::write).toList(),
+            losses.stream().filter(loss -> !loss.torn()).map(MissingWrite::write).toList(),
             image.torn().stream().filter(tear -> torn.contains(tear.write())).toList()));
   }
 
   private List<LostWrite> described() {
     // A tear that has written none of its page's data is a plain loss.
-    CrashImage untorn = point.losing(losses().stream().map(Loss::write).toList());
+    CrashImage untorn = point.losing(losses().stream().map(MissingWrite::write).toList());
     boolean same = point.store(untorn).hash() == point.store(image).hash();
     return point.describe(same ? untorn : with(losses()).image);
   }
@@ -118,16 +123,16 @@ record Crash(Recording recording, CrashPoint point, CrashImage image) implements
   public List<LostWrite> firstLostWrites() {
     List<LostWrite> before =
         recording.first == null ? List.of() : recording.first.firstLostWrites();
-    return Stream.concat(described().stream().limit(MOST_TOLD), before.stream()).toList();
+    return Stream.concat(described().stream().limit(MAX_TOLD), before.stream()).toList();
   }
 
   @Override
-  public Story story(ImageAnomaly finding) {
+  public Story story(ImageAnomaly anomaly) {
     List<String> losses =
         new ArrayList<>(described().stream().map(LostWrite::description).toList());
-    if (losses.size() > MOST_TOLD) {
-      int more = losses.size() - MOST_TOLD;
-      losses = new ArrayList<>(losses.subList(0, MOST_TOLD));
+    if (losses.size() > MAX_TOLD) {
+      int more = losses.size() - MAX_TOLD;
+      losses = new ArrayList<>(losses.subList(0, MAX_TOLD));
       losses.add("and %d more".formatted(more));
     }
     if (losses.isEmpty()) {
@@ -136,14 +141,14 @@ record Crash(Recording recording, CrashPoint point, CrashImage image) implements
     }
     String moment = "The power failed after %s.".formatted(lastEvent());
     if (recording.first != null) {
-      Story first = recording.first.story(finding);
+      Story first = recording.first.story(anomaly);
       moment =
           "%s It failed again during the recovery, after %s."
               .formatted(first.moment(), lastEvent());
       first.losses().forEach(losses::add);
     }
     return new Story(
-        moment, losses, timeline(recording.first == null ? finding.acknowledged() - 1 : -1));
+        moment, losses, timeline(recording.first == null ? anomaly.acknowledged() - 1 : -1));
   }
 
   private String lastEvent() {
@@ -154,21 +159,21 @@ record Crash(Recording recording, CrashPoint point, CrashImage image) implements
     return "event %d, %s"
         .formatted(
             image.point(),
-            last.kind() == DiskEvent.Kind.MARK
+            last.kind() == DiskEvent.EventType.MARK
                 ? "the acknowledgement of " + last.detail().toLowerCase(Locale.ROOT)
                 : last.kind().name().toLowerCase(Locale.ROOT) + " " + last.path());
   }
 
-  /** Draws the lost pages with their neighbours, the log, and the acknowledgements. */
+  /** Generates the lost pages with their neighbours, the log, and the acknowledgements. */
   private Timeline timeline(int affected) {
     List<UnsyncedWrite> drawn =
-        losses().stream().limit(MOST_DRAWN).map(loss -> point.writes().get(loss.write())).toList();
+        losses().stream().limit(MAX_DRAWN).map(loss -> point.writes().get(loss.write())).toList();
     int earliest = affected >= 0 ? affected : image.point();
     for (UnsyncedWrite write : drawn) {
       earliest = Math.min(earliest, write.event());
     }
     int from = Math.max(0, earliest - EVENTS_BEFORE);
-    List<Row> rows = new ArrayList<>();
+    List<Lane> rows = new ArrayList<>();
     for (UnsyncedWrite write : drawn) {
       if (write.page() < 0) {
         rows.add(row(write.path(), from, -1, write.path()::equals));
@@ -184,19 +189,19 @@ record Crash(Recording recording, CrashPoint point, CrashImage image) implements
     rows.removeIf(row -> row.ticks().stream().allMatch(tick -> tick.sign() == Sign.SYNCED));
     List<Tick> acknowledgements = new ArrayList<>();
     for (int event = from; event < image.point(); event++) {
-      if (recording.events().get(event).kind() == DiskEvent.Kind.MARK) {
+      if (recording.events().get(event).kind() == DiskEvent.EventType.MARK) {
         acknowledgements.add(
             new Tick(event, event == affected ? Sign.AFFECTED : Sign.ACKNOWLEDGED));
       }
     }
-    rows.add(new Row("acknowledgements", acknowledgements));
+    rows.add(new Lane("acknowledgements", acknowledgements));
     List<DiskEvent> shown = recording.events().subList(from, image.point());
     long nanos = shown.isEmpty() ? 0 : shown.getLast().nanos() - shown.getFirst().nanos();
     return new Timeline(from, image.point(), nanos / 1_000_000, rows.stream().distinct().toList());
   }
 
   /** Returns the events of some files, or of one page of them if that is not negative. */
-  private Row row(String label, int from, long page, Predicate<String> files) {
+  private Lane row(String label, int from, long page, Predicate<String> files) {
     Set<Integer> lost =
         lostWrites().stream()
             .filter(write -> files.test(write.path()) && (page < 0 || write.page() == page))
@@ -205,19 +210,19 @@ record Crash(Recording recording, CrashPoint point, CrashImage image) implements
     List<Tick> ticks = new ArrayList<>();
     for (int number = from; number < image.point(); number++) {
       DiskEvent event = recording.events().get(number);
-      if (event.kind() == DiskEvent.Kind.MARK || !files.test(event.path())) {
+      if (event.kind() == DiskEvent.EventType.MARK || !files.test(event.path())) {
         continue;
       }
       boolean onPage =
-          event.kind() == DiskEvent.Kind.WRITE
+          event.kind() == DiskEvent.EventType.WRITE
               && event.firstPage() <= page
               && page <= event.lastPage();
-      if (event.kind() == DiskEvent.Kind.SYNC) {
+      if (event.kind() == DiskEvent.EventType.SYNC) {
         ticks.add(new Tick(number, Sign.SYNCED));
       } else if (page < 0 || onPage) {
         ticks.add(new Tick(number, lost.contains(number) ? Sign.LOST : Sign.WRITTEN));
       }
     }
-    return new Row(label, ticks);
+    return new Lane(label, ticks);
   }
 }

@@ -9,7 +9,7 @@ import org.ordeal.faults.disk.FileClass;
 import org.ordeal.history.anomaly.LostWrite;
 
 /** A store that a power loss could leave. Immutable. */
-public interface Image extends Recoverer.Store {
+public interface Image extends Recoverer.StoreFiles {
 
   /**
    * A write that the image lacks, with all that depend on it.
@@ -17,7 +17,7 @@ public interface Image extends Recoverer.Store {
    * @param write its number among the unsynced writes
    * @param files the class of its file
    */
-  record Loss(int write, boolean torn, boolean metadata, FileClass files) {
+  record MissingWrite(int write, boolean torn, boolean metadata, FileClass files) {
 
     /** Returns the name that equal causes share, such as {@code page:queue}. */
     String kind() {
@@ -26,17 +26,17 @@ public interface Image extends Recoverer.Store {
 
     /** Returns its kind as a noun phrase, such as {@code a page of a queue}. */
     String describe() {
-      return (metadata ? "the name or size of " : "a page of ") + Recording.words(files);
+      return (metadata ? "the name or size of " : "a page of ") + Recording.describe(files);
     }
   }
 
   Moment moment();
 
-  List<Loss> losses();
+  List<MissingWrite> losses();
 
   /** Returns the distinct kinds of its losses, sorted. */
   default List<String> kinds() {
-    return losses().stream().map(Loss::kind).distinct().sorted().toList();
+    return losses().stream().map(MissingWrite::kind).distinct().sorted().toList();
   }
 
   /** Returns the lost writes that its story names. */
@@ -46,8 +46,8 @@ public interface Image extends Recoverer.Store {
   Image expanded();
 
   /** Returns the image of the same crash that has only some of these losses. */
-  Image with(List<Loss> losses);
+  Image with(List<MissingWrite> losses);
 
   /** Tells how the crash led to a finding. */
-  FailureGroup.Story story(ImageAnomaly finding);
+  FailureGroup.Story story(ImageAnomaly anomaly);
 }

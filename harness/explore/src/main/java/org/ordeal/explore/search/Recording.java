@@ -54,7 +54,7 @@ public final class Recording {
   }
 
   /** Returns a class of files as a noun phrase. */
-  static String words(FileClass files) {
+  static String describe(FileClass files) {
     return switch (files) {
       case COMMIT_LOG -> "the commit log";
       case QUEUE -> "a queue";

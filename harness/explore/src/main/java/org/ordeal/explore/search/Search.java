@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
-import org.ordeal.explore.check.Outcome;
+import org.ordeal.explore.check.ImageResult;
 import org.ordeal.explore.recovery.Recoverer;
 import org.ordeal.explore.results.ExplorationResults.Effort;
 import org.ordeal.history.Obligations;
@@ -27,7 +27,7 @@ public final class Search {
   private static final Duration OVERTIME = Duration.ofSeconds(45);
 
   /** A slow machine goes into overtime for so many images. */
-  private static final int FEWEST_IMAGES = 40;
+  private static final int MIN_IMAGES = 40;
 
   /** Beside a helper, the process rests so many times as long as it took for an image. */
   private static final int REST = 2;
@@ -36,12 +36,12 @@ public final class Search {
   private static final int SECOND_CRASH_TURN = 12;
 
   /** Their records stay in memory. */
-  private static final int MOST_SECOND_CRASHES = 16;
+  private static final int MAX_SECOND_CRASHES = 16;
 
   /** Records the recovery of a real broker. */
   public interface RecoveryRecorder {
     /** Starts the process on an image. */
-    Recorded record(Image first) throws IOException, InterruptedException;
+    RecordedStart record(Image first) throws IOException, InterruptedException;
   }
 
   /**
@@ -49,9 +49,9 @@ public final class Search {
    *
    * @param recording null if the image itself has failed, or nothing can be recorded
    */
-  public record Recorded(Outcome outcome, @Nullable Recording recording) {}
+  public record RecordedStart(ImageResult outcome, @Nullable Recording recording) {}
 
-  private interface Work {
+  private interface SearchTask {
     void run() throws IOException, InterruptedException;
   }
 
@@ -60,8 +60,8 @@ public final class Search {
   private final RecoveryRecorder recorder;
   private final Progress progress;
   private final Duration time;
-  private final Images images;
-  private final Failures failures;
+  private final ImageGenerator images;
+  private final FailingImages failures;
   private final long begun = System.nanoTime();
   private final AtomicLong starts = new AtomicLong();
   private final AtomicLong failing = new AtomicLong();
@@ -82,24 +82,25 @@ public final class Search {
     this.load = load;
     this.process =
         (store, crash) -> {
-          Outcome outcome = process.recover(store, crash);
+          ImageResult outcome = process.recover(store, crash);
           starts.incrementAndGet();
           return outcome;
         };
     this.recorder = recorder;
     this.time = time;
     this.progress = progress;
-    this.images = new Images(seed);
-    this.failures = new Failures(this.process, () -> within(time.plus(OVERTIME)), progress::say);
+    this.images = new ImageGenerator(seed);
+    this.failures =
+        new FailingImages(this.process, () -> within(time.plus(OVERTIME)), progress::log);
     images.add(load);
   }
 
   private boolean wantsImages() {
-    return within(time) || (within(time.plus(OVERTIME)) && images.distinct() < FEWEST_IMAGES);
+    return within(time) || (within(time.plus(OVERTIME)) && images.distinct() < MIN_IMAGES);
   }
 
-  private boolean within(Duration bound) {
-    return !stopped && System.nanoTime() - begun < bound.toNanos();
+  private boolean within(Duration timeout) {
+    return !stopped && System.nanoTime() - begun < timeout.toNanos();
   }
 
   /**
@@ -109,7 +110,7 @@ public final class Search {
    * @param lanes the number of images that the helper takes at a time
    */
   public void run(@Nullable Recoverer helper, int lanes) throws IOException, InterruptedException {
-    List<Work> works = new ArrayList<>();
+    List<SearchTask> works = new ArrayList<>();
     works.add(() -> byProcess(helper));
     for (int lane = 0; helper != null && lane < lanes; lane++) {
       busyLanes.incrementAndGet();
@@ -127,7 +128,7 @@ public final class Search {
           tick();
         } else if (!told) {
           told = true;
-          progress.say(
+          progress.log(
               "finishing: at most %d s more to confirm and shrink"
                   .formatted(2 * OVERTIME.toSeconds()));
         }
@@ -145,7 +146,7 @@ public final class Search {
     }
   }
 
-  private void guard(Work work, CountDownLatch done) {
+  private void guard(SearchTask work, CountDownLatch done) {
     try {
       work.run();
     } catch (IOException | InterruptedException | RuntimeException | Error e) {
@@ -174,12 +175,12 @@ public final class Search {
   private void byHelper(Recoverer helper) throws IOException, InterruptedException {
     try {
       while (wantsImages()) {
-        Optional<Images.Drawn> next = images.next();
+        Optional<ImageGenerator.Generated> next = images.next();
         if (next.isEmpty()) {
           return;
         }
         Image image = next.get().image();
-        Outcome outcome = helper.recover(image, image.moment());
+        ImageResult outcome = helper.recover(image, image.moment());
         count(next.get(), outcome, false);
         failures.proposed(helper, image, outcome);
       }
@@ -199,7 +200,7 @@ public final class Search {
         continue;
       }
       if (turn == 0 || (wantsImages() && (alone || start - restUntil >= 0))) {
-        if (turn++ % SECOND_CRASH_TURN == 1 && turn < MOST_SECOND_CRASHES * SECOND_CRASH_TURN) {
+        if (turn++ % SECOND_CRASH_TURN == 1 && turn < MAX_SECOND_CRASHES * SECOND_CRASH_TURN) {
           secondCrash(helper);
         } else {
           sample(helper);
@@ -214,9 +215,9 @@ public final class Search {
   }
 
   private void sample(@Nullable Recoverer helper) throws IOException, InterruptedException {
-    Optional<Images.Drawn> next = helper == null ? images.next() : Optional.empty();
-    Images.Drawn drawn = next.orElseGet(images::nextForProcess);
-    Outcome outcome = process.recover(drawn.image(), drawn.image().moment());
+    Optional<ImageGenerator.Generated> next = helper == null ? images.next() : Optional.empty();
+    ImageGenerator.Generated drawn = next.orElseGet(images::nextForProcess);
+    ImageResult outcome = process.recover(drawn.image(), drawn.image().moment());
     count(drawn, outcome, true);
     failures.shown(drawn.image(), outcome);
   }
@@ -229,13 +230,14 @@ public final class Search {
       }
       first = images.damaged(load);
     }
-    Recorded start = recorder.record(first);
+    RecordedStart start = recorder.record(first);
     failures.shown(first, start.outcome());
     Optional.ofNullable(start.recording()).ifPresent(images::add);
     starts.incrementAndGet();
   }
 
-  private synchronized void count(Images.Drawn drawn, Outcome outcome, boolean byProcess) {
+  private synchronized void count(
+      ImageGenerator.Generated drawn, ImageResult outcome, boolean byProcess) {
     images.judged(drawn, byProcess);
     millis = (System.nanoTime() - begun) / 1_000_000;
     failing.addAndGet(outcome.passed() ? 0 : 1);
@@ -250,7 +252,7 @@ public final class Search {
   }
 
   /** Returns what has been found, the worst first. */
-  public List<Failures.Kept> groups() {
+  public List<FailingImages.Kept> groups() {
     return failures.groups();
   }
 }

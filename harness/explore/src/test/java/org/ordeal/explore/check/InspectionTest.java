@@ -17,18 +17,18 @@ import org.apache.rocketmq.common.message.MessageDecoder;
 import org.apache.rocketmq.common.message.MessageExt;
 import org.junit.jupiter.api.Test;
 import org.ordeal.checks.explanation.AnomalyJudge;
-import org.ordeal.explore.check.Ledger.Action;
-import org.ordeal.explore.check.Ledger.Entry;
-import org.ordeal.explore.check.Ledger.Receipt;
-import org.ordeal.explore.check.Ledger.Request;
+import org.ordeal.explore.check.Ledger.LedgerEntry;
+import org.ordeal.explore.check.Ledger.LoadRequest;
+import org.ordeal.explore.check.Ledger.RequestType;
+import org.ordeal.explore.check.Ledger.SendReceipt;
 import org.ordeal.history.AnomalyKind;
-import org.ordeal.history.Obligations.State;
+import org.ordeal.history.Obligations.ObligationState;
 import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.configuration.Topology;
-import org.ordeal.verdict.promise.WaiverTally;
+import org.ordeal.verdict.guarantee.WaiverTally;
 
 class InspectionTest {
 
@@ -38,26 +38,27 @@ class InspectionTest {
   private static final Moment KILL = new Moment(100, Ledger.NEVER, Ledger.NEVER);
 
   private final long now = System.currentTimeMillis();
-  private final Request first = new Request(Action.SEND, "m0", 0, 50, 0);
-  private final Request second = new Request(Action.SEND, "m1", 0, 50, 1);
-  private final Request afterCrash = new Request(Action.SEND, "m2", 0, 50, 2);
-  private final Request due = new Request(Action.TIMER, "due", 2, 40, now - 5000);
-  private final Request far = new Request(Action.TIMER, "far", 2, 40, now + 86_400_000);
-  private final Request half = new Request(Action.HALF, "half", 3, 40, 0);
-  private final List<Entry> entries =
+  private final LoadRequest first = new LoadRequest(RequestType.SEND, "m0", 0, 50, 0);
+  private final LoadRequest second = new LoadRequest(RequestType.SEND, "m1", 0, 50, 1);
+  private final LoadRequest afterCrash = new LoadRequest(RequestType.SEND, "m2", 0, 50, 2);
+  private final LoadRequest due = new LoadRequest(RequestType.TIMER, "due", 2, 40, now - 5000);
+  private final LoadRequest far =
+      new LoadRequest(RequestType.TIMER, "far", 2, 40, now + 86_400_000);
+  private final LoadRequest half = new LoadRequest(RequestType.HALF, "half", 3, 40, 0);
+  private final List<LedgerEntry> entries =
       List.of(
-          entry(new Request(Action.TOPIC, Ledger.TOPIC, 0, 0, 0), -1, 5),
+          entry(new LoadRequest(RequestType.TOPIC, Ledger.TOPIC, 0, 0, 0), -1, 5),
           entry(first, 0, 10),
           entry(second, 1, 20),
           entry(due, 0, 30),
           entry(far, 1, 40),
           entry(half, 0, 50),
-          entry(new Request(Action.OFFSET, "offset-7", 1, 0, 7), -1, 60),
+          entry(new LoadRequest(RequestType.OFFSET, "offset-7", 1, 0, 7), -1, 60),
           entry(afterCrash, 2, 200));
 
   /** At the crash, the first message is 17.5 s old and the second 14 s. */
-  private static Entry entry(Request request, long offset, int point) {
-    return new Entry(request, new Receipt(offset, 0), point - 3, point, point * 350L);
+  private static LedgerEntry entry(LoadRequest request, long offset, int point) {
+    return new LedgerEntry(request, new SendReceipt(offset, 0), point - 3, point, point * 350L);
   }
 
   private static AnomalyJudge judge(Flush flush, SystemTraits system, Requirement require) {
@@ -66,7 +67,7 @@ class InspectionTest {
   }
 
   /** A broker that has recovered everything up to point 100, until a test spoils it. */
-  private final class FakeBroker implements MessageAccess.Broker {
+  private final class FakeBroker implements MessageAccess.FullAccess {
     final List<List<MessageExt>> queues =
         List.of(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
     final Set<String> topics = new HashSet<>(Set.of(Ledger.TOPIC));
@@ -80,7 +81,7 @@ class InspectionTest {
       List.of(first, second, due).forEach(this::store);
     }
 
-    void store(Request r) {
+    void store(LoadRequest r) {
       append(r.queue(), r.message().body(), r.message().flag(), r.properties());
     }
 
@@ -128,12 +129,12 @@ class InspectionTest {
     }
 
     @Override
-    public Receipt send(int queue, byte[] body, int flag, Map<String, String> properties)
+    public SendReceipt send(int queue, byte[] body, int flag, Map<String, String> properties)
         throws Refusal {
       if (!writable) {
         throw new Refusal("not writable");
       }
-      return new Receipt(append(queue, body, flag, properties), 0);
+      return new SendReceipt(append(queue, body, flag, properties), 0);
     }
 
     @Override
@@ -155,14 +156,14 @@ class InspectionTest {
     }
 
     @Override
-    public void decide(String name, Receipt receipt, boolean commit) {
+    public void decide(String name, SendReceipt receipt, boolean commit) {
       if (halves) {
         store(half);
       }
     }
   }
 
-  private Outcome inspect(
+  private ImageResult inspect(
       AnomalyJudge judge, Moment crash, Set<AnomalyKind> untested, Consumer<FakeBroker> spoil)
       throws Exception {
     FakeBroker broker = new FakeBroker();
@@ -173,15 +174,17 @@ class InspectionTest {
   private void assertBroken(AnomalyKind kind, Consumer<FakeBroker> spoil) throws Exception {
     assertThat(inspect(SYNC, KILL, Set.of(), spoil).findings())
         .as(kind.id())
-        .anyMatch(finding -> finding.kind() == kind && !finding.waived());
+        .anyMatch(anomaly -> anomaly.kind() == kind && !anomaly.waived());
   }
 
   @Test
   void shouldEndEveryObligationOfAnIntactStore() throws Exception {
-    Outcome outcome = inspect(SYNC, KILL, Set.of(), _ -> {});
+    ImageResult outcome = inspect(SYNC, KILL, Set.of(), _ -> {});
     assertThat(outcome.findings()).isEmpty();
-    assertThat(outcome.obligations().count(State.MET)).isEqualTo(6);
-    assertThat(outcome.obligations().count(State.UNTESTED)).as("the far timer").isEqualTo(1);
+    assertThat(outcome.obligations().count(ObligationState.MET)).isEqualTo(6);
+    assertThat(outcome.obligations().count(ObligationState.UNTESTED))
+        .as("the far timer")
+        .isEqualTo(1);
   }
 
   @Test
@@ -208,9 +211,9 @@ class InspectionTest {
   void shouldWaiveOnlyTheLossOfWhatAnImageLacks() throws Exception {
     Consumer<FakeBroker> lose = broker -> broker.queues.getFirst().removeLast();
     Moment lacksIt = new Moment(100, 18, 18);
-    Outcome waived = inspect(ASYNC, lacksIt, Set.of(), lose);
+    ImageResult waived = inspect(ASYNC, lacksIt, Set.of(), lose);
     assertThat(waived.passed()).isTrue();
-    assertThat(waived.obligations().count(State.WAIVED)).isEqualTo(1);
+    assertThat(waived.obligations().count(ObligationState.WAIVED)).isEqualTo(1);
 
     assertThat(inspect(SYNC, lacksIt, Set.of(), lose).passed()).isFalse();
     assertThat(inspect(ASYNC, KILL, Set.of(), lose).passed()).isFalse();
@@ -244,7 +247,7 @@ class InspectionTest {
         judge(Flush.SYNC, SystemTraits.apache("Apache", "5.5.1"), Requirement.DOCUMENTED);
     assertThat(inspect(apache, KILL, Set.of(), broker -> broker.offset = 0).passed()).isTrue();
     assertThat(inspect(apache, KILL, Set.of(), broker -> broker.offset = 8).passed()).isFalse();
-    Outcome withoutIndex =
+    ImageResult withoutIndex =
         inspect(SYNC, KILL, Set.of(AnomalyKind.NOT_FOUND_BY_KEY), b -> b.index = false);
     assertThat(withoutIndex.findings()).isEmpty();
   }

@@ -16,9 +16,10 @@ class LedgerTest {
   @Test
   void shouldRefuseTheLedgerOfAVersionThatSentOtherMessages(@TempDir Path directory)
       throws Exception {
-    Ledger.Request send = new Ledger.Request(Ledger.Action.SEND, "m0", 0, 20, 0);
+    Ledger.LoadRequest send = new Ledger.LoadRequest(Ledger.RequestType.SEND, "m0", 0, 20, 0);
     Ledger own =
-        new Ledger(List.of(new Ledger.Entry(send, Ledger.Receipt.NONE, 0, 1, 0)), Set.of());
+        new Ledger(
+            List.of(new Ledger.LedgerEntry(send, Ledger.SendReceipt.NONE, 0, 1, 0)), Set.of());
     Path file = directory.resolve("ledger.json");
     Documents.write(file, own);
     assertThat(Ledger.read(file)).isEqualTo(own);

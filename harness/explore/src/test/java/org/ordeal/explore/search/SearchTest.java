@@ -15,16 +15,16 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.ordeal.explore.check.ImageAnomaly;
+import org.ordeal.explore.check.ImageResult;
 import org.ordeal.explore.check.Ledger;
-import org.ordeal.explore.check.Outcome;
 import org.ordeal.explore.recovery.Recoverer;
 import org.ordeal.faults.disk.MetadataMode;
 import org.ordeal.faults.disk.StoreLayout;
 import org.ordeal.faults.disk.crash.CrashImage;
 import org.ordeal.faults.disk.crash.CrashPoint;
 import org.ordeal.faults.disk.crash.DiskRecord;
-import org.ordeal.faults.disk.trace.Operation;
-import org.ordeal.faults.disk.trace.Recorder;
+import org.ordeal.faults.disk.trace.DiskOp;
+import org.ordeal.faults.disk.trace.TraceWriter;
 import org.ordeal.faults.disk.volume.Volume;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Obligations;
@@ -34,7 +34,7 @@ import org.ordeal.runner.run.Progress;
 /** Searches the record of a synced log, one unsynced write to it, and an unsynced new file. */
 class SearchTest {
 
-  private static final Outcome SOUND = new Outcome(List.of(), Obligations.NONE);
+  private static final ImageResult SOUND = new ImageResult(List.of(), Obligations.NONE);
 
   private Recording load;
   private CrashPoint end;
@@ -42,15 +42,15 @@ class SearchTest {
   @BeforeEach
   void record(@TempDir Path directory) throws IOException {
     Path file = directory.resolve("record");
-    Recorder disk = new Recorder(file);
-    disk.add(new Operation.Mount(MetadataMode.EXT4, true));
-    disk.add(new Operation.Begin());
-    disk.add(new Operation.Make(Volume.ROOT, "commitlog", 2, 040755, null));
-    disk.add(new Operation.Make(2, "0", 3, 0100644, null));
+    TraceWriter disk = new TraceWriter(file);
+    disk.add(new DiskOp.Mount(MetadataMode.EXT4, true));
+    disk.add(new DiskOp.Begin());
+    disk.add(new DiskOp.Make(Volume.ROOT, "commitlog", 2, 040755, null));
+    disk.add(new DiskOp.Make(2, "0", 3, 0100644, null));
     disk.write(3, 0, MemorySegment.ofArray("a".repeat(1024).getBytes(UTF_8)));
-    disk.add(new Operation.SyncAll());
+    disk.add(new DiskOp.SyncAll());
     disk.write(3, 0, MemorySegment.ofArray("b".repeat(1024).getBytes(UTF_8)));
-    disk.add(new Operation.Make(Volume.ROOT, "abort", 4, 0100644, null));
+    disk.add(new DiskOp.Make(Volume.ROOT, "abort", 4, 0100644, null));
     disk.end();
     load = new Recording(DiskRecord.read(file), StoreLayout.ROCKETMQ, null);
     end = load.record.at(load.events().size());
@@ -68,7 +68,7 @@ class SearchTest {
   }
 
   @Test
-  void shouldExcuseNoLostMessageWhileTheLogIsIntact() {
+  void shouldWaiveNoLostMessageWhileTheLogIsIntact() {
     Crash name = new Crash(load, end, end.losing(List.of(lastWriteTo("abort"))));
     Crash page = new Crash(load, end, end.losing(List.of(lastWriteTo("commitlog/0"))));
 
@@ -104,7 +104,7 @@ class SearchTest {
             },
             _ -> {
               recorded.set(true);
-              return new Search.Recorded(Outcome.failure(AnomalyKind.LOST, ""), null);
+              return new Search.RecordedStart(ImageResult.failure(AnomalyKind.LOST, ""), null);
             });
 
     assertThatThrownBy(() -> search.run(null, 0)).hasMessage("ends the search");
@@ -113,7 +113,7 @@ class SearchTest {
 
   @Test
   void shouldNotGoOnWithoutAThreadThatAnErrorHasEnded() {
-    Search search = search((_, _) -> SOUND, _ -> new Search.Recorded(SOUND, null));
+    Search search = search((_, _) -> SOUND, _ -> new Search.RecordedStart(SOUND, null));
     Recoverer helper =
         (_, _) -> {
           throw new StackOverflowError();

@@ -26,7 +26,7 @@ final class Unpacked extends FilterInputStream {
 
   private static InputStream open(InputStream in, String name) throws IOException {
     try {
-      return new Members(in);
+      return new GzipMembers(in);
     } catch (EOFException e) {
       throw new HistoryFormatException(name, 1, "the compressed file ends within its header");
     } catch (ZipException e) {
@@ -43,11 +43,11 @@ final class Unpacked extends FilterInputStream {
    * The members of a gzip file. The JDK's stream takes what follows a member and cannot be read as
    * one for the end, without a word: the rest of the history would be gone.
    */
-  private static final class Members extends GZIPInputStream {
+  private static final class GzipMembers extends GZIPInputStream {
 
     private static final int TRAILER_BYTES = 8;
 
-    Members(InputStream in) throws IOException {
+    GzipMembers(InputStream in) throws IOException {
       super(in, BUFFER_BYTES);
     }
 

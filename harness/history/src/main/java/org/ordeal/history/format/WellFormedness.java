@@ -92,7 +92,7 @@ public final class WellFormedness {
       } else if (!active.remove(number) && !active.isEmpty()) {
         throw broken(line, "the fault " + change.fault().id() + " ends, but has not begun");
       }
-    } else if (event instanceof ClusterEvent.Foreign && !active.isEmpty()) {
+    } else if (event instanceof ClusterEvent.ForeignEvent && !active.isEmpty()) {
       throw broken(line, "the event of the active fault " + operation.f() + " has no 'stage'");
     }
   }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Subscription(
     String group,
-    Kind kind,
+    ConsumerKind kind,
     List<String> topics,
     Filter filter,
     boolean fromEnd,
@@ -29,7 +29,7 @@ public record Subscription(
   public static final long ORDERLY_HOLD_MILLIS = 6_000;
 
   /** Kinds of consumers. */
-  public enum Kind {
+  public enum ConsumerKind {
     /** A listener that gets messages side by side. */
     PUSH,
     /** The same with queues that the broker assigns, and pops instead of pulls. */
@@ -71,16 +71,16 @@ public record Subscription(
 
     /** Returns the tag of a message. */
     public static String tag(String value) {
-      return ALL_TAGS.get(draw(value, 1, ALL_TAGS.size()));
+      return ALL_TAGS.get(generate(value, 1, ALL_TAGS.size()));
     }
 
     /** Returns the property {@code ordeal_rank} of a message, 0 to 99. */
     public static int rank(String value) {
-      return draw(value, 2, 100);
+      return generate(value, 2, 100);
     }
 
     /** Returns a number below a bound that follows from a value, and another for each purpose. */
-    public static int draw(String value, int purpose, int bound) {
+    public static int generate(String value, int purpose, int bound) {
       long mixed = (value.hashCode() * 31L + purpose) * 0x9E3779B97F4A7C15L;
       return (int) ((((mixed ^ (mixed >>> 29)) * 0xBF58476D1CE4E5B9L) >>> 33) % bound);
     }
@@ -156,7 +156,7 @@ public record Subscription(
         && fields.get("retry_ms") instanceof Number retryMillis) {
       return new Subscription(
           group,
-          Kind.valueOf(String.valueOf(fields.get("kind"))),
+          ConsumerKind.valueOf(String.valueOf(fields.get("kind"))),
           topics.stream().map(String::valueOf).toList(),
           Filter.valueOf(String.valueOf(fields.get("filter"))),
           fromEnd,

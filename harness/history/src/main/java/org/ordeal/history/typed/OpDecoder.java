@@ -82,10 +82,13 @@ final class OpDecoder {
       case LogOperations.READ -> read(span, asked, ok, result);
       case LogOperations.MAX_OFFSET -> new MaxOffsetOp(span, ok ? result.number() : -1);
       case LogOperations.POLL -> new PollOp(span, asked.number(), result.all(span, ReadPath.POLL));
-      case LogOperations.DRAIN -> new ScanOp(span, true, result.all(span, ReadPath.FINAL_READ));
-      case LogOperations.REVIEW -> new ScanOp(span, false, result.all(span, ReadPath.ROUND_READ));
-      case LogOperations.DRAIN_END -> new ScanEndOp(span, true, asked.range(), result.range());
-      case LogOperations.REVIEW_END -> new ScanEndOp(span, false, asked.range(), result.range());
+      case LogOperations.FINAL_READ ->
+          new ScanOp(span, true, result.all(span, ReadPath.FINAL_READ));
+      case LogOperations.ROUND_READ ->
+          new ScanOp(span, false, result.all(span, ReadPath.ROUND_READ));
+      case LogOperations.FINAL_READ_END -> new ScanEndOp(span, true, asked.range(), result.range());
+      case LogOperations.ROUND_READ_END ->
+          new ScanEndOp(span, false, asked.range(), result.range());
       case LogOperations.FOUND_IN_FILES -> {
         List<IndexedMessage> found = result.each(RawValue::message);
         found.forEach(message -> message.inFiles = true);

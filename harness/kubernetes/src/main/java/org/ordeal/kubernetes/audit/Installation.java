@@ -22,13 +22,13 @@ import org.ordeal.kubernetes.job.Namespace;
  *
  * @param services those that lead to any of the pods
  */
-record Installation(List<Server> servers, List<Service> services) {
+record Installation(List<ServerPod> servers, List<Service> services) {
 
   /** Prefix of the name of a partition's ephemeral container. */
   static final String PARTITION = "ordeal-partition-";
 
   /** The programs of RocketMQ. A broker may have a proxy inside, a NameServer a controller. */
-  enum Role {
+  enum PodRole {
     BROKER("brokers", 10911, "mqbroker|BrokerStartup"),
     NAMESERVER("NameServers", 9876, "mqnamesrv|NamesrvStartup"),
     CONTROLLER("controllers", 9878, "mqcontroller|ControllerStartup"),
@@ -38,7 +38,7 @@ record Installation(List<Server> servers, List<Service> services) {
     private final int port;
     private final String program;
 
-    Role(String plural, int port, String program) {
+    PodRole(String plural, int port, String program) {
       this.plural = plural;
       this.port = port;
       this.program = program;
@@ -64,7 +64,7 @@ record Installation(List<Server> servers, List<Service> services) {
   }
 
   /** A pod, and its container that runs RocketMQ. */
-  record Server(Pod pod, Role role, Container container) {
+  record ServerPod(Pod pod, PodRole role, Container container) {
 
     String name() {
       return pod.getMetadata().getName();
@@ -111,22 +111,22 @@ record Installation(List<Server> servers, List<Service> services) {
   /** Finds the pods that run, among those of a label selector; null selects all. */
   static Installation find(Namespace namespace, @Nullable String selector) {
     var all = namespace.client().pods();
-    List<Server> servers = new ArrayList<>();
+    List<ServerPod> servers = new ArrayList<>();
     for (Pod pod : (selector == null ? all : all.withLabelSelector(selector)).list().getItems()) {
       if (pod.getStatus() != null
           && "Running".equals(pod.getStatus().getPhase())
           && !pod.getMetadata().getLabels().entrySet().containsAll(Namespace.LABELS.entrySet())) {
-        Stream.of(Role.values())
+        Stream.of(PodRole.values())
             .flatMap(
                 role ->
                     pod.getSpec().getContainers().stream()
                         .filter(role::runsIn)
-                        .map(container -> new Server(pod, role, container)))
+                        .map(container -> new ServerPod(pod, role, container)))
             .findFirst()
             .ifPresent(servers::add);
       }
     }
-    servers.sort(Comparator.comparing(Server::name));
+    servers.sort(Comparator.comparing(ServerPod::name));
     return new Installation(
         servers,
         namespace.client().services().list().getItems().stream()
@@ -140,15 +140,15 @@ record Installation(List<Server> servers, List<Service> services) {
         .findAny();
   }
 
-  List<Server> of(Role role) {
+  List<ServerPod> of(PodRole role) {
     return servers.stream().filter(server -> server.role() == role).toList();
   }
 
   /** Returns the pod of an address or a DNS name, its own or that of a Service for it alone. */
-  Optional<Server> at(String host) {
+  Optional<ServerPod> at(String host) {
     String label = host.split("\\.", -1)[0];
-    List<Server> found =
-        of(Role.BROKER).stream()
+    List<ServerPod> found =
+        of(PodRole.BROKER).stream()
             .filter(
                 server ->
                     host.equals(server.pod().getStatus().getPodIP())
@@ -165,28 +165,28 @@ record Installation(List<Server> servers, List<Service> services) {
 
   /** Returns {@code host:port} of the NameServers, by names that outlast a pod where they exist. */
   List<String> nameServers() {
-    return of(Role.NAMESERVER).stream().map(this::address).distinct().toList();
+    return of(PodRole.NAMESERVER).stream().map(this::address).distinct().toList();
   }
 
-  private String address(Server server) {
+  private String address(ServerPod server) {
     String own = server.pod().getStatus().getPodIP();
     String host = own.contains(":") ? "[" + own + "]" : own;
-    int port = Role.NAMESERVER.port;
+    int port = PodRole.NAMESERVER.port;
     for (Service service : services.stream().filter(server::isBehind).toList()) {
       String name = service.getMetadata().getName();
       var ports = service.getSpec().getPorts();
       if (name.equals(server.pod().getSpec().getSubdomain())) {
-        return "%s.%s:%d".formatted(server.name(), name, Role.NAMESERVER.port);
+        return "%s.%s:%d".formatted(server.name(), name, PodRole.NAMESERVER.port);
       } else if (ports.size() == 1 || ports.stream().anyMatch(one -> one.getPort() == 9876)) {
         host = name;
-        port = ports.size() == 1 ? ports.getFirst().getPort() : Role.NAMESERVER.port;
+        port = ports.size() == 1 ? ports.getFirst().getPort() : PodRole.NAMESERVER.port;
       }
     }
     return host + ":" + port;
   }
 
   /** Returns every address at which the other pods are reached, also through a Service. */
-  List<String> addressesBeside(List<Server> some) {
+  List<String> addressesBeside(List<ServerPod> some) {
     return Stream.concat(
             servers.stream()
                 .filter(server -> !some.contains(server))
@@ -199,13 +199,13 @@ record Installation(List<Server> servers, List<Service> services) {
 
   /** Returns a line for each role that has pods. */
   List<String> words() {
-    return Stream.of(Role.values())
+    return Stream.of(PodRole.values())
         .filter(role -> !of(role).isEmpty())
         .map(role -> "%-12s %s".formatted(role.plural, names(of(role))))
         .toList();
   }
 
-  static String names(List<Server> servers) {
-    return servers.stream().map(Server::name).collect(Collectors.joining(", "));
+  static String names(List<ServerPod> servers) {
+    return servers.stream().map(ServerPod::name).collect(Collectors.joining(", "));
   }
 }

@@ -13,7 +13,7 @@ import org.ordeal.faults.process.RollingRestartFault;
 import org.ordeal.faults.process.UpgradeFault;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.FaultTraits;
-import org.ordeal.kubernetes.audit.Installation.Role;
+import org.ordeal.kubernetes.audit.Installation.PodRole;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.FaultRequest;
 
@@ -22,13 +22,13 @@ import org.ordeal.model.run.FaultRequest;
  *
  * @param name as the user gave it
  */
-public record PodFault(String name, Kind kind, FaultTarget target) {
+public record PodFault(String name, PodAction kind, FaultTarget target) {
   /** The second name of the catalogue's restart: Kubernetes restarts a pod by deleting it. */
   private static final String POD_DELETION = "delete-pod";
 
   /** The actions of Kubernetes, each with the fault that it carries out. */
   @SuppressWarnings("ImmutableEnumChecker") // faults hold no state
-  public enum Kind {
+  public enum PodAction {
     DELETE_POD(new RestartFault()),
     KILL(new KillFault()),
     PARTITION(new PartitionFault()),
@@ -38,7 +38,7 @@ public record PodFault(String name, Kind kind, FaultTarget target) {
 
     private final Fault fault;
 
-    Kind(Fault fault) {
+    PodAction(Fault fault) {
       this.fault = fault;
     }
 
@@ -63,9 +63,9 @@ public record PodFault(String name, Kind kind, FaultTarget target) {
    * @throws UsageException if pods cannot have the fault or the target, or an attribute is set
    */
   public static PodFault of(FaultRequest request) {
-    Map<String, Kind> kinds = new TreeMap<>(Map.of(POD_DELETION, Kind.DELETE_POD));
-    Stream.of(Kind.values()).forEach(kind -> kinds.put(kind.fault.name(), kind));
-    Kind kind = kinds.get(request.fault());
+    Map<String, PodAction> kinds = new TreeMap<>(Map.of(POD_DELETION, PodAction.DELETE_POD));
+    Stream.of(PodAction.values()).forEach(kind -> kinds.put(kind.fault.name(), kind));
+    PodAction kind = kinds.get(request.fault());
     if (kind == null) {
       throw UsageException.unknownName(
           "fault of pods", request.fault(), List.copyOf(kinds.keySet()));
@@ -74,13 +74,13 @@ public record PodFault(String name, Kind kind, FaultTarget target) {
           "%s is refused: faults of pods have no attributes.".formatted(request));
     }
     List<FaultTarget> offered =
-        Stream.of(Role.values()).flatMap(Role::targets).filter(kind::reaches).toList();
+        Stream.of(PodRole.values()).flatMap(PodRole::targets).filter(kind::reaches).toList();
     return new PodFault(request.fault(), kind, request.targetAmong(offered));
   }
 
   /** Returns the role of the pods that it may hit. */
-  Role role() {
-    return Stream.of(Role.values())
+  PodRole role() {
+    return Stream.of(PodRole.values())
         .filter(role -> role.targets().anyMatch(target::equals))
         .findAny()
         .orElseThrow();

@@ -29,9 +29,9 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.Schedule;
-import org.ordeal.kubernetes.audit.Installation.Role;
-import org.ordeal.kubernetes.audit.Installation.Server;
-import org.ordeal.kubernetes.audit.PodFault.Kind;
+import org.ordeal.kubernetes.audit.Installation.PodRole;
+import org.ordeal.kubernetes.audit.Installation.ServerPod;
+import org.ordeal.kubernetes.audit.PodFault.PodAction;
 import org.ordeal.kubernetes.job.Namespace;
 import org.ordeal.kubernetes.job.PodMain;
 import org.ordeal.live.audit.Injector;
@@ -94,11 +94,11 @@ public final class PodInjector implements Injector {
   public void check(List<Member> brokers) {
     for (PodFault fault : plan.faults()) {
       for (Member broker : brokers) {
-        if (fault.role() == Role.BROKER && !names.containsValue(broker.name())) {
+        if (fault.role() == PodRole.BROKER && !names.containsValue(broker.name())) {
           throw new UsageException(
               "%s is refused, since no pod of the namespace is the broker at %s."
                   .formatted(fault, broker.address()));
-        } else if (fault.kind() == Kind.DISK_LOSS && peers(broker.name(), brokers).isEmpty()) {
+        } else if (fault.kind() == PodAction.DISK_LOSS && peers(broker.name(), brokers).isEmpty()) {
           throw new UsageException(
               "%s is refused, since %s has the only copy of its messages."
                   .formatted(fault, broker.name()));
@@ -116,12 +116,12 @@ public final class PodInjector implements Injector {
     PodFault fault = PodFault.of(new FaultRequest(step.fault(), step.target()));
     PodMain.awaitCommand(); // Whoever has killed the command wants no further fault.
     Installation now = Installation.find(namespace, plan.selector());
-    List<Server> victims = victims(fault, now, brokers);
+    List<ServerPod> victims = victims(fault, now, brokers);
     if (fault.kind().rolls()) {
       roll(fault, victims, recorder);
       return;
     }
-    Hit hit = begin(fault, fault.target(), victims, recorder);
+    ActiveFault hit = begin(fault, fault.target(), victims, recorder);
     switch (fault.kind()) {
       case KILL -> kill(victims, hit);
       case PARTITION -> partition(victims.getFirst(), now, brokers, hit);
@@ -131,9 +131,9 @@ public final class PodInjector implements Injector {
     hit.end();
   }
 
-  private static Hit begin(
-      PodFault fault, FaultTarget target, List<Server> victims, HitLog recorder) {
-    List<String> nodes = victims.stream().map(Server::name).toList();
+  private static ActiveFault begin(
+      PodFault fault, FaultTarget target, List<ServerPod> victims, HitLog recorder) {
+    List<String> nodes = victims.stream().map(ServerPod::name).toList();
     return recorder.begin(fault.name(), fault.traits(), target, nodes);
   }
 
@@ -147,7 +147,7 @@ public final class PodInjector implements Injector {
   }
 
   /** Chooses pods. Brokers of other clusters in the namespace are never among them. */
-  static List<Server> victims(PodFault fault, Installation now, List<Member> brokers) {
+  static List<ServerPod> victims(PodFault fault, Installation now, List<Member> brokers) {
     FaultTarget target = fault.target();
     List<String> members =
         brokers.stream()
@@ -155,9 +155,9 @@ public final class PodInjector implements Injector {
                 broker -> target != (broker.leads() ? FaultTarget.FOLLOWER : FaultTarget.LEADER))
             .map(Member::name)
             .toList();
-    List<Server> servers =
+    List<ServerPod> servers =
         now.of(fault.role()).stream()
-            .filter(server -> fault.role() != Role.BROKER || members.contains(server.name()))
+            .filter(server -> fault.role() != PodRole.BROKER || members.contains(server.name()))
             .toList();
     if (servers.isEmpty()) {
       throw new EnvironmentException("no such pod runs.");
@@ -168,12 +168,12 @@ public final class PodInjector implements Injector {
   }
 
   /** Sends the requests of a fault as dry runs. */
-  void rehearse(PodFault fault, List<Server> servers) {
+  void rehearse(PodFault fault, List<ServerPod> servers) {
     boolean patches = fault.kind().rolls() && patches(servers);
-    for (Server server : servers) {
-      if (fault.kind() == Kind.KILL) {
+    for (ServerPod server : servers) {
+      if (fault.kind() == PodAction.KILL) {
         client.resource(killer(server)).dryRun().create();
-      } else if (fault.kind() == Kind.PARTITION) {
+      } else if (fault.kind() == PodAction.PARTITION) {
         cut(server, List.of(), "", true);
       } else if (patches) {
         patchTemplate(fault.kind(), server, true);
@@ -183,20 +183,20 @@ public final class PodInjector implements Injector {
     }
   }
 
-  private void delete(List<Server> victims, Hit hit) throws InterruptedException {
+  private void delete(List<ServerPod> victims, ActiveFault hit) throws InterruptedException {
     List<Pod> before = client.pods().list().getItems();
-    for (Server server : victims) {
+    for (ServerPod server : victims) {
       client.resource(server.pod()).delete();
       hit.saw(server.name(), "was deleted, with its own grace period");
     }
-    for (Server server : victims) {
+    for (ServerPod server : victims) {
       Pod next = await("a successor of " + server.name(), () -> successor(server, before));
       hit.saw(server.name(), replacedBy(next));
     }
   }
 
   /** Returns the pod that has taken the place of one that is gone, once it is ready. */
-  private Optional<Pod> successor(Server server, List<Pod> before) {
+  private Optional<Pod> successor(ServerPod server, List<Pod> before) {
     List<String> known = before.stream().map(PodInjector::uid).toList();
     List<Pod> now = client.pods().list().getItems();
     return now.stream()
@@ -214,7 +214,7 @@ public final class PodInjector implements Injector {
         .formatted(next.getStatus().getPodIP(), next.getSpec().getNodeName());
   }
 
-  private void loseDisk(Server server, Hit hit) throws InterruptedException {
+  private void loseDisk(ServerPod server, ActiveFault hit) throws InterruptedException {
     Map<String, String> claims = new HashMap<>();
     for (String claim : server.claims()) {
       claims.put(claim, uid(client.persistentVolumeClaims().withName(claim).require()));
@@ -230,7 +230,7 @@ public final class PodInjector implements Injector {
         });
   }
 
-  private Pod killer(Server server) {
+  private Pod killer(ServerPod server) {
     String id = String.valueOf(status(server.pod(), server).getContainerID());
     return namespace.manifest(
         "kill-pod",
@@ -241,16 +241,16 @@ public final class PodInjector implements Injector {
             "container", id.substring(id.lastIndexOf('/') + 1)));
   }
 
-  private void kill(List<Server> victims, Hit hit) throws InterruptedException {
+  private void kill(List<ServerPod> victims, ActiveFault hit) throws InterruptedException {
     OwnerReference job =
         new OwnerReference(
             "batch/v1", null, null, "Job", System.getenv("POD_JOB"), System.getenv("POD_JOB_UID"));
-    for (Server server : victims) {
+    for (ServerPod server : victims) {
       Pod killer = killer(server);
       killer.getMetadata().setOwnerReferences(List.of(job));
       client.resource(killer).create();
     }
-    for (Server server : victims) {
+    for (ServerPod server : victims) {
       int restarts = status(server.pod(), server).getRestartCount();
       ContainerStatus again =
           await(
@@ -272,10 +272,10 @@ public final class PodInjector implements Injector {
    * Cuts a pod off from the other pods of RocketMQ. Clients still reach it, so that a deposed
    * leader can be caught acknowledging; but a broker without peers is cut off from the audit too.
    */
-  private void partition(Server server, Installation now, List<Member> brokers, Hit hit)
+  private void partition(ServerPod server, Installation now, List<Member> brokers, ActiveFault hit)
       throws InterruptedException {
     List<String> addresses = new ArrayList<>(now.addressesBeside(List.of(server)));
-    List<Member> peers = server.role() == Role.BROKER ? peers(server.name(), brokers) : brokers;
+    List<Member> peers = server.role() == PodRole.BROKER ? peers(server.name(), brokers) : brokers;
     String peer = peers.isEmpty() ? now.nameServers().getFirst() : peers.getFirst().address();
     if (peers.isEmpty()) {
       addresses.add(System.getenv("POD_IP"));
@@ -305,7 +305,7 @@ public final class PodInjector implements Injector {
   }
 
   /** Adds the ephemeral container of a partition, and returns its name. */
-  private String cut(Server server, List<String> addresses, String peer, boolean dryRun) {
+  private String cut(ServerPod server, List<String> addresses, String peer, boolean dryRun) {
     String name = Installation.PARTITION + "%.6s".formatted(UUID.randomUUID());
     EphemeralContainer container =
         namespace.manifest(
@@ -325,7 +325,7 @@ public final class PodInjector implements Injector {
   }
 
   /** Returns whether a pod's StatefulSet replaces it when patched, and no operator undoes that. */
-  static boolean rollsByItself(Namespace namespace, Server server) {
+  static boolean rollsByItself(Namespace namespace, ServerPod server) {
     return server
         .statefulSet()
         .map(name -> namespace.client().apps().statefulSets().withName(name).get())
@@ -346,11 +346,11 @@ public final class PodInjector implements Injector {
    *
    * @throws EnvironmentException where that would replace other pods too
    */
-  private boolean patches(List<Server> servers) {
+  private boolean patches(List<ServerPod> servers) {
     if (!servers.stream().allMatch(server -> rollsByItself(namespace, server))) {
       return false;
     }
-    for (Server server : servers) {
+    for (ServerPod server : servers) {
       String set = server.statefulSet().orElseThrow();
       int replicas = client.apps().statefulSets().withName(set).require().getSpec().getReplicas();
       if (servers.stream().filter(one -> one.owner().equals(server.owner())).count() < replicas) {
@@ -363,47 +363,50 @@ public final class PodInjector implements Injector {
   }
 
   /** Replaces pods in turn: at the pace of their StatefulSet where it can, else by deletion. */
-  private void roll(PodFault fault, List<Server> victims, HitLog recorder)
+  private void roll(PodFault fault, List<ServerPod> victims, HitLog recorder)
       throws InterruptedException {
     boolean patches = patches(victims);
-    List<Server> rest = new ArrayList<>(victims);
+    List<ServerPod> rest = new ArrayList<>(victims);
     while (!rest.isEmpty()) {
-      Server last = rest.getLast();
+      ServerPod last = rest.getLast();
       if (patches) {
-        List<Server> set = rest.stream().filter(one -> one.owner().equals(last.owner())).toList();
+        List<ServerPod> set =
+            rest.stream().filter(one -> one.owner().equals(last.owner())).toList();
         rollOut(fault, set, recorder);
         rest.removeAll(set);
       } else {
-        Hit hit = begin(fault, FaultTarget.TOLD, List.of(last), recorder);
+        ActiveFault hit = begin(fault, FaultTarget.TOLD, List.of(last), recorder);
         delete(List.of(rest.removeLast()), hit);
         hit.end();
       }
     }
   }
 
-  private void rollOut(PodFault fault, List<Server> set, HitLog recorder)
+  private void rollOut(PodFault fault, List<ServerPod> set, HitLog recorder)
       throws InterruptedException {
     List<Pod> before = client.pods().list().getItems();
-    List<Server> rest = new ArrayList<>(set);
+    List<ServerPod> rest = new ArrayList<>(set);
     // A StatefulSet begins with the highest number, and goes on as soon as that pod is ready.
     rest.sort(
-        Comparator.comparingInt((Server one) -> one.name().length()).thenComparing(Server::name));
-    for (Server server : rest.reversed()) {
-      Hit hit = begin(fault, FaultTarget.TOLD, List.of(server), recorder);
+        Comparator.comparingInt((ServerPod one) -> one.name().length())
+            .thenComparing(ServerPod::name));
+    for (ServerPod server : rest.reversed()) {
+      ActiveFault hit = begin(fault, FaultTarget.TOLD, List.of(server), recorder);
       if (server.equals(rest.getLast())) {
         patchTemplate(fault.kind(), server, false);
       }
       Pod next = await("a successor of " + server.name(), () -> successor(server, before));
       hit.saw(
           server.name(),
-          replacedBy(next) + (fault.kind() == Kind.UPGRADE ? ", with " + plan.upgradeImage() : ""));
+          replacedBy(next)
+              + (fault.kind() == PodAction.UPGRADE ? ", with " + plan.upgradeImage() : ""));
       hit.end();
     }
   }
 
-  private void patchTemplate(Kind kind, Server server, boolean dryRun) {
+  private void patchTemplate(PodAction kind, ServerPod server, boolean dryRun) {
     ObjectNode template = JsonNodeFactory.instance.objectNode();
-    if (kind == Kind.UPGRADE) {
+    if (kind == PodAction.UPGRADE) {
       ObjectNode container = template.withArray("/spec/containers").addObject();
       container.put("name", server.container().getName()).put("image", plan.upgradeImage());
     } else {
@@ -427,7 +430,7 @@ public final class PodInjector implements Injector {
     return client.getKubernetesSerialization().asJson(Map.of("spec", spec));
   }
 
-  private static ContainerStatus status(Pod pod, Server server) {
+  private static ContainerStatus status(Pod pod, ServerPod server) {
     return pod.getStatus().getContainerStatuses().stream()
         .filter(status -> status.getName().equals(server.container().getName()))
         .findAny()

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.ordeal.kubernetes.audit.Installation.Role;
-import org.ordeal.kubernetes.audit.Installation.Server;
-import org.ordeal.kubernetes.audit.PodFault.Kind;
+import org.ordeal.kubernetes.audit.Installation.PodRole;
+import org.ordeal.kubernetes.audit.Installation.ServerPod;
+import org.ordeal.kubernetes.audit.PodFault.PodAction;
 import org.ordeal.kubernetes.job.Namespace;
 import org.ordeal.model.failure.UsageException;
 
@@ -30,13 +30,13 @@ public final class Survey {
     this.namespace = namespace;
     this.plan = plan;
     this.found = Installation.find(namespace, plan.selector());
-    if (found.of(Role.BROKER).isEmpty()) {
+    if (found.of(PodRole.BROKER).isEmpty()) {
       throw new UsageException(
           "No broker runs in %s: no pod starts mqbroker or has the port 10911."
-              .formatted(namespace.words()));
+              .formatted(namespace.describe()));
     }
     // It outlasts a killed command, and with a second fault it could cost a group its majority.
-    List<Server> cut = found.servers().stream().filter(Server::partitioned).toList();
+    List<ServerPod> cut = found.servers().stream().filter(ServerPod::partitioned).toList();
     if (!cut.isEmpty() && !plan.faults().isEmpty()) {
       throw new UsageException(
           "The partition of an earlier audit still cuts %s off. It ends by itself: try again then."
@@ -47,7 +47,7 @@ public final class Survey {
         throw new UsageException(
             "%s hits nobody: the namespace has no %s.".formatted(fault, fault.role().plural));
       }
-      for (Server server : candidates(fault)) {
+      for (ServerPod server : candidates(fault)) {
         Optional<String> why = refusal(fault.kind(), server);
         if (why.isPresent()) {
           throw new UsageException(
@@ -57,31 +57,32 @@ public final class Survey {
     }
   }
 
-  private List<Server> candidates(PodFault fault) {
+  private List<ServerPod> candidates(PodFault fault) {
     return found.of(fault.role());
   }
 
-  private Optional<String> refusal(Kind kind, Server server) {
-    if (kind == Kind.PARTITION) {
+  private Optional<String> refusal(PodAction kind, ServerPod server) {
+    if (kind == PodAction.PARTITION) {
       return Optional.of("uses the network of its node: the whole node would be cut off")
           .filter(_ -> server.onHostNetwork());
-    } else if (kind == Kind.KILL) {
+    } else if (kind == PodAction.KILL) {
       return Optional.of("would not be started again: its restartPolicy is Never")
           .filter(_ -> "Never".equals(server.pod().getSpec().getRestartPolicy()));
     } else if (server.owner().isEmpty()) {
       return Optional.of("would not come back: no StatefulSet or Deployment owns it");
-    } else if (kind == Kind.DISK_LOSS && server.claims().isEmpty()) {
+    } else if (kind == PodAction.DISK_LOSS && server.claims().isEmpty()) {
       return Optional.of("has no claim that a StatefulSet would make again");
-    } else if (kind == Kind.UPGRADE && !PodInjector.rollsByItself(namespace, server)) {
+    } else if (kind == PodAction.UPGRADE && !PodInjector.rollsByItself(namespace, server)) {
       return Optional.of(
           "is of no StatefulSet that may be patched, as under an operator. Upgrade it your own way"
               + " during an audit without this fault");
-    } else if (kind == Kind.UPGRADE && server.container().getImage().equals(plan.upgradeImage())) {
+    } else if (kind == PodAction.UPGRADE
+        && server.container().getImage().equals(plan.upgradeImage())) {
       return Optional.of("has that image already");
     }
     String own = server.pod().getStatus().getPodIP() + ":";
     return Optional.of("has no Service: the brokers would not find it at its next address")
-        .filter(_ -> server.role() == Role.NAMESERVER && !server.onHostNetwork())
+        .filter(_ -> server.role() == PodRole.NAMESERVER && !server.onHostNetwork())
         .filter(_ -> found.nameServers().stream().anyMatch(address -> address.startsWith(own)));
   }
 
@@ -93,7 +94,7 @@ public final class Survey {
   public List<String> nameServers() {
     if (found.nameServers().isEmpty()) {
       throw new UsageException(
-          "No NameServer runs in %s: name one with --namesrv.".formatted(namespace.words()));
+          "No NameServer runs in %s: name one with --namesrv.".formatted(namespace.describe()));
     }
     return found.nameServers();
   }
@@ -122,7 +123,7 @@ public final class Survey {
 
   /** Returns the images that the faults start. */
   public List<String> images() {
-    boolean tools = plan.has(Kind.KILL) || plan.has(Kind.PARTITION);
+    boolean tools = plan.has(PodAction.KILL) || plan.has(PodAction.PARTITION);
     return Stream.of(tools ? plan.toolsImage() : null, plan.upgradeImage())
         .filter(Objects::nonNull)
         .toList();
@@ -134,10 +135,12 @@ public final class Survey {
     rules.add(rule("", "pods", List.of(), "get", "list"));
     rules.add(rule("", "services", List.of(), "list"));
     for (PodFault fault : plan.faults()) {
-      List<Server> servers = candidates(fault);
+      List<ServerPod> servers = candidates(fault);
       List<String> sets = servers.stream().flatMap(one -> one.statefulSet().stream()).toList();
       List<String> pods =
-          sets.size() == servers.size() ? servers.stream().map(Server::name).toList() : List.of();
+          sets.size() == servers.size()
+              ? servers.stream().map(ServerPod::name).toList()
+              : List.of();
       List<String> named = sets.stream().distinct().toList();
       boolean patches =
           fault.kind().rolls()
@@ -145,7 +148,7 @@ public final class Survey {
       if (fault.kind().rolls() && !named.isEmpty()) {
         rules.add(rule("apps", "statefulsets", named, "get"));
       }
-      if (fault.kind() == Kind.DISK_LOSS) {
+      if (fault.kind() == PodAction.DISK_LOSS) {
         List<String> claims = servers.stream().flatMap(one -> one.claims().stream()).toList();
         rules.add(rule("", "persistentvolumeclaims", claims, "get", "delete"));
       }

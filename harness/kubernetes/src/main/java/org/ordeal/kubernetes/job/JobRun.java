@@ -46,7 +46,7 @@ public final class JobRun {
   private static final Duration POLL = Duration.ofSeconds(1);
 
   /** Longest time in which no pod of the Job answers, as while an image is pulled. */
-  private static final Duration PATIENCE = Duration.ofMinutes(10);
+  private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
   /**
    * What goes into the pods, and where their results go.
@@ -57,7 +57,7 @@ public final class JobRun {
    * @param folder of each shard, from 1
    * @param resumes whether a pod first gets what the folder of its shard has
    */
-  public record Cargo(
+  public record Uploads(
       Map<String, Path> files,
       Map<String, String> environment,
       List<String> images,
@@ -77,7 +77,7 @@ public final class JobRun {
   private final Namespace namespace;
   private final KubernetesClient client;
   private final JobPlan plan;
-  private final Cargo cargo;
+  private final Uploads cargo;
   private final Terminal terminal;
   private final String token = UUID.randomUUID().toString();
   private final String name;
@@ -93,7 +93,7 @@ public final class JobRun {
 
   private volatile long answeredNanos = System.nanoTime();
 
-  public JobRun(Namespace namespace, JobPlan plan, Cargo cargo, Terminal terminal) {
+  public JobRun(Namespace namespace, JobPlan plan, Uploads cargo, Terminal terminal) {
     this.namespace = namespace;
     this.client = namespace.client();
     this.plan = plan;
@@ -205,7 +205,7 @@ public final class JobRun {
     }
     Instant created = Instant.parse(job.getMetadata().getCreationTimestamp());
     return Boolean.TRUE.equals(job.getSpec().getSuspend())
-        && created.plus(PATIENCE.multipliedBy(2)).isBefore(Instant.now());
+        && created.plus(TIMEOUT.multipliedBy(2)).isBefore(Instant.now());
   }
 
   private static boolean ended(@Nullable Job job) {
@@ -235,13 +235,13 @@ public final class JobRun {
       probe.getMetadata().setNamespace(namespace.name());
       probe.addOwnerReference(job).setBlockOwnerDeletion(false);
       Pod pod = client.resource(probe).create();
-      String said = "";
+      String output = "";
       while (pod.getStatus().getPhase().equals("Pending")) {
-        said = explain(pod, said);
+        output = explain(pod, output);
         if (terminal.interrupted().getAsBoolean()) {
           throw new InterruptedException();
         }
-        requirePatience(said);
+        requireTimeLeft(output);
         Thread.sleep(POLL.dividedBy(2));
         pod = client.resource(pod).require();
       }
@@ -249,19 +249,19 @@ public final class JobRun {
   }
 
   /** Says why a pod waits, unless that was said last. */
-  private String explain(Pod pod, String said) {
-    String why = Namespace.obstacle(pod).orElse(said);
-    if (!why.equals(said)) {
+  private String explain(Pod pod, String output) {
+    String why = Namespace.obstacle(pod).orElse(output);
+    if (!why.equals(output)) {
       log("  %s waits: %s".formatted(pod.getMetadata().getName(), why));
     }
     return why;
   }
 
-  private void requirePatience(String why) {
-    if (System.nanoTime() - answeredNanos > PATIENCE.toNanos()) {
+  private void requireTimeLeft(String why) {
+    if (System.nanoTime() - answeredNanos > TIMEOUT.toNanos()) {
       throw new EnvironmentException(
           "No pod of the Job %s has answered for %d minutes. %s"
-              .formatted(name, PATIENCE.toMinutes(), why));
+              .formatted(name, TIMEOUT.toMinutes(), why));
     }
   }
 
@@ -272,19 +272,19 @@ public final class JobRun {
               .mapToObj(shard -> threads.submit(() -> follow(shard)))
               .toList();
       try {
-        String said = "";
+        String output = "";
         while (!shards.stream().allMatch(Future::isDone)) {
           try {
             Job now = client.resource(job).get();
             pods = client.pods().withLabel("batch.kubernetes.io/job-name", name).list().getItems();
             over = ended(now);
           } catch (KubernetesClientException failed) {
-            said = String.valueOf(failed.getMessage());
+            output = String.valueOf(failed.getMessage());
           }
           for (Pod pod : pods) {
-            said = explain(pod, said);
+            output = explain(pod, output);
           }
-          requirePatience(said);
+          requireTimeLeft(output);
           Thread.sleep(POLL);
         }
       } finally {
@@ -338,8 +338,8 @@ public final class JobRun {
     while (running(shard).equals(Optional.of(pod))) {
       boolean interrupted = terminal.interrupted().getAsBoolean();
       try {
-        PodMain.State state = link.state();
-        for (PodMain.Line line : state.lines()) {
+        PodMain.PodState state = link.state();
+        for (PodMain.OutputLine line : state.lines()) {
           String text = line.text().replace(PodMain.RESULTS, folder.toString());
           (line.result() ? terminal.result() : terminal.progress()).accept(prefix + text);
         }
@@ -350,7 +350,8 @@ public final class JobRun {
         } else if (uploads.tryAcquire()) {
           try {
             log("%s  sending the command and its files to %s".formatted(prefix, pod));
-            link.start(new PodMain.Order(plan.arguments(), cargo.environment()), input(folder));
+            link.start(
+                new PodMain.PodCommand(plan.arguments(), cargo.environment()), input(folder));
           } finally {
             uploads.release();
           }

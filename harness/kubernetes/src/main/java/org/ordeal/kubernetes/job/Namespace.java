@@ -75,7 +75,7 @@ public record Namespace(KubernetesClient client, List<String> pullSecrets)
   }
 
   /** Names the namespace, its context and its server for the user. */
-  public String words() {
+  public String describe() {
     return "namespace %s of context %s (%s)"
         .formatted(name(), contextOf(client.getConfiguration()), client.getMasterUrl());
   }
@@ -97,9 +97,9 @@ public record Namespace(KubernetesClient client, List<String> pullSecrets)
 
     return new EnvironmentException(
         failed.getStatus() != null
-            ? "Kubernetes refuses, in %s: %s".formatted(words(), failed.getStatus().getMessage())
+            ? "Kubernetes refuses, in %s: %s".formatted(describe(), failed.getStatus().getMessage())
             : "Kubernetes does not answer for %s: %s. Check KUBECONFIG and --context."
-                .formatted(words(), ExceptionUtils.getRootCause(failed)),
+                .formatted(describe(), ExceptionUtils.getRootCause(failed)),
         failed);
   }
 
@@ -176,7 +176,7 @@ public record Namespace(KubernetesClient client, List<String> pullSecrets)
     if (!missing.isEmpty()) {
       throw new EnvironmentException(
           "You lack these rights in %s: %s. Nothing was changed. --print writes the manifests for somebody who has them."
-              .formatted(words(), String.join(", ", missing)));
+              .formatted(describe(), String.join(", ", missing)));
     }
   }
 

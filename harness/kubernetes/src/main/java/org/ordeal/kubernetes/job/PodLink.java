@@ -22,7 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import org.ordeal.kubernetes.job.PodMain.State;
+import org.ordeal.kubernetes.job.PodMain.PodState;
 import org.ordeal.model.store.FileTree;
 
 /**
@@ -31,8 +31,8 @@ import org.ordeal.model.store.FileTree;
  */
 final class PodLink implements AutoCloseable {
 
-  private static final Duration QUESTION_BOUND = Duration.ofSeconds(15);
-  private static final Duration TRANSFER_BOUND = Duration.ofMinutes(30);
+  private static final Duration QUESTION_TIMEOUT = Duration.ofSeconds(15);
+  private static final Duration TRANSFER_TIMEOUT = Duration.ofMinutes(30);
 
   /**
    * Size of an upload's pieces, each of which is confirmed. The port-forward of fabric8 7.9.0 with
@@ -41,7 +41,7 @@ final class PodLink implements AutoCloseable {
   private static final int PIECE_BYTES = 64 << 10;
 
   private static final int PIECE_TRIES = 5;
-  private static final Duration PIECE_BOUND = Duration.ofSeconds(4);
+  private static final Duration PIECE_TIMEOUT = Duration.ofSeconds(4);
 
   private final ObjectMapper json = new ObjectMapper();
   private final HttpClient http =
@@ -66,14 +66,14 @@ final class PodLink implements AutoCloseable {
   }
 
   /** Returns the pod's state, with the lines of output that no earlier call has returned. */
-  State state() throws IOException, InterruptedException {
-    State state = json.readValue(ask("state?" + lines), State.class);
+  PodState state() throws IOException, InterruptedException {
+    PodState state = json.readValue(ask("state?" + lines), PodState.class);
     lines += state.lines().size();
     return state;
   }
 
   /** Sends files, by their names below {@code /data}, and starts the command. */
-  void start(PodMain.Order order, Map<String, Path> files)
+  void start(PodMain.PodCommand order, Map<String, Path> files)
       throws IOException, InterruptedException {
     Map<String, Path> all = new HashMap<>(files);
     all.put(PodMain.ORDER, Files.write(scratch.resolve("order"), json.writeValueAsBytes(order)));
@@ -85,7 +85,7 @@ final class PodLink implements AutoCloseable {
           upload(offset, in.readNBytes(PIECE_BYTES));
         }
       }
-      send("start?0", BodyPublishers.noBody(), BodyHandlers.discarding(), TRANSFER_BOUND);
+      send("start?0", BodyPublishers.noBody(), BodyHandlers.discarding(), TRANSFER_TIMEOUT);
     } finally {
       FileTree.empty(scratch);
     }
@@ -95,7 +95,7 @@ final class PodLink implements AutoCloseable {
     for (int tries = 1; ; tries++) {
       try {
         BodyPublisher body = BodyPublishers.ofByteArray(piece);
-        send("input?" + offset, body, BodyHandlers.discarding(), PIECE_BOUND);
+        send("input?" + offset, body, BodyHandlers.discarding(), PIECE_TIMEOUT);
         return;
       } catch (IOException incomplete) {
         if (tries == PIECE_TRIES) {
@@ -110,7 +110,10 @@ final class PodLink implements AutoCloseable {
     Path archive = scratch.resolve("results.zip");
     Files.deleteIfExists(archive);
     send(
-        "files?" + archives, BodyPublishers.noBody(), BodyHandlers.ofFile(archive), TRANSFER_BOUND);
+        "files?" + archives,
+        BodyPublishers.noBody(),
+        BodyHandlers.ofFile(archive),
+        TRANSFER_TIMEOUT);
     Archives.unpack(archive, into);
     archives++;
   }
@@ -130,17 +133,17 @@ final class PodLink implements AutoCloseable {
   }
 
   private byte[] ask(String path) throws IOException, InterruptedException {
-    return send(path, BodyPublishers.noBody(), BodyHandlers.ofByteArray(), QUESTION_BOUND);
+    return send(path, BodyPublishers.noBody(), BodyHandlers.ofByteArray(), QUESTION_TIMEOUT);
   }
 
-  private <T> T send(String path, BodyPublisher body, BodyHandler<T> answer, Duration bound)
+  private <T> T send(String path, BodyPublisher body, BodyHandler<T> answer, Duration timeout)
       throws IOException, InterruptedException {
     URI uri = URI.create("http://127.0.0.1:%d/%s".formatted(forward.getLocalPort(), path));
     CompletableFuture<HttpResponse<T>> call =
         http.sendAsync(
             HttpRequest.newBuilder(uri).header("Authorization", token).POST(body).build(), answer);
     try {
-      HttpResponse<T> response = call.get(bound.toSeconds(), TimeUnit.SECONDS);
+      HttpResponse<T> response = call.get(timeout.toSeconds(), TimeUnit.SECONDS);
       if (response.statusCode() != 200) {
         throw new IOException("the pod answered with status " + response.statusCode());
       }

@@ -60,7 +60,7 @@ public final class PodMain {
   private static final Path QUESTION = WORK.resolve("question");
 
   /** The command of a pod, with the variables that it gets. */
-  record Order(List<String> arguments, Map<String, String> environment) {}
+  record PodCommand(List<String> arguments, Map<String, String> environment) {}
 
   /**
    * The answer to {@code /state}.
@@ -68,14 +68,14 @@ public final class PodMain {
    * @param lines of output, from the number that was asked for
    * @param exitCode null until the command has ended and all its lines are there
    */
-  record State(boolean started, List<Line> lines, @Nullable Integer exitCode) {}
+  record PodState(boolean started, List<OutputLine> lines, @Nullable Integer exitCode) {}
 
   /** A line of standard output, or else of standard error. */
-  record Line(boolean result, String text) {}
+  record OutputLine(boolean result, String text) {}
 
   private final ObjectMapper json = new ObjectMapper();
   private final int shard = Integer.parseInt(System.getenv("JOB_COMPLETION_INDEX")) + 1;
-  private final List<Line> lines = new ArrayList<>();
+  private final List<OutputLine> lines = new ArrayList<>();
 
   /** Size and time of each file as the user has it, and as the last archive had it. */
   private final Map<String, String> received = new HashMap<>();
@@ -106,9 +106,9 @@ public final class PodMain {
     }
   }
 
-  static void awaitCommand(Path question, Duration atMost) throws InterruptedException {
+  static void awaitCommand(Path question, Duration timeout) throws InterruptedException {
     Documents.saveText(question, "");
-    if (!Polling.until(atMost, () -> Files.notExists(question))) {
+    if (!Polling.until(timeout, () -> Files.notExists(question))) {
       throw new EnvironmentException("the command that started this Job does not answer.");
     }
   }
@@ -131,7 +131,7 @@ public final class PodMain {
     Path archive = WORK.resolve("results.zip");
     Archives.pack(Archives.list(kept, false), archive);
     Archives.unpack(archive, Path.of(RESULTS));
-    start(new Order(arguments, Map.of()));
+    start(new PodCommand(arguments, Map.of()));
     while (true) {
       Thread.sleep(Duration.ofSeconds(2));
       Integer code = exitCode;
@@ -189,7 +189,7 @@ public final class PodMain {
           Path archive = WORK.resolve("input.zip");
           if (running == null) {
             Archives.unpack(archive, WORK);
-            start(json.readValue(WORK.resolve(ORDER).toFile(), Order.class));
+            start(json.readValue(WORK.resolve(ORDER).toFile(), PodCommand.class));
           }
           Files.delete(archive);
         }
@@ -218,8 +218,9 @@ public final class PodMain {
     return text.getBytes(StandardCharsets.UTF_8);
   }
 
-  private synchronized State state(int firstLine) {
-    return new State(child != null, List.copyOf(lines.subList(firstLine, lines.size())), exitCode);
+  private synchronized PodState state(int firstLine) {
+    return new PodState(
+        child != null, List.copyOf(lines.subList(firstLine, lines.size())), exitCode);
   }
 
   /**
@@ -243,7 +244,7 @@ public final class PodMain {
     return archive;
   }
 
-  private void start(Order order) throws IOException {
+  private void start(PodCommand order) throws IOException {
     Files.createDirectories(Path.of(RESULTS));
     // The names of the image's jars begin with their place on the class path.
     List<String> jars =
@@ -294,7 +295,7 @@ public final class PodMain {
             line -> {
               System.out.println(line);
               synchronized (this) {
-                lines.add(new Line(result, line));
+                lines.add(new OutputLine(result, line));
               }
             });
   }

@@ -27,7 +27,7 @@ class PodFaultTest {
     "rolling-restart:controllers, rolling-restart:controllers, ROLLING_RESTART, CONTROLLER"
   })
   void shouldReadAFaultAsARunDoes(
-      String text, String meant, PodFault.Kind kind, Installation.Role role) {
+      String text, String meant, PodFault.PodAction kind, Installation.PodRole role) {
     assertThat(fault(text))
         .hasToString(meant)
         .returns(kind, PodFault::kind)

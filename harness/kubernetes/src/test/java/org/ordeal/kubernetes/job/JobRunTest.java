@@ -43,7 +43,7 @@ class JobRunTest {
     return new JobRun(
         namespace(),
         plan(false, true),
-        new JobRun.Cargo(Map.of(), Map.of(), List.of(), _ -> folder, false),
+        new JobRun.Uploads(Map.of(), Map.of(), List.of(), _ -> folder, false),
         new JobRun.Terminal(_ -> {}, _ -> {}, () -> false));
   }
 

@@ -13,7 +13,8 @@ import java.util.Set;
  * @param own the service that dials
  * @param open whether the service may also resolve names that the file does not declare
  */
-public record ComposeHosts(List<Service> services, Service own, boolean open) implements Hosts {
+public record ComposeHosts(List<ComposeService> services, ComposeService own, boolean open)
+    implements Hosts {
 
   /**
    * A service.
@@ -23,7 +24,7 @@ public record ComposeHosts(List<Service> services, Service own, boolean open) im
    * @param ports the ports on which it is known to listen
    * @param published by port of the machine, the port of the container
    */
-  public record Service(
+  public record ComposeService(
       String name,
       Set<String> names,
       Set<String> networks,
@@ -43,13 +44,13 @@ public record ComposeHosts(List<Service> services, Service own, boolean open) im
       return Optional.of("that is the broker's own container");
     }
     String name = host.toLowerCase(Locale.ROOT);
-    List<Service> found = services.stream().filter(one -> answers(one, name)).toList();
+    List<ComposeService> found = services.stream().filter(one -> answers(one, name)).toList();
     if (found.isEmpty()) {
       return open || !expected || name.contains(".")
           ? Optional.empty()
           : Optional.of("the Compose file has no service of that name");
     }
-    Service first = found.getFirst();
+    ComposeService first = found.getFirst();
     if (!open && found.stream().allMatch(this::isApart)) {
       return Optional.of("%s and %s share no network".formatted(own.name, first.name));
     }
@@ -76,14 +77,14 @@ public record ComposeHosts(List<Service> services, Service own, boolean open) im
   }
 
   /** Compose also names a container PROJECT-SERVICE-1, in older versions with underscores. */
-  private static boolean answers(Service service, String name) {
+  private static boolean answers(ComposeService service, String name) {
     String base = name.replaceFirst("[-_]\\d+$", "");
     String suffix = service.name.toLowerCase(Locale.ROOT);
     return service.names.contains(name)
         || (!base.equals(name) && (base.endsWith("-" + suffix) || base.endsWith("_" + suffix)));
   }
 
-  private boolean isApart(Service other) {
+  private boolean isApart(ComposeService other) {
     return !other.networks.isEmpty() && Collections.disjoint(own.networks, other.networks);
   }
 }

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * @param hasMoreVariables whether it gets further variables from a file or a ConfigMap
  */
 public record Container(
-    Image image,
+    ImageName image,
     List<String> entryPoint,
     List<String> arguments,
     Map<String, String> environment,

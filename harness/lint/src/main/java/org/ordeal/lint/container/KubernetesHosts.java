@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * @param sharesLoopback whether other processes than the broker may listen on its loopback
  */
 public record KubernetesHosts(
-    List<Service> services, List<PodSet> sets, String namespace, boolean sharesLoopback)
+    List<KubeService> services, List<PodSet> sets, String namespace, boolean sharesLoopback)
     implements Hosts {
 
   /**
@@ -22,7 +22,7 @@ public record KubernetesHosts(
    *
    * @param direct whether its name leads to pods or to another name, whatever ports it lists
    */
-  public record Service(String name, String namespace, Set<Integer> ports, boolean direct) {}
+  public record KubeService(String name, String namespace, Set<Integer> ports, boolean direct) {}
 
   /** A StatefulSet, whose pods have names below that of one Service. */
   public record PodSet(String name, String service, int replicas) {}
@@ -55,7 +55,7 @@ public record KubernetesHosts(
           : Optional.of("the manifests have no Service " + service.getFirst());
     }
     String sought = service.size() > 1 ? service.get(1) : namespace;
-    List<Service> found =
+    List<KubeService> found =
         named(service.getFirst()).stream()
             .filter(
                 one -> sought.isEmpty() || one.namespace.isEmpty() || one.namespace.equals(sought))
@@ -91,7 +91,7 @@ public record KubernetesHosts(
     return !named(service).isEmpty();
   }
 
-  private List<Service> named(String service) {
+  private List<KubeService> named(String service) {
     return services.stream().filter(one -> one.name.equals(service)).toList();
   }
 
@@ -125,7 +125,7 @@ public record KubernetesHosts(
             "%s has replicas: %d".formatted(own.getFirst().name, own.getFirst().replicas));
   }
 
-  private static Optional<String> ofPort(List<Service> found, int port) {
+  private static Optional<String> ofPort(List<KubeService> found, int port) {
     if (found.stream()
         .anyMatch(one -> one.direct || one.ports.isEmpty() || one.ports.contains(port))) {
       return Optional.empty();

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
  *
  * @param mounts without those of configuration
  */
-public record Volumes(List<Mount> mounts) {
+public record Volumes(List<VolumeMount> mounts) {
 
   /** Directories that may hold the default commit log, {@code ~/store/commitlog}. */
   private static final String DEFAULT_LOG = "(.*/store(/commitlog)?|/root|/home/[^/]+)/?";
@@ -23,7 +23,7 @@ public record Volumes(List<Mount> mounts) {
    * @param source the directory or volume of the machine; empty where others cannot have the same
    * @param persistent whether it outlives the pod
    */
-  public record Mount(String source, String path, boolean persistent) {
+  public record VolumeMount(String source, String path, boolean persistent) {
     boolean contains(String directory) {
       return FileMount.isWithin(FileMount.normalize(directory), path);
     }
@@ -45,7 +45,7 @@ public record Volumes(List<Mount> mounts) {
   }
 
   /** Finds the volume that holds a commit log, or by its name probably does. */
-  public Optional<Mount> holding(String log) {
+  public Optional<VolumeMount> holding(String log) {
     return mounts.stream()
         .filter(mount -> log.isEmpty() ? mount.path().matches(DEFAULT_LOG) : mount.contains(log))
         .max(Comparator.comparingInt(mount -> mount.path().length()));
@@ -75,6 +75,6 @@ public record Volumes(List<Mount> mounts) {
   }
 
   private Stream<String> persistentPaths() {
-    return mounts.stream().filter(Mount::persistent).map(Mount::path);
+    return mounts.stream().filter(VolumeMount::persistent).map(VolumeMount::path);
   }
 }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.ordeal.lint.container.Launch;
+import org.ordeal.lint.container.BrokerLaunch;
 import org.ordeal.lint.container.PropertyValues;
 import org.ordeal.model.configuration.Configuration;
 
@@ -20,7 +20,7 @@ public final class Assumptions {
 
   /** Returns a sentence for each key of a guarantee that is a placeholder in some file. */
   static List<String> ofPlaceholders(List<PropertyLines> files) {
-    return Configuration.PROMISING.stream()
+    return Configuration.DURABILITY_KEYS.stream()
         .filter(key -> files.stream().anyMatch(f -> PropertyValues.isPlaceholder(f.value(key, ""))))
         .map("The files leave %s open; its default is assumed."::formatted)
         .toList();
@@ -51,7 +51,7 @@ public final class Assumptions {
             "By its name, %s is assumed to be the file that is read.".formatted(file.name()));
       }
       file.pods().stream()
-          .filter(pods -> pods.launch().start() == Launch.Start.SCRIPT)
+          .filter(pods -> pods.launch().start() == BrokerLaunch.Start.SCRIPT)
           .forEach(pods -> changed.addAll(pods.changes(file).keySet()));
     }
     if (!changed.isEmpty()) {

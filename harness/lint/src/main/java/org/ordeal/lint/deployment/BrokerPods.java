@@ -8,9 +8,9 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.ordeal.lint.container.BrokerLaunch;
+import org.ordeal.lint.container.BrokerLaunch.Start;
 import org.ordeal.lint.container.Hosts;
-import org.ordeal.lint.container.Launch;
-import org.ordeal.lint.container.Launch.Start;
 import org.ordeal.lint.container.PropertyValues;
 import org.ordeal.lint.container.Volumes;
 import org.ordeal.model.configuration.Configuration;
@@ -26,7 +26,7 @@ import org.ordeal.model.configuration.Configuration;
 public record BrokerPods(
     Declaration declaration,
     OptionalInt replicas,
-    Launch launch,
+    BrokerLaunch launch,
     Map<String, String> variables,
     Volumes volumes,
     Hosts hosts) {
@@ -80,7 +80,7 @@ public record BrokerPods(
     return new BrokerPods(declaration, replicas, launch, all, volumes, hosts);
   }
 
-  BrokerPods launched(Launch other) {
+  BrokerPods launched(BrokerLaunch other) {
     return new BrokerPods(declaration, replicas, other, variables, volumes, hosts);
   }
 
@@ -116,7 +116,7 @@ public record BrokerPods(
         (key, value) -> {
           boolean role = key.equals("brokerRole");
           String written = file.value(key, role ? "ASYNC_MASTER" : "").strip();
-          if (Configuration.PROMISING.contains(key) && !written.equals(value)) {
+          if (Configuration.DURABILITY_KEYS.contains(key) && !written.equals(value)) {
             changes.put(key, value);
           }
         });

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Topology;
-import org.ordeal.verdict.promise.FaultImpact;
+import org.ordeal.verdict.guarantee.FaultImpact;
 
 /** Says what a cluster is and what it keeps. */
 public final class ClusterSummary {
@@ -13,22 +13,22 @@ public final class ClusterSummary {
 
   /** Returns a sentence on the cluster, one on what it keeps, and one for each assumption. */
   public static String of(Deployment cluster) {
-    List<String> sentences = new ArrayList<>(List.of(description(cluster), promise(cluster)));
+    List<String> messages = new ArrayList<>(List.of(description(cluster), guarantee(cluster)));
     if (cluster.master().has("slave-ahead")) {
-      sentences.add(
+      messages.add(
           cluster.flush() == Flush.SYNC
               ? "After the master loses power, its slaves may stay wrong."
               : "After the master loses power, its consumers miss what only a slave has, and the slaves may stay wrong.");
     }
     if (cluster.master().has("other-queues")) {
-      sentences.add("From 5.2.0 on, a leader that was killed may serve wrong messages.");
+      messages.add("From 5.2.0 on, a leader that was killed may serve wrong messages.");
     }
-    if (cluster.features().contains(Deployment.Feature.PASSING_STORE)) {
-      sentences.add(
+    if (cluster.features().contains(Deployment.Component.PASSING_STORE)) {
+      messages.add(
           "That holds only on persistent volumes: here a broker loses all its messages when its container is replaced.");
     }
-    sentences.addAll(cluster.assumptions());
-    return String.join(" ", sentences);
+    messages.addAll(cluster.assumptions());
+    return String.join(" ", messages);
   }
 
   private static String description(Deployment cluster) {
@@ -48,7 +48,7 @@ public final class ClusterSummary {
             weakest.isEmpty() ? "" : " in the group with the weakest guarantee, " + weakest);
   }
 
-  private static String promise(Deployment cluster) {
+  private static String guarantee(Deployment cluster) {
     List<String> keeps = new ArrayList<>();
     List<String> loses = new ArrayList<>();
     Master.CIRCUMSTANCES.forEach(
@@ -65,9 +65,9 @@ public final class ClusterSummary {
             or(keeps), loses.isEmpty() ? "" : "; may lose the last seconds when " + or(loses));
   }
 
-  private static String or(List<String> words) {
-    return words.size() == 1
-        ? words.getFirst()
-        : String.join(", ", words.subList(0, words.size() - 1)) + " or " + words.getLast();
+  private static String or(List<String> args) {
+    return args.size() == 1
+        ? args.getFirst()
+        : String.join(", ", args.subList(0, args.size() - 1)) + " or " + args.getLast();
   }
 }

@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.ordeal.model.configuration.KnownKeys.Kind;
+import org.ordeal.model.configuration.KnownKeys.ServerKind;
 
 /** Sorts files into clusters. A folder may keep variants, such as the samples of a release. */
 public final class Clusters {
@@ -21,7 +21,7 @@ public final class Clusters {
    *
    * @param unread a sentence for each thing that could not be read, with what to give instead
    */
-  public record Cluster(List<PropertyLines> files, List<String> unread, boolean hasProxy) {}
+  public record ClusterFiles(List<PropertyLines> files, List<String> unread, boolean hasProxy) {}
 
   /**
    * Reads files and folders as a release does.
@@ -29,10 +29,10 @@ public final class Clusters {
    * @return the files of each cluster; several clusters only where a folder was named
    * @throws org.ordeal.model.failure.UsageException if a file is missing or unreadable
    */
-  public static List<Cluster> read(List<Path> paths, Release release) {
+  public static List<ClusterFiles> read(List<Path> paths, Release release) {
     ConfigurationFiles reader = new ConfigurationFiles(release.keys());
     return sort(reader.read(paths).stream().map(release::trimmed).toList(), paths).stream()
-        .map(files -> new Cluster(files, reader.unread(files), reader.hasProxy(files)))
+        .map(files -> new ClusterFiles(files, reader.unread(files), reader.hasProxy(files)))
         .toList();
   }
 
@@ -40,7 +40,9 @@ public final class Clusters {
     List<PropertyLines> files = found;
     if (files.stream().anyMatch(file -> startsBroker(file, paths))) {
       files =
-          files.stream().filter(f -> f.kind() != Kind.BROKER || startsBroker(f, paths)).toList();
+          files.stream()
+              .filter(f -> f.kind() != ServerKind.BROKER || startsBroker(f, paths))
+              .toList();
     }
     files = withoutTemplates(files, paths);
     if (paths.stream().noneMatch(Files::isDirectory) || !hasVariants(files)) {
@@ -66,7 +68,7 @@ public final class Clusters {
         paths.stream().anyMatch(path -> path.toString().equals(file.name()))
             || !file.pods().isEmpty()
             || file.name().matches("(?i).*broker[^/]*");
-    return file.kind() == Kind.BROKER
+    return file.kind() == ServerKind.BROKER
         && file.get("brokerConfigPaths") == null
         && (named || file.entries().stream().anyMatch(entry -> !entry.key().equals("namesrvAddr")));
   }
@@ -75,7 +77,7 @@ public final class Clusters {
   private static List<PropertyLines> withoutTemplates(List<PropertyLines> files, List<Path> paths) {
     Predicate<PropertyLines> template =
         file ->
-            file.kind() == Kind.BROKER
+            file.kind() == ServerKind.BROKER
                 && file.name().matches("(?i).*template[^/#]*")
                 && file.pods().isEmpty()
                 && paths.stream().noneMatch(path -> path.toString().equals(file.name()));
@@ -87,7 +89,7 @@ public final class Clusters {
                     || others.stream()
                         .noneMatch(
                             other ->
-                                other.kind() == Kind.BROKER
+                                other.kind() == ServerKind.BROKER
                                     && directory(other).equals(directory(file))
                                     && sameBroker(file, other)))
         .toList();
@@ -110,8 +112,9 @@ public final class Clusters {
 
   /** Returns the clusters of a file; without containers, the nearby clusters that it fits. */
   private static List<String> homes(PropertyLines file, List<PropertyLines> files) {
-    List<PropertyLines> brokers = files.stream().filter(f -> f.kind() == Kind.BROKER).toList();
-    boolean isBroker = file.kind() == Kind.BROKER;
+    List<PropertyLines> brokers =
+        files.stream().filter(f -> f.kind() == ServerKind.BROKER).toList();
+    boolean isBroker = file.kind() == ServerKind.BROKER;
     List<String> beside =
         brokers.stream()
             .filter(other -> file.pods().isEmpty() && directory(other).equals(directory(file)))
@@ -145,7 +148,7 @@ public final class Clusters {
   private static boolean hasVariants(List<PropertyLines> files) {
     List<PropertyLines> brokers =
         files.stream()
-            .filter(f -> f.kind() == Kind.BROKER)
+            .filter(f -> f.kind() == ServerKind.BROKER)
             .flatMap(file -> BrokerPods.brokers(file).stream().limit(1))
             .toList();
     return brokers.stream()

@@ -15,14 +15,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.ordeal.lint.container.CommandWords;
+import org.ordeal.lint.container.BrokerLaunch;
+import org.ordeal.lint.container.CommandArgs;
 import org.ordeal.lint.container.ComposeHosts;
-import org.ordeal.lint.container.ComposeHosts.Service;
+import org.ordeal.lint.container.ComposeHosts.ComposeService;
 import org.ordeal.lint.container.Container;
 import org.ordeal.lint.container.FileMount;
 import org.ordeal.lint.container.Hosts;
-import org.ordeal.lint.container.Image;
-import org.ordeal.lint.container.Launch;
+import org.ordeal.lint.container.ImageName;
 import org.ordeal.lint.container.PropertyValues;
 import org.ordeal.lint.container.Volumes;
 import org.ordeal.lint.deployment.Manifest.Embedded;
@@ -97,21 +97,21 @@ final class ComposeServices {
    *
    * @param source as it is written; empty for an anonymous volume
    */
-  private record Volume(String source, String target, boolean persistent) {
-    static Volume of(YamlValue volume) {
+  private record ComposeVolume(String source, String target, boolean persistent) {
+    static ComposeVolume of(YamlValue volume) {
       Matcher parts = VOLUME.matcher(volume.text().replaceAll("\\$\\{(\\w+)[^}]*}", "\\${$1}"));
       return parts.matches()
-          ? new Volume(Objects.requireNonNullElse(parts.group(1), ""), parts.group(2), true)
-          : new Volume(
+          ? new ComposeVolume(Objects.requireNonNullElse(parts.group(1), ""), parts.group(2), true)
+          : new ComposeVolume(
               volume.at("source").text(),
               volume.at("target").text(),
               !volume.at("type").text().equals("tmpfs"));
     }
   }
 
-  private static Stream<Volume> volumes(YamlValue service) {
+  private static Stream<ComposeVolume> volumes(YamlValue service) {
     return service.at("volumes").items().stream()
-        .map(Volume::of)
+        .map(ComposeVolume::of)
         .filter(volume -> volume.target.startsWith("/"));
   }
 
@@ -129,10 +129,11 @@ final class ComposeServices {
                     .filter(volume -> !volume.target.matches(CONFIGURATION))
                     .map(
                         volume ->
-                            new Volumes.Mount(
+                            new Volumes.VolumeMount(
                                 shared(volume.source), volume.target, volume.persistent)),
                 service.at("tmpfs").texts().stream()
-                    .map(tmpfs -> new Volumes.Mount("", tmpfs.replaceFirst(":.*", ""), false)))
+                    .map(
+                        tmpfs -> new Volumes.VolumeMount("", tmpfs.replaceFirst(":.*", ""), false)))
             .toList());
   }
 
@@ -151,8 +152,8 @@ final class ComposeServices {
             new BrokerPods.Declaration(BrokerPods.Platform.COMPOSE, manifest.name(), name),
             OptionalInt.of(1),
             container.mayRunAny(mounts.stream().map(FileMount::target))
-                ? Launch.byScript(container.image())
-                : Launch.of(
+                ? BrokerLaunch.byScript(container.image())
+                : BrokerLaunch.of(
                     container, BrokerPods.hasSettings(variables) || container.hasMoreVariables()),
             variables,
             data(service),
@@ -206,7 +207,7 @@ final class ComposeServices {
       environment.put(parts[0], parts.length == 2 ? parts[1] : "${" + parts[0] + "}");
     }
     return new Container(
-        new Image(service.at("build").isPresent() ? "" : service.at("image").text()),
+        new ImageName(service.at("build").isPresent() ? "" : service.at("image").text()),
         words(service.at("entrypoint")),
         words(service.at("command")),
         environment,
@@ -216,7 +217,7 @@ final class ComposeServices {
   }
 
   private static List<String> words(YamlValue command) {
-    return command.text().isEmpty() ? command.texts() : CommandWords.of(command.text());
+    return command.text().isEmpty() ? command.texts() : CommandArgs.of(command.text());
   }
 
   private Hosts hosts(String name, YamlValue broker) {
@@ -225,7 +226,7 @@ final class ComposeServices {
             .anyMatch(other -> other.at("network_mode").text().matches("(service|container):.*"))) {
       return Hosts.UNKNOWN;
     }
-    Service own = seen(name, broker, broker);
+    ComposeService own = seen(name, broker, broker);
     boolean open =
         document.at("include").isPresent()
             || Stream.of("extra_hosts", "external_links", "dns", "dns_search")
@@ -242,7 +243,7 @@ final class ComposeServices {
   }
 
   /** Returns a service as a broker sees it. */
-  private static Service seen(String name, YamlValue service, YamlValue broker) {
+  private static ComposeService seen(String name, YamlValue service, YamlValue broker) {
     Set<String> names = new HashSet<>(List.of(name));
     Stream.of("container_name", "hostname").forEach(key -> names.add(service.at(key).text()));
     Map<String, YamlValue> joined = service.at("networks").fields();
@@ -268,7 +269,7 @@ final class ComposeServices {
     if (container(service).command().anyMatch(word -> word.contains("mqnamesrv"))) {
       ports.add(PropertyValues.NAMESRV_PORT);
     }
-    return new Service(
+    return new ComposeService(
         name,
         names.stream().map(one -> one.toLowerCase(Locale.ROOT)).collect(Collectors.toSet()),
         networks,

@@ -17,9 +17,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.ordeal.lint.container.Container;
 import org.ordeal.lint.container.PropertyValues;
-import org.ordeal.lint.deployment.PropertyLines.Entry;
+import org.ordeal.lint.deployment.PropertyLines.Property;
 import org.ordeal.model.configuration.KnownKeys;
-import org.ordeal.model.configuration.KnownKeys.Kind;
+import org.ordeal.model.configuration.KnownKeys.ServerKind;
 import org.ordeal.model.failure.UsageException;
 
 /**
@@ -85,7 +85,7 @@ final class ConfigurationFiles {
     }
     for (Path mounted : manifests.missingCompanions()) {
       file(shortened(mounted)).stream()
-          .filter(file -> file.kind() != Kind.BROKER && ofRocketmq(file))
+          .filter(file -> file.kind() != ServerKind.BROKER && ofRocketmq(file))
           .forEach(files::add);
     }
     files.removeIf(
@@ -93,7 +93,8 @@ final class ConfigurationFiles {
             paths.stream().noneMatch(path -> path.toString().equals(file.name()))
                 && manifests.isSpare(file));
     files.addAll(
-        manifests.brokersWithoutFile(files.stream().noneMatch(file -> file.kind() == Kind.BROKER)));
+        manifests.brokersWithoutFile(
+            files.stream().noneMatch(file -> file.kind() == ServerKind.BROKER)));
     if (files.isEmpty()) {
       throw manifests
           .readers()
@@ -179,7 +180,7 @@ final class ConfigurationFiles {
       String open =
           file.entries().stream()
               .filter(entry -> entry.line() > 0 && PropertyValues.isPlaceholder(entry.value()))
-              .map(Entry::key)
+              .map(Property::key)
               .collect(Collectors.joining(", "));
       if (!open.isEmpty()) {
         unread.add(
@@ -192,7 +193,7 @@ final class ConfigurationFiles {
 
   /** Returns whether the cluster of some files has a proxy. */
   boolean hasProxy(List<PropertyLines> files) {
-    return files.stream().anyMatch(file -> file.kind() == Kind.PROXY)
+    return files.stream().anyMatch(file -> file.kind() == ServerKind.PROXY)
         || manifests
             .of(files)
             .flatMap(one -> one.containers().stream())
@@ -209,7 +210,7 @@ final class ConfigurationFiles {
 
   /** Rejects lines like <code>{{ if .Values.sync }}</code>: they hide which lines count. */
   private static void refuseTemplate(PropertyLines file) {
-    for (Entry entry : file.entries()) {
+    for (Property entry : file.entries()) {
       if (entry.key().matches("(\\{\\{|\\{%|<%).*")) {
         throw new UsageException(
             "Cannot lint %s:%d: it is a template; render it first."
@@ -277,7 +278,7 @@ final class ConfigurationFiles {
    * @param start line of the file on which the text begins
    */
   private static PropertyLines proxy(String name, String text, int start) {
-    List<Entry> entries = new ArrayList<>();
+    List<Property> entries = new ArrayList<>();
     try (JsonParser json = new ObjectMapper().createParser(text)) {
       if (json.nextToken() != JsonToken.START_OBJECT) {
         throw new UsageException("Cannot lint %s: it holds no JSON object.".formatted(name));
@@ -286,7 +287,7 @@ final class ConfigurationFiles {
         String key = json.currentName();
         int line = json.currentTokenLocation().getLineNr() + start - 1;
         json.nextToken();
-        entries.add(new Entry(name, line, key, json.getText()));
+        entries.add(new Property(name, line, key, json.getText()));
         json.skipChildren();
       }
     } catch (JsonProcessingException e) {
@@ -297,7 +298,7 @@ final class ConfigurationFiles {
     } catch (IOException e) {
       throw new UsageException("Cannot read %s: %s.".formatted(name, e.getMessage()), e);
     }
-    return new PropertyLines(name, Kind.PROXY, entries, List.of());
+    return new PropertyLines(name, ServerKind.PROXY, entries, List.of());
   }
 
   /** Reads the files in the ConfigMaps of a manifest. */

@@ -21,7 +21,7 @@ import org.ordeal.model.configuration.ControllerType;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.HarnessSetting;
 import org.ordeal.model.configuration.KnownKeys;
-import org.ordeal.model.configuration.KnownKeys.Kind;
+import org.ordeal.model.configuration.KnownKeys.ServerKind;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.UsageException;
 
@@ -45,10 +45,10 @@ public record Deployment(
     int nameServers,
     Set<String> differing,
     List<String> assumptions,
-    Set<Feature> features) {
+    Set<Component> features) {
 
   /** Something that a deployment may have beside its brokers. */
-  public enum Feature {
+  public enum Component {
     /** The store of some broker is deleted with its pod. */
     PASSING_STORE,
     /** Clients may come through a proxy. */
@@ -126,7 +126,7 @@ public record Deployment(
       }
     }
     Release release = new Release(KnownKeys.load(), version);
-    List<Clusters.Cluster> clusters = Clusters.read(paths, release);
+    List<Clusters.ClusterFiles> clusters = Clusters.read(paths, release);
     if (clusters.size() > 1) {
       throw new UsageException(
           "The files describe %d clusters; name the files of one of them: %s."
@@ -156,7 +156,7 @@ public record Deployment(
   }
 
   /** Returns the cluster of these files; empty where none is a broker's. */
-  public static Optional<Deployment> of(Clusters.Cluster cluster, Release release) {
+  public static Optional<Deployment> of(Clusters.ClusterFiles cluster, Release release) {
     List<PropertyLines> written = cluster.files();
     List<PropertyLines> files =
         written.stream()
@@ -165,7 +165,7 @@ public record Deployment(
             .toList();
     Map<String, List<PropertyLines>> groups =
         files.stream()
-            .filter(file -> file.kind() == Kind.BROKER)
+            .filter(file -> file.kind() == ServerKind.BROKER)
             .collect(
                 Collectors.groupingBy(
                     Deployment::replicasOf, LinkedHashMap::new, Collectors.toList()));
@@ -180,14 +180,14 @@ public record Deployment(
     Map<String, String> controllers = controllers(files);
     List<Master> masters =
         groups.values().stream().map(group -> weakestOf(group, release, controllers)).toList();
-    Master weakest = Collections.min(masters, Master.BY_PROMISE);
+    Master weakest = Collections.min(masters, Master.BY_GUARANTEE);
     Topology topology = weakest.configuration().topology();
     boolean alike =
         masters.stream()
             .allMatch(
                 other ->
                     other.configuration().topology() == topology
-                        && Master.BY_PROMISE.compare(other, weakest) == 0);
+                        && Master.BY_GUARANTEE.compare(other, weakest) == 0);
     List<String> assumed = new ArrayList<>();
     int shown = groups.values().stream().mapToInt(Deployment::shown).sum();
     int brokers = sizes.stream().mapToInt(Integer::intValue).sum();
@@ -202,12 +202,12 @@ public record Deployment(
     assumed.addAll(Assumptions.ofModes(groups.values()));
     assumed.addAll(Assumptions.ofPlaceholders(files));
     assumed.addAll(cluster.unread());
-    Set<Feature> features = EnumSet.noneOf(Feature.class);
+    Set<Component> features = EnumSet.noneOf(Component.class);
     if (written.stream().anyMatch(f -> f.pods().stream().anyMatch(pods -> pods.loseStore(f)))) {
-      features.add(Feature.PASSING_STORE);
+      features.add(Component.PASSING_STORE);
     }
     if (cluster.hasProxy()) {
-      features.add(Feature.PROXY);
+      features.add(Component.PROXY);
     }
     Set<String> differing = differing(files, weakest.file());
     // A slave refuses reads by its own file, not by its master's.
@@ -262,14 +262,14 @@ public record Deployment(
             file ->
                 new Master(
                     file, release.configuration(file, topology), release.traits(), controllers))
-        .min(Master.BY_PROMISE)
+        .min(Master.BY_GUARANTEE)
         .orElseThrow();
   }
 
   private static Set<String> differing(List<PropertyLines> files, PropertyLines master) {
     Set<String> keys = new HashSet<>();
     for (PropertyLines other : files) {
-      if (other.kind() == Kind.BROKER) {
+      if (other.kind() == ServerKind.BROKER) {
         Stream.of(master, other)
             .flatMap(file -> file.properties().keySet().stream())
             .filter(key -> !master.text(key).equals(other.text(key)))
@@ -284,14 +284,14 @@ public record Deployment(
     Map<String, String> properties =
         new TreeMap<>(first(files, file -> file.isTrue(Configuration.EMBEDDED_CONTROLLERS)));
     if (properties.remove(Configuration.EMBEDDED_CONTROLLERS) == null) {
-      properties.putAll(first(files, file -> file.kind() == Kind.NAMESRV));
-      properties.putAll(first(files, file -> file.kind() == Kind.CONTROLLER));
-      if (files.stream().anyMatch(file -> file.kind() == Kind.CONTROLLER)) {
+      properties.putAll(first(files, file -> file.kind() == ServerKind.NAMESRV));
+      properties.putAll(first(files, file -> file.kind() == ServerKind.CONTROLLER));
+      if (files.stream().anyMatch(file -> file.kind() == ServerKind.CONTROLLER)) {
         properties.put(Configuration.EMBEDDED_CONTROLLERS, "false");
       }
     }
     String unclean = Configuration.UNCLEAN_ELECTION;
-    if (files.stream().anyMatch(file -> file.kind() != Kind.BROKER && file.isTrue(unclean))) {
+    if (files.stream().anyMatch(file -> file.kind() != ServerKind.BROKER && file.isTrue(unclean))) {
       properties.put(unclean, "true");
     }
     return Map.copyOf(properties);
@@ -311,6 +311,6 @@ public record Deployment(
     // A NameServer that the brokers do not dial does not know them.
     return dialled > 0
         ? dialled
-        : (int) files.stream().filter(f -> f.kind() == Kind.NAMESRV).count();
+        : (int) files.stream().filter(f -> f.kind() == ServerKind.NAMESRV).count();
   }
 }

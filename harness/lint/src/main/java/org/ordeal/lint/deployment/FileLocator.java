@@ -10,11 +10,11 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.lint.container.BrokerLaunch;
 import org.ordeal.lint.container.FileMount;
-import org.ordeal.lint.container.Launch;
 import org.ordeal.lint.deployment.Manifest.Embedded;
 import org.ordeal.lint.deployment.Manifest.Reader;
-import org.ordeal.model.configuration.KnownKeys.Kind;
+import org.ordeal.model.configuration.KnownKeys.ServerKind;
 
 /** Finds out which of the given files a container reads. For one reading, by one thread. */
 final class FileLocator {
@@ -63,7 +63,8 @@ final class FileLocator {
   /** Returns the brokers' files that pods may read; prefers the nearest, then the named files. */
   List<LocatedFile> read(Reader reader) {
     Manifest manifest = reader.manifest();
-    List<LocatedFile> brokers = known.stream().filter(p -> p.file.kind() == Kind.BROKER).toList();
+    List<LocatedFile> brokers =
+        known.stream().filter(p -> p.file.kind() == ServerKind.BROKER).toList();
     List<LocatedFile> read =
         brokers.stream().filter(located -> located.isMountedBy(reader)).toList();
     Optional<String> named = named(reader).filter(FileLocator::isKnown);
@@ -84,8 +85,8 @@ final class FileLocator {
   }
 
   /** Returns how pods are launched with one of the files that they may {@link #read}. */
-  Launch launch(Reader reader, LocatedFile located) {
-    Launch launch = reader.pods().launch();
+  BrokerLaunch launch(Reader reader, LocatedFile located) {
+    BrokerLaunch launch = reader.pods().launch();
     boolean mounted = located.isMountedBy(reader);
     // A custom image may have been built with a copy of a file that is not mounted.
     boolean missed =

@@ -9,14 +9,14 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.ordeal.lint.container.BrokerLaunch;
 import org.ordeal.lint.container.Container;
 import org.ordeal.lint.container.FileMount;
 import org.ordeal.lint.container.Hosts;
-import org.ordeal.lint.container.Image;
+import org.ordeal.lint.container.ImageName;
 import org.ordeal.lint.container.KubernetesHosts;
+import org.ordeal.lint.container.KubernetesHosts.KubeService;
 import org.ordeal.lint.container.KubernetesHosts.PodSet;
-import org.ordeal.lint.container.KubernetesHosts.Service;
-import org.ordeal.lint.container.Launch;
 import org.ordeal.lint.container.PropertyValues;
 import org.ordeal.lint.container.Volumes;
 import org.ordeal.lint.deployment.BrokerPods.Declaration;
@@ -32,7 +32,7 @@ final class KubernetesObjects {
       Set.of("configMap", "secret", "projected", "downwardAPI");
 
   private final Manifest manifest;
-  private final List<Service> services = new ArrayList<>();
+  private final List<KubeService> services = new ArrayList<>();
   private final List<PodSet> sets = new ArrayList<>();
   private boolean renames;
 
@@ -40,7 +40,7 @@ final class KubernetesObjects {
     this.manifest = manifest;
   }
 
-  List<Service> services() {
+  List<KubeService> services() {
     return services;
   }
 
@@ -94,7 +94,7 @@ final class KubernetesObjects {
             .collect(Collectors.toSet());
     boolean direct =
         spec.at("clusterIP").text().equals("None") || spec.at("externalName").isPresent();
-    services.add(new Service(name, namespace, ports, direct));
+    services.add(new KubeService(name, namespace, ports, direct));
   }
 
   private void pods(YamlValue object, int replicas, YamlValue pod) {
@@ -115,12 +115,12 @@ final class KubernetesObjects {
     Container container = container(broker, pod);
     Map<String, String> variables = manifest.settingsIn(container.environment());
     // An init container may write the file that the broker reads.
-    Launch launch =
+    BrokerLaunch launch =
         pod.at("initContainers").items().isEmpty()
                 && !container.mayRunAny(broker.at("volumeMounts").each("mountPath"))
-            ? Launch.of(
+            ? BrokerLaunch.of(
                 container, BrokerPods.hasSettings(variables) || container.hasMoreVariables())
-            : Launch.byScript(container.image());
+            : BrokerLaunch.byScript(container.image());
     boolean sharesLoopback =
         pod.at("containers").items().size() > 1 || pod.at("hostNetwork").text().equals("true");
     BrokerPods pods =
@@ -146,7 +146,7 @@ final class KubernetesObjects {
   private void operatorResource(String set, YamlValue spec) {
     manifest.mention(Stream.of("brokerName", "brokerId", "namesrvAddr", "controllerAddr"));
     boolean persistent = !spec.at("storageMode").text().equalsIgnoreCase("EmptyDir");
-    Volumes store = new Volumes(List.of(new Volumes.Mount("", "/", persistent)));
+    Volumes store = new Volumes(List.of(new Volumes.VolumeMount("", "/", persistent)));
     for (int group = 0; group < spec.at("size").count(1); group++) {
       for (int id = 0; id <= spec.at("replicaPerGroup").count(0); id++) {
         Map<String, String> variables = manifest.settingsIn(environment(spec));
@@ -160,7 +160,7 @@ final class KubernetesObjects {
             new BrokerPods(
                 new Declaration(Platform.KUBERNETES, manifest.name(), set),
                 OptionalInt.of(1),
-                Launch.byScript(new Image(spec.at("brokerImage").text())),
+                BrokerLaunch.byScript(new ImageName(spec.at("brokerImage").text())),
                 variables,
                 store,
                 Hosts.UNKNOWN);
@@ -172,7 +172,7 @@ final class KubernetesObjects {
   private static Container container(YamlValue container, YamlValue pod) {
     YamlValue user = container.at("securityContext", "runAsUser");
     return new Container(
-        new Image(container.at("image").text()),
+        new ImageName(container.at("image").text()),
         container.at("command").texts(),
         container.at("args").texts(),
         environment(container),
@@ -252,14 +252,14 @@ final class KubernetesObjects {
   private static Volumes volumes(YamlValue container, YamlValue volumes) {
     Map<String, Set<String>> kinds = new HashMap<>();
     volumes.items().forEach(one -> kinds.put(one.at("name").text(), one.fields().keySet()));
-    List<Volumes.Mount> mounts = new ArrayList<>();
+    List<Volumes.VolumeMount> mounts = new ArrayList<>();
     for (YamlValue mount : container.at("volumeMounts").items()) {
       Set<String> kind = kinds.getOrDefault(mount.at("name").text(), Set.of());
       if (kind.stream().noneMatch(CONFIGURATION::contains)) {
         // A volume with nothing but a name is an emptyDir too.
         boolean temporary =
             kind.contains("emptyDir") || kind.contains("ephemeral") || kind.size() == 1;
-        mounts.add(new Volumes.Mount("", mount.at("mountPath").text(), !temporary));
+        mounts.add(new Volumes.VolumeMount("", mount.at("mountPath").text(), !temporary));
       }
     }
     return new Volumes(mounts);

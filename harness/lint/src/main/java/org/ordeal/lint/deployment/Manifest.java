@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import org.ordeal.lint.container.Container;
 import org.ordeal.lint.container.FileMount;
 import org.ordeal.model.configuration.KnownKeys;
-import org.ordeal.model.configuration.KnownKeys.Kind;
+import org.ordeal.model.configuration.KnownKeys.ServerKind;
 import org.ordeal.model.failure.UsageException;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
@@ -48,7 +48,7 @@ final class Manifest {
           "(?m)^(patches\\w*|replicas|replacements|images|components|configMapGenerator):");
 
   /** Limit on YAML aliases: each service of a Compose file may refer to the same few anchors. */
-  private static final int MOST_ALIASES = 1_000;
+  private static final int MAX_ALIASES = 1_000;
 
   /**
    * A file in a ConfigMap, or in the {@code configs} of Compose.
@@ -104,12 +104,12 @@ final class Manifest {
     this.name = name;
     this.text = text;
     keysByVariable =
-        keys.names(Kind.BROKER).stream()
+        keys.names(ServerKind.BROKER).stream()
             .sorted()
             .collect(Collectors.toMap(Manifest::normalize, key -> key, (first, _) -> first));
     objects = new KubernetesObjects(this);
     LoaderOptions options = new LoaderOptions();
-    options.setMaxAliasesForCollections(MOST_ALIASES);
+    options.setMaxAliasesForCollections(MAX_ALIASES);
     try {
       for (Node node : new Yaml(new SafeConstructor(options)).composeAll(new StringReader(text))) {
         YamlValue document = new YamlValue(node);
@@ -131,18 +131,18 @@ final class Manifest {
 
   /** Returns a sentence if only another tool can tell what this file declares for brokers. */
   Optional<String> unread() {
-    String sentence = "%s is not complete as it is written: give %s.";
+    String message = "%s is not complete as it is written: give %s.";
     if (name.matches(".*kustomization\\.ya?ml") && OVERLAY.matcher(text).find()) {
-      return Optional.of(sentence.formatted(name, "the output of 'kubectl kustomize'"));
+      return Optional.of(message.formatted(name, "the output of 'kubectl kustomize'"));
     }
     if (readers.isEmpty() && !OF_ROCKETMQ.matcher(text).find()) {
       return Optional.empty();
     }
     if (text.lines().noneMatch(line -> line.startsWith("services:"))) {
-      return Optional.of(sentence.formatted(name, "the rendered file"))
+      return Optional.of(message.formatted(name, "the rendered file"))
           .filter(_ -> UNRESOLVED_OBJECT.matcher(text).find());
     }
-    return Optional.of(sentence.formatted(name, "the output of 'docker compose config'"))
+    return Optional.of(message.formatted(name, "the output of 'docker compose config'"))
         .filter(
             _ ->
                 UNRESOLVED_COMPOSE.matcher(text).find()

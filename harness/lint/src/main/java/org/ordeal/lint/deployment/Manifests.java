@@ -11,15 +11,15 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.ordeal.lint.container.BrokerLaunch;
+import org.ordeal.lint.container.BrokerLaunch.Start;
 import org.ordeal.lint.container.FileMount;
 import org.ordeal.lint.container.Hosts;
 import org.ordeal.lint.container.KubernetesHosts;
-import org.ordeal.lint.container.Launch;
-import org.ordeal.lint.container.Launch.Start;
 import org.ordeal.lint.deployment.FileLocator.LocatedFile;
 import org.ordeal.lint.deployment.Manifest.Embedded;
 import org.ordeal.lint.deployment.Manifest.Reader;
-import org.ordeal.model.configuration.KnownKeys.Kind;
+import org.ordeal.model.configuration.KnownKeys.ServerKind;
 
 /**
  * Joins files with the containers that read them and the scripts that complete them, which may
@@ -124,7 +124,7 @@ final class Manifests {
             && hasKnownNeighbour(manifest, pods, noFiles)) {
           PropertyLines file =
               new PropertyLines(
-                      manifest.name() + "#" + pods.name(), Kind.BROKER, List.of(), List.of())
+                      manifest.name() + "#" + pods.name(), ServerKind.BROKER, List.of(), List.of())
                   .with(needsNone ? Map.of() : Map.of("flushDiskType", "${flushDiskType}"))
                   .readBy(
                       List.of(
@@ -159,7 +159,7 @@ final class Manifests {
 
   /** Returns whether neither a mount nor the image has the file that {@code -c} names. */
   private static boolean lacksFile(Reader reader) {
-    Launch launch = reader.pods().launch();
+    BrokerLaunch launch = reader.pods().launch();
     return !launch.file().isEmpty()
         && FileLocator.named(reader).isEmpty()
         && !launch.image().mayHave(launch.file());
@@ -201,7 +201,7 @@ final class Manifests {
 
   /** Returns the keys without which a process is not one member of its cluster. */
   private static Stream<String> needed(PropertyLines file) {
-    if (file.kind() != Kind.BROKER) {
+    if (file.kind() != ServerKind.BROKER) {
       return Stream.of("controllerDLegerSelfId")
           .filter(_ -> file.get("controllerDLegerPeers") != null);
     }
@@ -247,7 +247,7 @@ final class Manifests {
       if (read.contains(located)) {
         BrokerPods readers = completed(reader).launched(locator.launch(reader, located));
         if (readers.launch().ignoresFile() && isOverridden(reader)) {
-          readers = readers.launched(Launch.byScript(readers.launch().image()));
+          readers = readers.launched(BrokerLaunch.byScript(readers.launch().image()));
         }
         // A folder may have several Compose files for the same brokers.
         boolean again =
@@ -299,7 +299,8 @@ final class Manifests {
     return manifests.stream().allMatch(manifest -> manifest.partialServices().isEmpty())
         && locator.stream()
             .filter(located -> located.manifest() == null && located.file().equals(file))
-            .filter(located -> located.file().kind() == Kind.BROKER && pods(located).isEmpty())
+            .filter(
+                located -> located.file().kind() == ServerKind.BROKER && pods(located).isEmpty())
             .anyMatch(located -> readers().anyMatch(located::isMountedBy));
   }
 }

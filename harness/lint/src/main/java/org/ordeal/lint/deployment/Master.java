@@ -8,9 +8,9 @@ import java.util.stream.Stream;
 import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.SystemTraits;
-import org.ordeal.verdict.findings.KnownFindings;
-import org.ordeal.verdict.promise.FaultImpact;
-import org.ordeal.verdict.promise.Promises;
+import org.ordeal.verdict.findings.KnownDefects;
+import org.ordeal.verdict.guarantee.FaultImpact;
+import org.ordeal.verdict.guarantee.Guarantees;
 
 /**
  * A broker that may acknowledge messages, and what it keeps of them. A run holds it to its whole
@@ -35,11 +35,11 @@ public record Master(
                   FaultImpact.POWER_MANY, "all machines lose power at once")));
 
   /** Puts the master that guarantees least first. */
-  static final Comparator<Master> BY_PROMISE =
+  static final Comparator<Master> BY_GUARANTEE =
       Comparator.<Master>comparingLong(
               master -> CIRCUMSTANCES.keySet().stream().filter(master::keeps).count())
           .thenComparingLong(
-              master -> Stream.of(FaultImpact.values()).filter(master::promises).count());
+              master -> Stream.of(FaultImpact.values()).filter(master::guarantees).count());
 
   /** Returns this master with another value of one property. */
   Master with(String key, String value) {
@@ -51,20 +51,20 @@ public record Master(
 
   /** Returns whether the release has a known finding, by its id, in this configuration. */
   boolean has(String finding) {
-    return KnownFindings.named(finding).orElseThrow().affects(system, configuration);
+    return KnownDefects.named(finding).orElseThrow().affects(system, configuration);
   }
 
   /** Returns whether a fault costs no acknowledged message. */
   boolean keeps(FaultImpact impact) {
-    return promises(impact) && KnownFindings.losing(system, configuration, impact).isEmpty();
+    return guarantees(impact) && KnownDefects.losing(system, configuration, impact).isEmpty();
   }
 
-  private boolean promises(FaultImpact impact) {
+  private boolean guarantees(FaultImpact impact) {
     Flush flush = has("dledger-unsynced") ? Flush.ASYNC : configuration.flush();
     Map<String, String> settings = new TreeMap<>(configuration.properties());
     // Only controllers read this key, and they read none of the others that a guarantee depends on.
     settings.compute(Configuration.UNCLEAN_ELECTION, (key, _) -> controllers.get(key));
-    return Promises.of(new Configuration(configuration.topology(), flush, settings), impact)
+    return Guarantees.of(new Configuration(configuration.topology(), flush, settings), impact)
         .keeps();
   }
 }

@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.model.configuration.Configuration;
-import org.ordeal.model.configuration.KnownKeys.Kind;
+import org.ordeal.model.configuration.KnownKeys.ServerKind;
 import org.ordeal.model.configuration.Topology;
 
 /**
@@ -27,7 +27,11 @@ import org.ordeal.model.configuration.Topology;
  * @param pods the pods that read it; empty where no manifest tells
  */
 public record PropertyLines(
-    String name, Kind kind, List<Entry> entries, List<Comment> comments, List<BrokerPods> pods) {
+    String name,
+    ServerKind kind,
+    List<Property> entries,
+    List<Comment> comments,
+    List<BrokerPods> pods) {
 
   private static final Set<String> BROKER =
       Set.of(
@@ -57,7 +61,8 @@ public record PropertyLines(
     pods = List.copyOf(pods);
   }
 
-  public PropertyLines(String name, Kind kind, List<Entry> entries, List<Comment> comments) {
+  public PropertyLines(
+      String name, ServerKind kind, List<Property> entries, List<Comment> comments) {
     this(name, kind, entries, comments, List.of());
   }
 
@@ -67,7 +72,7 @@ public record PropertyLines(
    * @param file name of the file
    * @param line number of the first line, from 1; 0 where the key is absent or set elsewhere
    */
-  public record Entry(String file, int line, String key, String value) {}
+  public record Property(String file, int line, String key, String value) {}
 
   /** One comment line without its mark. */
   public record Comment(int line, String text) {}
@@ -82,7 +87,7 @@ public record PropertyLines(
    * @param start line of that file on which the text begins
    */
   public static PropertyLines parse(String name, String text, int start) {
-    List<Entry> entries = new ArrayList<>();
+    List<Property> entries = new ArrayList<>();
     List<Comment> comments = new ArrayList<>();
     List<String> lines = text.lines().toList();
     for (int i = 0; i < lines.size(); i++) {
@@ -106,7 +111,7 @@ public record PropertyLines(
   }
 
   /** Leaves separators and escapes of one logical line to {@link Properties} itself. */
-  private static Optional<Entry> entry(String name, int line, String logical) {
+  private static Optional<Property> entry(String name, int line, String logical) {
     Properties one = new Properties();
     try {
       one.load(new StringReader(logical));
@@ -120,14 +125,14 @@ public record PropertyLines(
     }
     return one.stringPropertyNames().stream()
         .findFirst()
-        .map(key -> new Entry(name, line, key, one.getProperty(key)));
+        .map(key -> new Property(name, line, key, one.getProperty(key)));
   }
 
   /** Returns the file with keys that something else adds to it, or replaces in it. */
   PropertyLines with(Map<String, String> settings) {
-    List<Entry> all = new ArrayList<>(entries);
+    List<Property> all = new ArrayList<>(entries);
     all.removeIf(entry -> settings.containsKey(entry.key()));
-    settings.forEach((key, value) -> all.add(new Entry(name, 0, key, value)));
+    settings.forEach((key, value) -> all.add(new Property(name, 0, key, value)));
     return new PropertyLines(name, kind, all, comments, pods);
   }
 
@@ -141,12 +146,12 @@ public record PropertyLines(
   }
 
   /** Returns the entry of a key, or an empty one without a line: the place of a finding. */
-  public Entry at(String key) {
-    return Objects.requireNonNullElse(get(key), new Entry(name, 0, key, ""));
+  public Property at(String key) {
+    return Objects.requireNonNullElse(get(key), new Property(name, 0, key, ""));
   }
 
   /** Returns the entry that counts for a key: its last one. */
-  public @Nullable Entry get(String key) {
+  public @Nullable Property get(String key) {
     return entries.stream()
         .filter(entry -> entry.key().equals(key))
         .reduce((_, last) -> last)
@@ -155,7 +160,7 @@ public record PropertyLines(
 
   /** Returns the value that counts for a key, as RocketMQ reads it, or the default. */
   public String value(String key, String otherwise) {
-    Entry entry = get(key);
+    Property entry = get(key);
     return entry == null ? otherwise : entry.value();
   }
 
@@ -199,7 +204,7 @@ public record PropertyLines(
    */
   Map<String, String> properties() {
     Map<String, String> properties = new TreeMap<>();
-    for (Entry entry : entries) {
+    for (Property entry : entries) {
       String value = entry.value().strip();
       boolean blanks = !value.equals(entry.value());
       if (blanks
@@ -226,8 +231,8 @@ public record PropertyLines(
    * server keys mean a controller; anything else is a name server. An address or a path that has
    * strayed into a controller's file does not make it a broker's.
    */
-  private static Kind kind(List<Entry> entries) {
-    List<String> keys = entries.stream().map(Entry::key).toList();
+  private static ServerKind kind(List<Property> entries) {
+    List<String> keys = entries.stream().map(Property::key).toList();
     boolean ofServer = keys.stream().anyMatch(SERVER.asMatchPredicate());
     if (keys.stream()
         .filter(key -> !ofServer || !STRAY.matcher(key).matches())
@@ -237,12 +242,12 @@ public record PropertyLines(
                     || key.startsWith("dLeger")
                     || key.startsWith("storePath")
                     || BROKER.contains(key))) {
-      return Kind.BROKER;
+      return ServerKind.BROKER;
     }
     return !keys.contains("enableControllerInNamesrv")
             && keys.stream()
                 .anyMatch(key -> key.startsWith("jRaft") || key.startsWith("controller"))
-        ? Kind.CONTROLLER
-        : Kind.NAMESRV;
+        ? ServerKind.CONTROLLER
+        : ServerKind.NAMESRV;
   }
 }

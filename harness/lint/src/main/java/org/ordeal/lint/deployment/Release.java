@@ -3,7 +3,7 @@ package org.ordeal.lint.deployment;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.ordeal.lint.deployment.PropertyLines.Entry;
+import org.ordeal.lint.deployment.PropertyLines.Property;
 import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.KnownKeys;
 import org.ordeal.model.configuration.SystemTraits;
@@ -42,12 +42,12 @@ public record Release(KnownKeys keys, String version) {
     return with(file, file.entries().stream().map(entry -> trimmed(file, entry)).toList());
   }
 
-  private Entry trimmed(PropertyLines file, Entry entry) {
+  private Property trimmed(PropertyLines file, Property entry) {
     KnownKeys.Key key = keys.key(file.kind(), entry.key());
     return key != null
             && key.type() == KnownKeys.Type.TEXT
             && !keys.isBefore(version.isEmpty() ? key.since() : version, TRIMS_SINCE)
-        ? new Entry(entry.file(), entry.line(), entry.key(), entry.value().strip())
+        ? new Property(entry.file(), entry.line(), entry.key(), entry.value().strip())
         : entry;
   }
 
@@ -56,12 +56,12 @@ public record Release(KnownKeys keys, String version) {
     return with(file, file.entries().stream().filter(entry -> heeds(file, entry)).toList());
   }
 
-  private boolean heeds(PropertyLines file, Entry entry) {
+  private boolean heeds(PropertyLines file, Property entry) {
     KnownKeys.Key key = keys.key(file.kind(), entry.key());
     return version.isEmpty() || key == null || !keys.lacks(version, key);
   }
 
-  private static PropertyLines with(PropertyLines file, List<Entry> entries) {
+  private static PropertyLines with(PropertyLines file, List<Property> entries) {
     return new PropertyLines(file.name(), file.kind(), entries, file.comments(), file.pods());
   }
 }

@@ -2,11 +2,11 @@ package org.ordeal.lint.rules;
 
 import java.util.List;
 import java.util.regex.Pattern;
-import org.ordeal.lint.container.Launch;
+import org.ordeal.lint.container.BrokerLaunch;
 import org.ordeal.lint.container.PropertyValues;
 import org.ordeal.lint.deployment.PropertyLines;
-import org.ordeal.lint.deployment.PropertyLines.Entry;
-import org.ordeal.lint.rules.Finding.Severity;
+import org.ordeal.lint.deployment.PropertyLines.Property;
+import org.ordeal.lint.rules.LintIssue.Severity;
 
 /** Unreachable addresses. A broker starts with them, but no client finds it. */
 final class AddressRules implements Rule {
@@ -34,7 +34,7 @@ final class AddressRules implements Rule {
   @Override
   public void check(List<PropertyLines> files, Reporter report) {
     for (PropertyLines file : files) {
-      for (Entry entry : file.entries()) {
+      for (Property entry : file.entries()) {
         String value = entry.value().strip();
         if (value.isEmpty()
             || PropertyValues.isPlaceholder(value)
@@ -55,11 +55,12 @@ final class AddressRules implements Rule {
     }
   }
 
-  private static void announced(PropertyLines file, Entry entry, Reporter report) {
+  private static void announced(PropertyLines file, Property entry, Reporter report) {
     String host = entry.value().strip();
     boolean scripted =
         !file.pods().isEmpty()
-            && file.pods().stream().allMatch(pods -> pods.launch().start() == Launch.Start.SCRIPT);
+            && file.pods().stream()
+                .allMatch(pods -> pods.launch().start() == BrokerLaunch.Start.SCRIPT);
     if ((!isHost(host) && !(scripted && isFillIn(host))) || host.equals("0.0.0.0")) {
       report.add(
           HOST.matcher(host).matches() ? Severity.WARNING : Severity.ERROR,
@@ -70,12 +71,12 @@ final class AddressRules implements Rule {
     }
   }
 
-  private static void dialled(Entry entry, Reporter report) {
+  private static void dialled(Property entry, Reporter report) {
     for (String address : entry.value().strip().split(";")) {
       String host = ProcessHost.hostOf(address);
-      boolean sound = address.strip().matches(".*:\\d{1,5}") && HOST.matcher(host).matches();
+      boolean valid = address.strip().matches(".*:\\d{1,5}") && HOST.matcher(host).matches();
       // A script may replace a word in capitals by a whole list.
-      if (!sound && !address.strip().matches("[A-Z_][A-Z0-9_]*")) {
+      if (!valid && !address.strip().matches("[A-Z_][A-Z0-9_]*")) {
         report.error(
             entry,
             "has the entry '%s', which is not HOST:PORT.".formatted(address),

@@ -11,8 +11,8 @@ import java.util.regex.Pattern;
 import org.ordeal.lint.container.PropertyValues;
 import org.ordeal.lint.deployment.BrokerPods;
 import org.ordeal.lint.deployment.PropertyLines;
-import org.ordeal.lint.deployment.PropertyLines.Entry;
-import org.ordeal.model.configuration.KnownKeys.Kind;
+import org.ordeal.lint.deployment.PropertyLines.Property;
+import org.ordeal.model.configuration.KnownKeys.ServerKind;
 
 /** Mistakes that show only between keys, or between the files of one cluster. */
 final class ClusterRules implements Rule {
@@ -46,7 +46,7 @@ final class ClusterRules implements Rule {
       peers(file, "dLegerPeers", "dLegerSelfId", report);
       peers(file, "controllerDLegerPeers", "controllerDLegerSelfId", report);
       controllerPort(file, report);
-      if (file.kind() == Kind.BROKER
+      if (file.kind() == ServerKind.BROKER
           && BrokerPods.brokers(file).stream().anyMatch(read -> read.get("namesrvAddr") == null)) {
         report.note(
             file.at("namesrvAddr"),
@@ -60,7 +60,7 @@ final class ClusterRules implements Rule {
 
   /** Checks a controller's commented-out settings too: a user may enable them. */
   private void commentedOut(PropertyLines file, Reporter report) {
-    List<Entry> entries =
+    List<Property> entries =
         file.comments().stream()
             .filter(comment -> comment.text().matches("[A-Za-z0-9]+\\s*=.*"))
             .map(comment -> PropertyLines.parse(file.name(), comment.text(), comment.line()))
@@ -77,7 +77,7 @@ final class ClusterRules implements Rule {
   }
 
   private static void peers(PropertyLines file, String listKey, String selfKey, Reporter report) {
-    Entry list = file.get(listKey);
+    Property list = file.get(listKey);
     boolean dledger = file.isTrue("enableDLegerCommitLog");
     if (list == null
         || (list.value().isBlank() && !dledger)
@@ -105,7 +105,7 @@ final class ClusterRules implements Rule {
             "Give each member its own id and its own HOST:PORT.");
       }
     }
-    Entry self = file.get(selfKey);
+    Property self = file.get(selfKey);
     if (self == null && !dledger) { // already reported in DLedger mode
       report.error(
           list,
@@ -125,7 +125,7 @@ final class ClusterRules implements Rule {
 
   private static void controllerPort(PropertyLines file, Reporter report) {
     String listen = file.value("listenPort", "9876").strip();
-    if (file.kind() == Kind.NAMESRV
+    if (file.kind() == ServerKind.NAMESRV
         && new ProcessHost(file)
             .raftPort()
             .map(String::valueOf)
@@ -144,10 +144,10 @@ final class ClusterRules implements Rule {
     Map<String, PropertyLines> byId = new HashMap<>();
     Map<String, PropertyLines> byGroup = new LinkedHashMap<>();
     for (PropertyLines file : files) {
-      if (file.kind() != Kind.BROKER) {
+      if (file.kind() != ServerKind.BROKER) {
         continue;
       }
-      Entry group = file.get("dLegerGroup");
+      Property group = file.get("dLegerGroup");
       if (group == null || !file.isTrue("enableDLegerCommitLog")) {
         brokerId(file, byId, report);
         continue;
@@ -163,7 +163,7 @@ final class ClusterRules implements Rule {
   /** Finds brokers with the same name and id, which replace each other at the name servers. */
   private static void brokerId(
       PropertyLines file, Map<String, PropertyLines> seen, Reporter report) {
-    Entry name = file.get("brokerName");
+    Property name = file.get("brokerName");
     if (name == null
         || file.isTrue("enableControllerMode")
         || PropertyValues.isPlaceholder(
@@ -190,7 +190,7 @@ final class ClusterRules implements Rule {
 
   private static void selfId(
       PropertyLines file, String group, Map<String, PropertyLines> seen, Reporter report) {
-    Entry id = file.get("dLegerSelfId");
+    Property id = file.get("dLegerSelfId");
     if (id == null || PropertyValues.isPlaceholder(id.value())) {
       return;
     }

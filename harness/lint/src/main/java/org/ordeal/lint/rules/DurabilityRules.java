@@ -4,14 +4,14 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.ordeal.lint.container.PropertyValues;
 import org.ordeal.lint.deployment.PropertyLines;
-import org.ordeal.lint.deployment.PropertyLines.Entry;
+import org.ordeal.lint.deployment.PropertyLines.Property;
 import org.ordeal.lint.deployment.Release;
-import org.ordeal.lint.rules.Finding.Severity;
+import org.ordeal.lint.rules.LintIssue.Severity;
 import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.HarnessSetting;
-import org.ordeal.model.configuration.KnownKeys.Kind;
+import org.ordeal.model.configuration.KnownKeys.ServerKind;
 import org.ordeal.model.configuration.Topology;
-import org.ordeal.verdict.findings.KnownFindings;
+import org.ordeal.verdict.findings.KnownDefects;
 
 /**
  * Settings that guarantee more than they keep: flush modes that have no effect, synchronous
@@ -22,7 +22,7 @@ record DurabilityRules(Release release) implements Rule {
   @Override
   public void check(List<PropertyLines> files, Reporter report) {
     for (PropertyLines file : files) {
-      if (file.kind() == Kind.BROKER) {
+      if (file.kind() == ServerKind.BROKER) {
         Configuration configuration = release.configuration(file, file.configuration().topology());
         names(file, report);
         flushMode(file, configuration, report);
@@ -59,7 +59,7 @@ record DurabilityRules(Release release) implements Rule {
   }
 
   private void flushMode(PropertyLines file, Configuration configuration, Reporter report) {
-    if (KnownFindings.named("dledger-unsynced")
+    if (KnownDefects.named("dledger-unsynced")
         .orElseThrow()
         .affects(release.traits(), configuration)) {
       report.warning(
@@ -76,7 +76,7 @@ record DurabilityRules(Release release) implements Rule {
     if (configuration.topology() != Topology.SYNC_MASTER || configuration.waitsForSlave()) {
       return;
     }
-    Entry role = file.at("brokerRole");
+    Property role = file.at("brokerRole");
     if (configuration.degradesToOneCopy()) {
       report.warning(
           role,
@@ -114,7 +114,7 @@ record DurabilityRules(Release release) implements Rule {
 
   /** Checks the use of {@code transientStorePoolEnable}; see rocketmq#7523. */
   private void memoryPool(PropertyLines file, Configuration configuration, Reporter report) {
-    Entry pool = file.at("transientStorePoolEnable");
+    Property pool = file.at("transientStorePoolEnable");
     String version = release.version();
     if (configuration.on(pool.key())
         && configuration.sync()
@@ -169,7 +169,7 @@ record DurabilityRules(Release release) implements Rule {
   }
 
   private static void controller(PropertyLines file, Reporter report) {
-    Entry mode = file.at("enableControllerMode");
+    Property mode = file.at("enableControllerMode");
     if (!file.isTrue(mode.key())) {
       return;
     }

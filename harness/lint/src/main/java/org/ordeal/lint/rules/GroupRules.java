@@ -9,14 +9,14 @@ import org.ordeal.lint.container.PropertyValues;
 import org.ordeal.lint.deployment.Assumptions;
 import org.ordeal.lint.deployment.BrokerPods;
 import org.ordeal.lint.deployment.PropertyLines;
-import org.ordeal.lint.rules.Finding.Severity;
-import org.ordeal.model.configuration.KnownKeys.Kind;
+import org.ordeal.lint.rules.LintIssue.Severity;
+import org.ordeal.model.configuration.KnownKeys.ServerKind;
 
 /** Members of a replication group that do not fit each other. */
 final class GroupRules implements Rule {
 
   /** Keys that decide what a master in controller mode acknowledges, with their defaults. */
-  private static final Map<String, String> PROMISING =
+  private static final Map<String, String> DURABILITY_KEYS =
       Map.of(
           "flushDiskType", "ASYNC_FLUSH",
           "allAckInSyncStateSet", "false",
@@ -25,7 +25,8 @@ final class GroupRules implements Rule {
 
   @Override
   public void check(List<PropertyLines> files, Reporter report) {
-    List<PropertyLines> brokers = files.stream().filter(f -> f.kind() == Kind.BROKER).toList();
+    List<PropertyLines> brokers =
+        files.stream().filter(f -> f.kind() == ServerKind.BROKER).toList();
     Map<String, PropertyLines> firstOfGroup = new HashMap<>();
     for (PropertyLines broker : brokers) {
       if (broker.isTrue("enableControllerMode")) {
@@ -105,7 +106,8 @@ final class GroupRules implements Rule {
       List<PropertyLines> files, List<PropertyLines> brokers, Reporter report) {
     boolean configured =
         files.stream()
-            .anyMatch(f -> f.kind() == Kind.CONTROLLER || f.isTrue("enableControllerInNamesrv"));
+            .anyMatch(
+                f -> f.kind() == ServerKind.CONTROLLER || f.isTrue("enableControllerInNamesrv"));
     boolean used =
         brokers.stream()
             .flatMap(file -> BrokerPods.brokers(file).stream())
@@ -190,7 +192,8 @@ final class GroupRules implements Rule {
   }
 
   private static void embeddedController(PropertyLines file, Reporter report) {
-    if (file.kind() == Kind.CONTROLLER && file.name().matches("(?i).*name(srv|server)[^/]*")) {
+    if (file.kind() == ServerKind.CONTROLLER
+        && file.name().matches("(?i).*name(srv|server)[^/]*")) {
       report.warning(
           file.at("enableControllerInNamesrv"),
           "is not set: a NameServer that reads this file starts no controller.",
@@ -199,7 +202,7 @@ final class GroupRules implements Rule {
   }
 
   private static void compare(PropertyLines first, PropertyLines file, Reporter report) {
-    new TreeMap<>(PROMISING)
+    new TreeMap<>(DURABILITY_KEYS)
         .forEach(
             (key, otherwise) -> {
               String here = file.value(key, otherwise).strip();

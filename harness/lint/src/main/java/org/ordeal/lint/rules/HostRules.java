@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.ordeal.lint.container.BrokerLaunch.Start;
 import org.ordeal.lint.container.Hosts;
-import org.ordeal.lint.container.Launch.Start;
 import org.ordeal.lint.container.PropertyValues;
 import org.ordeal.lint.deployment.BrokerPods;
 import org.ordeal.lint.deployment.PropertyLines;
-import org.ordeal.lint.rules.Finding.Severity;
+import org.ordeal.lint.rules.LintIssue.Severity;
 
 /** Addresses that a broker's container cannot reach, according to the given files. */
 final class HostRules implements Rule {

@@ -2,10 +2,10 @@ package org.ordeal.lint.rules;
 
 import java.util.List;
 import java.util.Optional;
-import org.ordeal.lint.container.Launch.Start;
+import org.ordeal.lint.container.BrokerLaunch.Start;
 import org.ordeal.lint.deployment.BrokerPods;
 import org.ordeal.lint.deployment.PropertyLines;
-import org.ordeal.lint.rules.Finding.Severity;
+import org.ordeal.lint.rules.LintIssue.Severity;
 
 /** Containers that undo or change what a broker's file says. */
 final class PodRules implements Rule {

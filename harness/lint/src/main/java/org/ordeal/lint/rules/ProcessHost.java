@@ -7,8 +7,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.ordeal.lint.container.PropertyValues;
 import org.ordeal.lint.deployment.PropertyLines;
-import org.ordeal.lint.rules.Finding.Severity;
-import org.ordeal.model.configuration.KnownKeys.Kind;
+import org.ordeal.lint.rules.LintIssue.Severity;
+import org.ordeal.model.configuration.KnownKeys.ServerKind;
 
 /**
  * The machine that a process runs on, as far as its file says so, and its ports there.
@@ -61,7 +61,7 @@ record ProcessHost(PropertyLines file) {
             .filter(PropertyValues::isLoopback)
             .isPresent();
     // Only a broker announces an address that it need not have.
-    if (PropertyValues.isLoopback(first) || peersOnLoopback || file.kind() != Kind.BROKER) {
+    if (PropertyValues.isLoopback(first) || peersOnLoopback || file.kind() != ServerKind.BROKER) {
       return Severity.ERROR;
     }
     boolean inPods = file.name().contains("#") || first.matches(".*\\.svc(\\..*)?");
@@ -96,13 +96,14 @@ record ProcessHost(PropertyLines file) {
   int listenPort() {
     return (int)
         file.number(
-            "listenPort", file.kind() == Kind.BROKER ? BROKER_PORT : PropertyValues.NAMESRV_PORT);
+            "listenPort",
+            file.kind() == ServerKind.BROKER ? BROKER_PORT : PropertyValues.NAMESRV_PORT);
   }
 
   /** Returns the ports that the process listens on, with the use of each in words. */
   Map<Integer, String> ports() {
     Map<Integer, String> ports = new TreeMap<>();
-    if (file.kind() == Kind.BROKER) {
+    if (file.kind() == ServerKind.BROKER) {
       int listen = listenPort();
       ports.put(listen, "its listenPort");
       ports.put(listen - 2, "the port of its fast channel (listenPort - 2)");
@@ -112,7 +113,7 @@ record ProcessHost(PropertyLines file) {
             slaves > 0 ? (int) slaves : listen + 1,
             "its port for slaves (%s)".formatted(slaves > 0 ? "haListenPort" : "listenPort + 1"));
       }
-    } else if (file.kind() == Kind.NAMESRV) {
+    } else if (file.kind() == ServerKind.NAMESRV) {
       ports.put(listenPort(), "its listenPort");
     }
     return ports;

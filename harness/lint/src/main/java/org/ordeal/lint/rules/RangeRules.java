@@ -5,25 +5,25 @@ import java.util.List;
 import java.util.Map;
 import org.ordeal.lint.container.PropertyValues;
 import org.ordeal.lint.deployment.PropertyLines;
-import org.ordeal.lint.deployment.PropertyLines.Entry;
-import org.ordeal.lint.rules.Finding.Severity;
-import org.ordeal.model.configuration.KnownKeys.Kind;
+import org.ordeal.lint.deployment.PropertyLines.Property;
+import org.ordeal.lint.rules.LintIssue.Severity;
+import org.ordeal.model.configuration.KnownKeys.ServerKind;
 
 /** Numbers that parse and that no broker can work with. */
 final class RangeRules implements Rule {
 
-  private static final long MOST = Long.MAX_VALUE;
+  private static final long MAX = Long.MAX_VALUE;
   private static final int PORTS = 65535;
-  private static final int LEAST_MEANT_AS_MILLIS = 200;
+  private static final int MIN_MEANT_AS_MILLIS = 200;
 
   /**
    * Bounds of a value.
    *
    * @param clamped whether a broker takes the nearest bound for a value outside
    */
-  private record Range(long least, long most, boolean clamped) {
-    Range(long least, long most) {
-      this(least, most, false);
+  private record Range(long min, long max, boolean clamped) {
+    Range(long min, long max) {
+      this(min, max, false);
     }
   }
 
@@ -31,17 +31,18 @@ final class RangeRules implements Rule {
       Map.of(
           "listenPort", new Range(1, PORTS),
           "diskMaxUsedSpaceRatio", new Range(10, 95, true),
-          "fileReservedTime", new Range(1, MOST),
-          "brokerId", new Range(-1, MOST),
-          "inSyncReplicas", new Range(1, MOST),
-          "minInSyncReplicas", new Range(1, MOST),
-          "defaultTopicQueueNums", new Range(1, MOST),
-          "maxMessageSize", new Range(1, MOST),
-          "sendMessageThreadPoolNums", new Range(1, MOST));
+          "fileReservedTime", new Range(1, MAX),
+          "brokerId", new Range(-1, MAX),
+          "inSyncReplicas", new Range(1, MAX),
+          "minInSyncReplicas", new Range(1, MAX),
+          "defaultTopicQueueNums", new Range(1, MAX),
+          "maxMessageSize", new Range(1, MAX),
+          "sendMessageThreadPoolNums", new Range(1, MAX));
 
   @Override
   public void check(List<PropertyLines> files, Reporter report) {
-    List<PropertyLines> brokers = files.stream().filter(f -> f.kind() == Kind.BROKER).toList();
+    List<PropertyLines> brokers =
+        files.stream().filter(f -> f.kind() == ServerKind.BROKER).toList();
     files.forEach(file -> RANGES.forEach((key, range) -> range(file, key, range, report)));
     for (PropertyLines file : brokers) {
       deleteWhen(file, report);
@@ -52,26 +53,26 @@ final class RangeRules implements Rule {
   }
 
   private static void range(PropertyLines file, String key, Range range, Reporter report) {
-    Entry entry = file.get(key);
+    Property entry = file.get(key);
     if (entry == null || !entry.value().matches("[+-]?\\d{1,18}")) {
       return; // reported where values are parsed
     }
     long value = Long.parseLong(entry.value());
-    if (value < range.least() || value > range.most()) {
+    if (value < range.min() || value > range.max()) {
       report.add(
           range.clamped() ? Severity.WARNING : Severity.ERROR,
           entry,
           range.clamped()
               ? "is %d, which is out of range: the nearest bound is used.".formatted(value)
               : "is %d, which is out of range.".formatted(value),
-          range.most() == MOST
-              ? "Set at least %d.".formatted(range.least())
-              : "Set %d to %d.".formatted(range.least(), range.most()));
+          range.max() == MAX
+              ? "Set at least %d.".formatted(range.min())
+              : "Set %d to %d.".formatted(range.min(), range.max()));
     }
   }
 
   private static void deleteWhen(PropertyLines file, Reporter report) {
-    Entry hours = file.get("deleteWhen");
+    Property hours = file.get("deleteWhen");
     if (hours != null
         && !PropertyValues.isPlaceholder(hours.value())
         && !Arrays.stream(hours.value().split(";")).allMatch(h -> h.matches("[01]?\\d|2[0-3]"))) {
@@ -89,8 +90,8 @@ final class RangeRules implements Rule {
 
   private static void transactionTimes(PropertyLines file, Reporter report) {
     for (String key : List.of("transactionCheckInterval", "transactionTimeOut")) {
-      Entry time = file.get(key);
-      if (time != null && file.number(key, MOST) < LEAST_MEANT_AS_MILLIS) {
+      Property time = file.get(key);
+      if (time != null && file.number(key, MAX) < MIN_MEANT_AS_MILLIS) {
         report.warning(
             time,
             "is %s milliseconds: the broker asks after transactions that have hardly begun."
@@ -102,7 +103,7 @@ final class RangeRules implements Rule {
 
   private static void messageSize(PropertyLines file, Reporter report) {
     long fileSize = file.number("mappedFileSizeCommitLog", 1L << 30);
-    Entry size = file.get("maxMessageSize");
+    Property size = file.get("maxMessageSize");
     if (size != null && fileSize > 0 && file.number("maxMessageSize", 0) >= fileSize) {
       report.error(
           size,
@@ -115,7 +116,7 @@ final class RangeRules implements Rule {
   /** Compares what a master waits for with the number of brokers. */
   private static void replicas(PropertyLines file, long members, Reporter report) {
     for (String key : List.of("inSyncReplicas", "minInSyncReplicas")) {
-      Entry replicas = file.get(key);
+      Property replicas = file.get(key);
       if (replicas != null && members > 1 && file.number(key, 1) > members) {
         report.error(
             replicas,

@@ -11,8 +11,8 @@ import java.util.TreeSet;
 import java.util.function.BinaryOperator;
 import org.ordeal.lint.deployment.BrokerPods;
 import org.ordeal.lint.deployment.PropertyLines;
-import org.ordeal.lint.rules.Finding.Severity;
-import org.ordeal.model.configuration.KnownKeys.Kind;
+import org.ordeal.lint.rules.LintIssue.Severity;
+import org.ordeal.model.configuration.KnownKeys.ServerKind;
 
 /**
  * Ports and directories that two processes of one machine both want. Files that do not name the
@@ -29,13 +29,13 @@ final class SharedMachineRules implements Rule {
       ProcessHost machine = new ProcessHost(files.get(i));
       ownPorts(machine, report);
       // The worst clash of each key: six brokers of one machine would make fifteen pairs.
-      Map<String, Finding> byKey = new TreeMap<>();
+      Map<String, LintIssue> byKey = new TreeMap<>();
       Reporter clash =
           found ->
               byKey.merge(
                   found.key(),
                   found,
-                  BinaryOperator.minBy(Comparator.comparing(Finding::severity)));
+                  BinaryOperator.minBy(Comparator.comparing(LintIssue::severity)));
       for (int j = 0; j < i; j++) {
         ProcessHost other = new ProcessHost(files.get(j));
         boolean inContainers = !machine.file().pods().isEmpty() && !other.file().pods().isEmpty();
@@ -45,8 +45,8 @@ final class SharedMachineRules implements Rule {
         if (machine.address().isPresent() && machine.address().equals(other.address())) {
           ports(machine, other, clash);
           if (!inContainers
-              && machine.file().kind() == Kind.BROKER
-              && other.file().kind() == Kind.BROKER) {
+              && machine.file().kind() == ServerKind.BROKER
+              && other.file().kind() == ServerKind.BROKER) {
             stores(machine, other, clash);
           }
         }
@@ -68,7 +68,7 @@ final class SharedMachineRules implements Rule {
     PropertyLines file = machine.file();
     Integer raft = machine.raftPort().orElse(null);
     String use = raft == null ? null : machine.ports().get(raft);
-    if (use != null && file.kind() == Kind.BROKER) {
+    if (use != null && file.kind() == ServerKind.BROKER) {
       report.error(
           file.at("dLegerPeers"),
           "gives this broker the port %d, which is also %s: it does not start."
@@ -105,7 +105,8 @@ final class SharedMachineRules implements Rule {
           && (hasOwnPorts(machine.file()) || hasOwnPorts(other.file()))) {
         return;
       }
-      String peers = machine.file().kind() == Kind.BROKER ? "dLegerPeers" : "controllerDLegerPeers";
+      String peers =
+          machine.file().kind() == ServerKind.BROKER ? "dLegerPeers" : "controllerDLegerPeers";
       report.add(
           severity,
           machine.file().at(raft ? peers : "listenPort"),

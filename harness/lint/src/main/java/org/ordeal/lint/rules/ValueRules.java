@@ -9,11 +9,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.ordeal.lint.container.PropertyValues;
 import org.ordeal.lint.deployment.PropertyLines;
-import org.ordeal.lint.deployment.PropertyLines.Entry;
+import org.ordeal.lint.deployment.PropertyLines.Property;
 import org.ordeal.lint.deployment.Release;
-import org.ordeal.lint.rules.Finding.Severity;
+import org.ordeal.lint.rules.LintIssue.Severity;
 import org.ordeal.model.configuration.KnownKeys;
-import org.ordeal.model.configuration.KnownKeys.Kind;
+import org.ordeal.model.configuration.KnownKeys.ServerKind;
 
 /**
  * Rules for single lines: comments behind values, trailing blanks, unknown and repeated keys,
@@ -46,7 +46,7 @@ final class ValueRules implements Rule {
   public void check(List<PropertyLines> files, Reporter report) {
     for (PropertyLines file : files) {
       Set<String> seen = new HashSet<>();
-      for (Entry entry : file.entries()) {
+      for (Property entry : file.entries()) {
         if (!seen.add(entry.key())) {
           report.warning(
               entry,
@@ -58,7 +58,7 @@ final class ValueRules implements Rule {
     }
   }
 
-  private void checkEntry(PropertyLines file, Entry entry, Reporter report) {
+  private void checkEntry(PropertyLines file, Property entry, Reporter report) {
     KnownKeys.Key known = keys.key(file.kind(), entry.key());
     if (known == null) {
       unknown(file, entry, report);
@@ -124,9 +124,9 @@ final class ValueRules implements Rule {
   }
 
   /** Reports a value that refers to another key of the file: no script is likely to fill it in. */
-  private static void reference(PropertyLines file, Entry entry, Reporter report) {
+  private static void reference(PropertyLines file, Property entry, Reporter report) {
     file.entries().stream()
-        .map(Entry::key)
+        .map(Property::key)
         .filter(key -> !key.equals(entry.key()) && entry.value().contains("${" + key + "}"))
         .findFirst()
         .ifPresent(
@@ -137,7 +137,7 @@ final class ValueRules implements Rule {
                     "Write the value out."));
   }
 
-  private static void backslashes(Entry entry, Reporter report) {
+  private static void backslashes(Property entry, Reporter report) {
     if (entry.key().contains("Path") && entry.value().matches("(?s)[A-Za-z]:[^\\\\/].*")) {
       report.error(
           entry,
@@ -148,7 +148,7 @@ final class ValueRules implements Rule {
 
   /** Reports a key that the selected version, or the newest, does not know. */
   private void otherVersions(
-      PropertyLines file, Entry entry, KnownKeys.Key known, Reporter report) {
+      PropertyLines file, Property entry, KnownKeys.Key known, Reporter report) {
     if (keys.lacks(version.isEmpty() ? keys.newest() : version, known)) {
       report.add(
           version.isEmpty() ? Severity.NOTE : Severity.WARNING,
@@ -165,19 +165,19 @@ final class ValueRules implements Rule {
     }
   }
 
-  private void unknown(PropertyLines file, Entry entry, Reporter report) {
+  private void unknown(PropertyLines file, Property entry, Reporter report) {
     if (entry.key().startsWith(BYTE_ORDER_MARK)) {
       String key = entry.key().substring(1);
       if (!key.isEmpty() && !key.startsWith("#")) {
         report.error(
-            new Entry(entry.file(), entry.line(), key, entry.value()),
+            new Property(entry.file(), entry.line(), key, entry.value()),
             "has a byte-order mark before it, so RocketMQ does not know the key.",
             "Save the file as UTF-8 without the mark.");
       }
       return;
     }
     String derived = DERIVED.get(entry.key());
-    if (derived != null && file.kind() == Kind.BROKER) {
+    if (derived != null && file.kind() == ServerKind.BROKER) {
       String place = file.value("storePathRootDir", "~/store").strip() + "/" + derived;
       boolean same = entry.value().strip().equals(place);
       report.add(
@@ -194,10 +194,10 @@ final class ValueRules implements Rule {
           "Remove the line.");
       return;
     }
-    Kind other = file.kind() == Kind.BROKER ? Kind.NAMESRV : Kind.BROKER;
+    ServerKind other = file.kind() == ServerKind.BROKER ? ServerKind.NAMESRV : ServerKind.BROKER;
     String advice =
         keys.knows(other, entry.key())
-            ? "It is a key of the %s; move it there.".formatted(other.words())
+            ? "It is a key of the %s; move it there.".formatted(other.describe())
             : keys.nearest(file.kind(), entry.key(), version)
                 .map(near -> "Did you mean %s?".formatted(near))
                 .orElse("Look it up in your build, which may be newer or a fork.");

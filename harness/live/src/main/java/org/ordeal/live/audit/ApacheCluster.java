@@ -27,8 +27,8 @@ import org.apache.rocketmq.remoting.protocol.admin.TopicOffset;
 import org.apache.rocketmq.remoting.protocol.body.ClusterInfo;
 import org.apache.rocketmq.remoting.protocol.route.QueueData;
 import org.jspecify.annotations.Nullable;
-import org.ordeal.live.audit.ClusterSnapshot.Answer;
 import org.ordeal.live.audit.ClusterSnapshot.Broker;
+import org.ordeal.live.audit.ClusterSnapshot.BrokerStatus;
 import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.UsageException;
@@ -50,7 +50,7 @@ final class ApacheCluster implements LiveCluster {
   private static final long ASIDE_MILLIS = 500;
 
   private static final long CHANGE_MILLIS = 10_000;
-  private static final Duration OPEN_BOUND = Duration.ofSeconds(60);
+  private static final Duration OPEN_TIMEOUT = Duration.ofSeconds(60);
 
   private final BrokerWire wire;
   private final List<String> nameServers;
@@ -86,7 +86,7 @@ final class ApacheCluster implements LiveCluster {
    * @throws UsageException where the cluster has to be named, or the NameServers are of several
    */
   static ApacheCluster open(
-      BrokerWire wire, AuditRequest.Target target, Injector platform, RunClock clock)
+      BrokerWire wire, AuditRequest.ClusterAddress target, Injector platform, RunClock clock)
       throws InterruptedException {
     Map<String, Set<String>> found = new LinkedHashMap<>();
 
@@ -136,7 +136,7 @@ final class ApacheCluster implements LiveCluster {
       } catch (RemotingException unanswered) {
         problems = text(unanswered) + "; if it requires TLS, add --tls";
       }
-      if (clock.nanos() > OPEN_BOUND.toNanos()) {
+      if (clock.nanos() > OPEN_TIMEOUT.toNanos()) {
         throw new EnvironmentException(
             "An audit begins with a cluster that works, and the NameServer %s tells of none: %s."
                 .formatted(nameServer, problems));
@@ -164,11 +164,12 @@ final class ApacheCluster implements LiveCluster {
                 register(reply.value(), candidates);
               }
             });
-    Map<String, Reply<Answer>> answers =
+    Map<String, AdminReply<BrokerStatus>> answers =
         askAll(
             candidates.values().stream().flatMap(Set::stream).toList(),
             address -> ask(address, topic));
-    askControllers(answers.values().stream().map(Reply::value).filter(Objects::nonNull).toList());
+    askControllers(
+        answers.values().stream().map(AdminReply::value).filter(Objects::nonNull).toList());
     if (members.isEmpty()) {
       List<String> hosts = answers.keySet().stream().map(ClientEnvironment::nodeAt).toList();
       sharedHosts = Set.copyOf(hosts).size() < hosts.size();
@@ -176,7 +177,7 @@ final class ApacheCluster implements LiveCluster {
     List<String> fresh = new ArrayList<>();
     answers.forEach(
         (address, reply) -> {
-          Answer told = reply.value();
+          BrokerStatus told = reply.value();
           if (told != null && !told.boot().equals(boots.put(address, told.boot()))) {
             fresh.add(ClientEnvironment.nodeAt(address));
           }
@@ -205,12 +206,12 @@ final class ApacheCluster implements LiveCluster {
     return new ClusterSnapshot(now, servers, brokers);
   }
 
-  private static Reply<Answer> replyIn(
-      String group, Map<String, Reply<Answer>> answers, String address) {
-    Reply<Answer> reply = Objects.requireNonNull(answers.get(address));
+  private static AdminReply<BrokerStatus> replyIn(
+      String group, Map<String, AdminReply<BrokerStatus>> answers, String address) {
+    AdminReply<BrokerStatus> reply = Objects.requireNonNull(answers.get(address));
     return reply.value() == null || reply.value().mayBeOf(group)
         ? reply
-        : new Reply<>(null, "a broker of another group has its address", false);
+        : new AdminReply<>(null, "a broker of another group has its address", false);
   }
 
   private void register(ClusterInfo told, Map<String, Set<String>> candidates) {
@@ -226,7 +227,7 @@ final class ApacheCluster implements LiveCluster {
             });
   }
 
-  private Broker broker(String group, String address, Reply<Answer> reply) {
+  private Broker broker(String group, String address, AdminReply<BrokerStatus> reply) {
     return new Broker(
         sharedHosts ? address : platform.name(ClientEnvironment.nodeAt(address)),
         group,
@@ -236,7 +237,7 @@ final class ApacheCluster implements LiveCluster {
         reply.denied());
   }
 
-  private Answer ask(String address, String topic)
+  private BrokerStatus ask(String address, String topic)
       throws RemotingException, MQBrokerException, InterruptedException {
     Properties settings = wire.brokerConfig(address, ASK_MILLIS);
     List<Long> ends;
@@ -254,14 +255,14 @@ final class ApacheCluster implements LiveCluster {
       ends = null;
     }
     // Last, so that no answer of a new process comes with the start time of the old one.
-    return new Answer(settings, wire.runtimeInfo(address, ASK_MILLIS), ends);
+    return new BrokerStatus(settings, wire.runtimeInfo(address, ASK_MILLIS), ends);
   }
 
   /** Adds to the settings of brokers whether any of their controllers elects uncleanly. */
-  private void askControllers(List<Answer> brokers) throws InterruptedException {
+  private void askControllers(List<BrokerStatus> brokers) throws InterruptedException {
     List<String> addresses =
         brokers.stream()
-            .map(Answer::settings)
+            .map(BrokerStatus::settings)
             .filter(settings -> "true".equals(settings.getProperty("enableControllerMode")))
             .flatMap(
                 settings ->
@@ -271,7 +272,7 @@ final class ApacheCluster implements LiveCluster {
             .toList();
     long millis = unclean == null ? ASK_MILLIS : ASIDE_MILLIS;
     askAll(addresses, address -> wire.controllerConfig(address, millis)).values().stream()
-        .map(Reply::value)
+        .map(AdminReply::value)
         .filter(Objects::nonNull)
         .map(settings -> Boolean.valueOf(settings.getProperty(Configuration.UNCLEAN_ELECTION)))
         .reduce(Boolean::logicalOr)
@@ -328,7 +329,7 @@ final class ApacheCluster implements LiveCluster {
   void deleteTopic(String topic) throws IOException, InterruptedException {
     List<String> masters =
         look(topic).brokers().stream().filter(Broker::leads).map(Broker::address).toList();
-    Question<Boolean> delete =
+    AdminQuery<Boolean> delete =
         address -> {
           if (masters.contains(address)) {
             wire.deleteTopic(address, topic, CHANGE_MILLIS);
@@ -337,9 +338,9 @@ final class ApacheCluster implements LiveCluster {
           }
           return true;
         };
-    Map<String, Reply<Boolean>> replies = askAll(masters, delete);
+    Map<String, AdminReply<Boolean>> replies = askAll(masters, delete);
     replies.putAll(askAll(nameServers, delete));
-    for (Map.Entry<String, Reply<Boolean>> reply : replies.entrySet()) {
+    for (Map.Entry<String, AdminReply<Boolean>> reply : replies.entrySet()) {
       if (reply.getValue().value() == null) {
         throw new IOException(
             "%s did not confirm the deletion of %s: %s."
@@ -352,19 +353,19 @@ final class ApacheCluster implements LiveCluster {
     return new IOException("%s did not %s: %s.".formatted(member, what, text(cause)), cause);
   }
 
-  private interface Question<T> {
+  private interface AdminQuery<T> {
     T ask(String address) throws RemotingException, MQBrokerException, InterruptedException;
   }
 
   /** Answer of an address: a value, or the reason why there is none. */
-  private record Reply<T>(@Nullable T value, String silence, boolean denied) {}
+  private record AdminReply<T>(@Nullable T value, String silence, boolean denied) {}
 
   /** Asks all addresses in parallel, since each may take as long as a timeout. */
-  private static <T> Map<String, Reply<T>> askAll(List<String> addresses, Question<T> question)
-      throws InterruptedException {
+  private static <T> Map<String, AdminReply<T>> askAll(
+      List<String> addresses, AdminQuery<T> question) throws InterruptedException {
     List<Callable<T>> calls =
         addresses.stream().<Callable<T>>map(address -> () -> question.ask(address)).toList();
-    Map<String, Reply<T>> replies = new HashMap<>();
+    Map<String, AdminReply<T>> replies = new HashMap<>();
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       Iterator<String> asked = addresses.iterator();
       for (Future<T> call : threads.invokeAll(calls)) {
@@ -372,8 +373,9 @@ final class ApacheCluster implements LiveCluster {
         replies.put(
             asked.next(),
             answered
-                ? new Reply<>(call.resultNow(), "", false)
-                : new Reply<>(null, text(call.exceptionNow()), deniesAccess(call.exceptionNow())));
+                ? new AdminReply<>(call.resultNow(), "", false)
+                : new AdminReply<>(
+                    null, text(call.exceptionNow()), deniesAccess(call.exceptionNow())));
       }
     }
     return replies;
@@ -386,10 +388,10 @@ final class ApacheCluster implements LiveCluster {
   }
 
   private static String text(Throwable e) {
-    String words =
+    String text =
         e instanceof MQBrokerException refused
             ? "code %d, %s".formatted(refused.getResponseCode(), refused.getErrorMessage())
             : String.valueOf(e.getMessage());
-    return words.replaceFirst("\\.$", "");
+    return text.replaceFirst("\\.$", "");
   }
 }

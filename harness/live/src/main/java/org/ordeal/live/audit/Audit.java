@@ -50,7 +50,7 @@ record Audit(AuditRequest request, Progress progress, Interruption interruption,
       try (subject) {
         interruption.runBy(Thread.currentThread());
         end = load(subject, subject.start());
-        progress.phase("drain");
+        progress.phase("final read");
         subject.finalRead();
       } catch (InterruptedException ended) {
         subject.notRead("The audit was interrupted before the messages were read back.");
@@ -72,7 +72,7 @@ record Audit(AuditRequest request, Progress progress, Interruption interruption,
   private LoadEnd load(AuditSubject subject, RunningLoad sends)
       throws IOException, InterruptedException {
     progress.phase("load");
-    AuditRequest.Load load = request.load();
+    AuditRequest.AuditLoad load = request.load();
     RunDirectory run = subject.directory();
     String command = request.breaker().command();
     BreakerCommand breaker = null;
@@ -81,7 +81,7 @@ record Audit(AuditRequest request, Progress progress, Interruption interruption,
     try {
       for (long beforeRecovery = 0; ; clock.sleep(POLL_INTERVAL)) {
         // First: the command must not start until an observation has followed enough messages.
-        Reply.Progress now = sends.progress();
+        Reply.LoadProgress now = sends.progress();
         AuditedState state = subject.observe(now);
         boolean healthy = state != AuditedState.DISTURBED;
         Duration elapsed = Duration.ofNanos(clock.nanos() - start);
@@ -90,7 +90,7 @@ record Audit(AuditRequest request, Progress progress, Interruption interruption,
         beforeRecovery = healthy && wasHealthy ? beforeRecovery : now.acknowledged();
         wasHealthy = healthy;
         if (command != null && breaker == null && now.acknowledged() >= MIN_ACKNOWLEDGED) {
-          progress.say("run " + command);
+          progress.log("run " + command);
           subject.breakerStarts();
           breaker =
               BreakerCommand.start(
@@ -116,7 +116,7 @@ record Audit(AuditRequest request, Progress progress, Interruption interruption,
     }
   }
 
-  private void tick(Duration elapsed, Reply.Progress now, boolean healthy) {
+  private void tick(Duration elapsed, Reply.LoadProgress now, boolean healthy) {
     double seconds = elapsed.toMillis() / 1e3;
     double total = Math.max(seconds, request.load().time().toMillis() / 1e3);
     double rate = now.attempted() / Math.max(1, seconds);

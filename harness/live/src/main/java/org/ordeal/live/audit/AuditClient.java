@@ -45,21 +45,21 @@ record AuditClient(Function<Request, Reply> node, Closeable end) implements Runn
   }
 
   @Override
-  public Reply.Progress progress() throws IOException, InterruptedException {
-    return ask(new Request.Progress(), Reply.Progress.class);
+  public Reply.LoadProgress progress() throws IOException, InterruptedException {
+    return ask(new Request.GetProgress(), Reply.LoadProgress.class);
   }
 
   @Override
-  public Reply.Progress stop(long graceMillis) throws IOException, InterruptedException {
-    return ask(new Request.Stop(graceMillis), Reply.Progress.class);
+  public Reply.LoadProgress stop(long graceMillis) throws IOException, InterruptedException {
+    return ask(new Request.Stop(graceMillis), Reply.LoadProgress.class);
   }
 
   /** Reads every queue to its end from each node, into the operation log. */
-  Reply.Drained drain(Layout layout, List<ServingNode> nodes, Duration bound)
+  Reply.ReadResult finalRead(Layout layout, List<ServingNode> nodes, Duration timeout)
       throws IOException, InterruptedException {
     return ask(
-        new Request.Drain(MarkedSends.WORKLOAD, layout, nodes, bound.toMillis()),
-        Reply.Drained.class);
+        new Request.FinalRead(MarkedSends.WORKLOAD, layout, nodes, timeout.toMillis()),
+        Reply.ReadResult.class);
   }
 
   <T extends Reply> T ask(Request request, Class<T> type) throws IOException, InterruptedException {

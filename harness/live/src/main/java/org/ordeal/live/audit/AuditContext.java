@@ -30,7 +30,7 @@ record AuditContext(
   }
 
   /** Looks at the cluster until it is ready or the bound is over, and returns the last look. */
-  ClusterSnapshot awaitHealthy(String topic, Duration bound) throws InterruptedException {
-    return clock.poll(bound, () -> cluster.look(topic).requireAccess(), ClusterSnapshot::ready);
+  ClusterSnapshot awaitHealthy(String topic, Duration timeout) throws InterruptedException {
+    return clock.poll(timeout, () -> cluster.look(topic).requireAccess(), ClusterSnapshot::ready);
   }
 }

@@ -1,5 +1,6 @@
 package org.ordeal.live.audit;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -11,8 +12,8 @@ import org.ordeal.live.audit.ClusterSnapshot.Broker;
 import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.run.AuditInfo;
+import org.ordeal.model.run.Guarantee;
 import org.ordeal.model.run.LoadShape;
-import org.ordeal.model.run.Promise;
 import org.ordeal.model.run.RunInfo;
 import org.ordeal.model.run.RunSpec;
 
@@ -22,11 +23,15 @@ import org.ordeal.model.run.RunSpec;
  * @param request what was asked for
  * @param cluster name of the cluster
  * @param topics the names that the audit uses
- * @param promise of the cluster
+ * @param guarantee of the cluster
  * @param startMillis start of the audit, in milliseconds since 1970
  */
 record AuditDescription(
-    AuditRequest request, String cluster, TopicPlan topics, LivePromise promise, long startMillis) {
+    AuditRequest request,
+    String cluster,
+    TopicPlan topics,
+    @JsonProperty("promise") LiveGuarantee guarantee,
+    long startMillis) {
 
   private static final List<String> CHECKS = List.of("durability", "availability");
 
@@ -36,8 +41,8 @@ record AuditDescription(
   }
 
   /** Describes the cluster for the user. */
-  String words() {
-    ClusterSnapshot look = promise.look();
+  String describe() {
+    ClusterSnapshot look = guarantee.look();
     return "cluster %s: %s. %s with %s_FLUSH; messages go to the topic %s."
         .formatted(
             cluster,
@@ -51,8 +56,8 @@ record AuditDescription(
                                 .collect(Collectors.joining("; "))
                             + ")")
                 .collect(Collectors.joining(", ")),
-            promise.weakest().topology(),
-            promise.weakest().flush().name(),
+            guarantee.weakest().topology(),
+            guarantee.weakest().flush().name(),
             topics.topic());
   }
 
@@ -61,18 +66,19 @@ record AuditDescription(
     Map<String, String> settings = new TreeMap<>(master.properties());
     settings
         .keySet()
-        .removeIf(key -> !Configuration.PROMISING.contains(key) && !key.equals("fileReservedTime"));
+        .removeIf(
+            key -> !Configuration.DURABILITY_KEYS.contains(key) && !key.equals("fileReservedTime"));
     return settings;
   }
 
   /** Returns a sentence if the masters of a group now have settings that none had at the start. */
-  Optional<String> change(String group, LivePromise now) {
+  Optional<String> change(String group, LiveGuarantee now) {
     return now.of(group)
         .flatMap(master -> settings(master).entrySet().stream())
         .filter(setting -> !setting.getKey().equals("brokerRole"))
         .filter(
             setting ->
-                promise.of(group).noneMatch(then -> settings(then).entrySet().contains(setting)))
+                guarantee.of(group).noneMatch(then -> settings(then).entrySet().contains(setting)))
         .map(Object::toString)
         .distinct()
         .reduce((some, more) -> some + ", " + more)
@@ -80,18 +86,18 @@ record AuditDescription(
   }
 
   /** Returns the document, with the guarantee under the faults that are known by now. */
-  RunInfo info(Promise known, List<FaultRecord> faults) {
-    Map<String, AuditInfo.Group> groups = new TreeMap<>();
-    for (String group : promise.look().groups()) {
-      List<String> brokers = promise.look().of(group).stream().map(Broker::name).toList();
-      groups.put(group, new AuditInfo.Group(brokers, promise.reserved(group).toHours()));
+  RunInfo info(Guarantee known, List<FaultRecord> faults) {
+    Map<String, AuditInfo.AuditedGroup> groups = new TreeMap<>();
+    for (String group : guarantee.look().groups()) {
+      List<String> brokers = guarantee.look().of(group).stream().map(Broker::name).toList();
+      groups.put(group, new AuditInfo.AuditedGroup(brokers, guarantee.reserved(group).toHours()));
     }
     List<String> nameServers = request.target().nameServers();
     return info(
         request,
         startMillis,
-        promise.system(),
-        promise.weakest(),
+        guarantee.system(),
+        guarantee.weakest(),
         RunInfo.Criteria.of(known, CHECKS),
         new AuditInfo(
             cluster,
@@ -99,7 +105,7 @@ record AuditDescription(
             topics.topic(),
             topics.group(),
             groups,
-            LivePromise.atRiskBefore(known, faults),
+            LiveGuarantee.atRiskBefore(known, faults),
             null));
   }
 
@@ -111,12 +117,12 @@ record AuditDescription(
       Configuration weakest,
       RunInfo.Criteria criteria,
       AuditInfo audit) {
-    AuditRequest.Load load = request.load();
+    AuditRequest.AuditLoad load = request.load();
     return new RunInfo(
         RunInfo.Origin.here(request.command(), Instant.ofEpochMilli(startMillis)),
         new RunSpec(
             system(audit.cluster()),
-            new RunSpec.Cluster(
+            new RunSpec.Servers(
                 weakest.topology(),
                 weakest.flush(),
                 null,
@@ -125,9 +131,9 @@ record AuditDescription(
                 0,
                 AuditInfo.RUNTIME,
                 Map.of()),
-            new RunSpec.Load(
+            new RunSpec.LoadSpec(
                 "durability", load.time(), load.ratePerSecond(), 1, LoadShape.DEFAULT, false),
-            new RunSpec.Faults(List.of(), null, load.recovery()),
+            new RunSpec.FaultSpec(List.of(), null, load.recovery()),
             request.require(),
             0),
         "",

@@ -23,8 +23,8 @@ import org.ordeal.workloads.control.Request;
  */
 public record AuditRequest(
     List<String> command,
-    Target target,
-    Load load,
+    ClusterAddress target,
+    AuditLoad load,
     Breaker breaker,
     Requirement require,
     Path store) {
@@ -43,7 +43,7 @@ public record AuditRequest(
   AuditRequest at(List<String> nameServers, @Nullable String cluster) {
     return new AuditRequest(
         command,
-        new Target(nameServers, cluster, target.tls(), target.credentials()),
+        new ClusterAddress(nameServers, cluster, target.tls(), target.credentials()),
         load,
         breaker,
         require,
@@ -58,7 +58,7 @@ public record AuditRequest(
    * @param tls whether connections are encrypted
    * @param credentials account; null where the cluster asks for none
    */
-  public record Target(
+  public record ClusterAddress(
       List<String> nameServers,
       @Nullable String cluster,
       boolean tls,
@@ -68,7 +68,7 @@ public record AuditRequest(
     public static final List<String> ACCOUNT =
         List.of("ORDEAL_ACCESS_KEY", "ORDEAL_SECRET_KEY", "ORDEAL_SECURITY_TOKEN");
 
-    public Target {
+    public ClusterAddress {
       nameServers = List.copyOf(nameServers);
     }
 
@@ -87,7 +87,7 @@ public record AuditRequest(
    * @param ratePerSecond messages a second
    * @param recovery how long the cluster may take to be healthy again after that time
    */
-  public record Load(
+  public record AuditLoad(
       @Nullable String topic,
       @Nullable String group,
       Duration time,

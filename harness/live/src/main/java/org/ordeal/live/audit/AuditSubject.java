@@ -44,7 +44,7 @@ interface AuditSubject extends Closeable {
   RunningLoad start() throws IOException, InterruptedException;
 
   /** Observes the cluster once, just after the load had these counts. */
-  AuditedState observe(Reply.Progress counts) throws IOException, InterruptedException;
+  AuditedState observe(Reply.LoadProgress counts) throws IOException, InterruptedException;
 
   /** Notes that the breaker command is about to start. */
   default void breakerStarts() {}

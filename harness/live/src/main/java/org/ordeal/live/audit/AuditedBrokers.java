@@ -19,8 +19,8 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.ClusterEvent.LogsUnread;
-import org.ordeal.history.Doubt;
 import org.ordeal.history.FaultRecord;
+import org.ordeal.history.InconclusiveReason;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.Note;
 import org.ordeal.history.Operation;
@@ -31,14 +31,14 @@ import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.configuration.UntestedFeature;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.UsageException;
-import org.ordeal.model.run.Promise;
+import org.ordeal.model.run.Guarantee;
 import org.ordeal.model.run.RunEvidence;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.runner.clock.RunClock;
 import org.ordeal.runner.run.HistoryFile;
 import org.ordeal.runner.run.Progress;
 import org.ordeal.verdict.evidence.Phases;
-import org.ordeal.verdict.promise.Promises;
+import org.ordeal.verdict.guarantee.Guarantees;
 import org.ordeal.workloads.MarkedSends;
 import org.ordeal.workloads.client.ClusterAccess;
 import org.ordeal.workloads.control.Reply;
@@ -71,8 +71,8 @@ final class AuditedBrokers implements AuditSubject {
   private final RunDirectory run;
   private final Disturbances watch;
   private final Injections injections;
-  private final Set<String> drained = new HashSet<>();
-  private final List<Doubt> doubts = new ArrayList<>();
+  private final Set<String> readToEnd = new HashSet<>();
+  private final List<InconclusiveReason> inconclusive = new ArrayList<>();
   private final List<Note> notes = new ArrayList<>();
 
   private @Nullable AuditClient client;
@@ -89,9 +89,9 @@ final class AuditedBrokers implements AuditSubject {
     this.progress = context.progress();
     this.clock = context.clock();
     this.run = RunDirectory.create(request.store(), "audit");
-    this.watch = new Disturbances(first, topics::isLackedBy, progress::say);
+    this.watch = new Disturbances(first, topics::isLackedBy, progress::log);
     this.injections =
-        new Injections(request.breaker().injector(), request.load().time(), clock, progress::say);
+        new Injections(request.breaker().injector(), request.load().time(), clock, progress::log);
   }
 
   /**
@@ -104,23 +104,23 @@ final class AuditedBrokers implements AuditSubject {
     String topic = TopicPlan.topic(request.load(), context.clock());
     ClusterSnapshot first = awaitHealthy(context, topic);
     request.breaker().injector().check(Injections.members(first));
-    LivePromise promise = LivePromise.of(first);
-    if (promise.weakest().topology() == Topology.CONTROLLER
-        && !promise.weakest().properties().containsKey(Configuration.UNCLEAN_ELECTION)) {
+    LiveGuarantee guarantee = LiveGuarantee.of(first);
+    if (guarantee.weakest().topology() == Topology.CONTROLLER
+        && !guarantee.weakest().properties().containsKey(Configuration.UNCLEAN_ELECTION)) {
       context
           .progress()
-          .say("no controller told its settings: the guarantee assumes clean elections");
+          .log("no controller told its settings: the guarantee assumes clean elections");
     }
-    if (request.load().time().compareTo(promise.reserved()) >= 0) {
+    if (request.load().time().compareTo(guarantee.reserved()) >= 0) {
       throw new UsageException(
           "The brokers delete messages after %d h (fileReservedTime), and an audit reads them at its end: give a shorter --time."
-              .formatted(promise.reserved().toHours()));
+              .formatted(guarantee.reserved().toHours()));
     }
     TopicPlan topics = TopicPlan.prepare(context, first, request.load());
     long startMillis = context.clock().startMillis();
     return new AuditedBrokers(
         context,
-        new AuditDescription(request, context.cluster().name(), topics, promise, startMillis),
+        new AuditDescription(request, context.cluster().name(), topics, guarantee, startMillis),
         awaitHealthy(context, topic));
   }
 
@@ -145,7 +145,7 @@ final class AuditedBrokers implements AuditSubject {
 
   @Override
   public RunningLoad start() throws IOException, InterruptedException {
-    progress.say(description.words());
+    progress.log(description.describe());
     store(List.of());
     ClusterAccess access =
         request.target().access(topics.group(), topics.topic(), topics.layout().queuesPerGroup());
@@ -155,7 +155,7 @@ final class AuditedBrokers implements AuditSubject {
   }
 
   @Override
-  public AuditedState observe(Reply.Progress counts) throws IOException, InterruptedException {
+  public AuditedState observe(Reply.LoadProgress counts) throws IOException, InterruptedException {
     boolean injecting = injections.injecting();
     watch.take(context.cluster().look(topics.topic()));
     // In case the audit is killed, its ledger says what may have been lost so far.
@@ -182,14 +182,17 @@ final class AuditedBrokers implements AuditSubject {
     Path operations = run.node(MarkedSends.NODE);
     List<ObservedFault> faults = explain(dated(operations), this::unusable, this::unseen);
     store(faults);
-    injections.shortcomings().forEach(why -> doubts.add(new Doubt(Doubt.Kind.HARNESS, why)));
+    injections
+        .shortcomings()
+        .forEach(
+            why -> inconclusive.add(new InconclusiveReason(InconclusiveReason.Kind.HARNESS, why)));
     if (faults.stream().noneMatch(fault -> topics.layout().groups().contains(fault.group()))) {
       String why =
           faults.isEmpty()
               ? (NOTHING + " " + end.breakerFailure()).strip()
               : "Nothing happened to the brokers that have the messages (%s), only to others."
                   .formatted(String.join(", ", topics.layout().groups()));
-      doubts.add(new Doubt(Doubt.Kind.NOTHING_AT_STAKE, why));
+      inconclusive.add(new InconclusiveReason(InconclusiveReason.Kind.NOTHING_AT_STAKE, why));
     }
     List<Operation> events = new ArrayList<>(watch.roles());
     events.addFirst(new LogsUnread(ASSUMED_AT_RISK).at(0, 0));
@@ -201,7 +204,7 @@ final class AuditedBrokers implements AuditSubject {
     List<String> withoutMessages =
         watch.names().values().stream()
             .flatMap(Set::stream)
-            .filter(broker -> !drained.contains(broker))
+            .filter(broker -> !readToEnd.contains(broker))
             .toList();
     return new AuditRecord(
         new HistoryFile(
@@ -216,15 +219,15 @@ final class AuditedBrokers implements AuditSubject {
             new RunEvidence.Nodes(List.of(), List.of(), withoutMessages),
             end.acknowledged(),
             List.of(),
-            doubts,
+            inconclusive,
             notes));
   }
 
   /** Writes {@code run.json} with the guarantee under these faults. */
   private void store(List<ObservedFault> faults) throws IOException {
     stored = faults.stream().map(ObservedFault::record).toList();
-    Promise documented = description.promise().under(faults);
-    run.write(description.info(Promises.required(request.require(), documented), stored));
+    Guarantee documented = description.guarantee().under(faults);
+    run.write(description.info(Guarantees.required(request.require(), documented), stored));
   }
 
   @Override
@@ -234,16 +237,16 @@ final class AuditedBrokers implements AuditSubject {
     ClusterSnapshot look = context.awaitHealthy(topics.topic(), END_TIMEOUT);
     watch.take(look);
     look.problems(groups).forEach(this::notRead);
-    LivePromise now = LivePromise.of(look);
+    LiveGuarantee now = LiveGuarantee.of(look);
     groups.stream()
         .flatMap(now::of)
         .flatMap(master -> UntestedFeature.notes(master.properties()).stream())
         .distinct()
-        .forEach(said -> notes.add(new Note(Note.Kind.SETTING, said)));
+        .forEach(output -> notes.add(new Note(Note.NoteKind.SETTING, output)));
     for (String group : groups) {
       description
           .change(group, now)
-          .ifPresent(said -> notes.add(new Note(Note.Kind.SETTING, said)));
+          .ifPresent(output -> notes.add(new Note(Note.NoteKind.SETTING, output)));
       Broker master = look.leader(group).filter(topics::isLackedBy).orElse(null);
       if (master != null && watch.forgetful().contains(master)) {
         createAgain(master, look);
@@ -258,11 +261,11 @@ final class AuditedBrokers implements AuditSubject {
             .filter(broker -> groups.contains(broker.group()) && broker.serves())
             .map(Broker::node)
             .toList();
-    nodes.forEach(node -> drained.add(node.node()));
-    Duration bound = Collections.min(List.of(request.load().recovery(), MAX_READ_TIME));
-    for (Reply.NodeDrain node :
-        Objects.requireNonNull(client).drain(topics.layout(), nodes, bound).nodes()) {
-      if (node.outcome() != Reply.Outcome.COMPLETE) {
+    nodes.forEach(node -> readToEnd.add(node.node()));
+    Duration timeout = Collections.min(List.of(request.load().recovery(), MAX_READ_TIME));
+    for (Reply.NodeRead node :
+        Objects.requireNonNull(client).finalRead(topics.layout(), nodes, timeout).nodes()) {
+      if (node.outcome() != Reply.ReadStatus.COMPLETE) {
         notRead("%s was not read to its end: %s".formatted(node.node(), node.reason()));
       }
     }
@@ -272,23 +275,25 @@ final class AuditedBrokers implements AuditSubject {
   private void createAgain(Broker master, ClusterSnapshot look) throws InterruptedException {
     String forgot =
         "%s restarted and came back without the topic %s.".formatted(master.name(), topics.topic());
-    progress.say(forgot + " Creating it again, to read what is left.");
+    progress.log(forgot + " Creating it again, to read what is left.");
     try {
       topics.create(context, look, List.of(master.group()));
-      notes.add(new Note(Note.Kind.TOPIC_FORGOTTEN, forgot + " Is its store on a volume?"));
-      doubts.add(new Doubt(Doubt.Kind.HARNESS, forgot + " The audit had to create it again."));
+      notes.add(new Note(Note.NoteKind.TOPIC_FORGOTTEN, forgot + " Is its store on a volume?"));
+      inconclusive.add(
+          new InconclusiveReason(
+              InconclusiveReason.Kind.HARNESS, forgot + " The audit had to create it again."));
     } catch (IOException refused) {
       notRead(forgot + " " + refused.getMessage());
     }
   }
 
   @Override
-  public void notRead(String sentence) {
-    doubts.add(
-        new Doubt(
-            Doubt.Kind.NOT_DRAINED,
+  public void notRead(String message) {
+    inconclusive.add(
+        new InconclusiveReason(
+            InconclusiveReason.Kind.NOT_DRAINED,
             "%s Once the cluster is in order, 'ordeal audit resume %s' reads the messages back."
-                .formatted(sentence, run.path())));
+                .formatted(message, run.path())));
   }
 
   /** Returns the disturbances, dated by the acknowledgements in the client's operation log. */
@@ -314,8 +319,8 @@ final class AuditedBrokers implements AuditSubject {
 
   /** Gives disturbances the names that the logs of faults have for them. */
   private List<ObservedFault> explain(
-      List<ObservedFault> seen, Consumer<String> unusable, Consumer<FaultLog.Entry> unseen) {
-    List<FaultLog.Entry> entries = new ArrayList<>();
+      List<ObservedFault> seen, Consumer<String> unusable, Consumer<FaultLog.FaultLine> unseen) {
+    List<FaultLog.FaultLine> entries = new ArrayList<>();
     for (Path log :
         Stream.of(request.breaker().log(), Files.exists(log()) ? log() : null)
             .filter(Objects::nonNull)
@@ -331,13 +336,15 @@ final class AuditedBrokers implements AuditSubject {
   }
 
   private void unusable(String why) {
-    doubts.add(new Doubt(Doubt.Kind.HARNESS, "The log of faults cannot be used in full: " + why));
+    inconclusive.add(
+        new InconclusiveReason(
+            InconclusiveReason.Kind.HARNESS, "The log of faults cannot be used in full: " + why));
   }
 
-  private void unseen(FaultLog.Entry line) {
+  private void unseen(FaultLog.FaultLine line) {
     notes.add(
         new Note(
-            Note.Kind.UNSEEN_FAULT,
+            Note.NoteKind.UNSEEN_FAULT,
             "Nothing was seen of the %s that the log of faults has at %d s: it waives no loss and counts as no test."
                 .formatted(line.fault(), line.nanos() / 1_000_000_000)));
   }

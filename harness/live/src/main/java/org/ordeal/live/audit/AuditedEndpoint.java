@@ -13,24 +13,24 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.delivery.LedgerCheck;
-import org.ordeal.history.Doubt;
+import org.ordeal.history.InconclusiveReason;
 import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.run.AuditInfo;
-import org.ordeal.model.run.Promise;
+import org.ordeal.model.run.Guarantee;
 import org.ordeal.model.run.RunEvidence;
 import org.ordeal.model.run.RunInfo;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.runner.clock.RunClock;
 import org.ordeal.runner.run.HistoryFile;
 import org.ordeal.verdict.evidence.Phases;
-import org.ordeal.verdict.promise.Promises;
+import org.ordeal.verdict.guarantee.Guarantees;
 import org.ordeal.workloads.MarkedSends;
 import org.ordeal.workloads.application.ClientLibrary;
 import org.ordeal.workloads.client.LoadGenerator;
-import org.ordeal.workloads.client.Outcome;
+import org.ordeal.workloads.client.SendOutcome;
 import org.ordeal.workloads.client.Sender;
 import org.ordeal.workloads.client.WholeMessage;
 import org.ordeal.workloads.control.Layout;
@@ -62,7 +62,7 @@ final class AuditedEndpoint implements AuditSubject {
   private final Layout layout;
   private final String group;
   private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
-  private final List<Doubt> doubts = new ArrayList<>();
+  private final List<InconclusiveReason> inconclusive = new ArrayList<>();
 
   /** Sends that failed, other than by throttling. */
   private final AtomicLong faulted = new AtomicLong();
@@ -85,7 +85,7 @@ final class AuditedEndpoint implements AuditSubject {
 
   /** Creates the run directory. The audit's request must name a topic and a consumer group. */
   AuditedEndpoint(Audit audit, String endpoint, EndpointClient client) {
-    AuditRequest.Load load = audit.request().load();
+    AuditRequest.AuditLoad load = audit.request().load();
     this.audit = audit;
     this.endpoint = endpoint;
     this.client = client;
@@ -119,7 +119,7 @@ final class AuditedEndpoint implements AuditSubject {
   }
 
   private Sender.Sent count(WholeMessage message, Sender.Sent sent) {
-    if (sent.outcome().kind() == Outcome.Kind.ACKNOWLEDGED) {
+    if (sent.outcome().kind() == SendOutcome.Certainty.ACKNOWLEDGED) {
       acknowledged.add(message.value());
     } else if (!sent.outcome().reason().startsWith(THROTTLED)) {
       faulted.incrementAndGet();
@@ -128,7 +128,7 @@ final class AuditedEndpoint implements AuditSubject {
   }
 
   @Override
-  public AuditedState observe(Reply.Progress counts) {
+  public AuditedState observe(Reply.LoadProgress counts) {
     long before = unacknowledged;
     unacknowledged = counts.failed() + counts.indeterminate();
     return unacknowledged > before ? AuditedState.DISTURBED : AuditedState.HEALTHY;
@@ -146,7 +146,7 @@ final class AuditedEndpoint implements AuditSubject {
 
   @Override
   public void notRead(String reason) {
-    doubts.add(new Doubt(Doubt.Kind.NOT_DRAINED, reason));
+    inconclusive.add(new InconclusiveReason(InconclusiveReason.Kind.NOT_DRAINED, reason));
   }
 
   @Override
@@ -154,15 +154,18 @@ final class AuditedEndpoint implements AuditSubject {
     if (end.timedOut()) {
       String why =
           "The endpoint did not take sends again, or the command of --during did not end, within --recovery.";
-      doubts.add(new Doubt(Doubt.Kind.NOT_SERVING, why));
+      inconclusive.add(new InconclusiveReason(InconclusiveReason.Kind.NOT_SERVING, why));
     }
     whyNoFault(faulted.get(), faultedBeforeBreaker, end.breakerFailure())
-        .ifPresent(why -> doubts.add(new Doubt(Doubt.Kind.NOTHING_AT_STAKE, why)));
+        .ifPresent(
+            why ->
+                inconclusive.add(
+                    new InconclusiveReason(InconclusiveReason.Kind.NOTHING_AT_STAKE, why)));
     List<Path> clients = List.of(run.node(MarkedSends.NODE));
     Phases phases = Phases.of(List.of(), end.nanos());
     return new AuditRecord(
         new HistoryFile(clients, List.of(), phases, end.nanos(), audit.clock().startMillis()),
-        RunEvidence.of(List.of(), doubts));
+        RunEvidence.of(List.of(), inconclusive));
   }
 
   /**
@@ -185,7 +188,7 @@ final class AuditedEndpoint implements AuditSubject {
         SystemTraits.undeclared("a cluster behind a gRPC endpoint"),
         new Configuration(Topology.SINGLE, Flush.ASYNC, Map.of()),
         RunInfo.Criteria.of(
-            Promises.required(audit.request().require(), new Promise(true, GUARANTEE)),
+            Guarantees.required(audit.request().require(), new Guarantee(true, GUARANTEE)),
             List.of(LedgerCheck.NAME, "availability")),
         new AuditInfo(endpoint, List.of(), layout.topics().getFirst(), group, Map.of(), 0L, null));
   }

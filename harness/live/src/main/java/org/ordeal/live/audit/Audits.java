@@ -16,7 +16,7 @@ import org.ordeal.runner.run.Interruption;
 import org.ordeal.runner.run.Progress;
 import org.ordeal.runner.run.RunOutcome;
 import org.ordeal.workloads.MarkedSends;
-import org.ordeal.workloads.application.ClientLibrary.Decision;
+import org.ordeal.workloads.application.ClientLibrary.LocalDecision;
 import org.ordeal.workloads.application.GrpcEndpoint;
 import org.ordeal.workloads.client.BrokerWire;
 
@@ -45,7 +45,7 @@ public final class Audits {
               .formatted(EndpointReader.REDELIVERY_TIME.toSeconds()));
     }
     BreakerCommand.check(request.breaker().command());
-    Path jar = RocketmqProvider.grpcClient(progress::say);
+    Path jar = RocketmqProvider.grpcClient(progress::log);
     GrpcEndpoint door =
         new GrpcEndpoint(
             endpoint,
@@ -55,7 +55,7 @@ public final class Audits {
     AuditedEndpoint.EndpointClient client =
         (layout, directory) -> {
           System.setProperty("rocketmq.log.root", directory.toString()); // else in the home
-          return door.open(jar.toUri().toURL(), layout, _ -> Decision.UNKNOWN);
+          return door.open(jar.toUri().toURL(), layout, _ -> LocalDecision.UNKNOWN);
         };
     Audit audit = new Audit(request, progress, interruption, RunClock.startingNow());
     return audit.execute(new AuditedEndpoint(audit, endpoint, client));
@@ -95,9 +95,9 @@ public final class Audits {
       Progress progress,
       Interruption interruption)
       throws InterruptedException {
-    Ledger ledger;
+    AuditLedger ledger;
     try {
-      ledger = Ledger.open(run);
+      ledger = AuditLedger.open(run);
     } catch (IOException unreadable) {
       throw new UsageException(
           "The ledger %s cannot be read: %s".formatted(run.path(), unreadable.getMessage()),
@@ -140,7 +140,7 @@ public final class Audits {
           public void release(RunOutcome period) throws IOException, InterruptedException {
             try (BrokerWire wire = wire(request.target())) {
               ApacheCluster.open(wire, request.target(), Injector.NONE, clock)
-                  .deleteTopic(Ledger.open(period.directory()).audit().topic());
+                  .deleteTopic(AuditLedger.open(period.directory()).audit().topic());
             }
           }
         };
@@ -153,7 +153,7 @@ public final class Audits {
     }
   }
 
-  private static BrokerWire wire(AuditRequest.Target target) {
+  private static BrokerWire wire(AuditRequest.ClusterAddress target) {
     return new BrokerWire(target.access(TopicPlan.GROUP, "", 0));
   }
 

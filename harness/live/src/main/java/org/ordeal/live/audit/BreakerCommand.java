@@ -68,7 +68,7 @@ final class BreakerCommand implements AutoCloseable {
     builder.environment().clear();
     builder.environment().putAll(environment);
     // What it prints is kept with the run.
-    builder.environment().keySet().removeAll(AuditRequest.Target.ACCOUNT);
+    builder.environment().keySet().removeAll(AuditRequest.ClusterAddress.ACCOUNT);
     builder.environment().put(LOG_VARIABLE, log.toString());
     try {
       return new BreakerCommand(builder.start());

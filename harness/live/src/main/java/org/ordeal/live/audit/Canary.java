@@ -7,7 +7,7 @@ import java.util.Deque;
 import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
-import org.ordeal.history.Doubt;
+import org.ordeal.history.InconclusiveReason;
 import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.failure.EnvironmentException;
@@ -25,7 +25,7 @@ import org.ordeal.runner.run.RunOutcome;
 public final class Canary {
 
   /** The result of a period. */
-  public enum Outcome {
+  public enum PeriodResult {
     /** Something happened to the cluster, and no guarantee was violated. */
     PASS,
     /** Nothing happened to the cluster, and every message was read back. */
@@ -34,12 +34,13 @@ public final class Canary {
     UNKNOWN,
     FAIL;
 
-    static Outcome of(Results results) {
+    static PeriodResult of(Results results) {
       // An audit without a fault always has the doubt that nothing happened; it must be the only.
       boolean quiet =
           results.faults().isEmpty()
-              && results.doubts().size() == 1
-              && results.doubts().getFirst().kind() == Doubt.Kind.NOTHING_AT_STAKE
+              && results.inconclusive().size() == 1
+              && results.inconclusive().getFirst().kind()
+                  == InconclusiveReason.Kind.NOTHING_AT_STAKE
               && results.messages().undecided() == 0
               && missing(results) == 0;
       return switch (results.verdict()) {
@@ -68,7 +69,7 @@ public final class Canary {
   }
 
   /** The result of all periods. */
-  public record Summary(Verdict verdict, String sentence) {}
+  public record Summary(Verdict verdict, String message) {}
 
   /** Run directories that stay of each outcome, so that quiet days push out no failure. */
   static final int KEPT = 24;
@@ -80,7 +81,7 @@ public final class Canary {
   private final Progress progress;
   private final Interruption interruption;
   private final RunClock clock;
-  private final Map<Outcome, Deque<RunOutcome>> kept = new EnumMap<>(Outcome.class);
+  private final Map<PeriodResult, Deque<RunOutcome>> kept = new EnumMap<>(PeriodResult.class);
 
   Canary(
       Periods periods,
@@ -109,13 +110,14 @@ public final class Canary {
     } catch (InterruptedException asked) {
       // The periods so far have their verdicts.
     }
-    long passed = metrics.periods(Outcome.PASS);
-    long unknown = metrics.periods(Outcome.UNKNOWN);
-    long failed = metrics.periods(Outcome.FAIL);
+    long passed = metrics.periods(PeriodResult.PASS);
+    long unknown = metrics.periods(PeriodResult.UNKNOWN);
+    long failed = metrics.periods(PeriodResult.FAIL);
     return new Summary(
         failed > 0 ? Verdict.FAIL : unknown > 0 || passed == 0 ? Verdict.UNKNOWN : Verdict.PASS,
         "Periods: %d failed, %d unknown, %d passed, and %d in which nothing happened to the cluster. Acknowledged messages found missing: %d. Not watched: faults between periods, and each message after its period."
-            .formatted(failed, unknown, passed, metrics.periods(Outcome.QUIET), metrics.missing()));
+            .formatted(
+                failed, unknown, passed, metrics.periods(PeriodResult.QUIET), metrics.missing()));
   }
 
   /** Counts the acknowledged messages that consumers do not get, waived or not. */
@@ -131,20 +133,20 @@ public final class Canary {
       if (number == 1) {
         throw broken;
       }
-      metrics.ended(Outcome.UNKNOWN, 0);
+      metrics.ended(PeriodResult.UNKNOWN, 0);
       progress.proved("period %d unknown: %s".formatted(number, broken.getMessage()));
       clock.sleep(RETRY);
       return;
     }
     Results results = period.results();
-    Outcome outcome = Outcome.of(results);
+    PeriodResult outcome = PeriodResult.of(results);
     metrics.ended(outcome, missing(results));
     progress.proved(
         "period %d %s: %s (%s)"
             .formatted(
                 number,
                 outcome.label(),
-                outcome == Outcome.QUIET
+                outcome == PeriodResult.QUIET
                     ? "All %d messages were read back.".formatted(results.messages().acknowledged())
                     : results.reason(),
                 period.directory().path()));
@@ -152,8 +154,8 @@ public final class Canary {
   }
 
   /** The topic of a failed or unknown period stays as long as its directory, to be read again. */
-  private void keep(Outcome outcome, RunOutcome period) throws InterruptedException {
-    boolean settled = outcome == Outcome.PASS || outcome == Outcome.QUIET;
+  private void keep(PeriodResult outcome, RunOutcome period) throws InterruptedException {
+    boolean settled = outcome == PeriodResult.PASS || outcome == PeriodResult.QUIET;
     Deque<RunOutcome> same = kept.computeIfAbsent(outcome, _ -> new ArrayDeque<>());
     same.add(period);
     RunOutcome oldest = same.size() > KEPT ? same.remove() : null;
@@ -163,7 +165,7 @@ public final class Canary {
         periods.release(released);
       }
     } catch (IOException | EnvironmentException refused) {
-      progress.say("A topic of the audit may be left: " + refused.getMessage());
+      progress.log("A topic of the audit may be left: " + refused.getMessage());
     }
     if (oldest != null) {
       FileTree.discard(oldest.directory().path());

@@ -7,7 +7,7 @@ import java.net.InetSocketAddress;
 import java.util.EnumMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import org.ordeal.live.audit.Canary.Outcome;
+import org.ordeal.live.audit.Canary.PeriodResult;
 import org.ordeal.live.pages.LoopbackServer;
 import org.ordeal.runner.clock.RunClock;
 import org.ordeal.runner.run.Progress;
@@ -17,7 +17,7 @@ final class CanaryMetrics {
 
   private final RunClock clock;
   private final Progress console;
-  private final Map<Outcome, Long> periods = new EnumMap<>(Outcome.class);
+  private final Map<PeriodResult, Long> periods = new EnumMap<>(PeriodResult.class);
   private long acknowledged;
   private long acknowledgedInPeriod;
   private long missing;
@@ -39,8 +39,8 @@ final class CanaryMetrics {
       public void phase(String phase) {}
 
       @Override
-      public void say(String line) {
-        console.say(line);
+      public void log(String line) {
+        console.log(line);
       }
 
       @Override
@@ -60,16 +60,16 @@ final class CanaryMetrics {
   }
 
   /** Counts a period, and the acknowledged messages that no master served at its end. */
-  synchronized void ended(Outcome outcome, long missingMessages) {
+  synchronized void ended(PeriodResult outcome, long missingMessages) {
     periods.merge(outcome, 1L, Long::sum);
     missing += missingMessages;
     acknowledgedInPeriod = 0;
-    if (outcome != Outcome.UNKNOWN) {
+    if (outcome != PeriodResult.UNKNOWN) {
       unconfirmedNanos = null;
     }
   }
 
-  synchronized long periods(Outcome outcome) {
+  synchronized long periods(PeriodResult outcome) {
     return periods.getOrDefault(outcome, 0L);
   }
 
@@ -102,7 +102,7 @@ final class CanaryMetrics {
                     missing,
                     unconfirmedNanos == null ? 0 : (now - unconfirmedNanos) / 1_000_000_000,
                     (now - lastWriteNanos) / 1_000_000_000));
-    for (Outcome outcome : Outcome.values()) {
+    for (PeriodResult outcome : PeriodResult.values()) {
       text.append("ordeal_periods_total{outcome=\"" + outcome.label() + "\"} " + periods(outcome));
       text.append('\n');
     }

@@ -43,15 +43,16 @@ record ClusterSnapshot(long nanos, Map<String, String> nameServers, List<Broker>
       String name,
       String group,
       String address,
-      @Nullable Answer answer,
+      @Nullable BrokerStatus answer,
       String silence,
       boolean denied) {
 
-    Broker(String name, String group, String address, @Nullable Answer answer, String silence) {
+    Broker(
+        String name, String group, String address, @Nullable BrokerStatus answer, String silence) {
       this(name, group, address, answer, silence, false);
     }
 
-    Stream<Answer> answered() {
+    Stream<BrokerStatus> answered() {
       return Stream.ofNullable(answer);
     }
 
@@ -72,7 +73,7 @@ record ClusterSnapshot(long nanos, Map<String, String> nameServers, List<Broker>
 
     /** Returns the end of each of its queues of the topic; empty where it did not tell. */
     Optional<List<Long>> ends() {
-      return Optional.ofNullable(answer).map(Answer::ends);
+      return Optional.ofNullable(answer).map(BrokerStatus::ends);
     }
 
     ServingNode node() {
@@ -87,7 +88,7 @@ record ClusterSnapshot(long nanos, Map<String, String> nameServers, List<Broker>
    * @param figures its runtime information
    * @param ends of each queue of the topic: none without the topic, null where it did not tell
    */
-  record Answer(Properties settings, Map<String, String> figures, @Nullable List<Long> ends) {
+  record BrokerStatus(Properties settings, Map<String, String> figures, @Nullable List<Long> ends) {
 
     /** Returns a new map of its settings. */
     Map<String, String> properties() {
@@ -134,7 +135,9 @@ record ClusterSnapshot(long nanos, Map<String, String> nameServers, List<Broker>
   /** Returns the groups that are not read-only, as one is before it is taken out of service. */
   List<String> writableGroups() {
     return groups().stream()
-        .filter(group -> leader(group).map(Broker::answer).map(Answer::takesMessages).orElse(true))
+        .filter(
+            group ->
+                leader(group).map(Broker::answer).map(BrokerStatus::takesMessages).orElse(true))
         .toList();
   }
 

@@ -39,7 +39,7 @@ final class Disturbances {
   /**
    * Shortest outage that counts: an answer that was late once, as on a busy machine, is no fault.
    */
-  static final long LEAST_OUTAGE_NANOS = 5_000_000_000L;
+  static final long MIN_OUTAGE_NANOS = 5_000_000_000L;
 
   /** Name of the group under which disturbances of NameServers are recorded. */
   static final String NAMESERVERS = "nameserver";
@@ -48,7 +48,7 @@ final class Disturbances {
   private static final String NEW_PROCESS = "answers as a new process";
 
   /** Events that can be seen from outside, mildest first. */
-  private enum Kind {
+  private enum DisturbanceKind {
     /** Another broker leads, and all of them answered all the time. */
     FAIL_OVER("fail-over", Trait.DEPOSES_LEADER, "{nodes} ceased to lead {at}."),
     /** A member did not answer for a while; it is the same process as before. */
@@ -60,7 +60,7 @@ final class Disturbances {
     private final Trait effect;
     private final String wording;
 
-    Kind(String fault, Trait effect, String wording) {
+    DisturbanceKind(String fault, Trait effect, String wording) {
       this.fault = fault;
       this.effect = effect;
       this.wording = wording;
@@ -103,7 +103,7 @@ final class Disturbances {
     final ClusterSnapshot before;
     final Set<String> nodes = new LinkedHashSet<>();
     final Map<String, FaultRecord.Evidence> evidence = new LinkedHashMap<>();
-    Kind kind = Kind.FAIL_OVER;
+    DisturbanceKind kind = DisturbanceKind.FAIL_OVER;
     @Nullable Long endNanos;
 
     Disturbance(String group, ClusterSnapshot before) {
@@ -114,7 +114,9 @@ final class Disturbances {
     /** Returns whether the disturbance is more than a late answer. */
     boolean counts() {
       Long end = endNanos;
-      return kind != Kind.OUTAGE || end == null || end - before.nanos() >= LEAST_OUTAGE_NANOS;
+      return kind != DisturbanceKind.OUTAGE
+          || end == null
+          || end - before.nanos() >= MIN_OUTAGE_NANOS;
     }
 
     ObservedFault fault() {
@@ -141,7 +143,12 @@ final class Disturbances {
         .forEach(
             (server, silence) -> {
               if (!silence.isEmpty()) {
-                note(look, NAMESERVERS, Kind.OUTAGE, server, "did not answer: " + silence);
+                note(
+                    look,
+                    NAMESERVERS,
+                    DisturbanceKind.OUTAGE,
+                    server,
+                    "did not answer: " + silence);
               }
             });
     for (String group : look.groups()) {
@@ -150,7 +157,12 @@ final class Disturbances {
       String former = leader == null ? leaders.get(group) : leaders.put(group, leader);
       if (former != null && !former.equals(leader)) {
         String successor = leader == null ? "nobody" : leader;
-        note(look, group, Kind.FAIL_OVER, former, "no longer leads; %s does".formatted(successor));
+        note(
+            look,
+            group,
+            DisturbanceKind.FAIL_OVER,
+            former,
+            "no longer leads; %s does".formatted(successor));
       }
     }
     for (String group : List.copyOf(open.keySet())) {
@@ -173,9 +185,9 @@ final class Disturbances {
     roles
         .update(List.of(new RoleReport(name, group, role, OptionalLong.empty(), nanos)))
         .forEach(change -> events.add(change.at(0, nanos)));
-    ClusterSnapshot.Answer answer = broker.answer();
+    ClusterSnapshot.BrokerStatus answer = broker.answer();
     if (answer == null) {
-      note(look, group, Kind.OUTAGE, name, "did not answer: " + broker.silence());
+      note(look, group, DisturbanceKind.OUTAGE, name, "did not answer: " + broker.silence());
       return;
     }
     String boot = boots.put(name, answer.boot());
@@ -185,7 +197,7 @@ final class Disturbances {
             && leaders.containsKey(group)
             && (open.containsKey(group) || last.of(group).size() >= look.of(group).size());
     if (replaces || (boot != null && !boot.equals(answer.boot()))) {
-      note(look, group, Kind.RESTART, name, replaces ? REPLACES : NEW_PROCESS);
+      note(look, group, DisturbanceKind.RESTART, name, replaces ? REPLACES : NEW_PROCESS);
       if (Objects.requireNonNull(open.get(group))
           .before
           .leader(group)
@@ -200,7 +212,7 @@ final class Disturbances {
   }
 
   private void note(
-      ClusterSnapshot look, String group, Kind kind, String node, String observation) {
+      ClusterSnapshot look, String group, DisturbanceKind kind, String node, String observation) {
     disturbed.add(group);
     Disturbance present = open.get(group);
     if (present == null) {
@@ -210,10 +222,10 @@ final class Disturbances {
     }
     present.kind = kind.compareTo(present.kind) > 0 ? kind : present.kind;
     present.nodes.add(node);
-    String sentence = node + " " + observation;
+    String message = node + " " + observation;
     FaultRecord.Evidence seen = new FaultRecord.Evidence(look.nanos(), node, observation);
-    if (present.evidence.putIfAbsent(sentence, seen) == null) {
-      said.accept(sentence);
+    if (present.evidence.putIfAbsent(message, seen) == null) {
+      said.accept(message);
     }
   }
 

@@ -11,15 +11,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.messaging.Subscription;
+import org.ordeal.history.messaging.Subscription.ConsumerKind;
 import org.ordeal.history.messaging.Subscription.Filter;
-import org.ordeal.history.messaging.Subscription.Kind;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.runner.clock.RunClock;
 import org.ordeal.workloads.MarkedSends;
 import org.ordeal.workloads.application.ClientLibrary;
 import org.ordeal.workloads.application.ClientLibrary.Popped;
-import org.ordeal.workloads.client.Outcome;
 import org.ordeal.workloads.client.Outcomes;
+import org.ordeal.workloads.client.SendOutcome;
 import org.ordeal.workloads.client.WholeMessage;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.recorder.RecordedProcess;
@@ -66,13 +66,13 @@ record EndpointReader(
     String problem = "";
     for (int round = 0; round < PROBE_ROUNDS; round++) {
       Set<String> probes = ConcurrentHashMap.newKeySet();
-      Outcome sent;
+      SendOutcome sent;
       do {
         String value = probePrefix() + round + "-" + probes.size();
         probes.add(value);
         sent = probe(value);
-      } while (probes.size() < PROBES && sent.kind() == Outcome.Kind.ACKNOWLEDGED);
-      if (sent.kind() != Outcome.Kind.ACKNOWLEDGED) {
+      } while (probes.size() < PROBES && sent.kind() == SendOutcome.Certainty.ACKNOWLEDGED);
+      if (sent.kind() != SendOutcome.Certainty.ACKNOWLEDGED) {
         problem = "a send failed (%s)".formatted(sent.reason());
         continue;
       }
@@ -91,8 +91,8 @@ record EndpointReader(
     return MarkedSends.mark(clock.startMillis()) + "probe-";
   }
 
-  private Outcome probe(String value) throws InterruptedException {
-    Outcome outcome = library.send(queue, List.of(new WholeMessage(value, 1))).outcome();
+  private SendOutcome probe(String value) throws InterruptedException {
+    SendOutcome outcome = library.send(queue, List.of(new WholeMessage(value, 1))).outcome();
     if (Thread.interrupted()) {
       throw new InterruptedException();
     }
@@ -108,7 +108,7 @@ record EndpointReader(
     RecordedProcess process = recorder.newProcess();
     Consumer<List<String>> record =
         values -> {
-          process.invoke(LogOperations.DRAIN, queue.key(), endpoint, null);
+          process.invoke(LogOperations.FINAL_READ, queue.key(), endpoint, null);
           process.ok(
               endpoint,
               values.stream()
@@ -132,7 +132,7 @@ record EndpointReader(
         failure = Optional.of("the brokers " + String.join(", ", absent) + " serve no messages");
       }
     }
-    process.invoke(LogOperations.DRAIN_END, queue.key(), endpoint, null);
+    process.invoke(LogOperations.FINAL_READ_END, queue.key(), endpoint, null);
     failure.ifPresentOrElse(
         why -> process.fail(endpoint, null, why), () -> process.ok(endpoint, null));
   }
@@ -182,7 +182,13 @@ record EndpointReader(
       List<String> topics = List.of(queue.topic());
       Subscription all =
           new Subscription(
-              group, Kind.POP, topics, Filter.ALL, true, Subscription.ENDLESS, HIDDEN_MILLIS);
+              group,
+              ConsumerKind.POP,
+              topics,
+              Filter.ALL,
+              true,
+              Subscription.ENDLESS,
+              HIDDEN_MILLIS);
       while (!over) {
         boolean idle = true;
         try {

@@ -36,7 +36,7 @@ import org.ordeal.live.audit.ClusterSnapshot.Broker;
  * the log can tell, and the guarantee depends on it. A line only names what was seen: one of which
  * nothing was seen is no fault. Immutable.
  */
-record FaultLog(List<Entry> entries) {
+record FaultLog(List<FaultLine> entries) {
 
   /**
    * Longest time between a line and the disturbance that it describes: the line may be written
@@ -52,7 +52,7 @@ record FaultLog(List<Entry> entries) {
    * @param traits of that fault with its default attributes
    * @param nodes brokers or groups, as they were written
    */
-  record Entry(long nanos, String fault, FaultTraits traits, List<String> nodes) {
+  record FaultLine(long nanos, String fault, FaultTraits traits, List<String> nodes) {
 
     /** Returns whether the line may mean a disturbance, by their times and kinds. */
     boolean mayMean(FaultRecord seen) {
@@ -81,7 +81,7 @@ record FaultLog(List<Entry> entries) {
   static FaultLog read(
       Path file, long startMillis, Map<String, FaultTraits> known, Consumer<String> unusable)
       throws IOException {
-    List<Entry> entries = new ArrayList<>();
+    List<FaultLine> entries = new ArrayList<>();
     int number = 0;
     for (String line : Files.readAllLines(file)) {
       number++;
@@ -105,7 +105,7 @@ record FaultLog(List<Entry> entries) {
                 .formatted(file, number, line));
       } else if (millis >= startMillis) {
         List<String> nodes = words.subList(2, words.size());
-        entries.add(new Entry((millis - startMillis) * 1_000_000, words.get(1), traits, nodes));
+        entries.add(new FaultLine((millis - startMillis) * 1_000_000, words.get(1), traits, nodes));
       }
     }
     return new FaultLog(entries);
@@ -124,9 +124,9 @@ record FaultLog(List<Entry> entries) {
       List<ObservedFault> seen,
       Map<String, Set<String>> names,
       Consumer<String> unusable,
-      Consumer<Entry> unseen) {
-    IdentityHashMap<ObservedFault, List<Entry>> lines = new IdentityHashMap<>();
-    for (Entry entry : entries) {
+      Consumer<FaultLine> unseen) {
+    IdentityHashMap<ObservedFault, List<FaultLine>> lines = new IdentityHashMap<>();
+    for (FaultLine entry : entries) {
       Map<String, ObservedFault> meant = new TreeMap<>();
       seen.stream()
           .filter(fault -> entry.mayMean(fault.record()) && !hit(entry, fault, names).isEmpty())
@@ -153,15 +153,15 @@ record FaultLog(List<Entry> entries) {
 
   /** Returns one fault for each name that lines give a disturbance, and one for its other nodes. */
   private static Stream<ObservedFault> named(
-      ObservedFault fault, List<Entry> lines, Map<String, Set<String>> names) {
+      ObservedFault fault, List<FaultLine> lines, Map<String, Set<String>> names) {
     FaultRecord seen = fault.record();
     List<String> others = new ArrayList<>(seen.nodes());
     List<ObservedFault> faults = new ArrayList<>();
-    for (List<Entry> alike :
-        lines.stream().collect(groupingBy(Entry::fault, TreeMap::new, toList())).values()) {
+    for (List<FaultLine> alike :
+        lines.stream().collect(groupingBy(FaultLine::fault, TreeMap::new, toList())).values()) {
       List<String> nodes =
           alike.stream().flatMap(line -> hit(line, fault, names).stream()).distinct().toList();
-      Entry line = alike.getFirst();
+      FaultLine line = alike.getFirst();
       faults.add(fault.as(line.fault(), line.traits(), FaultTarget.TOLD, nodes, seen.startNanos()));
       others.removeAll(nodes);
     }
@@ -172,7 +172,8 @@ record FaultLog(List<Entry> entries) {
   }
 
   /** Returns the nodes of a disturbance that a line is about; none if it is about others. */
-  private static List<String> hit(Entry line, ObservedFault fault, Map<String, Set<String>> names) {
+  private static List<String> hit(
+      FaultLine line, ObservedFault fault, Map<String, Set<String>> names) {
     List<String> nodes = fault.record().nodes();
     if (!namesAny(line, names) || line.nodes().contains(fault.group())) {
       return nodes;
@@ -186,7 +187,7 @@ record FaultLog(List<Entry> entries) {
   }
 
   /** Returns whether a line names a group or a broker that is known; the name of a pod is not. */
-  private static boolean namesAny(Entry line, Map<String, Set<String>> names) {
+  private static boolean namesAny(FaultLine line, Map<String, Set<String>> names) {
     return line.nodes().stream()
         .anyMatch(
             name ->

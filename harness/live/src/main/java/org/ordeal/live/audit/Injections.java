@@ -26,7 +26,7 @@ final class Injections implements AutoCloseable {
   private final Injector injector;
   private final List<Schedule.Entry> faults;
   private final RunClock clock;
-  private final Consumer<String> say;
+  private final Consumer<String> log;
   private final List<Injected> hits = new CopyOnWriteArrayList<>();
   private final AtomicInteger healed = new AtomicInteger();
   private int begun;
@@ -35,11 +35,11 @@ final class Injections implements AutoCloseable {
   private volatile @Nullable Thread thread;
   private volatile @Nullable String failure;
 
-  Injections(Injector injector, Duration load, RunClock clock, Consumer<String> say) {
+  Injections(Injector injector, Duration load, RunClock clock, Consumer<String> log) {
     this.injector = injector;
     this.faults = injector.timetable(load).schedule().faults();
     this.clock = clock;
-    this.say = say;
+    this.log = log;
   }
 
   static List<Injector.Member> members(ClusterSnapshot look) {
@@ -65,7 +65,7 @@ final class Injections implements AutoCloseable {
     }
     Schedule.Entry step = faults.get(begun++);
     String fault = describe(step);
-    say.accept("inject %s (%d of %d)".formatted(fault, begun, faults.size()));
+    log.accept("inject %s (%d of %d)".formatted(fault, begun, faults.size()));
     injecting = true;
     clock.start(
         "inject",
@@ -78,7 +78,7 @@ final class Injections implements AutoCloseable {
             }
           } catch (RuntimeException failed) {
             failure = "The fault %s failed: %s".formatted(fault, failed.getMessage());
-            say.accept(failure);
+            log.accept(failure);
           } finally {
             injecting = false;
           }
@@ -101,17 +101,17 @@ final class Injections implements AutoCloseable {
 
   /** Returns a sentence for each reason why the audit is not the one that was asked for. */
   List<String> shortcomings() {
-    List<String> sentences = new ArrayList<>();
+    List<String> messages = new ArrayList<>();
     if (failure != null) {
-      sentences.add(failure);
+      messages.add(failure);
     }
     // A fault that hangs before it hits a node has left no record.
     int done = failure == null ? healed.get() : begun;
     List<String> rest = faults.stream().skip(done).map(Injections::describe).toList();
     if (!rest.isEmpty()) {
-      sentences.add("The audit ended before %s could be injected and healed.".formatted(rest));
+      messages.add("The audit ended before %s could be injected and healed.".formatted(rest));
     }
-    return sentences;
+    return messages;
   }
 
   /**
@@ -176,7 +176,7 @@ final class Injections implements AutoCloseable {
             || fault.group().equals(Disturbances.NAMESERVERS)
             || restarted.size() >= told.nodes().size();
     return fault.ended(
-        told.nodes(), end == Long.MAX_VALUE ? null : end, told.took() && shown, evidence);
+        told.nodes(), end == Long.MAX_VALUE ? null : end, told.tookEffect() && shown, evidence);
   }
 
   private static boolean overlap(ObservedFault one, ObservedFault other) {
@@ -199,7 +199,7 @@ final class Injections implements AutoCloseable {
     }
   }
 
-  private final class Injected implements Injector.Hit {
+  private final class Injected implements Injector.ActiveFault {
     private final ClusterSnapshot before;
 
     /** The fault at its beginning. */
@@ -216,7 +216,7 @@ final class Injections implements AutoCloseable {
     @Override
     public void saw(String node, String observation) {
       evidence.add(new Evidence(clock.nanos(), node, observation));
-      say.accept(node + " " + observation);
+      log.accept(node + " " + observation);
     }
 
     @Override

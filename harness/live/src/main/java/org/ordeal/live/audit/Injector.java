@@ -54,11 +54,11 @@ public interface Injector {
   interface HitLog {
 
     /** Records that nodes are about to be hit. */
-    Hit begin(String fault, FaultTraits traits, FaultTarget target, List<String> nodes);
+    ActiveFault begin(String fault, FaultTraits traits, FaultTarget target, List<String> nodes);
   }
 
   /** A fault of some nodes that has begun. Unless it is ended, it has no evidence. */
-  interface Hit {
+  interface ActiveFault {
 
     /** Records evidence, as the rest of a sentence that begins with the node. */
     void saw(String node, String observation);

@@ -59,7 +59,7 @@ record ObservedFault(String group, ClusterSnapshot before, FaultRecord record) {
 
   /** Returns the fault with what became of it on some nodes; its end is null while it lasts. */
   ObservedFault ended(
-      List<String> nodes, @Nullable Long end, boolean took, List<FaultRecord.Evidence> seen) {
+      List<String> nodes, @Nullable Long end, boolean tookEffect, List<FaultRecord.Evidence> seen) {
     long start = record.startNanos();
     FaultRecord ended =
         new FaultRecord(
@@ -70,7 +70,7 @@ record ObservedFault(String group, ClusterSnapshot before, FaultRecord record) {
             Map.of(),
             start,
             end,
-            took,
+            tookEffect,
             seen);
     return new ObservedFault(group, before, ended);
   }
@@ -95,20 +95,20 @@ record ObservedFault(String group, ClusterSnapshot before, FaultRecord record) {
 
   /** Returns the events from which the checks learn which losses it explains. */
   List<Operation> events(int number) {
-    ClusterEvent.Fault fault =
-        new ClusterEvent.Fault(
+    ClusterEvent.FaultInfo fault =
+        new ClusterEvent.FaultInfo(
             record.fault(),
             number,
             record.traits(),
             record.target(),
             record.nodes(),
             Map.of(),
-            LivePromise.of(before).longerFlushInterval(group).orElse(null));
+            LiveGuarantee.of(before).longerFlushInterval(group).orElse(null));
     Operation beginning = new FaultChanged(fault, Stage.BEGINNING, null).at(0, record.startNanos());
-    Operation inForce = new FaultChanged(fault, Stage.IN_FORCE, null).at(0, record.startNanos());
+    Operation active = new FaultChanged(fault, Stage.IN_FORCE, null).at(0, record.startNanos());
     Long end = record.endNanos();
     return end == null
-        ? List.of(beginning, inForce)
-        : List.of(beginning, inForce, new FaultChanged(fault, Stage.HEALED, null).at(0, end));
+        ? List.of(beginning, active)
+        : List.of(beginning, active, new FaultChanged(fault, Stage.HEALED, null).at(0, end));
   }
 }

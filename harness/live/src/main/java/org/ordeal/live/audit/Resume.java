@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import org.ordeal.checks.delivery.LedgerCheck;
 import org.ordeal.history.ClusterEvent.MessagesAtRisk;
 import org.ordeal.history.ClusterEvent.MessagesExpired;
-import org.ordeal.history.Doubt;
+import org.ordeal.history.InconclusiveReason;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
@@ -26,7 +26,7 @@ import org.ordeal.live.audit.ClusterSnapshot.Broker;
 import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.run.AuditInfo;
-import org.ordeal.model.run.Promise;
+import org.ordeal.model.run.Guarantee;
 import org.ordeal.model.run.RunEvidence;
 import org.ordeal.model.run.RunInfo;
 import org.ordeal.model.store.RunDirectory;
@@ -51,7 +51,7 @@ import org.ordeal.workloads.control.Reply;
  */
 public final class Resume {
 
-  private static final String PROMISE =
+  private static final String GUARANTEE =
       "What was acknowledged can be read for as long as brokers keep messages (fileReservedTime).";
 
   /** The queue is arbitrary: the check looks for the messages of the audit and for no others. */
@@ -63,12 +63,12 @@ public final class Resume {
   private static final Duration HEALTH_TIMEOUT = Duration.ofSeconds(60);
 
   private final AuditRequest request;
-  private final Ledger ledger;
+  private final AuditLedger ledger;
   private final boolean copy;
   private final AuditContext context;
   private final LiveCluster cluster;
   private final Progress progress;
-  private final List<Doubt> doubts = new ArrayList<>();
+  private final List<InconclusiveReason> inconclusive = new ArrayList<>();
 
   /** Number of passes over the ledger; merging a history needs several. */
   private final List<Stream<Operation>> opened = new ArrayList<>();
@@ -82,7 +82,7 @@ public final class Resume {
    * @param request names the topic, if it differs from the audit's; its time is ignored
    * @param copy whether the cluster differs from the audit's, although groups have the same names
    */
-  Resume(AuditRequest request, Ledger ledger, boolean copy, AuditContext context) {
+  Resume(AuditRequest request, AuditLedger ledger, boolean copy, AuditContext context) {
     this.copy = copy;
     this.request = request;
     this.ledger = ledger;
@@ -99,20 +99,24 @@ public final class Resume {
   RunOutcome execute() throws InterruptedException {
     String topic = Objects.requireNonNullElse(request.load().topic(), ledger.audit().topic());
     ClusterSnapshot look = awaitHealthy(topic);
-    LivePromise now = LivePromise.of(look);
+    LiveGuarantee now = LiveGuarantee.of(look);
     RunDirectory run = RunDirectory.create(request.store(), "audit");
-    progress.say(
+    progress.log(
         "reading the topic %s of the cluster %s for the messages of %s"
             .formatted(topic, cluster.name(), ledger.run().path()));
     try (ProcessLog.AutoClosing _ = ProcessLog.to(run.file("harness.log"))) {
       // Not NOT_DRAINED: a message that the ledger has and the cluster lacks is still lost.
-      ledger.incomplete().ifPresent(told -> doubts.add(new Doubt(Doubt.Kind.HARNESS, told)));
+      ledger
+          .incomplete()
+          .ifPresent(
+              told ->
+                  inconclusive.add(new InconclusiveReason(InconclusiveReason.Kind.HARNESS, told)));
       run.write(info(topic, now));
       aheadNanos = Math.max(0, ledger.lastNanos() + 1 - sinceStart());
       long start = sinceStart();
       try {
         context.interruption().runBy(Thread.currentThread());
-        drain(run.node(MarkedSends.NODE), look, topic);
+        finalRead(run.node(MarkedSends.NODE), look, topic);
       } catch (InterruptedException ended) {
         notRead("The reading was interrupted.");
       }
@@ -129,7 +133,7 @@ public final class Resume {
                   Phases.of(List.of(), start),
                   start,
                   ledger.startMillis()),
-              RunEvidence.of(List.of(), doubts));
+              RunEvidence.of(List.of(), inconclusive));
     } catch (IOException | UncheckedIOException ours) {
       throw new EnvironmentException(
           "The messages of %s could not be read back: %s"
@@ -140,13 +144,13 @@ public final class Resume {
     }
   }
 
-  private Promise promise() {
+  private Guarantee guarantee() {
     int gone = ledger.lost().size();
-    return new Promise(
+    return new Guarantee(
         true,
         gone == 0
-            ? PROMISE
-            : PROMISE
+            ? GUARANTEE
+            : GUARANTEE
                 + " %d acknowledged messages were not looked for: the audit had lost them already, and the loss was waived."
                     .formatted(gone));
   }
@@ -155,8 +159,8 @@ public final class Resume {
    * Waits until the cluster is healthy; after a timeout, continues with the brokers that answer.
    */
   private ClusterSnapshot awaitHealthy(String topic) throws InterruptedException {
-    Duration bound = Collections.min(List.of(request.load().recovery(), HEALTH_TIMEOUT));
-    ClusterSnapshot look = context.awaitHealthy(topic, bound);
+    Duration timeout = Collections.min(List.of(request.load().recovery(), HEALTH_TIMEOUT));
+    ClusterSnapshot look = context.awaitHealthy(topic, timeout);
     if (look.brokers().stream().noneMatch(Broker::answers)) {
       throw new EnvironmentException(
           "No broker of the cluster %s answers. %s"
@@ -165,9 +169,9 @@ public final class Resume {
     return look;
   }
 
-  private void drain(Path directory, ClusterSnapshot look, String topic)
+  private void finalRead(Path directory, ClusterSnapshot look, String topic)
       throws IOException, InterruptedException {
-    progress.phase("drain");
+    progress.phase("final read");
     List<Broker> sources =
         look.brokers().stream()
             // Consumers read from the master, if there is one.
@@ -194,7 +198,8 @@ public final class Resume {
         }
         Layout layout = new Layout(List.of(topic), List.of(source.group()), queues(source));
         // What was not read is in the history: only the check knows whether it matters.
-        Reply.Drained _ = client.drain(layout, List.of(source.node()), request.load().recovery());
+        Reply.ReadResult _ =
+            client.finalRead(layout, List.of(source.node()), request.load().recovery());
       }
     }
   }
@@ -209,8 +214,8 @@ public final class Resume {
     return aheadNanos + (clock.startMillis() - ledger.startMillis()) * 1_000_000 + clock.nanos();
   }
 
-  private void notRead(String sentence) {
-    doubts.add(new Doubt(Doubt.Kind.NOT_DRAINED, sentence));
+  private void notRead(String message) {
+    inconclusive.add(new InconclusiveReason(InconclusiveReason.Kind.NOT_DRAINED, message));
   }
 
   /**
@@ -220,7 +225,7 @@ public final class Resume {
    */
   private List<Operation> absences(ClusterSnapshot look, String topic) throws IOException {
     List<Operation> absences = new ArrayList<>();
-    Map<String, AuditInfo.Group> members = copy ? Map.of() : ledger.audit().groups();
+    Map<String, AuditInfo.AuditedGroup> members = copy ? Map.of() : ledger.audit().groups();
     boolean another = look.groups().stream().noneMatch(members::containsKey);
     Set<String> groups = new TreeSet<>(another ? Set.of() : members.keySet());
     groups.addAll(look.groups());
@@ -228,7 +233,7 @@ public final class Resume {
     groups.forEach(
         group -> {
           long answering = look.of(group).stream().filter(Broker::answers).count();
-          AuditInfo.Group then = members.get(group);
+          AuditInfo.AuditedGroup then = members.get(group);
           int brokers = then == null ? 0 : then.brokers().size();
           List<String> problems = new ArrayList<>(look.problems(List.of(group)));
           Optional<List<Long>> ends = look.leader(group).flatMap(Broker::ends);
@@ -249,7 +254,7 @@ public final class Resume {
                       sinceStart(),
                       process,
                       type,
-                      LogOperations.DRAIN_END,
+                      LogOperations.FINAL_READ_END,
                       null,
                       topic,
                       group,
@@ -261,7 +266,7 @@ public final class Resume {
   }
 
   /** Returns the event that says which messages of an audited group may have expired. */
-  private Operation expiry(String group, AuditInfo.Group then, LivePromise present) {
+  private Operation expiry(String group, AuditInfo.AuditedGroup then, LiveGuarantee present) {
     // If the group no longer exists, its messages may be in any other.
     Duration kept = present.reserved(group);
     Duration reserved = Collections.min(List.of(kept, Duration.ofHours(then.reservedHours())));
@@ -281,7 +286,7 @@ public final class Resume {
   }
 
   /** Returns the description of the audit, adapted to this reading. */
-  private RunInfo info(String topic, LivePromise now) {
+  private RunInfo info(String topic, LiveGuarantee now) {
     RunInfo then = ledger.info();
     AuditInfo audit = ledger.audit();
     return new RunInfo(
@@ -292,7 +297,7 @@ public final class Resume {
         "",
         now.system(),
         then.setup(),
-        RunInfo.Criteria.of(promise(), List.of(LedgerCheck.NAME)),
+        RunInfo.Criteria.of(guarantee(), List.of(LedgerCheck.NAME)),
         new AuditInfo(
             cluster.name(),
             request.target().nameServers(),

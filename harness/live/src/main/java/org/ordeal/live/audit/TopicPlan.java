@@ -32,13 +32,13 @@ record TopicPlan(Layout layout, String group) {
   private static final int QUEUES = 5;
 
   /** Brokers register a topic within 30 s, and slaves of a fixed master ask for it every 60 s. */
-  private static final Duration KNOWN_BOUND = Duration.ofSeconds(75);
+  private static final Duration KNOWN_TIMEOUT = Duration.ofSeconds(75);
 
   private static final DateTimeFormatter STAMP =
       DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss-SSS", Locale.ROOT).withZone(ZoneOffset.UTC);
 
   /** Returns the topic that the user named, or else a new name. */
-  static String topic(AuditRequest.Load load, RunClock clock) {
+  static String topic(AuditRequest.AuditLoad load, RunClock clock) {
     String fresh = "ordeal-audit-" + STAMP.format(Instant.ofEpochMilli(clock.startMillis()));
     return Objects.requireNonNullElse(load.topic(), fresh);
   }
@@ -50,7 +50,7 @@ record TopicPlan(Layout layout, String group) {
    * @throws UsageException where the topic that the user named cannot be used
    * @throws EnvironmentException where the cluster refuses
    */
-  static TopicPlan prepare(AuditContext context, ClusterSnapshot look, AuditRequest.Load load)
+  static TopicPlan prepare(AuditContext context, ClusterSnapshot look, AuditRequest.AuditLoad load)
       throws InterruptedException {
     LiveCluster cluster = context.cluster();
     String topic = topic(load, context.clock());
@@ -137,16 +137,18 @@ record TopicPlan(Layout layout, String group) {
         context
             .clock()
             .poll(
-                KNOWN_BOUND, () -> cluster.routes(topic()).keySet(), in -> in.containsAll(groups));
+                KNOWN_TIMEOUT,
+                () -> cluster.routes(topic()).keySet(),
+                in -> in.containsAll(groups));
     if (!routed.containsAll(groups)) {
       throw new IOException(
           "The topic %s was created, and after %d s the NameServers know it in %s only."
-              .formatted(topic(), KNOWN_BOUND.toSeconds(), routed));
+              .formatted(topic(), KNOWN_TIMEOUT.toSeconds(), routed));
     }
     context
         .clock()
         .poll(
-            KNOWN_BOUND,
+            KNOWN_TIMEOUT,
             () -> cluster.look(topic()),
             now ->
                 groups.stream()

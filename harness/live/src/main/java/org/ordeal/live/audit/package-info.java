@@ -5,7 +5,7 @@
  * <p>{@link org.ordeal.live.audit.Audit} has the steps, for brokers and for a gRPC endpoint alike.
  * What happens to the cluster is seen from outside ({@link org.ordeal.live.audit.Disturbances});
  * what it guarantees is read from the brokers' own configuration ({@link
- * org.ordeal.live.audit.LivePromise}). {@link org.ordeal.live.audit.Resume} reads the messages of
+ * org.ordeal.live.audit.LiveGuarantee}). {@link org.ordeal.live.audit.Resume} reads the messages of
  * an audit back at any later time.
  */
 @org.jspecify.annotations.NullMarked

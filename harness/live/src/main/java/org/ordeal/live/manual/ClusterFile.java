@@ -34,7 +34,7 @@ public record ClusterFile(
     String nameServer,
     String endpoints,
     String page,
-    List<Entry> nodes) {
+    List<NodeEntry> nodes) {
 
   private static final String NAME = "cluster.json";
 
@@ -51,7 +51,7 @@ public record ClusterFile(
    * @param pid its process when the cluster became ready
    * @param directory configuration and logs
    */
-  public record Entry(
+  public record NodeEntry(
       String name, String kind, String group, String address, long pid, String directory) {}
 
   /** Writes the file atomically, readable by its owner only. */

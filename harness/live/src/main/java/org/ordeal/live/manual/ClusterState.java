@@ -28,12 +28,12 @@ public record ClusterState(
     String configuration,
     long now,
     String nameServer,
-    List<Node> nodes,
-    List<Connection> links,
+    List<NodeView> nodes,
+    List<NodeLink> links,
     List<LeaderPeriod> leaders,
     List<FaultStatus> faults,
     List<Sample> samples,
-    List<Topic> topics,
+    List<TopicView> topics,
     List<Consumer> consumers,
     @Nullable Messages messages) {
 
@@ -57,7 +57,7 @@ public record ClusterState(
    * @param term the term that it names; null where it names none
    * @param address where it listens; empty where it serves nobody
    */
-  public record Node(
+  public record NodeView(
       String name,
       String kind,
       String group,
@@ -71,7 +71,7 @@ public record ClusterState(
    *
    * @param harm the toxics on them, such as {@code timeout} or {@code latency}; empty for none
    */
-  public record Connection(String from, String to, String harm) {}
+  public record NodeLink(String from, String to, String harm) {}
 
   /**
    * A time in which one node led a group.
@@ -93,7 +93,7 @@ public record ClusterState(
   public record Sample(
       long at, double stored, double refused, @Nullable Double median, @Nullable Double worst) {}
 
-  public record Topic(String name, List<Queue> queues) {}
+  public record TopicView(String name, List<QueueView> queues) {}
 
   /**
    * A queue.
@@ -101,7 +101,7 @@ public record ClusterState(
    * @param begin its first offset
    * @param end one past its last offset
    */
-  public record Queue(String group, int id, long begin, long end) {}
+  public record QueueView(String group, int id, long begin, long end) {}
 
   /**
    * A consumer group on a topic.

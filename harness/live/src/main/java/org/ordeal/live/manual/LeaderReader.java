@@ -25,12 +25,12 @@ import org.ordeal.workloads.control.Layout;
 record LeaderReader(
     BrokerWire wire, Collection<String> groups, Supplier<Map<String, String>> leaders) {
   private static final long TIMEOUT_MILLIS = 3_000;
-  private static final Duration ELECTION_BOUND = Duration.ofSeconds(20);
+  private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(20);
 
   /** Returns the leaders, after the moment that a group needs to elect one after a fault. */
   Map<String, String> awaitLeaders() throws InterruptedException {
     return RunClock.startingNow()
-        .poll(ELECTION_BOUND, leaders::get, found -> found.size() >= groups.size());
+        .poll(ELECTION_TIMEOUT, leaders::get, found -> found.size() >= groups.size());
   }
 
   /** Appends the messages of a queue, from its first to its last. */
@@ -39,7 +39,7 @@ record LeaderReader(
     long offset = wire.minOffset(leader, queue, TIMEOUT_MILLIS);
     long end = wire.maxOffset(leader, queue, TIMEOUT_MILLIS);
     QueueReader reader =
-        new QueueReader((from, most) -> wire.pull(leader, queue, from, most, TIMEOUT_MILLIS));
+        new QueueReader((from, max) -> wire.pull(leader, queue, from, max, TIMEOUT_MILLIS));
     while (offset < end) {
       offset = reader.read(into, offset, end, Integer.MAX_VALUE);
     }

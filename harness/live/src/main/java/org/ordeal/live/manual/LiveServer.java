@@ -5,6 +5,7 @@ import static org.ordeal.live.pages.LoopbackServer.TEXT;
 import static org.ordeal.live.pages.LoopbackServer.send;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -48,7 +49,7 @@ import org.ordeal.reports.html.Templates;
  */
 public final class LiveServer implements AutoCloseable {
 
-  private static final int MOST_REQUEST_BYTES = 64 << 10;
+  private static final int MAX_REQUEST_BYTES = 64 << 10;
   private static final long EVENT_MILLIS = 250;
   private static final String JSON_TYPE = "application/json";
 
@@ -118,14 +119,17 @@ public final class LiveServer implements AutoCloseable {
    * @param messages null where none were asked for
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
-  private record Done(
-      int exitCode, String sentence, long millis, @Nullable List<LiveView.Stored> messages) {
-    Done(ExitCode code, @Nullable String sentence) {
-      this(code.number(), String.valueOf(sentence), System.currentTimeMillis(), null);
+  private record CommandResult(
+      int exitCode,
+      @JsonProperty("sentence") String message,
+      long millis,
+      @Nullable List<LiveView.Stored> messages) {
+    CommandResult(ExitCode code, @Nullable String message) {
+      this(code.number(), String.valueOf(message), System.currentTimeMillis(), null);
     }
 
-    Done(String sentence) {
-      this(ExitCode.PASS, sentence);
+    CommandResult(String message) {
+      this(ExitCode.PASS, message);
     }
   }
 
@@ -135,49 +139,50 @@ public final class LiveServer implements AutoCloseable {
       send(exchange, 415, TEXT, "A command must be of type application/json.");
       return;
     }
-    Done done;
+    CommandResult done;
     try {
-      byte[] body = exchange.getRequestBody().readNBytes(MOST_REQUEST_BYTES);
+      byte[] body = exchange.getRequestBody().readNBytes(MAX_REQUEST_BYTES);
       done = carryOut(name, json.readTree(body));
     } catch (OrdealException refused) {
-      done = new Done(refused.exitCode(), refused.getMessage());
+      done = new CommandResult(refused.exitCode(), refused.getMessage());
     } catch (JsonProcessingException broken) {
-      done = new Done(ExitCode.USAGE, "The command is no JSON.");
+      done = new CommandResult(ExitCode.USAGE, "The command is no JSON.");
     } catch (InterruptedException over) {
       Thread.currentThread().interrupt();
-      done = new Done(ExitCode.INCONCLUSIVE, "The cluster is being stopped.");
+      done = new CommandResult(ExitCode.INCONCLUSIVE, "The cluster is being stopped.");
     } catch (RuntimeException defect) {
-      done = new Done(ExitCode.INTERNAL, "This is a defect of Ordeal: " + defect);
+      done = new CommandResult(ExitCode.INTERNAL, "This is a defect of Ordeal: " + defect);
     }
     send(exchange, 200, JSON_TYPE, json.writeValueAsString(done));
   }
 
-  private Done carryOut(String name, JsonNode command) throws InterruptedException {
+  private CommandResult carryOut(String name, JsonNode command) throws InterruptedException {
     LiveView.Control control =
         view.control()
             .orElseThrow(() -> new UsageException("A run can be watched, and not changed."));
     return switch (name) {
-      case "inject" -> new Done(control.inject(command.path("fault").asText()));
+      case "inject" -> new CommandResult(control.inject(command.path("fault").asText()));
       case "heal" ->
-          new Done(
+          new CommandResult(
               control.heal(
                   command.has("number") ? (Integer) command.path("number").asInt() : null));
-      case "send" -> new Done(control.send(command.path("count").asInt()));
-      case "read" -> new Done(control.read());
+      case "send" -> new CommandResult(control.send(command.path("count").asInt()));
+      case "read" -> new CommandResult(control.read());
       case "messages" -> {
         String topic = command.path("topic").asText();
         List<LiveView.Stored> messages = control.messages(topic);
-        String sentence = "The topic %s has %,d messages.".formatted(topic, messages.size());
-        yield new Done(ExitCode.PASS.number(), sentence, System.currentTimeMillis(), messages);
+        String message = "The topic %s has %,d messages.".formatted(topic, messages.size());
+        yield new CommandResult(
+            ExitCode.PASS.number(), message, System.currentTimeMillis(), messages);
       }
-      case "leaders" -> new Done(control.awaitLeaders());
+      case "leaders" -> new CommandResult(control.awaitLeaders());
       case "topic" ->
-          new Done(
+          new CommandResult(
               control.createTopic(
                   command.path("topic").asText(),
                   command.path("queues").asInt(),
                   command.path("attributes").asText()));
-      case "rate" -> new Done(control.rate(command.path("perSecond").asInt(-1)));
+      case "rate" -> new CommandResult(control.rate(command.path("perSecond").asInt(-1)));
       default ->
           throw UsageException.unknownName(
               "command",

@@ -21,10 +21,10 @@ import org.ordeal.runner.plan.FaultCatalogue;
 /** A cluster for manual tests: watched, and open to faults and messages. Thread-safe. */
 public final class ManualCluster implements LiveView, LiveView.Control, AutoCloseable {
 
-  private static final int MOST_PER_SECOND = 1_000;
+  private static final int MAX_PER_SECOND = 1_000;
   private static final int MAX_BURST = 1_000_000;
   private static final long REQUEST_MILLIS = 5_000;
-  private static final Duration TOPIC_BOUND = Duration.ofSeconds(40);
+  private static final Duration TOPIC_TIMEOUT = Duration.ofSeconds(40);
 
   private final FaultCatalogue catalogue;
   private final ManualFaults faults;
@@ -146,7 +146,7 @@ public final class ManualCluster implements LiveView, LiveView.Control, AutoClos
     traffic.awaitAcknowledgements();
     Optional<String> trouble =
         RunClock.startingNow()
-            .poll(TOPIC_BOUND, () -> tryToCreate(topic, queues, attributes), Optional::isEmpty);
+            .poll(TOPIC_TIMEOUT, () -> tryToCreate(topic, queues, attributes), Optional::isEmpty);
     if (trouble.isPresent()) {
       throw new EnvironmentException(
           "The topic %s was not created: %s".formatted(topic, trouble.get()));
@@ -176,10 +176,10 @@ public final class ManualCluster implements LiveView, LiveView.Control, AutoClos
 
   @Override
   public String rate(int perSecond) throws InterruptedException {
-    if (perSecond < 0 || perSecond > MOST_PER_SECOND) {
+    if (perSecond < 0 || perSecond > MAX_PER_SECOND) {
       throw new UsageException(
           "The steady traffic can have 0 to %,d messages a second, not %,d."
-              .formatted(MOST_PER_SECOND, perSecond));
+              .formatted(MAX_PER_SECOND, perSecond));
     }
     sent.perSecond = perSecond;
     traffic.applyRate();

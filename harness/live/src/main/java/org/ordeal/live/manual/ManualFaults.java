@@ -13,9 +13,9 @@ import org.ordeal.cluster.RunningCluster;
 import org.ordeal.faults.Fault;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.Injection;
-import org.ordeal.faults.Order;
+import org.ordeal.faults.InjectionRequest;
 import org.ordeal.faults.Selection;
-import org.ordeal.faults.storage.Crash;
+import org.ordeal.faults.storage.NodeCrash;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.Schedule;
 import org.ordeal.model.failure.EnvironmentException;
@@ -30,7 +30,7 @@ import org.ordeal.runner.plan.FaultValidator;
 /** Faults that users inject into a cluster for manual tests, and heal. Thread-safe. */
 final class ManualFaults {
 
-  private static final int MOST_REMEMBERED = 100;
+  private static final int MAX_REMEMBERED = 100;
 
   private final RunningCluster cluster;
   private final FaultCatalogue catalogue;
@@ -80,12 +80,13 @@ final class ManualFaults {
     remember(action);
     try {
       Injection injection =
-          fault.inject(cluster, new Order("m" + number, target, nodes, settings, seed, others));
+          fault.inject(
+              cluster, new InjectionRequest("m" + number, target, nodes, settings, seed, others));
       action.injected(injection);
       // Other faults may show later, when traffic comes.
-      if (fault.momentary() || (injection instanceof Crash && !injection.took())) {
+      if (fault.momentary() || (injection instanceof NodeCrash && !injection.tookEffect())) {
         Optional<String> failure = action.heal(cluster);
-        if (failure.isPresent() || !injection.took()) {
+        if (failure.isPresent() || !injection.tookEffect()) {
           throw new FaultException(failure.orElse("nothing shows that it acted."));
         }
         return "%s of %s is done.".formatted(name, String.join(", ", injection.nodes()));
@@ -94,7 +95,7 @@ final class ManualFaults {
           .formatted(
               name,
               String.join(", ", injection.nodes()),
-              injection.took() ? "" : ", but nothing shows it yet");
+              injection.tookEffect() ? "" : ", but nothing shows it yet");
     } catch (FaultException | RuntimeException failed) {
       action.refused(failed);
       if (failed instanceof IllegalArgumentException) {
@@ -113,12 +114,12 @@ final class ManualFaults {
         .map(
             need ->
                 "The fault %s needs %s, which this cluster does not have."
-                    .formatted(fault.name(), need.words()));
+                    .formatted(fault.name(), need.describe()));
   }
 
   private void remember(FaultAction action) {
     actions.add(action);
-    if (actions.size() > MOST_REMEMBERED) {
+    if (actions.size() > MAX_REMEMBERED) {
       actions.stream()
           .filter(old -> old.status().orElseThrow().stage().over())
           .findFirst()
@@ -137,7 +138,7 @@ final class ManualFaults {
     List<String> healed = new ArrayList<>();
     List<String> troubles = new ArrayList<>();
     for (FaultAction action : actions.reversed()) {
-      if (action.inForce() && (number == null || action.number == number)) {
+      if (action.active() && (number == null || action.number == number)) {
         String name = action.entry.fault();
         action
             .heal(cluster)

@@ -88,7 +88,7 @@ final class PageClient implements Closeable {
 
   /** Creates the topic, which a broker may also have lost; returns whether it can be used. */
   private boolean createTopic() {
-    return node.handle(new Request.Setup(MarkedSends.WORKLOAD, layout, SETUP_MILLIS))
+    return node.handle(new Request.CreateTopics(MarkedSends.WORKLOAD, layout, SETUP_MILLIS))
         instanceof Reply.Done;
   }
 
@@ -119,7 +119,7 @@ final class PageClient implements Closeable {
   }
 
   /** Sends messages as fast as the cluster takes them, each once, and returns their counts. */
-  Reply.Progress burst(int messages) throws InterruptedException {
+  Reply.LoadProgress burst(int messages) throws InterruptedException {
     synchronized (exclusive) {
       createTopic();
       Request.Load load = MarkedSends.load(layout, clock.startMillis(), messages, FOREVER);
@@ -170,7 +170,7 @@ final class PageClient implements Closeable {
     try {
       long startNanos = recorder.now();
       // What could not be read is in the operation log.
-      node.handle(new Request.Drain(MarkedSends.WORKLOAD, layout, nodes, READ_MILLIS));
+      node.handle(new Request.FinalRead(MarkedSends.WORKLOAD, layout, nodes, READ_MILLIS));
       return startNanos;
     } finally {
       applyRate();
@@ -195,7 +195,7 @@ final class PageClient implements Closeable {
     }
     CheckResult result =
         new DurabilityCheck().check(HistorySource.of(file), CheckBudget.standard());
-    String trouble = result.verdict() == Verdict.UNKNOWN ? result.reason() : result.doubt();
+    String trouble = result.verdict() == Verdict.UNKNOWN ? result.reason() : result.inconclusive();
     return new ClusterState.ReadBack(
         readNanos / 1_000_000, MessageCounts.of(result.counts()), trouble);
   }

@@ -17,7 +17,7 @@ import org.ordeal.runner.nemesis.Roles;
 /** Remembers who led which group when. Thread-safe. */
 final class RoleHistory {
 
-  private static final int MOST_PERIODS = 200;
+  private static final int MAX_PERIODS = 200;
 
   /** Time that a running leader may take to answer and still count as one. */
   private static final long SILENT_MILLIS = 3_000;
@@ -58,7 +58,7 @@ final class RoleHistory {
           new LeaderPeriod(
               group, before.node(), before.term(), before.from(), silentSince.orElse(now)));
       present.remove(group);
-      if (over.size() > MOST_PERIODS) {
+      if (over.size() > MAX_PERIODS) {
         over.removeFirst();
       }
     }

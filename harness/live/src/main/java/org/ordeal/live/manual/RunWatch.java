@@ -65,8 +65,8 @@ public final class RunWatch implements Progress, LiveView {
   }
 
   @Override
-  public void say(String line) {
-    next.say(line);
+  public void log(String line) {
+    next.log(line);
   }
 
   @Override
@@ -76,9 +76,9 @@ public final class RunWatch implements Progress, LiveView {
       long attempted,
       long ok,
       double perSecond,
-      String inForce) {
+      String active) {
     phase = "load, %.0f of %.0f s".formatted(elapsedSeconds, totalSeconds);
-    next.tick(elapsedSeconds, totalSeconds, attempted, ok, perSecond, inForce);
+    next.tick(elapsedSeconds, totalSeconds, attempted, ok, perSecond, active);
   }
 
   @Override

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.ordeal.workloads.client.Outcome;
+import org.ordeal.workloads.client.SendOutcome;
 
 /**
  * Counts, latencies and outages of the live page's own sends. Times are in nanoseconds since the
@@ -38,13 +38,13 @@ final class SendStatistics {
   private boolean steady;
   private long acknowledgedMillis = NEVER;
 
-  synchronized void add(Outcome outcome, long dueNanos, long nanos) {
+  synchronized void add(SendOutcome outcome, long dueNanos, long nanos) {
     switch (outcome.kind()) {
       case ACKNOWLEDGED -> acknowledged++;
       case FAILED -> refused++;
       case WEAKER, INDETERMINATE -> unknown++;
     }
-    if (outcome.kind() != Outcome.Kind.ACKNOWLEDGED) {
+    if (outcome.kind() != SendOutcome.Certainty.ACKNOWLEDGED) {
       sampleFailures++;
       lastFailure = outcome.reason();
       return;

@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.ClusterNode;
 import org.ordeal.cluster.RoleReport;
 import org.ordeal.cluster.RunningCluster;
-import org.ordeal.faults.Link;
+import org.ordeal.faults.NetworkLink;
 import org.ordeal.faults.NodeState;
-import org.ordeal.live.manual.ClusterState.Connection;
+import org.ordeal.live.manual.ClusterState.NodeLink;
 import org.ordeal.runner.clock.RunClock;
 import org.ordeal.runner.nemesis.FaultStatus;
 import org.ordeal.runner.nemesis.RoleWatch;
@@ -35,7 +35,7 @@ final class StateSampler implements AutoCloseable {
   private static final Duration SAMPLE_INTERVAL = Duration.ofMillis(500);
 
   /** Samples that are kept: two minutes. */
-  private static final int MOST_SAMPLES = 240;
+  private static final int MAX_SAMPLES = 240;
 
   private final RunningCluster cluster;
   private final Supplier<List<FaultStatus>> faults;
@@ -47,7 +47,7 @@ final class StateSampler implements AutoCloseable {
   private final RunClock clock = RunClock.startingNow();
   private volatile boolean closed;
   private long sampledMillis;
-  private volatile List<Connection> connections;
+  private volatile List<NodeLink> connections;
   private final @Nullable SendStatistics sent;
 
   /**
@@ -75,19 +75,19 @@ final class StateSampler implements AutoCloseable {
   }
 
   /** Returns each pair of nodes that has links. */
-  private List<Connection> connections() {
-    List<Connection> pairs = new ArrayList<>();
+  private List<NodeLink> connections() {
+    List<NodeLink> pairs = new ArrayList<>();
     List<String> names = cluster.nodes().stream().map(ClusterNode::name).toList();
     for (int i = 0; i < names.size(); i++) {
       for (int j = i + 1; j < names.size(); j++) {
-        pairs.add(new Connection(names.get(i), names.get(j), ""));
+        pairs.add(new NodeLink(names.get(i), names.get(j), ""));
       }
     }
     return pairs.stream().filter(pair -> !links(pair).isEmpty()).toList();
   }
 
-  private List<Link> links(Connection pair) {
-    List<Link> both = new ArrayList<>(cluster.links(pair.from(), pair.to()));
+  private List<NetworkLink> links(NodeLink pair) {
+    List<NetworkLink> both = new ArrayList<>(cluster.links(pair.from(), pair.to()));
     both.addAll(cluster.links(pair.to(), pair.from()));
     return both;
   }
@@ -134,13 +134,13 @@ final class StateSampler implements AutoCloseable {
     }
   }
 
-  private Connection withToxics(Connection pair) {
+  private NodeLink withToxics(NodeLink pair) {
     List<String> toxics =
         links(pair).stream().flatMap(StateSampler::toxics).distinct().sorted().toList();
-    return new Connection(pair.from(), pair.to(), String.join(", ", toxics));
+    return new NodeLink(pair.from(), pair.to(), String.join(", ", toxics));
   }
 
-  private static Stream<String> toxics(Link link) {
+  private static Stream<String> toxics(NetworkLink link) {
     try {
       return link.proxy().toxics().getAll().stream()
           .filter(toxic -> !(toxic instanceof SlowClose)) // part of every cut
@@ -157,7 +157,7 @@ final class StateSampler implements AutoCloseable {
     sampledMillis = now;
     synchronized (samples) {
       samples.add((sent == null ? new SendStatistics() : sent).sample(now, stored, seconds));
-      if (samples.size() > MOST_SAMPLES) {
+      if (samples.size() > MAX_SAMPLES) {
         samples.removeFirst();
       }
     }
@@ -189,10 +189,10 @@ final class StateSampler implements AutoCloseable {
         sent == null ? null : sent.messages(cluster.nanos()));
   }
 
-  private ClusterState.Node node(ClusterNode node) {
+  private ClusterState.NodeView node(ClusterNode node) {
     RoleReport report = roles.roles().of(node.name()).orElse(null);
 
-    return new ClusterState.Node(
+    return new ClusterState.NodeView(
         node.name(),
         node.member().kind().name().toLowerCase(Locale.ROOT),
         node.member().group(),

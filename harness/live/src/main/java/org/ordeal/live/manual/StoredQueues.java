@@ -24,30 +24,30 @@ final class StoredQueues {
 
   private static final long ASK_MILLIS = 1_000;
   private static final long NAMES_MILLIS = 2_000;
-  private static final int MOST_TOPICS = 100;
+  private static final int MAX_TOPICS = 100;
 
   private final BrokerWire wire;
-  private final Map<String, Names> names = new HashMap<>();
-  private final Map<String, Map<String, List<ClusterState.Queue>>> queuesByGroup =
+  private final Map<String, ListedNames> names = new HashMap<>();
+  private final Map<String, Map<String, List<ClusterState.QueueView>>> queuesByGroup =
       new ConcurrentSkipListMap<>();
   private final Map<String, Long> ends = new HashMap<>();
   private final Map<String, List<ClusterState.Consumer>> consumers = new ConcurrentHashMap<>();
 
   /** Topics and consumer groups of a leader, and when they were asked for. */
-  private record Names(String address, long at, List<String> topics, List<String> groups) {}
+  private record ListedNames(String address, long at, List<String> topics, List<String> groups) {}
 
   StoredQueues(BrokerWire wire) {
     this.wire = wire;
   }
 
-  List<ClusterState.Topic> topics() {
-    Map<String, List<ClusterState.Queue>> byTopic = new TreeMap<>();
-    for (Map<String, List<ClusterState.Queue>> ofGroup : queuesByGroup.values()) {
+  List<ClusterState.TopicView> topics() {
+    Map<String, List<ClusterState.QueueView>> byTopic = new TreeMap<>();
+    for (Map<String, List<ClusterState.QueueView>> ofGroup : queuesByGroup.values()) {
       ofGroup.forEach(
           (topic, some) -> byTopic.computeIfAbsent(topic, _ -> new ArrayList<>()).addAll(some));
     }
     return byTopic.entrySet().stream()
-        .map(topic -> new ClusterState.Topic(topic.getKey(), List.copyOf(topic.getValue())))
+        .map(topic -> new ClusterState.TopicView(topic.getKey(), List.copyOf(topic.getValue())))
         .toList();
   }
 
@@ -87,37 +87,37 @@ final class StoredQueues {
 
   private long sample(String group, String address, long now)
       throws RemotingException, MQBrokerException, InterruptedException {
-    Names known = names.get(group);
+    ListedNames known = names.get(group);
     if (known == null || !known.address().equals(address) || now - known.at() >= NAMES_MILLIS) {
       known =
-          new Names(
+          new ListedNames(
               address,
               now,
               wire.topics(address, ASK_MILLIS).stream()
                   .filter(topic -> isUserTopic(topic, group))
                   .sorted()
-                  .limit(MOST_TOPICS)
+                  .limit(MAX_TOPICS)
                   .toList(),
               wire.groups(address, ASK_MILLIS));
       names.put(group, known);
       consumers(group, address, known.groups());
     }
-    Map<String, List<ClusterState.Queue>> queues = new TreeMap<>();
+    Map<String, List<ClusterState.QueueView>> queues = new TreeMap<>();
     long more = 0;
     for (String topic : known.topics()) {
-      List<ClusterState.Queue> found = new ArrayList<>();
+      List<ClusterState.QueueView> found = new ArrayList<>();
       for (Map.Entry<MessageQueue, TopicOffset> end :
           wire.ends(address, topic, ASK_MILLIS).entrySet()) {
         MessageQueue queue = end.getKey();
         TopicOffset offsets = end.getValue();
         found.add(
-            new ClusterState.Queue(
+            new ClusterState.QueueView(
                 group, queue.getQueueId(), offsets.getMinOffset(), offsets.getMaxOffset()));
         Long before =
             ends.put(group + "/" + topic + "/" + queue.getQueueId(), offsets.getMaxOffset());
         more += before == null ? 0 : Math.max(0, offsets.getMaxOffset() - before);
       }
-      found.sort(Comparator.comparingInt(ClusterState.Queue::id));
+      found.sort(Comparator.comparingInt(ClusterState.QueueView::id));
       queues.put(topic, found);
     }
     queuesByGroup.put(group, queues);

@@ -74,15 +74,15 @@ abstract class AuditFixture {
     }
   }
 
-  static AuditRequest.Target target() {
-    return new AuditRequest.Target(List.of("ns:9876"), null, false, null);
+  static AuditRequest.ClusterAddress target() {
+    return new AuditRequest.ClusterAddress(List.of("ns:9876"), null, false, null);
   }
 
   AuditRequest request(Duration time, @Nullable Path log) {
     return new AuditRequest(
         List.of("ordeal", "audit"),
         target(),
-        new AuditRequest.Load(null, null, time, 50, Duration.ofSeconds(4)),
+        new AuditRequest.AuditLoad(null, null, time, 50, Duration.ofSeconds(4)),
         new AuditRequest.Breaker(null, log),
         Requirement.DOCUMENTED,
         store);
@@ -92,7 +92,7 @@ abstract class AuditFixture {
     return new AuditRequest(
         List.of("ordeal", "audit"),
         target(),
-        new AuditRequest.Load(topic, null, Duration.ofMillis(10), 50, Duration.ofMinutes(1)),
+        new AuditRequest.AuditLoad(topic, null, Duration.ofMillis(10), 50, Duration.ofMinutes(1)),
         new AuditRequest.Breaker(command, null),
         Requirement.DOCUMENTED,
         store);
@@ -115,7 +115,8 @@ abstract class AuditFixture {
   Results resume(RunDirectory ledger) throws Exception {
     cluster.loaded = true;
     return judge(
-        new Resume(request(Duration.ZERO, null), Ledger.open(ledger), copy, context()).execute());
+        new Resume(request(Duration.ZERO, null), AuditLedger.open(ledger), copy, context())
+            .execute());
   }
 
   AuditContext context() {

@@ -101,7 +101,7 @@ class AuditTest extends AuditFixture {
   }
 
   @Test
-  void shouldNotExcuseALossOfTheMasterByAPowerLossOfASlave() throws Exception {
+  void shouldNotWaiveALossOfTheMasterByAPowerLossOfASlave() throws Exception {
     Results results = judge(auditALossAtAPowerLossOf(2));
     assertThat(results.verdict()).as(results.reason()).isEqualTo(Verdict.FAIL);
   }
@@ -145,7 +145,7 @@ class AuditTest extends AuditFixture {
         judge(audit(() -> write(log, now() + " " + line + "\n"), request(Duration.ZERO, log)));
     assertThat(results.verdict()).as(results.reason()).isEqualTo(verdict);
     assertThat(results.faults()).hasSize(restart ? 1 : 0);
-    assertThat(results.notes()).extracting(Note::kind).containsExactly(Note.Kind.UNSEEN_FAULT);
+    assertThat(results.notes()).extracting(Note::kind).containsExactly(Note.NoteKind.UNSEEN_FAULT);
   }
 
   @ParameterizedTest
@@ -176,7 +176,7 @@ class AuditTest extends AuditFixture {
 
   @ParameterizedTest
   @CsvSource({"SYNC_FLUSH, ASYNC_FLUSH, PASS", "ASYNC_FLUSH, SYNC_FLUSH, FAIL"})
-  void shouldReadThePromiseAgainAfterEachFault(String first, String second, Verdict verdict)
+  void shouldReadTheGuaranteeAgainAfterEachFault(String first, String second, Verdict verdict)
       throws Exception {
     singleBroker();
     Path log = Files.createFile(store.resolve("faults.log"));
@@ -195,7 +195,7 @@ class AuditTest extends AuditFixture {
         .containsExactly("restart", "power-loss");
     assertThat(results.verdict()).as(results.reason()).isEqualTo(verdict);
     assertThat(results.notes())
-        .extracting(Note::sentence)
+        .extracting(Note::message)
         .containsExactly("During the audit, g0 changed to flushDiskType=%s.".formatted(second));
   }
 
@@ -252,7 +252,7 @@ class AuditTest extends AuditFixture {
     assertThat(results.reason()).contains("the brokers that have the messages (g0)");
   }
 
-  /** Neither a fault that is only told, nor one that ended no broker, excuses anything. */
+  /** Neither a fault that is only told, nor one that ended no broker, waives anything. */
   @ParameterizedTest
   @CsvSource({
     "latency",
@@ -262,7 +262,7 @@ class AuditTest extends AuditFixture {
     "bit-flip",
     "bit-flip b0 b1 b2"
   })
-  void shouldNotExcuseALossByALineOfWhichNothingWasSeen(String line) throws Exception {
+  void shouldNotWaiveALossByALineOfWhichNothingWasSeen(String line) throws Exception {
     cluster.settings.setProperty("flushDiskType", "ASYNC_FLUSH");
     Path log = store.resolve("faults.log");
     Runnable loseTheTail =

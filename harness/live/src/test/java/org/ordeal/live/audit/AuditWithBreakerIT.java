@@ -23,7 +23,7 @@ class AuditWithBreakerIT extends AuditFixture {
     String command = "date -u +'%FT%T.%3NZ latency' >$ORDEAL_FAULT_LOG; exit " + code;
     Results results = judge(audit(() -> {}, request("empty", command)));
     assertThat(results.verdict()).isEqualTo(Verdict.UNKNOWN);
-    assertThat(results.notes()).extracting(Note::kind).containsExactly(Note.Kind.UNSEEN_FAULT);
+    assertThat(results.notes()).extracting(Note::kind).containsExactly(Note.NoteKind.UNSEEN_FAULT);
     assertThat(results.reason().contains("ended with exit code"))
         .as(results.reason())
         .isEqualTo(doubted);

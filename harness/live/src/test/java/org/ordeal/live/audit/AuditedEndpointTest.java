@@ -17,8 +17,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.ordeal.checks.linearizability.search.Decision;
-import org.ordeal.history.Doubt;
+import org.ordeal.history.InconclusiveReason;
 import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.messaging.Subscription;
@@ -30,7 +29,7 @@ import org.ordeal.runner.run.Progress;
 import org.ordeal.runner.run.RunOutcome;
 import org.ordeal.workloads.MarkedSends;
 import org.ordeal.workloads.application.ClientLibrary;
-import org.ordeal.workloads.client.Outcome;
+import org.ordeal.workloads.client.SendOutcome;
 import org.ordeal.workloads.client.Sender;
 import org.ordeal.workloads.client.WholeMessage;
 import org.ordeal.workloads.control.Layout;
@@ -51,8 +50,9 @@ class AuditedEndpointTest {
     AuditRequest request =
         new AuditRequest(
             List.of("ordeal", "audit"),
-            new AuditRequest.Target(List.of(), null, false, null),
-            new AuditRequest.Load("t", "g", Duration.ofMillis(600), 400, Duration.ofMinutes(1)),
+            new AuditRequest.ClusterAddress(List.of(), null, false, null),
+            new AuditRequest.AuditLoad(
+                "t", "g", Duration.ofMillis(600), 400, Duration.ofMinutes(1)),
             new AuditRequest.Breaker(null, null),
             Requirement.DOCUMENTED,
             store);
@@ -73,7 +73,7 @@ class AuditedEndpointTest {
     assertThat(outcome.results().verdict()).as(outcome.results().reason()).isEqualTo(Verdict.PASS);
     assertThat(Files.readString(outcome.directory().file("report.html")))
         .contains("unknown topology");
-    assertThatThrownBy(() -> Ledger.open(outcome.directory()))
+    assertThatThrownBy(() -> AuditLedger.open(outcome.directory()))
         .hasMessageContaining("cannot be resumed");
   }
 
@@ -107,7 +107,9 @@ class AuditedEndpointTest {
   @Test
   void shouldNotPassIfSendsNeverSucceedAgain() {
     service.downFrom = 45;
-    assertThat(audit().results().doubts()).extracting(Doubt::kind).contains(Doubt.Kind.NOT_SERVING);
+    assertThat(audit().results().inconclusive())
+        .extracting(InconclusiveReason::kind)
+        .contains(InconclusiveReason.Kind.NOT_SERVING);
   }
 
   @Test
@@ -154,7 +156,7 @@ class AuditedEndpointTest {
       RecordedProcess process = recorder.newProcess(tally);
       return new RunningLoad() {
         @Override
-        public Reply.Progress progress() throws InterruptedException {
+        public Reply.LoadProgress progress() throws InterruptedException {
           for (int i = 0; i < 30; i++) {
             traffic.next().step().run(process);
           }
@@ -162,7 +164,7 @@ class AuditedEndpointTest {
         }
 
         @Override
-        public Reply.Progress stop(long graceMillis) {
+        public Reply.LoadProgress stop(long graceMillis) {
           return tally.progress(true, 0, 0);
         }
       };
@@ -173,7 +175,7 @@ class AuditedEndpointTest {
       String value = messages.getFirst().value();
       long number = value.contains("probe") ? 0 : sends.incrementAndGet();
       if (closed || number >= downFrom || (number > 0 && number <= refused)) {
-        return new Sender.Sent(new Outcome(Outcome.Kind.FAILED, refusal), null, null);
+        return new Sender.Sent(new SendOutcome(SendOutcome.Certainty.FAILED, refusal), null, null);
       }
       if (number != lost) {
         queue.add(
@@ -181,7 +183,8 @@ class AuditedEndpointTest {
                 new Received("t", "t", -1, value, 0),
                 groupDown && sends.get() > 0 ? "g0" : "g" + (value.hashCode() & 1)));
       }
-      return new Sender.Sent(new Outcome(Outcome.Kind.ACKNOWLEDGED, "OK"), number, null);
+      return new Sender.Sent(
+          new SendOutcome(SendOutcome.Certainty.ACKNOWLEDGED, "OK"), number, null);
     }
 
     @Override
@@ -201,7 +204,7 @@ class AuditedEndpointTest {
     }
 
     @Override
-    public Outcome transact(String topic, WholeMessage message, Supplier<Decision> local) {
+    public SendOutcome transact(String topic, WholeMessage message, Supplier<LocalDecision> local) {
       throw new UnsupportedOperationException();
     }
 

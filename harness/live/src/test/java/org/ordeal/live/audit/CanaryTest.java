@@ -12,7 +12,7 @@ import java.util.Iterator;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.ordeal.history.Verdict;
-import org.ordeal.live.audit.Canary.Outcome;
+import org.ordeal.live.audit.Canary.PeriodResult;
 import org.ordeal.live.audit.FakeLiveCluster.Event;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.store.RunDirectory;
@@ -27,13 +27,13 @@ class CanaryTest extends AuditFixture {
 
   @Test
   void shouldCallAPeriodQuietOnlyIfAllWasReadBack() throws Exception {
-    assertThat(Outcome.of(audit())).isEqualTo(Outcome.QUIET);
+    assertThat(PeriodResult.of(audit())).isEqualTo(PeriodResult.QUIET);
   }
 
   @Test
   void shouldNotCallAPeriodWithoutAcknowledgementsQuiet() throws Exception {
     cluster.refuses = true;
-    assertThat(Outcome.of(audit())).isEqualTo(Outcome.UNKNOWN);
+    assertThat(PeriodResult.of(audit())).isEqualTo(PeriodResult.UNKNOWN);
   }
 
   @Test
@@ -73,7 +73,7 @@ class CanaryTest extends AuditFixture {
     RunOutcome lossy = auditALossAtAPowerLossOf(0);
     long lost = lossy.results().messages().lost();
     assertThat(lost).isPositive();
-    assertThat(summary(List.of(lossy), false).sentence())
+    assertThat(summary(List.of(lossy), false).message())
         .contains("1 passed", "found missing: " + lost, "Not watched: faults between periods");
   }
 
@@ -93,12 +93,12 @@ class CanaryTest extends AuditFixture {
   void shouldAgeMessagesUntilAPeriodHasReadThem() throws Exception {
     metrics.progress().tick(0, 0, 7, 7, 0, "");
     clock.sleep(Duration.ofSeconds(5));
-    metrics.ended(Outcome.UNKNOWN, 0);
+    metrics.ended(PeriodResult.UNKNOWN, 0);
     metrics.progress().tick(0, 0, 2, 2, 0, "");
     clock.sleep(Duration.ofSeconds(3));
     assertThat(metrics.text())
         .contains("acknowledged_total 9\n", "age_seconds 8\n", "writes_seconds 3\n");
-    metrics.ended(Outcome.QUIET, 0);
+    metrics.ended(PeriodResult.QUIET, 0);
     assertThat(metrics.text()).contains("age_seconds 0\n");
   }
 

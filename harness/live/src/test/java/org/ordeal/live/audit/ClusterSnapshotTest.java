@@ -30,10 +30,10 @@ class ClusterSnapshotTest {
   @Test
   void shouldNotTakeABrokerForOneOfTheGroupThatHadItsAddress() {
     Properties settings = new Properties();
-    assertThat(new ClusterSnapshot.Answer(settings, Map.of(), null).mayBeOf("a")).isTrue();
+    assertThat(new ClusterSnapshot.BrokerStatus(settings, Map.of(), null).mayBeOf("a")).isTrue();
     settings.setProperty("brokerName", "b");
-    assertThat(new ClusterSnapshot.Answer(settings, Map.of(), null).mayBeOf("a")).isFalse();
-    assertThat(new ClusterSnapshot.Answer(settings, Map.of(), null).mayBeOf("b")).isTrue();
+    assertThat(new ClusterSnapshot.BrokerStatus(settings, Map.of(), null).mayBeOf("a")).isFalse();
+    assertThat(new ClusterSnapshot.BrokerStatus(settings, Map.of(), null).mayBeOf("b")).isTrue();
   }
 
   @Test

@@ -131,7 +131,7 @@ class DisturbancesTest {
               name + ":10911",
               silent
                   ? null
-                  : new ClusterSnapshot.Answer(
+                  : new ClusterSnapshot.BrokerStatus(
                       settings,
                       Map.of("bootTimestamp", broker.substring(broker.length() - 1)),
                       null),

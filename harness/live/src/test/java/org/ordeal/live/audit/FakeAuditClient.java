@@ -21,7 +21,7 @@ final class FakeAuditClient {
 
   private static final int SENDS = 30;
 
-  /** Messages that one read of a drain returns; the recorder takes 64 KiB at a time. */
+  /** Messages that one read of a final read returns; the recorder takes 64 KiB at a time. */
   private static final int PAGE = 100;
 
   private final FakeLiveCluster cluster;
@@ -57,8 +57,8 @@ final class FakeAuditClient {
         send();
         yield new Reply.Done();
       }
-      case Request.Progress() -> {
-        Reply.Progress now = counts();
+      case Request.GetProgress() -> {
+        Reply.LoadProgress now = counts();
         send();
         yield now;
       }
@@ -66,13 +66,13 @@ final class FakeAuditClient {
         cluster.beforeTheDrain.run();
         yield counts();
       }
-      case Request.Drain drain -> drain(drain.layout(), drain.nodes());
+      case Request.FinalRead finalRead -> finalRead(finalRead.layout(), finalRead.nodes());
       default -> new Reply.Failed("An audit does not ask for " + request);
     };
   }
 
-  private Reply.Progress counts() {
-    return new Reply.Progress(true, acknowledged, acknowledged, acknowledged, 0, 0, 0, 0, 0);
+  private Reply.LoadProgress counts() {
+    return new Reply.LoadProgress(true, acknowledged, acknowledged, acknowledged, 0, 0, 0, 0, 0);
   }
 
   private void send() {
@@ -93,7 +93,7 @@ final class FakeAuditClient {
     }
   }
 
-  private Reply.Drained drain(Layout layout, List<ServingNode> nodes) {
+  private Reply.ReadResult finalRead(Layout layout, List<ServingNode> nodes) {
     for (ServingNode node : nodes) {
       for (Layout.Queue queue : layout.queues()) {
         List<String> log =
@@ -112,9 +112,9 @@ final class FakeAuditClient {
         }
       }
     }
-    return new Reply.Drained(
+    return new Reply.ReadResult(
         nodes.stream()
-            .map(node -> new Reply.NodeDrain(node.node(), Reply.Outcome.COMPLETE, 0, null))
+            .map(node -> new Reply.NodeRead(node.node(), Reply.ReadStatus.COMPLETE, 0, null))
             .toList());
   }
 

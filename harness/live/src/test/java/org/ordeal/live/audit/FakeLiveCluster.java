@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import org.ordeal.live.audit.ClusterSnapshot.Answer;
 import org.ordeal.live.audit.ClusterSnapshot.Broker;
+import org.ordeal.live.audit.ClusterSnapshot.BrokerStatus;
 import org.ordeal.runner.clock.RunClock;
 
 /**
@@ -154,7 +154,7 @@ final class FakeLiveCluster implements LiveCluster {
           broker("e0", "elsewhere", answer(master, looks >= 2 ? 2 : 1, "elsewhere", topic)));
     }
     if (events.contains(Event.REPLACED_ELSEWHERE)) {
-      Answer answer = looks == 2 ? null : answer(master, 1, "elsewhere", topic);
+      BrokerStatus answer = looks == 2 ? null : answer(master, 1, "elsewhere", topic);
       brokers.add(broker(looks >= 3 ? "e1" : "e0", "elsewhere", answer));
     }
     if (events.contains(Event.SILENT_NEW_GROUP)) {
@@ -164,11 +164,11 @@ final class FakeLiveCluster implements LiveCluster {
     return new ClusterSnapshot(clock.nanos(), Map.of("ns:9876", silence), brokers);
   }
 
-  static Broker broker(String name, String group, @Nullable Answer answer) {
+  static Broker broker(String name, String group, @Nullable BrokerStatus answer) {
     return new Broker(name, group, name + ":10911", answer, answer == null ? "refused" : "");
   }
 
-  private Answer answer(Properties own, int boot, String of, String topic) {
+  private BrokerStatus answer(Properties own, int boot, String of, String topic) {
     Map<String, String> told = new HashMap<>(figures);
     told.put("bootTimestamp", Integer.toString(boot));
     int writable = routes(topic).getOrDefault(of, 0);
@@ -179,9 +179,9 @@ final class FakeLiveCluster implements LiveCluster {
             .toList();
     if (writable > 0 && !loaded && !"0".equals(own.get("brokerId")) && lateAnswers > 0) {
       lateAnswers--;
-      return new Answer(own, told, List.of());
+      return new BrokerStatus(own, told, List.of());
     }
-    return new Answer(own, told, ends);
+    return new BrokerStatus(own, told, ends);
   }
 
   @Override

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.FaultTraits;
-import org.ordeal.history.OlderFaults;
+import org.ordeal.history.SampleFaults;
 import org.ordeal.runner.plan.FaultCatalogue;
 
 class FaultLogTest {
@@ -29,14 +29,14 @@ class FaultLogTest {
   @TempDir private Path directory;
 
   private final List<ObservedFault> seen = new ArrayList<>(List.of(restart("a", 10, "n1")));
-  private final List<FaultLog.Entry> unseen = new ArrayList<>();
+  private final List<FaultLog.FaultLine> unseen = new ArrayList<>();
   private final List<String> unusable = new ArrayList<>();
 
   @Test
   void shouldNameWhatWasSeenByWhatWasTold() throws IOException {
     FaultRecord told = read("2026-12-18T18:40:12Z power-loss n1").getFirst();
     assertThat(told.fault()).isEqualTo("power-loss");
-    assertThat(told.took()).isTrue();
+    assertThat(told.tookEffect()).isTrue();
     assertThat(told.startNanos()).isEqualTo(10 * SECOND);
     assertThat(told.endNanos()).isEqualTo(15 * SECOND);
   }
@@ -157,7 +157,7 @@ class FaultLogTest {
         before,
         new FaultRecord(
             "restart",
-            OlderFaults.traits("restart", Map.of()),
+            SampleFaults.traits("restart", Map.of()),
             FaultTarget.OBSERVED,
             List.of(nodes),
             Map.of(),

@@ -50,7 +50,7 @@ class InjectionsTest extends AuditFixture {
     };
   }
 
-  private static Injector.Hit begin(Injector.HitLog log, String node) {
+  private static Injector.ActiveFault begin(Injector.HitLog log, String node) {
     return log.begin("kill", ENDS, FaultTarget.ONE, List.of(node));
   }
 
@@ -67,7 +67,7 @@ class InjectionsTest extends AuditFixture {
         kills(
             2,
             (_, _, log) -> {
-              Injector.Hit hit = begin(log, "b" + cluster.victim);
+              Injector.ActiveFault hit = begin(log, "b" + cluster.victim);
               cluster.events.add(FakeLiveCluster.Event.RESTART);
               cluster.restarts++;
               clock.sleep(Duration.ofSeconds(2));
@@ -99,10 +99,10 @@ class InjectionsTest extends AuditFixture {
     Injections injections = afterTheFirstOf(kills(1, (_, _, log) -> begin(log, "b-0").end()));
 
     assertThat(withRestartsOf(injections, "b-0"))
-        .extracting(FaultRecord::fault, FaultRecord::took)
+        .extracting(FaultRecord::fault, FaultRecord::tookEffect)
         .containsExactly(tuple("kill", true));
     assertThat(withRestartsOf(injections, "b-1"))
-        .extracting(FaultRecord::fault, FaultRecord::took)
+        .extracting(FaultRecord::fault, FaultRecord::tookEffect)
         .containsExactly(tuple("restart", true), tuple("kill", false));
     assertThat(injections.shortcomings()).isEmpty();
   }
@@ -128,6 +128,6 @@ class InjectionsTest extends AuditFixture {
 
     assertThat(injections.unfinished()).isFalse();
     assertThat(injections.shortcomings()).hasSize(2);
-    assertThat(withRestartsOf(injections, "b-0")).noneMatch(FaultRecord::took);
+    assertThat(withRestartsOf(injections, "b-0")).noneMatch(FaultRecord::tookEffect);
   }
 }

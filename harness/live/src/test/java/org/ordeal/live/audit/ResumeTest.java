@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.checks.CheckBudget;
-import org.ordeal.history.Doubt;
+import org.ordeal.history.InconclusiveReason;
 import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
 import org.ordeal.live.audit.FakeLiveCluster.Event;
@@ -160,7 +160,9 @@ class ResumeTest extends AuditFixture {
     RunDirectory ledger = audit(() -> {}).directory();
     List<String> lines = Files.readAllLines(ledger.history());
     Files.write(ledger.history(), lines.subList(0, lines.size() / 2));
-    Doubt full = new Doubt(Doubt.Kind.INCOMPLETE_HISTORY, "The history could not be written.");
+    InconclusiveReason full =
+        new InconclusiveReason(
+            InconclusiveReason.Kind.INCOMPLETE_HISTORY, "The history could not be written.");
     ledger.write(ledger.evidence().orElseThrow().with(full));
     Documents.write(ledger.results(), Judge.of(ledger).judge(CheckBudget.standard()));
     if (loses) {

@@ -29,7 +29,8 @@ final class FakeView implements LiveView, LiveView.Control {
         1_000,
         "",
         List.of(
-            new ClusterState.Node("n0", "broker", "g0", "running", "leader", 3L, "127.1.0.10:1")),
+            new ClusterState.NodeView(
+                "n0", "broker", "g0", "running", "leader", 3L, "127.1.0.10:1")),
         List.of(),
         List.of(new ClusterState.LeaderPeriod("g0", "n0", 3L, 10, null)),
         List.of(),

@@ -19,7 +19,7 @@ import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.Injection;
-import org.ordeal.faults.Order;
+import org.ordeal.faults.InjectionRequest;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.TargetOption;
 import org.ordeal.history.ClusterEvent;
@@ -37,7 +37,7 @@ import org.ordeal.runner.plan.FaultCatalogue;
 
 class ManualFaultsTest {
 
-  private final List<Order> orders = new ArrayList<>();
+  private final List<InjectionRequest> orders = new ArrayList<>();
   private final ManualFaults faults =
       new ManualFaults(
           cluster(),
@@ -133,18 +133,18 @@ class ManualFaultsTest {
     }
 
     @Override
-    public Injection inject(FaultEnvironment environment, Order order) {
+    public Injection inject(FaultEnvironment environment, InjectionRequest order) {
       orders.add(order);
       return new NotedInjection(order, stays);
     }
   }
 
   private static final class NotedInjection implements Injection {
-    private final Order order;
+    private final InjectionRequest order;
     private final boolean stays;
     private boolean healed;
 
-    NotedInjection(Order order, boolean stays) {
+    NotedInjection(InjectionRequest order, boolean stays) {
       this.order = order;
       this.stays = stays;
     }
@@ -178,7 +178,7 @@ class ManualFaultsTest {
     }
 
     @Override
-    public boolean took() {
+    public boolean tookEffect() {
       return true;
     }
 
@@ -194,12 +194,12 @@ class ManualFaultsTest {
     faults.inject("slow:n1");
     faults.inject("slow");
     assertThat(orders)
-        .extracting(Order::target)
+        .extracting(InjectionRequest::target)
         .containsExactly(FaultTarget.LEADER, FaultTarget.ONE, FaultTarget.ONE);
     assertThat(orders.getFirst().attributes()).containsEntry("latency_ms", "500");
     assertThat(orders.get(1).nodes()).containsExactly("n1");
     assertThat(orders.get(1).hitByOthers()).containsExactly("n0");
-    assertThat(orders).extracting(Order::id).doesNotHaveDuplicates();
+    assertThat(orders).extracting(InjectionRequest::id).doesNotHaveDuplicates();
   }
 
   @Test

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.ordeal.workloads.client.Outcome;
+import org.ordeal.workloads.client.SendOutcome;
 
 class SendStatisticsTest {
   private static final long MILLI = 1_000_000;
@@ -14,7 +14,8 @@ class SendStatisticsTest {
     sent.perSecond = perSecond;
     sent.steady(perSecond > 0, millis[0] * MILLI);
     for (long at : millis) {
-      sent.add(new Outcome(Outcome.Kind.ACKNOWLEDGED, "OK"), (at - 2) * MILLI, at * MILLI);
+      sent.add(
+          new SendOutcome(SendOutcome.Certainty.ACKNOWLEDGED, "OK"), (at - 2) * MILLI, at * MILLI);
     }
   }
 
@@ -49,7 +50,7 @@ class SendStatisticsTest {
   @Test
   void shouldSampleEachSendOnce() {
     acknowledge(20, 100);
-    sent.add(new Outcome(Outcome.Kind.FAILED, "busy"), 0, 0);
+    sent.add(new SendOutcome(SendOutcome.Certainty.FAILED, "busy"), 0, 0);
     assertThat(sent.sample(500, 1, 0.5)).isEqualTo(new ClusterState.Sample(500, 2, 2, 2.0, 2.0));
     assertThat(sent.sample(999, 0, 0.5)).isEqualTo(new ClusterState.Sample(999, 0, 0, null, null));
   }

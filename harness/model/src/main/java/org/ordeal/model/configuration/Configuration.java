@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The settings that a promise depends on.
+ * The settings that a guarantee depends on.
  *
  * @param properties properties that the brokers and controllers ran with; one that is absent has
  *     Apache's default
@@ -24,8 +24,8 @@ public record Configuration(Topology topology, Flush flush, Map<String, String> 
   /** Apache's default of {@link #RESERVED_HOURS}. */
   public static final Duration RETENTION = Duration.ofDays(3);
 
-  /** The properties that a promise depends on. */
-  public static final List<String> PROMISING =
+  /** The properties that a guarantee depends on. */
+  public static final List<String> DURABILITY_KEYS =
       List.of(
           "brokerRole",
           "flushDiskType",
@@ -127,8 +127,8 @@ public record Configuration(Topology topology, Flush flush, Map<String, String> 
 
   /**
    * Returns whether each broker that a controller may elect has every acknowledged message. Apache
-   * promises that of {@code allAckInSyncStateSet} with clean elections, and of nothing else: {@code
-   * inSyncReplicas} counts any slave, and another one may be elected.
+   * guarantees that of {@code allAckInSyncStateSet} with clean elections, and of nothing else:
+   * {@code inSyncReplicas} counts any slave, and another one may be elected.
    */
   public boolean electsComplete() {
     return acknowledgesInAllReplicas() && !on(UNCLEAN_ELECTION) && !on("duplicationEnable");

@@ -21,21 +21,21 @@ import org.ordeal.model.failure.Suggestions;
 public final class KnownKeys {
 
   /** The processes that read a property file. */
-  public enum Kind {
+  public enum ServerKind {
     BROKER("broker"),
     NAMESRV("NameServer"),
     CONTROLLER("controller"),
     PROXY("proxy");
 
-    private final String words;
+    private final String text;
 
-    Kind(String words) {
-      this.words = words;
+    ServerKind(String text) {
+      this.text = text;
     }
 
     /** Returns the name of the process, for sentences. */
-    public String words() {
-      return words;
+    public String describe() {
+      return text;
     }
   }
 
@@ -61,17 +61,17 @@ public final class KnownKeys {
 
   private static final String LAST_OF_FOUR = "4.9.7";
 
-  private final Map<Kind, Map<String, Key>> keys = new EnumMap<>(Kind.class);
+  private final Map<ServerKind, Map<String, Key>> keys = new EnumMap<>(ServerKind.class);
   private final List<String> versions;
 
   private KnownKeys(List<String> lines) {
-    for (Kind kind : Kind.values()) {
+    for (ServerKind kind : ServerKind.values()) {
       keys.put(kind, new HashMap<>());
     }
     for (String line : lines) {
       if (!line.startsWith("#")) {
         String[] row = line.split("\t", -1);
-        Objects.requireNonNull(keys.get(Kind.valueOf(row[1].toUpperCase(Locale.ROOT))))
+        Objects.requireNonNull(keys.get(ServerKind.valueOf(row[1].toUpperCase(Locale.ROOT))))
             .put(row[0], new Key(Type.valueOf(row[2].toUpperCase(Locale.ROOT)), row[3], row[4]));
       }
     }
@@ -110,12 +110,12 @@ public final class KnownKeys {
   }
 
   /** Returns whether a process of some version takes a key from its file. */
-  public boolean knows(Kind kind, String name) {
+  public boolean knows(ServerKind kind, String name) {
     return key(kind, name) != null;
   }
 
   /** Returns the keys that a process of any version takes from its file. */
-  public Set<String> names(Kind kind) {
+  public Set<String> names(ServerKind kind) {
     return Set.copyOf(table(kind).keySet());
   }
 
@@ -124,7 +124,7 @@ public final class KnownKeys {
    *
    * @param version empty for the newest
    */
-  public Optional<String> nearest(Kind kind, String name, String version) {
+  public Optional<String> nearest(ServerKind kind, String name, String version) {
     String wanted = version.isEmpty() || isBefore(newest(), version) ? newest() : version;
     List<String> names =
         table(kind).entrySet().stream()
@@ -159,15 +159,15 @@ public final class KnownKeys {
    * Returns a key; null where no version knows it. The file of a name server is also that of the
    * controller in it.
    */
-  public @Nullable Key key(Kind kind, String name) {
+  public @Nullable Key key(ServerKind kind, String name) {
     if (name.startsWith(OWN)) {
       return new Key(Type.TEXT, oldest(), newest());
     }
     Key key = table(kind).get(name);
-    return key == null && kind == Kind.NAMESRV ? table(Kind.CONTROLLER).get(name) : key;
+    return key == null && kind == ServerKind.NAMESRV ? table(ServerKind.CONTROLLER).get(name) : key;
   }
 
-  private Map<String, Key> table(Kind kind) {
+  private Map<String, Key> table(ServerKind kind) {
     return Objects.requireNonNull(keys.get(kind));
   }
 }

@@ -4,9 +4,9 @@ import org.ordeal.history.text.Labeled;
 
 /** The losses of acknowledged messages that fail a run, as {@code --require} names them. */
 public enum Requirement implements Labeled {
-  /** The losses that the configuration promises to prevent. */
+  /** The losses that the configuration guarantees to prevent. */
   DOCUMENTED,
-  /** Every loss, and every anomaly that the system does not promise to prevent. */
+  /** Every loss, and every anomaly that the system does not guarantee to prevent. */
   KEEPS,
   /** No loss. */
   NONE;

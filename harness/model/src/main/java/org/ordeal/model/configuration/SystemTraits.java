@@ -1,6 +1,7 @@
 package org.ordeal.model.configuration;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -20,7 +21,7 @@ import java.util.TreeSet;
  * @param leaderTimeoutMillis time after which a Raft group replaces a silent leader; 0 where no
  *     fault has to be prolonged for that
  * @param behaviours properties that a run has to allow for
- * @param unpromised what the system does not guarantee
+ * @param unguaranteed what the system does not guarantee
  * @param storeChoices settings from which a run draws; with small files, brokers must take the age
  *     of a file from its modification time
  */
@@ -30,7 +31,7 @@ public record SystemTraits(
     String release,
     long leaderTimeoutMillis,
     Set<Behaviour> behaviours,
-    Set<Limitation> unpromised,
+    @JsonProperty("unpromised") Set<Limitation> unguaranteed,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<StoreChoice> storeChoices) {
 
   /** The code that a system is built from. */
@@ -64,14 +65,14 @@ public record SystemTraits(
   private static final long ELECTION_MILLIS = 4_000;
 
   /** Settings can turn a time-out off by a huge value, which no run should wait for. */
-  private static final long LONGEST_REACTION_MILLIS = 300_000;
+  private static final long MAX_REACTION_MILLIS = 300_000;
 
   /** Apache's default, and the time that the checks assume unless a fault records another. */
   private static final int THOROUGH_FLUSH_MILLIS = 10_000;
 
   public SystemTraits {
     behaviours = Collections.unmodifiableSet(new TreeSet<>(behaviours));
-    unpromised = Collections.unmodifiableSet(new TreeSet<>(unpromised));
+    unguaranteed = Collections.unmodifiableSet(new TreeSet<>(unguaranteed));
     // A stored run omits an empty list.
     storeChoices = List.copyOf(Objects.requireNonNullElse(storeChoices, List.of()));
   }
@@ -83,11 +84,11 @@ public record SystemTraits(
       String release,
       long leaderTimeoutMillis,
       Set<Behaviour> behaviours,
-      Set<Limitation> unpromised) {
-    this(title, lineage, release, leaderTimeoutMillis, behaviours, unpromised, List.of());
+      Set<Limitation> unguaranteed) {
+    this(title, lineage, release, leaderTimeoutMillis, behaviours, unguaranteed, List.of());
   }
 
-  /** Returns the traits of the reference broker or a mutant: it promises everything. */
+  /** Returns the traits of the reference broker or a mutant: it guarantees everything. */
   public static SystemTraits reference(String title) {
     return new SystemTraits(
         title, Lineage.REFERENCE, "", 0, Set.of(), Set.of(), StoreChoice.reference());
@@ -138,7 +139,7 @@ public record SystemTraits(
     return timeoutMillis <= 0
         ? Optional.empty()
         : Optional.of(
-            Duration.ofMillis(Math.min(LONGEST_REACTION_MILLIS, timeoutMillis + ELECTION_MILLIS)));
+            Duration.ofMillis(Math.min(MAX_REACTION_MILLIS, timeoutMillis + ELECTION_MILLIS)));
   }
 
   private static long controllerTimeoutMillis(Configuration configuration) {

@@ -11,11 +11,11 @@ public enum UntestedFeature {
   SLAVE_ACTING_MASTER("enableSlaveActingMaster", "slave-acting-master");
 
   private final String key;
-  private final String words;
+  private final String text;
 
-  UntestedFeature(String key, String words) {
+  UntestedFeature(String key, String text) {
     this.key = key;
-    this.words = words;
+    this.text = text;
   }
 
   /** Returns a sentence for each feature that the properties of a broker switch on. */
@@ -25,7 +25,7 @@ public enum UntestedFeature {
         .map(
             each ->
                 "Your brokers have %s (%s), which Ordeal does not test."
-                    .formatted(each.words, each.key))
+                    .formatted(each.text, each.key))
         .toList();
   }
 }

@@ -6,11 +6,11 @@ package org.ordeal.model.failure;
  */
 public final class EnvironmentException extends OrdealException {
 
-  public EnvironmentException(String sentence) {
-    super(ExitCode.ENVIRONMENT, sentence, null);
+  public EnvironmentException(String message) {
+    super(ExitCode.ENVIRONMENT, message, null);
   }
 
-  public EnvironmentException(String sentence, Throwable cause) {
-    super(ExitCode.ENVIRONMENT, sentence, cause);
+  public EnvironmentException(String message, Throwable cause) {
+    super(ExitCode.ENVIRONMENT, message, cause);
   }
 }

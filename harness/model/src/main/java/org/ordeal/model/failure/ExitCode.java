@@ -4,9 +4,9 @@ import org.ordeal.history.Verdict;
 
 /** Exit codes of the {@code ordeal} command; the only place where the numbers are. */
 public enum ExitCode {
-  /** Every promise that was tested held. */
+  /** Every guarantee that was tested held. */
   PASS(0),
-  /** A promise was broken. */
+  /** A guarantee was violated. */
   BROKEN(1),
   /** The run proves nothing, or was ended before it could. */
   INCONCLUSIVE(2),

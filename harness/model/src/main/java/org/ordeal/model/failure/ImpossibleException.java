@@ -7,7 +7,7 @@ package org.ordeal.model.failure;
  */
 public final class ImpossibleException extends UsageException {
 
-  public ImpossibleException(String sentence) {
-    super(sentence);
+  public ImpossibleException(String message) {
+    super(message);
   }
 }

@@ -13,8 +13,8 @@ public sealed class OrdealException extends RuntimeException
 
   private final ExitCode exitCode;
 
-  OrdealException(ExitCode exitCode, String sentence, @Nullable Throwable cause) {
-    super(sentence, cause);
+  OrdealException(ExitCode exitCode, String message, @Nullable Throwable cause) {
+    super(message, cause);
     this.exitCode = exitCode;
   }
 

@@ -9,7 +9,7 @@ import java.util.Locale;
 /** Finds the known names that a misspelt one was probably meant to be. */
 public final class Suggestions {
 
-  private static final int MOST = 3;
+  private static final int MAX = 3;
 
   private Suggestions() {}
 
@@ -17,7 +17,7 @@ public final class Suggestions {
    * Returns one sentence to put behind "there is no such name": the nearest names, or all of them
    * where none is near.
    */
-  public static String sentence(String name, Collection<String> known) {
+  public static String message(String name, Collection<String> known) {
     List<String> near = nearest(name, known);
     if (!near.isEmpty()) {
       return "Did you mean " + String.join(" or ", near) + "?";
@@ -40,7 +40,7 @@ public final class Suggestions {
     }
     return scored.stream()
         .sorted(Comparator.comparingInt(Scored::distance).thenComparing(Scored::name))
-        .limit(MOST)
+        .limit(MAX)
         .map(Scored::name)
         .toList();
   }

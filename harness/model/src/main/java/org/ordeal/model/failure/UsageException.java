@@ -10,12 +10,12 @@ import java.util.function.Function;
  */
 public sealed class UsageException extends OrdealException permits ImpossibleException {
 
-  public UsageException(String sentence) {
-    super(ExitCode.USAGE, sentence, null);
+  public UsageException(String message) {
+    super(ExitCode.USAGE, message, null);
   }
 
-  public UsageException(String sentence, Throwable cause) {
-    super(ExitCode.USAGE, sentence, cause);
+  public UsageException(String message, Throwable cause) {
+    super(ExitCode.USAGE, message, cause);
   }
 
   /**
@@ -37,7 +37,7 @@ public sealed class UsageException extends OrdealException permits ImpossibleExc
    */
   public static UsageException unknownName(String kind, String name, Collection<String> known) {
     return new UsageException(
-        "There is no %s called '%s'. %s".formatted(kind, name, Suggestions.sentence(name, known)));
+        "There is no %s called '%s'. %s".formatted(kind, name, Suggestions.message(name, known)));
   }
 
   /**

@@ -20,7 +20,7 @@ public record AuditInfo(
     List<String> nameServers,
     String topic,
     String consumerGroup,
-    Map<String, Group> groups,
+    Map<String, AuditedGroup> groups,
     @Nullable Long atRiskBeforeNanos,
     @Nullable Resumed resumed) {
 
@@ -38,7 +38,7 @@ public record AuditInfo(
   }
 
   /** Names of the brokers of a group, and the least {@code fileReservedTime} of its masters. */
-  public record Group(List<String> brokers, long reservedHours) {}
+  public record AuditedGroup(List<String> brokers, long reservedHours) {}
 
   /** Directory of the audit that was resumed, and the topic to which it sent. */
   public record Resumed(String ledger, String sentTopic) {}

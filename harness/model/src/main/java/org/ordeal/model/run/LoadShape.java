@@ -23,11 +23,11 @@ public record LoadShape(
   /** The workload's defaults. */
   public static final LoadShape DEFAULT = new LoadShape(null, null, null, null);
 
-  private static final int MOST_QUEUES = 16;
-  private static final int LEAST_BYTES = 64;
+  private static final int MAX_QUEUES = 16;
+  private static final int MIN_BYTES = 64;
 
   /** RocketMQ takes messages of up to 4 MiB, properties included, by default. */
-  private static final int MOST_BYTES = 4_000_000;
+  private static final int MAX_BYTES = 4_000_000;
 
   /**
    * Refuses numbers that no load can have.
@@ -35,15 +35,15 @@ public record LoadShape(
    * @throws UsageException with the bounds
    */
   public LoadShape {
-    check("topics", topics, 1, MOST_QUEUES);
-    check("--queues", queues, 1, MOST_QUEUES);
-    check("--message-size", messageBytes, LEAST_BYTES, MOST_BYTES);
+    check("topics", topics, 1, MAX_QUEUES);
+    check("--queues", queues, 1, MAX_QUEUES);
+    check("--message-size", messageBytes, MIN_BYTES, MAX_BYTES);
   }
 
-  private static void check(String option, @Nullable Integer value, int least, int most) {
-    if (value != null && (value < least || value > most)) {
+  private static void check(String option, @Nullable Integer value, int min, int max) {
+    if (value != null && (value < min || value > max)) {
       throw new UsageException(
-          "%s %d is out of range: give %d to %d.".formatted(option, value, least, most));
+          "%s %d is out of range: give %d to %d.".formatted(option, value, min, max));
     }
   }
 
@@ -61,7 +61,7 @@ public record LoadShape(
             number(broker, "maxMessageSize", 4 << 20),
             number(broker, "mappedFileSizeCommitLog", 1 << 30) / 4);
     // The rest is for properties, and for what compression adds to random bytes.
-    return Map.of("mostBodyBytes", Math.clamp(limit - limit / 16, LEAST_BYTES, MOST_BYTES));
+    return Map.of("mostBodyBytes", Math.clamp(limit - limit / 16, MIN_BYTES, MAX_BYTES));
   }
 
   private static long number(Map<String, String> settings, String key, long otherwise) {

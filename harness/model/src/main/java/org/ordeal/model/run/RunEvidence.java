@@ -1,5 +1,6 @@
 package org.ordeal.model.run;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -7,8 +8,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.CheckResult;
-import org.ordeal.history.Doubt;
 import org.ordeal.history.FaultRecord;
+import org.ordeal.history.InconclusiveReason;
 import org.ordeal.history.Note;
 
 /**
@@ -18,7 +19,7 @@ import org.ordeal.history.Note;
  * @param faults every planned fault; of an audit, everything that happened to the cluster
  * @param acknowledged sends that the clients counted as acknowledged; the history must have them
  * @param proofs checks of the harness's own instruments, such as fault disks
- * @param doubts reasons why the run proves nothing
+ * @param inconclusive reasons why the run proves nothing
  * @param notes observations that decide nothing
  * @param rounds of a series, as far as they were begun; empty where faults kept their exact times
  * @param queues keys of the queues that the run has created; empty for an audit
@@ -28,7 +29,7 @@ public record RunEvidence(
     Nodes nodes,
     long acknowledged,
     List<CheckResult> proofs,
-    List<Doubt> doubts,
+    @JsonProperty("doubts") List<InconclusiveReason> inconclusive,
     List<Note> notes,
     List<Round> rounds,
     List<String> queues) {
@@ -39,9 +40,9 @@ public record RunEvidence(
       Nodes nodes,
       long acknowledged,
       List<CheckResult> proofs,
-      List<Doubt> doubts,
+      List<InconclusiveReason> inconclusive,
       List<Note> notes) {
-    this(faults, nodes, acknowledged, proofs, doubts, notes, List.of(), List.of());
+    this(faults, nodes, acknowledged, proofs, inconclusive, notes, List.of(), List.of());
   }
 
   public RunEvidence {
@@ -49,26 +50,26 @@ public record RunEvidence(
     queues = List.copyOf(queues);
     faults = List.copyOf(faults);
     proofs = List.copyOf(proofs);
-    doubts = List.copyOf(doubts);
+    inconclusive = List.copyOf(inconclusive);
     notes = List.copyOf(notes);
   }
 
-  /** Returns the evidence of a run of which only faults and doubts are known. */
-  public static RunEvidence of(List<FaultRecord> faults, List<Doubt> doubts) {
+  /** Returns the evidence of a run of which only faults and inconclusive reasons are known. */
+  public static RunEvidence of(List<FaultRecord> faults, List<InconclusiveReason> inconclusive) {
     Nodes nodes = new Nodes(List.of(), List.of(), List.of());
-    return new RunEvidence(faults, nodes, 0, List.of(), doubts, List.of());
+    return new RunEvidence(faults, nodes, 0, List.of(), inconclusive, List.of());
   }
 
-  /** Returns the same evidence with one more doubt. */
-  public RunEvidence with(Doubt doubt) {
-    List<Doubt> all = Stream.concat(doubts.stream(), Stream.of(doubt)).toList();
+  /** Returns the same evidence with one more inconclusive reason. */
+  public RunEvidence with(InconclusiveReason why) {
+    List<InconclusiveReason> all = Stream.concat(inconclusive.stream(), Stream.of(why)).toList();
     return new RunEvidence(faults, nodes, acknowledged, proofs, all, notes, rounds, queues);
   }
 
   /** Returns the same evidence with one more note. */
   public RunEvidence with(Note note) {
     List<Note> all = Stream.concat(notes.stream(), Stream.of(note)).toList();
-    return new RunEvidence(faults, nodes, acknowledged, proofs, doubts, all, rounds, queues);
+    return new RunEvidence(faults, nodes, acknowledged, proofs, inconclusive, all, rounds, queues);
   }
 
   /**
@@ -76,7 +77,7 @@ public record RunEvidence(
    *
    * @param unrecovered nodes and groups that never came back after all faults were healed
    * @param reasons what was seen of them, a sentence each
-   * @param withoutMessages brokers that need no drain, since the load did not send to them
+   * @param withoutMessages brokers that need no final read, since the load did not send to them
    * @param traces by node: the words in its logs that signatures of known defects look for
    * @param lastLogs by node that did not serve again: the last lines of its log
    */
@@ -116,11 +117,15 @@ public record RunEvidence(
    *
    * @param firstFault position among the faults of the run
    * @param faults their number
-   * @param promise under these faults alone
+   * @param guarantee under these faults alone
    * @param reviewedNanos when every replica had been read after them, since the start of the run;
    *     null if the round did not get so far, and lasts to the end of the run
    */
-  public record Round(int firstFault, int faults, Promise promise, @Nullable Long reviewedNanos) {
+  public record Round(
+      int firstFault,
+      int faults,
+      @JsonProperty("promise") Guarantee guarantee,
+      @Nullable Long reviewedNanos) {
 
     /** Returns the round's part of a list that has an element for each fault of the run. */
     public <T> List<T> of(List<T> all) {

@@ -16,7 +16,7 @@ import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.configuration.Topology;
 
 /**
- * {@code run.json}: what was run, on what, under which promise.
+ * {@code run.json}: what was run, on what, under which guarantee.
  *
  * <p>The document repeats workload, system and some more at its top level, where every version has
  * had them. Reports and scripts read them there; this class does not.
@@ -91,10 +91,10 @@ public record RunInfo(
     return spec.seed();
   }
 
-  /** Returns the tested promise, in a sentence. */
-  @JsonProperty
-  public String promise() {
-    return criteria.promise.sentence();
+  /** Returns the tested guarantee, in a sentence. */
+  @JsonProperty("promise")
+  public String guarantee() {
+    return criteria.guarantee.message();
   }
 
   /**
@@ -163,7 +163,7 @@ public record RunInfo(
       Map<String, String> brokerSettings,
       List<String> unknownProperties,
       @Nullable Upgrade upgrade,
-      @Nullable Disks disks,
+      @Nullable DiskTiming disks,
       @Nullable Long carriedPerSecond) {
 
     /** Makes the setup of a cluster of which only settings are known. */
@@ -176,19 +176,19 @@ public record RunInfo(
   public record Upgrade(String system, String digest) {}
 
   /** The way in which fault disks write back what is not synced, and whether they are remote. */
-  public record Disks(
+  public record DiskTiming(
       String metadata, long dataAgeMillis, long metadataAgeMillis, boolean linked) {}
 
   /**
    * The conditions of a pass.
    *
-   * @param promise under the faults of the run, as its requirement has changed it
+   * @param guarantee under the faults of the run, as its requirement has changed it
    * @param checks names of the checks that must hold
    * @param floor number of sends in a phase below which nothing can be said of the phase
    * @param features those of the workload that were on; each must have been exercised
    */
   public record Criteria(
-      Promise promise,
+      @JsonProperty("promise") Guarantee guarantee,
       List<String> checks,
       long floor,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> features) {
@@ -202,13 +202,13 @@ public record RunInfo(
     }
 
     /** Makes the criteria of a workload without features. */
-    public Criteria(Promise promise, List<String> checks, long floor) {
-      this(promise, checks, floor, List.of());
+    public Criteria(Guarantee guarantee, List<String> checks, long floor) {
+      this(guarantee, checks, floor, List.of());
     }
 
     /** Returns the criteria with the floor of this version. */
-    public static Criteria of(Promise promise, List<String> checks) {
-      return new Criteria(promise, checks, FLOOR);
+    public static Criteria of(Guarantee guarantee, List<String> checks) {
+      return new Criteria(guarantee, checks, FLOOR);
     }
   }
 

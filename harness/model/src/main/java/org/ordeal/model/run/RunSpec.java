@@ -24,15 +24,20 @@ import org.ordeal.model.failure.UsageException;
  * @param seed of the schedule and the messages
  */
 public record RunSpec(
-    String system, Cluster cluster, Load load, Faults faults, Requirement requirement, long seed) {
+    String system,
+    Servers cluster,
+    LoadSpec load,
+    FaultSpec faults,
+    Requirement requirement,
+    long seed) {
 
   /** Returns the run of a workload with the defaults of {@code ordeal run}, and the seed 1. */
   public static RunSpec of(String workload) {
     return new RunSpec(
         "reference",
-        Cluster.of(Topology.DLEDGER, Flush.SYNC),
-        new Load(workload, Duration.ofMinutes(1), null, null, LoadShape.DEFAULT, false),
-        new Faults(List.of(), null, Duration.ofMinutes(1)),
+        Servers.of(Topology.DLEDGER, Flush.SYNC),
+        new LoadSpec(workload, Duration.ofMinutes(1), null, null, LoadShape.DEFAULT, false),
+        new FaultSpec(List.of(), null, Duration.ofMinutes(1)),
         Requirement.DOCUMENTED,
         1);
   }
@@ -41,15 +46,15 @@ public record RunSpec(
     return new RunSpec(other, cluster, load, faults, requirement, seed);
   }
 
-  public RunSpec withCluster(Cluster other) {
+  public RunSpec withCluster(Servers other) {
     return new RunSpec(system, other, load, faults, requirement, seed);
   }
 
-  public RunSpec withLoad(Load other) {
+  public RunSpec withLoad(LoadSpec other) {
     return new RunSpec(system, cluster, other, faults, requirement, seed);
   }
 
-  public RunSpec withFaults(Faults other) {
+  public RunSpec withFaults(FaultSpec other) {
     return new RunSpec(system, cluster, load, other, requirement, seed);
   }
 
@@ -63,18 +68,18 @@ public record RunSpec(
 
   /** Returns the same run for another time, with a schedule of these faults drawn from the seed. */
   public RunSpec withFaults(List<FaultRequest> requests, Duration time) {
-    return withFaults(new Faults(requests, null, faults.recovery)).withTime(time);
+    return withFaults(new FaultSpec(requests, null, faults.recovery)).withTime(time);
   }
 
   /** Returns the same run with exactly these faults, and as long as the schedule says. */
   public RunSpec withSchedule(Schedule schedule) {
-    return withFaults(new Faults(faults.requests, schedule, faults.recovery))
+    return withFaults(new FaultSpec(faults.requests, schedule, faults.recovery))
         .withTime(Duration.ofMillis(schedule.durationMillis()));
   }
 
   public RunSpec withRecovery(Duration recovery) {
     return withFaults(
-        new Faults(
+        new FaultSpec(
             faults.requests,
             faults.schedule,
             recovery,
@@ -89,7 +94,7 @@ public record RunSpec(
    */
   public RunSpec withRounds(int count) {
     return withFaults(
-        new Faults(faults.requests, null, faults.recovery, Pace.EAGER, List.of(), null, count));
+        new FaultSpec(faults.requests, null, faults.recovery, Pace.EAGER, List.of(), null, count));
   }
 
   /** Returns the main fields in one line, without secrets. */
@@ -107,19 +112,23 @@ public record RunSpec(
   }
 
   public RunSpec withTime(Duration time) {
-    return withLoad(new Load(load.workload, time, load.rate, load.clients, load.shape, load.full));
+    return withLoad(
+        new LoadSpec(load.workload, time, load.rate, load.clients, load.shape, load.full));
   }
 
   public RunSpec withRate(@Nullable Integer rate) {
-    return withLoad(new Load(load.workload, load.time, rate, load.clients, load.shape, load.full));
+    return withLoad(
+        new LoadSpec(load.workload, load.time, rate, load.clients, load.shape, load.full));
   }
 
   public RunSpec withFullLoad(boolean full) {
-    return withLoad(new Load(load.workload, load.time, load.rate, load.clients, load.shape, full));
+    return withLoad(
+        new LoadSpec(load.workload, load.time, load.rate, load.clients, load.shape, full));
   }
 
   public RunSpec withClients(@Nullable Integer clients) {
-    return withLoad(new Load(load.workload, load.time, load.rate, clients, load.shape, load.full));
+    return withLoad(
+        new LoadSpec(load.workload, load.time, load.rate, clients, load.shape, load.full));
   }
 
   /**
@@ -130,7 +139,7 @@ public record RunSpec(
    * @param runtime name of what makes the nodes, such as {@code process}
    * @param properties of the servers, laid over the topology's own
    */
-  public record Cluster(
+  public record Servers(
       Topology topology,
       Flush flush,
       @Nullable Integer nodes,
@@ -140,33 +149,33 @@ public record RunSpec(
       String runtime,
       Map<String, String> properties) {
 
-    public Cluster {
+    public Servers {
       properties = Map.copyOf(properties);
     }
 
     /** Returns one group and three NameServers, as processes, with the system's own settings. */
-    public static Cluster of(Topology topology, Flush flush) {
-      return new Cluster(topology, flush, null, 1, 3, 0, "process", Map.of());
+    public static Servers of(Topology topology, Flush flush) {
+      return new Servers(topology, flush, null, 1, 3, 0, "process", Map.of());
     }
 
-    public Cluster withNodes(@Nullable Integer other) {
-      return new Cluster(topology, flush, other, groups, nameServers, proxies, runtime, properties);
+    public Servers withNodes(@Nullable Integer other) {
+      return new Servers(topology, flush, other, groups, nameServers, proxies, runtime, properties);
     }
 
-    public Cluster withNameServers(int other) {
-      return new Cluster(topology, flush, nodes, groups, other, proxies, runtime, properties);
+    public Servers withNameServers(int other) {
+      return new Servers(topology, flush, nodes, groups, other, proxies, runtime, properties);
     }
 
-    public Cluster withProxies(int other) {
-      return new Cluster(topology, flush, nodes, groups, nameServers, other, runtime, properties);
+    public Servers withProxies(int other) {
+      return new Servers(topology, flush, nodes, groups, nameServers, other, runtime, properties);
     }
 
-    public Cluster withRuntime(String other) {
-      return new Cluster(topology, flush, nodes, groups, nameServers, proxies, other, properties);
+    public Servers withRuntime(String other) {
+      return new Servers(topology, flush, nodes, groups, nameServers, proxies, other, properties);
     }
 
-    public Cluster withProperties(Map<String, String> other) {
-      return new Cluster(topology, flush, nodes, groups, nameServers, proxies, runtime, other);
+    public Servers withProperties(Map<String, String> other) {
+      return new Servers(topology, flush, nodes, groups, nameServers, proxies, runtime, other);
     }
 
     /** Returns the brokers in each group: the given number, or else that of the topology. */
@@ -184,7 +193,7 @@ public record RunSpec(
    * @param full whether a load without a rate is half of what the cluster carries in a warm-up,
    *     rather than a modest one
    */
-  public record Load(
+  public record LoadSpec(
       String workload,
       @JsonProperty("timeMillis") Duration time,
       @Nullable Integer rate,
@@ -203,7 +212,7 @@ public record RunSpec(
    * @param count number of rounds of the requests, 1 to 1,000, at the eager pace; null for as many
    *     as the load has room for
    */
-  public record Faults(
+  public record FaultSpec(
       List<FaultRequest> requests,
       @Nullable Schedule schedule,
       @JsonProperty("recoveryMillis") Duration recovery,
@@ -213,7 +222,7 @@ public record RunSpec(
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer count) {
 
     /** Throws {@link UsageException} if the parts contradict each other. */
-    public Faults {
+    public FaultSpec {
       requests = List.copyOf(requests);
       // Runs of earlier versions have neither.
       pace = Objects.requireNonNullElse(pace, Pace.EXACT);
@@ -231,7 +240,7 @@ public record RunSpec(
     }
 
     /** Makes faults that have neither a script nor a count. */
-    public Faults(
+    public FaultSpec(
         List<FaultRequest> requests,
         @Nullable Schedule schedule,
         Duration recovery,
@@ -241,8 +250,8 @@ public record RunSpec(
     }
 
     /** Returns the faults of a script. */
-    public static Faults of(FaultScript script, Duration recovery, Pace pace) {
-      return new Faults(List.of(), null, recovery, pace, List.of(), script, null);
+    public static FaultSpec of(FaultScript script, Duration recovery, Pace pace) {
+      return new FaultSpec(List.of(), null, recovery, pace, List.of(), script, null);
     }
 
     /** Returns whether the rounds are stated, so that even a single round is judged as a round. */
@@ -256,7 +265,7 @@ public record RunSpec(
     }
 
     /** Makes faults that keep their exact times. */
-    public Faults(List<FaultRequest> requests, @Nullable Schedule schedule, Duration recovery) {
+    public FaultSpec(List<FaultRequest> requests, @Nullable Schedule schedule, Duration recovery) {
       this(requests, schedule, recovery, Pace.EXACT, List.of());
     }
   }

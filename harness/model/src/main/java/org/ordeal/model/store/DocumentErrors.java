@@ -1,5 +1,6 @@
 package org.ordeal.model.store;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.exc.MismatchedInputException;
@@ -41,12 +42,17 @@ final class DocumentErrors {
           boolean optional = part.getAnnotatedType().toString().contains(Nullable.class.getName());
           boolean untyped = part.getGenericType().getTypeName().contains(Object.class.getName());
           if (field == null ? !optional : !untyped) {
-            check(field, path + "." + part.getName());
+            check(field, path + "." + key(part));
           }
         }
       }
       default -> {}
     }
+  }
+
+  private static String key(RecordComponent part) {
+    JsonProperty named = part.getAccessor().getAnnotation(JsonProperty.class);
+    return named == null || named.value().isEmpty() ? part.getName() : named.value();
   }
 
   private static @Nullable Object get(Record parts, RecordComponent part) {
@@ -79,7 +85,7 @@ final class DocumentErrors {
       List<String> known =
           unknown.getKnownPropertyIds().stream().map(String::valueOf).sorted().toList();
       return "%s is unknown. %s"
-          .formatted(field, Suggestions.sentence(unknown.getPropertyName(), known));
+          .formatted(field, Suggestions.message(unknown.getPropertyName(), known));
     }
     // Jackson has no exception of its own for an absent property that is declared as required.
     if (mapping.getOriginalMessage().startsWith("Missing required")) {

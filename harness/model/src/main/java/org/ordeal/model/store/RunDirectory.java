@@ -28,7 +28,7 @@ public record RunDirectory(Path path) {
   public static final String DETECTION = "detection";
 
   /** Free bytes that a run needs for its history and the brokers' stores. */
-  static final long LEAST_ROOM = 256L << 20;
+  static final long MIN_ROOM = 256L << 20;
 
   private static final DateTimeFormatter STAMP =
       DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss.SSS", Locale.ROOT);
@@ -44,10 +44,10 @@ public record RunDirectory(Path path) {
       Path parent = Files.createDirectories(store.toAbsolutePath().normalize().resolve(workload));
       // Not its FileStore, which does not exist in a chroot: that looks for the mount point.
       long room = parent.toFile().getUsableSpace();
-      if (room < LEAST_ROOM) {
+      if (room < MIN_ROOM) {
         throw new EnvironmentException(
             "The store %s has %d MiB left, and a run needs %d MiB; free some, or give another --store."
-                .formatted(store, room >> 20, LEAST_ROOM >> 20));
+                .formatted(store, room >> 20, MIN_ROOM >> 20));
       }
       directory = fresh(parent);
       Files.createDirectory(directory.resolve("nodes"));

@@ -21,7 +21,7 @@ public final class SpecFile {
   public static RunSpec defaults() {
     RunSpec plain = RunSpec.of("application");
     return plain.withFaults(
-        new RunSpec.Faults(
+        new RunSpec.FaultSpec(
             List.of(FaultRequest.MIXED),
             null,
             plain.faults().recovery(),

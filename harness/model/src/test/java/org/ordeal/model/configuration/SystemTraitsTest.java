@@ -32,14 +32,14 @@ class SystemTraitsTest {
   }
 
   @Test
-  void shouldGiveAnUndeclaredSystemNoneOfApachesExcuses() {
+  void shouldGiveAnUndeclaredSystemNoneOfApachesWaives() {
     Configuration slow =
         new Configuration(
             Topology.SINGLE, Flush.ASYNC, Map.of("flushCommitLogThoroughInterval", "60000"));
 
     assertThat(APACHE.longerFlushInterval(slow)).hasValue(Duration.ofMinutes(1));
     assertThat(UNDECLARED.longerFlushInterval(slow)).isEmpty();
-    assertThat(UNDECLARED.unpromised()).isEmpty();
+    assertThat(UNDECLARED.unguaranteed()).isEmpty();
   }
 
   @Test

@@ -17,17 +17,17 @@ public final class SampleRuns {
         : SystemTraits.apache(system, "");
   }
 
-  /** Returns {@code run.json} of an audit of the reference broker, whose promise is a given. */
-  public static RunInfo audit(Promise promise, String... checks) {
-    Requirement required = promise.waived() ? Requirement.NONE : Requirement.DOCUMENTED;
-    RunInfo run = info(RunSpec.of("durability").withRequirement(required), promise, checks);
+  /** Returns {@code run.json} of an audit of the reference broker, whose guarantee is a given. */
+  public static RunInfo audit(Guarantee guarantee, String... checks) {
+    Requirement required = guarantee.waived() ? Requirement.NONE : Requirement.DOCUMENTED;
+    RunInfo run = info(RunSpec.of("durability").withRequirement(required), guarantee, checks);
     AuditInfo audit = new AuditInfo("c", List.of(), "t", "g", Map.of(), null, null);
     return new RunInfo(
         run.origin(), run.spec(), "", run.traits(), run.setup(), run.criteria(), audit);
   }
 
   /** Returns {@code run.json} of a run in which one send in each phase is enough. */
-  public static RunInfo info(RunSpec spec, Promise promise, String... checks) {
+  public static RunInfo info(RunSpec spec, Guarantee guarantee, String... checks) {
     return new RunInfo(
         new RunInfo.Origin(
             List.of("ordeal", "run"), "1", "25", "2026-12-01T00:00:00Z", Map.of(), null),
@@ -35,7 +35,7 @@ public final class SampleRuns {
         "aa11",
         traits(spec.system()),
         RunInfo.Setup.of(Map.of()),
-        new RunInfo.Criteria(promise, List.of(checks), 1),
+        new RunInfo.Criteria(guarantee, List.of(checks), 1),
         null);
   }
 }

@@ -20,8 +20,8 @@ import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.FaultRequest;
+import org.ordeal.model.run.Guarantee;
 import org.ordeal.model.run.LoadShape;
-import org.ordeal.model.run.Promise;
 import org.ordeal.model.run.RunInfo;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.run.SampleRuns;
@@ -36,18 +36,18 @@ class RunDirectoryTest {
     RunSpec spec =
         new RunSpec(
             "rocketmq:5.5.0",
-            new RunSpec.Cluster(
+            new RunSpec.Servers(
                 Topology.SYNC_MASTER, Flush.ASYNC, 2, 2, 1, 0, "container", Map.of("a", "b")),
-            new RunSpec.Load(
+            new RunSpec.LoadSpec(
                 "log", Duration.ofSeconds(20), 300, 2, new LoadShape(null, 2, 100, null), false),
-            new RunSpec.Faults(
+            new RunSpec.FaultSpec(
                 FaultRequest.parse(List.of("power-loss:all@keep=0.5", "kill")),
                 schedule,
                 Duration.ofSeconds(9)),
             Requirement.KEEPS,
             7);
     RunInfo info =
-        SampleRuns.info(spec, new Promise(true, false, Set.of(1), "It keeps."), "log")
+        SampleRuns.info(spec, new Guarantee(true, false, Set.of(1), "It keeps."), "log")
             .measured(900, 300);
     RunDirectory run = new RunDirectory(directory);
 

@@ -52,14 +52,15 @@ public interface RunClock {
   }
 
   /** A question to a cluster. */
-  interface Probe<T, E extends Exception> {
+  interface ClusterQuery<T, E extends Exception> {
     T ask() throws E, InterruptedException;
   }
 
   /** Asks every 250 ms until an answer is good or the bound is over; returns the last answer. */
-  default <T, E extends Exception> T poll(Duration bound, Probe<T, E> probe, Predicate<T> good)
+  default <T, E extends Exception> T poll(
+      Duration timeout, ClusterQuery<T, E> probe, Predicate<T> good)
       throws E, InterruptedException {
-    long deadline = nanos() + bound.toNanos();
+    long deadline = nanos() + timeout.toNanos();
     T answer = probe.ask();
     while (!good.test(answer) && nanos() < deadline) {
       sleep(Duration.ofMillis(250));

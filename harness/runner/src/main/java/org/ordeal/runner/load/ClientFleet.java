@@ -29,7 +29,8 @@ public final class ClientFleet implements Fleet {
 
   private static final Duration PROGRESS_ANSWER = Duration.ofSeconds(2);
 
-  private static final Reply.Progress NOTHING = new Reply.Progress(false, 0, 0, 0, 0, 0, 0, 0, 0);
+  private static final Reply.LoadProgress NOTHING =
+      new Reply.LoadProgress(false, 0, 0, 0, 0, 0, 0, 0, 0);
 
   private final List<Client> clients;
   private final LongSupplier nanos;
@@ -44,8 +45,8 @@ public final class ClientFleet implements Fleet {
     /** The connection over which the node got its load. */
     private @Nullable ClientControl loaded;
 
-    private Reply.Progress beforeRestart = NOTHING;
-    private Reply.Progress sinceRestart = NOTHING;
+    private Reply.LoadProgress beforeRestart = NOTHING;
+    private Reply.LoadProgress sinceRestart = NOTHING;
 
     Client(ClusterNode node) {
       this.node = node;
@@ -61,15 +62,17 @@ public final class ClientFleet implements Fleet {
   }
 
   @Override
-  public void awaitReady(Duration bound) throws IOException, InterruptedException {
-    long deadline = System.nanoTime() + bound.toNanos();
+  public void awaitReady(Duration timeout) throws IOException, InterruptedException {
+    long deadline = System.nanoTime() + timeout.toNanos();
     for (Client client : clients) {
       while (connect(client) == null) {
         if (client.node.state() == NodeState.GONE || System.nanoTime() > deadline) {
           throw new IOException(
               "Client node %s accepted no requests within %s. Its last log lines:%n%s"
                   .formatted(
-                      client.node.name(), bound, String.join("\n", client.node.lastLogLines(15))));
+                      client.node.name(),
+                      timeout,
+                      String.join("\n", client.node.lastLogLines(15))));
         }
         TimeUnit.MILLISECONDS.sleep(50);
       }
@@ -105,13 +108,13 @@ public final class ClientFleet implements Fleet {
   }
 
   @Override
-  public void setUp(String workload, Layout layout, Duration bound)
+  public void setUp(String workload, Layout layout, Duration timeout)
       throws IOException, InterruptedException {
     any()
         .ask(
-            new Request.Setup(workload, layout, bound.toMillis()),
+            new Request.CreateTopics(workload, layout, timeout.toMillis()),
             Reply.Done.class,
-            bound.plus(ANSWER));
+            timeout.plus(ANSWER));
   }
 
   @Override
@@ -177,8 +180,8 @@ public final class ClientFleet implements Fleet {
   }
 
   @Override
-  public Reply.Progress progress() throws InterruptedException {
-    Reply.Progress all = NOTHING;
+  public Reply.LoadProgress progress() throws InterruptedException {
+    Reply.LoadProgress all = NOTHING;
     for (Client client : clients) {
 
       try {
@@ -188,7 +191,7 @@ public final class ClientFleet implements Fleet {
             begin(client, control, order);
           }
           client.sinceRestart =
-              control.ask(new Request.Progress(), Reply.Progress.class, PROGRESS_ANSWER);
+              control.ask(new Request.GetProgress(), Reply.LoadProgress.class, PROGRESS_ANSWER);
         }
       } catch (IOException unreachable) {
         // Unreachable, probably because of a fault: keep its last counters.
@@ -207,7 +210,7 @@ public final class ClientFleet implements Fleet {
         try {
           client.sinceRestart =
               control.ask(
-                  new Request.Stop(grace.toMillis()), Reply.Progress.class, grace.plus(ANSWER));
+                  new Request.Stop(grace.toMillis()), Reply.LoadProgress.class, grace.plus(ANSWER));
         } catch (IOException unreachable) {
           // Its operations stay open in the history: their outcome is unknown.
         }
@@ -216,11 +219,14 @@ public final class ClientFleet implements Fleet {
   }
 
   @Override
-  public Reply.Probed probe(List<String> groups, Duration bound)
+  public Reply.Probed probe(List<String> groups, Duration timeout)
       throws IOException, InterruptedException {
-    awaitReady(bound); // a client that a fault has restarted belongs to the recovery
+    awaitReady(timeout); // a client that a fault has restarted belongs to the recovery
     return any()
-        .ask(new Request.Probe(groups, bound.toMillis()), Reply.Probed.class, bound.plus(ANSWER));
+        .ask(
+            new Request.Probe(groups, timeout.toMillis()),
+            Reply.Probed.class,
+            timeout.plus(ANSWER));
   }
 
   @Override
@@ -230,16 +236,16 @@ public final class ClientFleet implements Fleet {
   }
 
   @Override
-  public Reply.Drained drain(
-      String workload, Layout layout, List<ServingNode> nodes, Duration bound)
+  public Reply.ReadResult finalRead(
+      String workload, Layout layout, List<ServingNode> nodes, Duration timeout)
       throws IOException, InterruptedException {
 
     // Node after node, each within the bound.
     return any()
         .ask(
-            new Request.Drain(workload, layout, nodes, bound.toMillis()),
-            Reply.Drained.class,
-            bound.multipliedBy(nodes.size() + 1L).plus(Request.Drain.SETTLING).plus(ANSWER));
+            new Request.FinalRead(workload, layout, nodes, timeout.toMillis()),
+            Reply.ReadResult.class,
+            timeout.multipliedBy(nodes.size() + 1L).plus(Request.FinalRead.SETTLING).plus(ANSWER));
   }
 
   @Override
@@ -252,24 +258,26 @@ public final class ClientFleet implements Fleet {
           control.ask(new Request.Hold(held), Reply.Done.class, ANSWER);
         }
       } catch (IOException unreachable) {
-        // If it still sends, the queues come to no end, and the review says so.
+        // If it still sends, the queues come to no end, and the per-round read says so.
       }
     }
   }
 
   @Override
-  public Reply.Drained review(Request.Review review) throws IOException, InterruptedException {
-    long millis = review.drain().timeoutMillis() * (review.drain().nodes().size() + 1L);
-    return any().ask(review, Reply.Drained.class, ANSWER.plusMillis(millis));
+  public Reply.ReadResult roundRead(Request.RoundRead roundRead)
+      throws IOException, InterruptedException {
+    long millis =
+        roundRead.finalRead().timeoutMillis() * (roundRead.finalRead().nodes().size() + 1L);
+    return any().ask(roundRead, Reply.ReadResult.class, ANSWER.plusMillis(millis));
   }
 
   @Override
-  public Reply.Drained inspect(Request.Inspect inspection)
+  public Reply.ReadResult inspect(Request.Inspect inspection)
       throws IOException, InterruptedException {
-    Request.Drain cluster = inspection.cluster();
-    Duration bound =
+    Request.FinalRead cluster = inspection.cluster();
+    Duration timeout =
         ANSWER.multipliedBy(cluster.nodes().size() + 1L).plusMillis(cluster.timeoutMillis());
-    return any().ask(inspection, Reply.Drained.class, bound);
+    return any().ask(inspection, Reply.ReadResult.class, timeout);
   }
 
   @Override
@@ -277,7 +285,7 @@ public final class ClientFleet implements Fleet {
     for (Client client : clients) {
       ClientControl control = connect(client);
       if (control != null) {
-        control.ask(new Request.End(), Reply.Done.class, ANSWER.multipliedBy(6));
+        control.ask(new Request.EndLoad(), Reply.Done.class, ANSWER.multipliedBy(6));
       }
     }
   }
@@ -293,8 +301,8 @@ public final class ClientFleet implements Fleet {
   }
 
   /** Returns the counters of a dead process: nobody must wait for its operations. */
-  private static Reply.Progress ended(Reply.Progress last) {
-    return new Reply.Progress(
+  private static Reply.LoadProgress ended(Reply.LoadProgress last) {
+    return new Reply.LoadProgress(
         false,
         last.attempted(),
         last.ok(),
@@ -306,8 +314,8 @@ public final class ClientFleet implements Fleet {
         last.skipped());
   }
 
-  private static Reply.Progress sum(Reply.Progress a, Reply.Progress b) {
-    return new Reply.Progress(
+  private static Reply.LoadProgress sum(Reply.LoadProgress a, Reply.LoadProgress b) {
+    return new Reply.LoadProgress(
         a.running() || b.running(),
         a.attempted() + b.attempted(),
         a.ok() + b.ok(),

@@ -17,10 +17,10 @@ import org.ordeal.workloads.control.ServingNode;
 public interface Fleet extends AutoCloseable {
 
   /** Waits until every client node takes requests. */
-  void awaitReady(Duration bound) throws IOException, InterruptedException;
+  void awaitReady(Duration timeout) throws IOException, InterruptedException;
 
   /** Creates the topics and waits until each group has acknowledged a message. */
-  void setUp(String workload, Layout layout, Duration bound)
+  void setUp(String workload, Layout layout, Duration timeout)
       throws IOException, InterruptedException;
 
   /**
@@ -36,29 +36,31 @@ public interface Fleet extends AutoCloseable {
   void start(Request.Load order) throws IOException, InterruptedException;
 
   /** Returns the sums of all client nodes, and resumes the load on those that a fault restarted. */
-  Reply.Progress progress() throws InterruptedException;
+  Reply.LoadProgress progress() throws InterruptedException;
 
   /** Begins no more operations and waits for those under way. */
   void stop(Duration grace) throws InterruptedException;
 
   /** Finds out which groups take a message within the bound. */
-  Reply.Probed probe(List<String> groups, Duration bound) throws IOException, InterruptedException;
+  Reply.Probed probe(List<String> groups, Duration timeout)
+      throws IOException, InterruptedException;
 
   /** Waits for the messages that brokers hold back, and for the consumer groups. */
   void awaitHeld(Layout layout) throws IOException, InterruptedException;
 
   /** Reads every queue to its end from each node, into the history. */
-  Reply.Drained drain(String workload, Layout layout, List<ServingNode> nodes, Duration bound)
+  Reply.ReadResult finalRead(
+      String workload, Layout layout, List<ServingNode> nodes, Duration timeout)
       throws IOException, InterruptedException;
 
   /** Leaves out the operations that are due, or goes on with them. */
   void hold(boolean held) throws InterruptedException;
 
   /** Reads what is new from each node, into the history; the load must be held. */
-  Reply.Drained review(Request.Review review) throws IOException, InterruptedException;
+  Reply.ReadResult roundRead(Request.RoundRead roundRead) throws IOException, InterruptedException;
 
   /** Asks what a new client would ask, into the history; returns an entry for each NameServer. */
-  Reply.Drained inspect(Request.Inspect inspection) throws IOException, InterruptedException;
+  Reply.ReadResult inspect(Request.Inspect inspection) throws IOException, InterruptedException;
 
   /** Stops the load for good, with its consumers, on every client node. */
   void end() throws IOException, InterruptedException;

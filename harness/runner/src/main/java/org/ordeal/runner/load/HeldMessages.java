@@ -17,8 +17,8 @@ import org.ordeal.history.typed.Op.SendOp;
 import org.ordeal.history.typed.Op.TransactionDecision;
 import org.ordeal.history.typed.ReadPath;
 import org.ordeal.history.typed.Sighting;
-import org.ordeal.verdict.promise.Waiver;
-import org.ordeal.verdict.promise.WaiverTally;
+import org.ordeal.verdict.guarantee.Waiver;
+import org.ordeal.verdict.guarantee.WaiverTally;
 import org.ordeal.workloads.recorder.HistoryMerge;
 
 /**
@@ -28,10 +28,10 @@ import org.ordeal.workloads.recorder.HistoryMerge;
 final class HeldMessages {
 
   /** More than the longest delay of a workload and the bound on lateness together. */
-  private static final Duration LEAST = Duration.ofSeconds(30);
+  private static final Duration MIN = Duration.ofSeconds(30);
 
   /** Time without any arrival after which a broker has no backlog: ten of its rounds of asking. */
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
   private static final Duration PAUSE = Duration.ofMillis(700);
 
@@ -53,8 +53,8 @@ final class HeldMessages {
       took = now - begun;
       changed = left == before ? changed : now;
       before = left;
-      if (now - changed > PATIENCE.toNanos()
-          && now - start > (ofGroups > 0 ? Waiver.STALE_MEMBER.gracePeriod() : LEAST).toNanos()) {
+      if (now - changed > TIMEOUT.toNanos()
+          && now - start > (ofGroups > 0 ? Waiver.STALE_MEMBER.gracePeriod() : MIN).toNanos()) {
         return;
       }
     }

@@ -19,9 +19,9 @@ public final class SteadyRate {
   /** Operations until the JIT has compiled the hot code; a steady rate before is ignored. */
   private static final int COMPILED_AFTER = 1_000;
 
-  private record Sample(long nanos, long done) {}
+  private record RateSample(long nanos, long done) {}
 
-  private final Deque<Sample> samples = new ArrayDeque<>();
+  private final Deque<RateSample> samples = new ArrayDeque<>();
 
   /**
    * Adds a sample.
@@ -30,17 +30,17 @@ public final class SteadyRate {
    * @param done operations that had succeeded by then
    */
   public void add(long nanos, long done) {
-    samples.addLast(new Sample(nanos, done));
+    samples.addLast(new RateSample(nanos, done));
   }
 
   /** Returns whether the last period's rate is hardly higher than that of the period before. */
   public boolean steady() {
-    Sample last = samples.peekLast();
-    Sample first = samples.peekFirst();
+    RateSample last = samples.peekLast();
+    RateSample first = samples.peekFirst();
     if (last == null || first == null || last.nanos - first.nanos < 2 * PERIOD_NANOS) {
       return false;
     }
-    Sample middle = since(last.nanos - PERIOD_NANOS);
+    RateSample middle = since(last.nanos - PERIOD_NANOS);
     double now = rate(middle, last);
     return last.done >= COMPILED_AFTER
         && now > 0
@@ -54,14 +54,14 @@ public final class SteadyRate {
 
   /** Returns the operations a second in the last period; 0 before there are two samples. */
   public double perSecond() {
-    Sample last = samples.peekLast();
+    RateSample last = samples.peekLast();
     return last == null ? 0 : rate(since(last.nanos - PERIOD_NANOS), last);
   }
 
   /** Returns the last sample taken at or before a time, or else the first. */
-  private Sample since(long nanos) {
-    Sample found = samples.getFirst();
-    for (Sample sample : samples) {
+  private RateSample since(long nanos) {
+    RateSample found = samples.getFirst();
+    for (RateSample sample : samples) {
       if (sample.nanos <= nanos) {
         found = sample;
       }
@@ -69,7 +69,7 @@ public final class SteadyRate {
     return found;
   }
 
-  private static double rate(Sample from, Sample to) {
+  private static double rate(RateSample from, RateSample to) {
     return to.nanos == from.nanos ? 0 : (to.done - from.done) * 1e9 / (to.nanos - from.nanos);
   }
 }

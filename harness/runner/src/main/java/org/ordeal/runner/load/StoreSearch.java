@@ -29,8 +29,8 @@ import org.ordeal.workloads.client.MessageBody;
  * returns is unreadable, not lost.
  *
  * <p>Bytes behind the end of a truncated log are not messages. Each broker has its own format, so
- * the end is found by a marker: before each drain a probe is appended to the log of every group,
- * and a log is written in one direction, so everything before the last probe is in the log.
+ * the end is found by a marker: before each final read a probe is appended to the log of every
+ * group, and a log is written in one direction, so everything before the last probe is in the log.
  */
 public final class StoreSearch {
 
@@ -40,18 +40,18 @@ public final class StoreSearch {
   private static final long EARLY = 4 << 20;
 
   /** Maximum length of a value, with its checksum and colons. */
-  private static final int LONGEST = 256;
+  private static final int MAX = 256;
 
-  private static final byte[] BLANK = new byte[CHUNK + LONGEST];
+  private static final byte[] BLANK = new byte[CHUNK + MAX];
 
   /** The second field of a message in RocketMQ's encoding, in its two versions. */
   private static final Set<Integer> MAGICS = Set.of(0xDAA320A7, 0xDAA320AB);
 
   /** The place in a file at which the value of a message stands. */
-  record Mark(Path file, long offset, String value) {
+  record Location(Path file, long offset, String value) {
 
-    static final Comparator<Mark> IN_ORDER =
-        Comparator.comparing(Mark::file).thenComparingLong(Mark::offset);
+    static final Comparator<Location> IN_ORDER =
+        Comparator.comparing(Location::file).thenComparingLong(Location::offset);
 
     MessageSet.Id id() {
       return MessageSet.Id.of(value);
@@ -98,7 +98,7 @@ public final class StoreSearch {
    */
   public static Optional<Path> firstWith(Path directory, String value) {
     for (Path file : files(directory)) {
-      List<Mark> found = new ArrayList<>();
+      List<Location> found = new ArrayList<>();
       try {
         scan(file, 0, EARLY, true, found::add);
       } catch (IOException unreadable) {
@@ -112,8 +112,8 @@ public final class StoreSearch {
   }
 
   /** Returns whether a file still has a message at its place. */
-  static boolean isThere(Mark mark) throws IOException {
-    List<Mark> found = new ArrayList<>();
+  static boolean isThere(Location mark) throws IOException {
+    List<Location> found = new ArrayList<>();
     if (Files.exists(mark.file)) {
       scan(mark.file, mark.offset, mark.offset + 1, true, found::add);
     }
@@ -125,7 +125,7 @@ public final class StoreSearch {
    * encoding of a message begins with its size and a magic number, and ends with its properties; of
    * any other encoding, this returns false.
    */
-  static boolean isWhole(Mark mark, long before) throws IOException {
+  static boolean isWhole(Location mark, long before) throws IOException {
     try (RandomAccessFile in = new RandomAccessFile(mark.file.toFile(), "r")) {
       ByteBuffer bytes = ByteBuffer.allocate((int) Math.min(mark.offset, CHUNK));
       long from = mark.offset - bytes.capacity();
@@ -158,10 +158,10 @@ public final class StoreSearch {
    *
    * @param untilBlank whether to stop at the blank part of a preallocated file
    */
-  static void scan(Path file, long from, long to, boolean untilBlank, Consumer<Mark> found)
+  static void scan(Path file, long from, long to, boolean untilBlank, Consumer<Location> found)
       throws IOException {
     try (RandomAccessFile in = new RandomAccessFile(file.toFile(), "r")) {
-      byte[] bytes = new byte[(int) Math.min(CHUNK, to - from) + LONGEST];
+      byte[] bytes = new byte[(int) Math.min(CHUNK, to - from) + MAX];
       for (long position = from; position < Math.min(to, in.length()); position += CHUNK) {
         int length = (int) Math.min(bytes.length, in.length() - position);
         in.seek(position);
@@ -171,7 +171,7 @@ public final class StoreSearch {
           long limit = Math.min(CHUNK, to - position);
           int at = text.indexOf(MessageBody.MAGIC);
           for (; at >= 0 && at < limit; at = text.indexOf(MessageBody.MAGIC, at + 1)) {
-            Mark mark = new Mark(file, position + at, valueAt(text, at));
+            Location mark = new Location(file, position + at, valueAt(text, at));
             if (!mark.value.isEmpty()) {
               found.accept(mark);
             }
@@ -186,7 +186,7 @@ public final class StoreSearch {
   /** Returns the value at the beginning of a body or key; empty unless its checksum is right. */
   private static String valueAt(String bytes, int at) {
     int from = at + MessageBody.MAGIC.length();
-    int colon = bytes.indexOf(':', from, Math.min(bytes.length(), at + LONGEST));
+    int colon = bytes.indexOf(':', from, Math.min(bytes.length(), at + MAX));
     byte[] text =
         bytes.substring(from, Math.max(from, colon)).getBytes(StandardCharsets.ISO_8859_1);
     String value = new String(text, StandardCharsets.UTF_8);

@@ -171,7 +171,7 @@ public final class FaultAction {
             .filter(action -> action.startNanos().isPresent())
             .sorted(Comparator.comparingLong(action -> action.startNanos().orElseThrow()))
             .toList();
-    List<FaultAction> present = injected.stream().filter(FaultAction::inForce).toList();
+    List<FaultAction> present = injected.stream().filter(FaultAction::active).toList();
     if (present.isEmpty() && !injected.isEmpty()) {
       present = List.of(injected.getLast());
     }
@@ -186,7 +186,7 @@ public final class FaultAction {
     return "f" + number;
   }
 
-  public boolean inForce() {
+  public boolean active() {
     Injection present = injection;
     return present != null && !present.healed();
   }
@@ -227,7 +227,7 @@ public final class FaultAction {
         : Optional.empty();
   }
 
-  String words() {
+  String describe() {
     List<String> nodes = nodes();
     return "%s:%s%s"
         .formatted(
@@ -278,7 +278,7 @@ public final class FaultAction {
         present == null ? entry.attributes() : present.attributes(),
         startNanos().orElse(begunNanos),
         endNanos,
-        present != null && present.took() && contradicted == null,
+        present != null && present.tookEffect() && contradicted == null,
         evidence);
   }
 }

@@ -16,7 +16,7 @@ import org.ordeal.history.FaultTraits;
 import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.messages.MessageSet;
 import org.ordeal.runner.clock.RunClock;
-import org.ordeal.runner.load.LogTail;
+import org.ordeal.runner.load.CommitLogTail;
 import org.ordeal.runner.plan.FaultCatalogue;
 
 /**
@@ -37,7 +37,7 @@ public final class LogWatch implements AutoCloseable {
   private final RunClock clock;
   private final List<FaultAction> actions;
   private final FaultCatalogue catalogue;
-  private final Map<String, LogTail> logs = new TreeMap<>();
+  private final Map<String, CommitLogTail> logs = new TreeMap<>();
   private volatile boolean closed;
   private volatile boolean ended = true;
 
@@ -57,7 +57,7 @@ public final class LogWatch implements AutoCloseable {
   /** Watches until {@link #close}. Call it once, before the first fault. */
   public void start() {
     for (ClusterNode node : cluster.brokerNodes()) {
-      logs.put(node.name(), new LogTail(node.name(), node.store(), clock::nanos));
+      logs.put(node.name(), new CommitLogTail(node.name(), node.store(), clock::nanos));
     }
     cluster.holds().beforeStart(this::beforeStart);
     ended = false;
@@ -84,7 +84,7 @@ public final class LogWatch implements AutoCloseable {
     return actions.stream().anyMatch(one -> one.stage != null);
   }
 
-  private void follow(String node, LogTail log, boolean report) {
+  private void follow(String node, CommitLogTail log, boolean report) {
     log.attend(faulted());
     try {
       if (!cluster.holds().isDown(node)) {
@@ -100,7 +100,7 @@ public final class LogWatch implements AutoCloseable {
   }
 
   /** Events must be written in the order in which they were made: each builds on the last. */
-  private void write(LogTail log, String node, boolean report) {
+  private void write(CommitLogTail log, String node, boolean report) {
     synchronized (log) {
       if (report && !cluster.holds().isDown(node)) {
         journal.write(log.report());
@@ -109,7 +109,7 @@ public final class LogWatch implements AutoCloseable {
   }
 
   private void beforeStart(String node, String order, Map<String, Long> dropped) {
-    LogTail log = logs.get(node);
+    CommitLogTail log = logs.get(node);
     FaultAction fault =
         actions.stream().filter(one -> one.id().equals(order)).findAny().orElse(null);
     if (closed || log == null || fault == null || !fault.entry.traits().destroys()) {

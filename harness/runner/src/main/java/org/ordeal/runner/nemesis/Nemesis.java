@@ -14,7 +14,7 @@ import org.ordeal.faults.Fault;
 import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.Injection;
-import org.ordeal.faults.Order;
+import org.ordeal.faults.InjectionRequest;
 import org.ordeal.history.ClusterEvent;
 import org.ordeal.history.ClusterEvent.FaultChanged;
 import org.ordeal.history.ClusterEvent.Stage;
@@ -50,7 +50,7 @@ public final class Nemesis {
   private final FaultCatalogue catalogue;
   private final Schedule schedule;
   private final NemesisJournal journal;
-  private final Consumer<String> say;
+  private final Consumer<String> log;
   private final RunEvents events;
   private final RoleBinding binding;
   private final List<FaultAction> actions = new ArrayList<>();
@@ -72,7 +72,7 @@ public final class Nemesis {
       Schedule schedule,
       NemesisJournal journal,
       RunEvents events,
-      Consumer<String> say) {
+      Consumer<String> log) {
     this.environment = environment;
     this.catalogue = catalogue;
     this.schedule = schedule;
@@ -80,7 +80,7 @@ public final class Nemesis {
     this.events = events;
     this.clock = events.clock();
     this.binding = new RoleBinding(environment, events);
-    this.say = say;
+    this.log = log;
     SeededRandom seeds = new SeededRandom(schedule.seed()).split("injections");
     for (int i = 0; i < schedule.faults().size(); i++) {
       Schedule.Entry entry = schedule.faults().get(i);
@@ -141,8 +141,7 @@ public final class Nemesis {
   /** Has an entry healed if a leader was elected under it, and has acknowledged for a while. */
   public void healAfterFailOver(int number, long acknowledgements, long nanos) {
     FaultAction action = actions.get(number);
-    if (action.inForce()
-        && events.servesSinceElection(action.begunNanos, acknowledgements, nanos)) {
+    if (action.active() && events.servesSinceElection(action.begunNanos, acknowledgements, nanos)) {
       action.enough = true;
       clock.signal();
     }
@@ -168,15 +167,15 @@ public final class Nemesis {
    *
    * @return a sentence for each fault that could not be healed
    */
-  public List<String> healAll(long boundNanos) throws InterruptedException {
+  public List<String> healAll(long timeoutNanos) throws InterruptedException {
     stop();
     await();
-    long deadline = clock.nanos() + boundNanos;
+    long deadline = clock.nanos() + timeoutNanos;
     List<String> unhealed = new ArrayList<>();
     for (FaultAction action : actions.reversed()) {
       Duration left = Duration.ofNanos(deadline - clock.nanos());
-      if (action.inForce() && !clock.poll(left, () -> heal(action), healed -> healed)) {
-        unhealed.add("%s could not be healed: %s".formatted(action.words(), action.trouble));
+      if (action.active() && !clock.poll(left, () -> heal(action), healed -> healed)) {
+        unhealed.add("%s could not be healed: %s".formatted(action.describe(), action.trouble));
       }
     }
     return unhealed;
@@ -186,14 +185,14 @@ public final class Nemesis {
    * Returns whether a fault could not be lifted. A node that it keeps down is the harness's
    * failure.
    */
-  public boolean leftInForce() {
-    return actions.stream().anyMatch(action -> action.inForce() && !action.lifted);
+  public boolean leftActive() {
+    return actions.stream().anyMatch(action -> action.active() && !action.lifted);
   }
 
   /** Describes the faults that are active now. */
-  public String inForce() {
+  public String active() {
     return String.join(
-        ", ", actions.stream().filter(FaultAction::inForce).map(FaultAction::words).toList());
+        ", ", actions.stream().filter(FaultAction::active).map(FaultAction::describe).toList());
   }
 
   /** Returns the progress of every fault that has begun, in the order of the schedule. */
@@ -252,7 +251,7 @@ public final class Nemesis {
     } else if (when.inferred()) {
       awaitRecordedElection(action, when);
     } else if (!awaitEvent(action, when) && !events.stopped()) {
-      action.trouble = "%s did not happen.".formatted(when.words());
+      action.trouble = "%s did not happen.".formatted(when.describe());
       return false;
     }
     return !events.stopped();
@@ -291,7 +290,7 @@ public final class Nemesis {
     long before = action.number == 0 ? 0 : actions.get(action.number - 1).entry.atMillis();
     long millis = Math.max(0, action.entry.atMillis() - before) + ELECTION_GRACE_MILLIS;
     if (!events.await(when, clock.nanos() + millis * 1_000_000) && !events.stopped()) {
-      say.accept("%s did not happen again: going on without it".formatted(when.words()));
+      log.accept("%s did not happen again: going on without it".formatted(when.describe()));
     }
   }
 
@@ -329,12 +328,12 @@ public final class Nemesis {
     Schedule.Entry entry = action.entry;
     action.begin(clock.nanos());
     record(action, Stage.BEGINNING, null);
-    say.accept("inject " + action.words());
+    log.accept("inject " + action.describe());
     try {
       Fault fault = catalogue.named(entry.fault());
       List<String> hitByOthers = hitByOthers(action);
-      Order order =
-          new Order(
+      InjectionRequest order =
+          new InjectionRequest(
               action.id(),
               entry.target(),
               binding.bind(entry, hitByOthers),
@@ -352,7 +351,7 @@ public final class Nemesis {
     } catch (FaultException | RuntimeException failed) {
       action.refused(failed);
       record(action, Stage.REFUSED, action.trouble);
-      say.accept("%s was not injected: %s".formatted(action.words(), action.trouble));
+      log.accept("%s was not injected: %s".formatted(action.describe(), action.trouble));
     }
   }
 
@@ -381,7 +380,7 @@ public final class Nemesis {
   /** Tries once, and returns whether the fault is over. */
   private boolean heal(FaultAction action) throws InterruptedException {
     if (action.healBegunNanos == 0) {
-      say.accept("heal " + action.words());
+      log.accept("heal " + action.describe());
     }
     record(action, Stage.HEALING, null);
     Optional<String> failure = action.heal(environment);
@@ -389,7 +388,7 @@ public final class Nemesis {
       events.entry(Event.HEALED, action.number, Objects.requireNonNull(action.endNanos));
     }
     record(action, failure.isEmpty() ? Stage.HEALED : Stage.NOT_HEALED, failure.orElse(null));
-    return !action.inForce();
+    return !action.active();
   }
 
   /** Returns a watch of the logs that these faults may harm; it is not started yet. */
@@ -410,9 +409,9 @@ public final class Nemesis {
     }
   }
 
-  private ClusterEvent.Fault described(FaultAction action) {
+  private ClusterEvent.FaultInfo described(FaultAction action) {
     Schedule.Entry entry = action.entry;
-    return new ClusterEvent.Fault(
+    return new ClusterEvent.FaultInfo(
         entry.fault(),
         action.number,
         entry.traits(),

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultException;
-import org.ordeal.faults.Order;
+import org.ordeal.faults.InjectionRequest;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.Selection;
 import org.ordeal.history.FaultTarget;
@@ -46,7 +46,7 @@ final class RoleBinding {
   /**
    * Returns the nodes that an entry is to hit now: the named nodes if the entry has no roles.
    *
-   * @param hitByOthers the nodes that other faults have hit, as in {@link Order}
+   * @param hitByOthers the nodes that other faults have hit, as in {@link InjectionRequest}
    * @throws FaultException where it was aimed at a leader and there is none for a while
    */
   synchronized List<String> bind(Schedule.Entry entry, List<String> hitByOthers)
@@ -78,7 +78,8 @@ final class RoleBinding {
       throws FaultException, InterruptedException {
     List<String> now =
         Selection.resolve(
-            environment, new Order("", entry.target(), List.of(), Map.of(), 0, hitByOthers));
+            environment,
+            new InjectionRequest("", entry.target(), List.of(), Map.of(), 0, hitByOthers));
     if (now.size() == 1 && entry.nodes().size() == 1) {
       exchange(entry.nodes().getFirst(), now.getFirst());
     }

@@ -11,7 +11,7 @@ import org.ordeal.runner.clock.RunClock;
 public final class RoleWatch implements AutoCloseable {
 
   /** Called after each poll, on the thread of the watch. */
-  public interface Listener {
+  public interface PollListener {
     void polled(List<ClusterEvent> changes, Roles roles);
   }
 
@@ -22,7 +22,7 @@ public final class RoleWatch implements AutoCloseable {
 
   /** Starts to poll; {@code interval} is asked before each pause. */
   public RoleWatch(
-      RunningCluster cluster, RunClock clock, Supplier<Duration> interval, Listener listener) {
+      RunningCluster cluster, RunClock clock, Supplier<Duration> interval, PollListener listener) {
     this.clock = clock;
     clock.start("roles", () -> watch(cluster, interval, listener));
   }
@@ -47,7 +47,7 @@ public final class RoleWatch implements AutoCloseable {
     return roles;
   }
 
-  private void watch(RunningCluster cluster, Supplier<Duration> interval, Listener listener)
+  private void watch(RunningCluster cluster, Supplier<Duration> interval, PollListener listener)
       throws InterruptedException {
     try {
       do {

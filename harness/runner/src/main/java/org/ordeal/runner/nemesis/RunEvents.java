@@ -23,7 +23,7 @@ import org.ordeal.runner.clock.RunClock;
 public final class RunEvents {
 
   private final RunClock clock;
-  private final List<Occurrence> occurrences = new CopyOnWriteArrayList<>();
+  private final List<ObservedEvent> occurrences = new CopyOnWriteArrayList<>();
   private final Map<String, Leader> leaders = new ConcurrentHashMap<>();
   private final List<Trigger> awaited = new CopyOnWriteArrayList<>();
   private final AtomicLong acknowledged = new AtomicLong();
@@ -37,7 +37,7 @@ public final class RunEvents {
    * @param number of the entry, or of the election within the group
    * @param acknowledged operations that had succeeded by then
    */
-  private record Occurrence(
+  private record ObservedEvent(
       Event event, int number, @Nullable String group, long nanos, long acknowledged) {
 
     boolean is(Trigger trigger) {
@@ -88,7 +88,7 @@ public final class RunEvents {
   int elections() {
     return occurrences.stream()
         .filter(o -> o.event() == Event.LEADER_ELECTED)
-        .mapToInt(Occurrence::number)
+        .mapToInt(ObservedEvent::number)
         .max()
         .orElse(0);
   }
@@ -115,7 +115,7 @@ public final class RunEvents {
   }
 
   private void note(Event event, int number, @Nullable String group, long atNanos) {
-    occurrences.add(new Occurrence(event, number, group, atNanos, acknowledged.get()));
+    occurrences.add(new ObservedEvent(event, number, group, atNanos, acknowledged.get()));
     clock.signal();
   }
 
@@ -147,7 +147,7 @@ public final class RunEvents {
     awaited.add(trigger);
     try {
       clock.await(() -> stopped || reached(trigger).isPresent(), untilNanos);
-      Optional<Occurrence> event = reached(trigger);
+      Optional<ObservedEvent> event = reached(trigger);
       if (event.isEmpty()) {
         return false;
       }
@@ -161,7 +161,7 @@ public final class RunEvents {
   }
 
   /** Finds a trigger's event, once enough operations have succeeded after it. */
-  private Optional<Occurrence> reached(Trigger trigger) {
+  private Optional<ObservedEvent> reached(Trigger trigger) {
     return occurrences.stream()
         .filter(occurrence -> occurrence.is(trigger))
         .findFirst()
@@ -178,13 +178,13 @@ public final class RunEvents {
     long firstFault =
         occurrences.stream()
             .filter(o -> o.event() == Event.IN_FORCE)
-            .mapToLong(Occurrence::nanos)
+            .mapToLong(ObservedEvent::nanos)
             .min()
             .orElse(Long.MAX_VALUE);
     return occurrences.stream()
         .filter(o -> o.nanos() < atNanos)
         .filter(o -> o.event() != Event.LEADER_ELECTED || o.nanos() > firstFault)
-        .max(Comparator.comparingLong(Occurrence::nanos))
+        .max(Comparator.comparingLong(ObservedEvent::nanos))
         .map(
             nearest ->
                 new Trigger(

@@ -102,7 +102,7 @@ public record FaultValidator(
       if (!offers.contains(need)) {
         String message =
             "The fault %s needs %s, which this run cannot have here. %s"
-                .formatted(request, need.words(), remedy(need));
+                .formatted(request, need.describe(), remedy(need));
         throw switch (need) {
           // The machine lacks it: nothing is quietly replaced by a milder fault.
           case DISK, DISK_LINK, CLOCK -> new EnvironmentException(message);

@@ -19,7 +19,7 @@ import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.ControllerType;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.KnownKeys;
-import org.ordeal.model.configuration.KnownKeys.Kind;
+import org.ordeal.model.configuration.KnownKeys.ServerKind;
 import org.ordeal.model.configuration.Secrets;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.UsageException;
@@ -221,7 +221,8 @@ public final class GivenProperties {
     Map<String, String> theirs = new TreeMap<>(given);
     theirs
         .keySet()
-        .removeIf(name -> keys.knows(Kind.BROKER, name) || !keys.knows(Kind.NAMESRV, name));
+        .removeIf(
+            name -> keys.knows(ServerKind.BROKER, name) || !keys.knows(ServerKind.NAMESRV, name));
     return theirs;
   }
 
@@ -240,7 +241,9 @@ public final class GivenProperties {
     KnownKeys keys = KnownKeys.load();
     return new TreeMap<>(given)
         .keySet().stream()
-            .filter(name -> !keys.knows(Kind.BROKER, name) && !keys.knows(Kind.NAMESRV, name))
+            .filter(
+                name ->
+                    !keys.knows(ServerKind.BROKER, name) && !keys.knows(ServerKind.NAMESRV, name))
             .map(
                 name ->
                     "%s is no property of Apache RocketMQ %s to %s.%s"
@@ -248,7 +251,7 @@ public final class GivenProperties {
                             name,
                             keys.oldest(),
                             keys.newest(),
-                            keys.nearest(Kind.BROKER, name, "")
+                            keys.nearest(ServerKind.BROKER, name, "")
                                 .map(near -> " Did you mean %s?".formatted(near))
                                 .orElse("")))
             .toList();

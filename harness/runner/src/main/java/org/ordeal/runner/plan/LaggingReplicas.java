@@ -34,7 +34,7 @@ public final class LaggingReplicas {
   private static final long LAG = 4_000;
 
   /** Least time before the first fault, for some operations to succeed and for an election. */
-  private static final long LEAST_BEFORE = 6_500;
+  private static final long MIN_BEFORE = 6_500;
 
   private static final long AFTER_FAULT = 50;
   private static final long FROZEN_AFTER_RETURN = 5_000;
@@ -55,8 +55,8 @@ public final class LaggingReplicas {
             .filter(entry -> holds(entry, brokers))
             .mapToLong(Schedule.Entry::atMillis)
             .min()
-            .orElse(LEAST_BEFORE);
-    long later = Math.max(0, LEAST_BEFORE - first);
+            .orElse(MIN_BEFORE);
+    long later = Math.max(0, MIN_BEFORE - first);
     long load = schedule.durationMillis() + later;
     SeededRandom random = new SeededRandom(schedule.seed()).split("held back");
     List<Schedule.Entry> entries = new ArrayList<>();

@@ -23,7 +23,7 @@ import org.ordeal.model.failure.OrdealException;
 import org.ordeal.model.run.FaultRequest;
 import org.ordeal.model.run.FaultScript;
 import org.ordeal.model.run.RunSpec;
-import org.ordeal.verdict.promise.Promises;
+import org.ordeal.verdict.guarantee.Guarantees;
 
 /**
  * Generates the rounds of {@code --faults mixed}: rounds from the {@link FaultDecks} and patterns
@@ -132,9 +132,9 @@ record MixedFaults(
         && (!traits.has(Trait.SLOWS_PROCESS) || step.target().hitsBrokers())
         && (!traits.has(Trait.SHIFTS_CLOCK) || step.target().kind() != NodeKind.NAMESERVER)
         && (!step.target().needsControllers() || configuration.topology() == Topology.CONTROLLER)
-        && Promises.documented(SAFEST, alone, validator.groups()).keeps()
+        && Guarantees.documented(SAFEST, alone, validator.groups()).keeps()
         && (!traits.has(Trait.LOSES_DISK)
-            || Promises.documented(configuration, alone, validator.groups()).keeps());
+            || Guarantees.documented(configuration, alone, validator.groups()).keeps());
   }
 
   /** Lets each fault begin under the one before, or else just as that one is healed. */

@@ -14,41 +14,42 @@ import org.ordeal.model.run.RunInfo;
 import org.ordeal.model.run.RunSpec;
 
 /**
- * The settings of the store that a run's seed draws from the {@link StoreChoice}s of its system.
- * They are no part of the specification, so runs that differ in them test one configuration.
+ * The settings of the store that a run's seed generates from the {@link StoreChoice}s of its
+ * system. They are no part of the specification, so runs that differ in them test one
+ * configuration.
  *
  * <p>Messages of the load do not expire, which could hide a loss. Instead the logs begin with files
  * of other messages, which are made older than the retention time: a broker that deletes one file
  * too many loses messages of the load.
  *
- * @param properties empty where nothing is drawn
+ * @param properties empty where nothing is generated
  */
 public record OldStore(Map<String, String> properties) {
 
   private static final int SMALL_FILE_BYTES = 4 << 20;
 
   /** A heavier load would fill small files faster than a real store ever rolls. */
-  private static final int MOST_PER_SECOND = 2 * RunPlan.MODEST_RATE;
+  private static final int MAX_PER_SECOND = 2 * RunPlan.MODEST_RATE;
 
-  private static final int MOST_MESSAGE_BYTES = 4096;
+  private static final int MAX_MESSAGE_BYTES = 4096;
 
   /** In a shorter run no file would expire. */
-  private static final long LEAST_MILLIS = 30_000;
+  private static final long MIN_MILLIS = 30_000;
 
   /**
-   * Draws the settings. There are none for a short or heavy load, if the user has set the store up,
-   * or under a fault that damages each file of the log: with many files that would waive every
+   * Generates the settings. There are none for a short or heavy load, if the user has set the store
+   * up, or under a fault that damages each file of the log: with many files that would waive every
    * loss.
    */
   static OldStore of(RunSpec request, Schedule schedule) {
     List<StoreChoice> choices = Systems.traits(request.system()).storeChoices();
     Map<String, String> given = request.cluster().properties();
-    RunSpec.Load load = request.load();
+    RunSpec.LoadSpec load = request.load();
     Map<String, String> drawn = new TreeMap<>();
     if (load.full()
-        || schedule.durationMillis() < LEAST_MILLIS
-        || Objects.requireNonNullElse(load.rate(), 0) > MOST_PER_SECOND
-        || Objects.requireNonNullElse(load.shape().messageBytes(), 0) > MOST_MESSAGE_BYTES
+        || schedule.durationMillis() < MIN_MILLIS
+        || Objects.requireNonNullElse(load.rate(), 0) > MAX_PER_SECOND
+        || Objects.requireNonNullElse(load.shape().messageBytes(), 0) > MAX_MESSAGE_BYTES
         || schedule.faults().stream()
             .anyMatch(fault -> fault.traits().has(Trait.DAMAGES_FILES, Trait.ROLLS_BACK_FILES))
         || given.containsKey(Configuration.RESERVED_HOURS)

@@ -27,11 +27,11 @@ import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.ImpossibleException;
 import org.ordeal.model.failure.UsageException;
+import org.ordeal.model.run.Guarantee;
 import org.ordeal.model.run.LoadShape;
-import org.ordeal.model.run.Promise;
 import org.ordeal.model.run.RunInfo;
 import org.ordeal.model.run.RunSpec;
-import org.ordeal.verdict.promise.Promises;
+import org.ordeal.verdict.guarantee.Guarantees;
 import org.ordeal.workloads.LoadDefaults;
 import org.ordeal.workloads.Workload;
 import org.ordeal.workloads.Workloads;
@@ -46,7 +46,7 @@ import org.ordeal.workloads.control.Request;
  * @param workload what clients do
  * @param spec the cluster that is wanted
  * @param timetable the faults
- * @param promise whether losses are failures
+ * @param guarantee whether losses are failures
  * @param ratePerSecond operations a second, all clients together; for a full load, the most that a
  *     warm-up may choose
  * @param needs what the faults need
@@ -56,7 +56,7 @@ public record RunPlan(
     Workload workload,
     ClusterSpec spec,
     Timetable timetable,
-    Promise promise,
+    Guarantee guarantee,
     double ratePerSecond,
     FaultNeeds needs) {
 
@@ -64,15 +64,15 @@ public record RunPlan(
   public static final int MODEST_RATE = 100;
 
   /** A bound on what is asked of the clients; the recorder keeps up with a tenth of it. */
-  private static final int MOST_RATE = 1_000_000;
+  private static final int MAX_RATE = 1_000_000;
 
   /** Load before the first fault, in which replicas copy the settings of gRPC clients' groups. */
-  private static final long PROXIES_CALM_MILLIS = 15_000;
+  private static final long PROXY_GRACE_MILLIS = 15_000;
 
   private static final long SEND_TIMEOUT_MILLIS = 3_000;
   static final String DELETES_FOR_ROOM = "cleanFileForciblyEnable";
-  private static final Duration LONGEST = Duration.ofDays(7);
-  private static final Duration LEAST_RECOVERY = Duration.ofSeconds(1);
+  private static final Duration MAX = Duration.ofDays(7);
+  private static final Duration MIN_RECOVERY = Duration.ofSeconds(1);
 
   /**
    * Plans a run.
@@ -99,23 +99,23 @@ public record RunPlan(
       throw new UsageException(
           "--rate %d would send nothing; give at least 1.".formatted(request.load().rate()));
     }
-    if (request.load().rate() != null && request.load().rate() > MOST_RATE) {
+    if (request.load().rate() != null && request.load().rate() > MAX_RATE) {
       throw new UsageException(
           "--rate %d is more than clients can send; give at most %d."
-              .formatted(request.load().rate(), MOST_RATE));
+              .formatted(request.load().rate(), MAX_RATE));
     }
-    if (request.load().time().compareTo(LONGEST) > 0) {
+    if (request.load().time().compareTo(MAX) > 0) {
       throw new UsageException(
           "A load of %d h is longer than a run can be; give at most %d h."
-              .formatted(request.load().time().toHours(), LONGEST.toHours()));
+              .formatted(request.load().time().toHours(), MAX.toHours()));
     }
-    if (request.faults().recovery().compareTo(LONGEST) > 0) {
-      throw new UsageException("--recovery must be at most %d h.".formatted(LONGEST.toHours()));
+    if (request.faults().recovery().compareTo(MAX) > 0) {
+      throw new UsageException("--recovery must be at most %d h.".formatted(MAX.toHours()));
     }
-    if (request.faults().recovery().compareTo(LEAST_RECOVERY) < 0) {
+    if (request.faults().recovery().compareTo(MIN_RECOVERY) < 0) {
       throw new UsageException(
           "--recovery must be at least %d s, or a healthy cluster would count as one that never recovers."
-              .formatted(LEAST_RECOVERY.toSeconds()));
+              .formatted(MIN_RECOVERY.toSeconds()));
     }
     if (request.load().time().toMillis() < 1_000 && request.faults().schedule() == null) {
       throw new UsageException("--time must be at least 1s, or the run would prove nothing.");
@@ -126,12 +126,12 @@ public record RunPlan(
             && Systems.traits(request.system()).lineage() == SystemTraits.Lineage.REFERENCE)) {
       offers.remove(FaultRequirement.COMMANDS); // other systems take only some of them
     }
-    long calm =
-        Math.max(workload.beforeFaults().toMillis(), spec.proxies() > 0 ? PROXIES_CALM_MILLIS : 0);
+    long faultFree =
+        Math.max(workload.beforeFaults().toMillis(), spec.proxies() > 0 ? PROXY_GRACE_MILLIS : 0);
     FaultValidator validator = new FaultValidator(catalogue, spec.members(), offers);
     Configuration configuration =
         new Configuration(request.cluster().topology(), request.cluster().flush(), settings(spec));
-    Timetable timetable = new Scheduler(request, validator, configuration, calm).plan();
+    Timetable timetable = new Scheduler(request, validator, configuration, faultFree).plan();
     Schedule schedule = timetable.schedule();
     checkControllers(spec, schedule);
     Map<String, String> store = new LinkedHashMap<>(OldStore.of(request, schedule).properties());
@@ -142,13 +142,13 @@ public record RunPlan(
                     || (request.faults().mixed() && entry.traits().has(Trait.FILLS_DISK)))) {
       store.put(DELETES_FOR_ROOM, "false"); // deletions to make room would look like losses
     }
-    Promise documented = Promises.documented(configuration, schedule, groups(spec));
+    Guarantee documented = Guarantees.documented(configuration, schedule, groups(spec));
     return new RunPlan(
         request,
         workload,
         spec(request, workload, store),
         timetable,
-        Promises.required(request.requirement(), documented),
+        Guarantees.required(request.requirement(), documented),
         rate(request.load(), workload),
         FaultNeeds.of(schedule, catalogue));
   }
@@ -170,12 +170,12 @@ public record RunPlan(
     }
   }
 
-  private static double rate(RunSpec.Load load, Workload workload) {
+  private static double rate(RunSpec.LoadSpec load, Workload workload) {
     if (load.rate() != null) {
       return load.rate();
     }
-    double most = workload.defaults().ratePerSecond();
-    return load.full() ? most : Math.min(most, MODEST_RATE);
+    double max = workload.defaults().ratePerSecond();
+    return load.full() ? max : Math.min(max, MODEST_RATE);
   }
 
   /** Returns the faults of all rounds in one list. */
@@ -189,9 +189,9 @@ public record RunPlan(
   }
 
   /** Returns the guarantee under some of the faults alone. */
-  public Promise promise(Schedule some) {
-    return Promises.required(
-        request.requirement(), Promises.documented(configuration(), some, groups(spec)));
+  public Guarantee guarantee(Schedule some) {
+    return Guarantees.required(
+        request.requirement(), Guarantees.documented(configuration(), some, groups(spec)));
   }
 
   /** Returns the name by which clients find the workload with its features. */
@@ -199,7 +199,7 @@ public record RunPlan(
     return Workloads.reference(workload);
   }
 
-  /** Returns the settings of the store that the seed has drawn. */
+  /** Returns the settings of the store that the seed has generated. */
   public OldStore store() {
     return OldStore.of(request, schedule());
   }
@@ -267,14 +267,14 @@ public record RunPlan(
             upgrade == null ? null : new RunInfo.Upgrade(upgrade.name(), upgrade.digest()),
             disks == null
                 ? null
-                : new RunInfo.Disks(
+                : new RunInfo.DiskTiming(
                     disks.writeBack().metadata().label(),
                     disks.writeBack().dataAgeMillis(),
                     disks.writeBack().metadataAgeMillis(),
                     disks.linked()),
             null),
         new RunInfo.Criteria(
-            promise, workload.checks(), RunInfo.Criteria.FLOOR, workload.features()),
+            guarantee, workload.checks(), RunInfo.Criteria.FLOOR, workload.features()),
         null);
   }
 
@@ -292,8 +292,8 @@ public record RunPlan(
     system
         .refusal(spec)
         .ifPresent(
-            sentence -> {
-              throw new ImpossibleException(sentence);
+            message -> {
+              throw new ImpossibleException(message);
             });
     String commanding = needs.requirements().get(FaultRequirement.COMMANDS);
     if (commanding != null

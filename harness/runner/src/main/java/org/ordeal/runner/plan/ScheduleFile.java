@@ -37,14 +37,14 @@ public final class ScheduleFile {
    *
    * @throws UsageException if there is no such file, or it is not a schedule
    */
-  public static RunSpec.Faults faults(Path file, Duration recovery, Pace pace) {
+  public static RunSpec.FaultSpec faults(Path file, Duration recovery, Pace pace) {
     JsonNode tree = Documents.read(file, JsonNode.class);
     if (tree.has("rounds")) {
       FaultScript script = Documents.strict(file.toString(), tree, FaultScript.class);
-      return RunSpec.Faults.of(script, recovery, pace);
+      return RunSpec.FaultSpec.of(script, recovery, pace);
     }
     Schedule schedule = Documents.strict(file.toString(), tree, Schedule.class);
-    return new RunSpec.Faults(List.of(), schedule, recovery, pace, List.of());
+    return new RunSpec.FaultSpec(List.of(), schedule, recovery, pace, List.of());
   }
 
   /** Returns one of Ordeal's own files, such as {@code events/kill}; it must exist. */

@@ -25,7 +25,7 @@ import org.ordeal.model.run.FaultRequest;
 import org.ordeal.model.run.FaultScript;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.run.ScriptStep;
-import org.ordeal.verdict.promise.Promises;
+import org.ordeal.verdict.guarantee.Guarantees;
 
 /**
  * Turns the faults of a specification into rounds of steps. The result depends on the arguments
@@ -84,7 +84,7 @@ final class Scheduler {
    *     cannot take, or a time too short for the faults
    */
   Timetable plan() {
-    RunSpec.Faults faults = run.faults();
+    RunSpec.FaultSpec faults = run.faults();
     if (faults.schedule() != null) {
 
       return Timetable.of(validator.declare(faults.schedule()), faults.rounds());
@@ -123,7 +123,7 @@ final class Scheduler {
   }
 
   private Set<Integer> losesTo(Timetable timetable) {
-    return Promises.documented(configuration, timetable.schedule(), validator.groups()).losesTo();
+    return Guarantees.documented(configuration, timetable.schedule(), validator.groups()).losesTo();
   }
 
   /** Returns a number of rounds of the requested faults, each a trial of its own. */
@@ -254,7 +254,7 @@ final class Scheduler {
     long at = cut ? Math.max(nextMillis, WRITE_BACK_MILLIS) : nextMillis;
     if (round.steps().stream().anyMatch(step -> step.traits().has(Trait.LOSES_DISK))) {
       // Two disks that are lost at about the same time would waive the loss of messages.
-      long later = Math.max(0, diskLostMillis + Promises.TOGETHER_MILLIS + 1 - at);
+      long later = Math.max(0, diskLostMillis + Guarantees.TOGETHER_MILLIS + 1 - at);
       at += later;
       wait += later;
     }

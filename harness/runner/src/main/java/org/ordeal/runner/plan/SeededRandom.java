@@ -56,7 +56,7 @@ public final class SeededRandom implements RandomGenerator {
     }
   }
 
-  // The interface's own bounded draws may change with the JDK; these may not.
+  // The interface's own bounded generates may change with the JDK; these may not.
 
   @Override
   public int nextInt(int bound) {
@@ -84,8 +84,8 @@ public final class SeededRandom implements RandomGenerator {
   }
 
   /** Returns a uniform value from {@code least} to {@code most}, both included. */
-  public long between(long least, long most) {
-    return least + nextLong(most - least + 1);
+  public long between(long min, long max) {
+    return min + nextLong(max - min + 1);
   }
 
   /** Returns one of the values, with equal probability. */

@@ -15,7 +15,7 @@ import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.FaultRequest;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.run.RunSpec.Pace;
-import org.ordeal.verdict.promise.Promises;
+import org.ordeal.verdict.guarantee.Guarantees;
 
 /**
  * The rounds of faults that follow one another on one cluster. A round begins when the cluster has
@@ -115,9 +115,10 @@ public record Timetable(long seed, long durationMillis, List<FaultRound> rounds)
 
   /** Returns a run with exactly these rounds, each as soon as the cluster is ready for it. */
   public RunSpec in(RunSpec run) {
-    RunSpec.Faults faults = run.faults();
+    RunSpec.FaultSpec faults = run.faults();
     return run.withFaults(
-        new RunSpec.Faults(faults.requests(), schedule(), faults.recovery(), Pace.EAGER, starts()));
+        new RunSpec.FaultSpec(
+            faults.requests(), schedule(), faults.recovery(), Pace.EAGER, starts()));
   }
 
   /** Returns the steps of all rounds in one list, as {@code schedule.json} has them. */
@@ -135,7 +136,7 @@ public record Timetable(long seed, long durationMillis, List<FaultRound> rounds)
   }
 
   /** Returns whether a run keeps all times, and so has no verdict before its end. */
-  boolean keepsTimes(RunSpec.Faults faults) {
+  boolean keepsTimes(RunSpec.FaultSpec faults) {
     if (faults.pace() == Pace.EXACT || faults.namesRounds()) {
       return faults.pace() == Pace.EXACT;
     }
@@ -201,6 +202,6 @@ public record Timetable(long seed, long durationMillis, List<FaultRound> rounds)
     return Stream.of(before.traits(), step.traits())
             .allMatch(traits -> traits.dropsUnsynced() || traits.has(Trait.LOSES_DISK))
         && before.fault().equals(step.fault())
-        && (before.target() != step.target() || (!same && Promises.together(before, step)));
+        && (before.target() != step.target() || (!same && Guarantees.together(before, step)));
   }
 }

@@ -17,7 +17,7 @@ import org.ordeal.history.NodeKind;
 import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.runner.clock.RunClock;
-import org.ordeal.runner.load.LogTail;
+import org.ordeal.runner.load.CommitLogTail;
 import org.ordeal.runner.load.StoreSearch;
 import org.ordeal.runner.plan.RunPlan;
 import org.ordeal.workloads.control.Layout;
@@ -27,19 +27,19 @@ import org.ordeal.workloads.control.Request;
 record Ageing(RunPlan plan, RunningCluster cluster, RunClock clock, Progress progress) {
 
   /** Apache's replicas ask for topics every 10 s, the first time 3 s after they found a leader. */
-  private static final Duration TOPICS_BOUND = Duration.ofSeconds(30);
+  private static final Duration TOPICS_TIMEOUT = Duration.ofSeconds(30);
 
   /** Slaves of a fixed master that refuse to be told ask every 60 s. */
-  private static final Duration SLAVES_BOUND = Duration.ofSeconds(75);
+  private static final Duration SLAVES_TIMEOUT = Duration.ofSeconds(75);
 
   /** Time for a follower to store the first probe. */
-  private static final Duration PROBE_BOUND = Duration.ofSeconds(10);
+  private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(10);
 
   /** Begins the logs with the messages that {@link #backdate} makes old. Call it before a probe. */
   void fillLogs() throws InterruptedException {
     long bytes = plan.store().pastBytes();
     if (bytes > 0 && !cluster.fillLogs(bytes)) {
-      progress.say("The brokers accepted no old messages, so perhaps no file will expire.");
+      progress.log("The brokers accepted no old messages, so perhaps no file will expire.");
     }
   }
 
@@ -53,15 +53,16 @@ record Ageing(RunPlan plan, RunningCluster cluster, RunClock clock, Progress pro
       if (plan.store().pastBytes() > 0) {
         Optional<Path> probed =
             clock.poll(
-                PROBE_BOUND,
+                PROBE_TIMEOUT,
                 () -> StoreSearch.firstWith(node.store(), Request.Probe.VALUE),
                 Optional::isPresent);
         try {
-          for (Path file : probed.isPresent() ? LogTail.before(probed.get()) : List.<Path>of()) {
+          for (Path file :
+              probed.isPresent() ? CommitLogTail.before(probed.get()) : List.<Path>of()) {
             Files.setLastModifiedTime(file, FileTime.from(old));
           }
         } catch (IOException refused) {
-          progress.say("No file of %s will expire: %s.".formatted(node.name(), refused));
+          progress.log("No file of %s will expire: %s.".formatted(node.name(), refused));
         }
       }
     }
@@ -77,10 +78,10 @@ record Ageing(RunPlan plan, RunningCluster cluster, RunClock clock, Progress pro
     if (plan.schedule().faults().isEmpty() && !told) {
       return;
     }
-    Duration bound = told ? SLAVES_BOUND : TOPICS_BOUND;
+    Duration timeout = told ? SLAVES_TIMEOUT : TOPICS_TIMEOUT;
     List<String> unaware =
         clock.poll(
-            bound,
+            timeout,
             () -> {
               List<String> late = cluster.unawareOf(layout.topics());
               if (told && !late.isEmpty()) {
@@ -90,9 +91,9 @@ record Ageing(RunPlan plan, RunningCluster cluster, RunClock clock, Progress pro
             },
             List::isEmpty);
     if (!unaware.isEmpty()) {
-      progress.say(
+      progress.log(
           "%s still did not know the topics after %d s; the load begins anyway."
-              .formatted(String.join(", ", unaware), bound.toSeconds()));
+              .formatted(String.join(", ", unaware), timeout.toSeconds()));
     }
   }
 

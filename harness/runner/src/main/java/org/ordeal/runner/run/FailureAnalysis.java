@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.ordeal.cluster.ClusterNode;
 import org.ordeal.cluster.RunningCluster;
-import org.ordeal.faults.Link;
+import org.ordeal.faults.NetworkLink;
 import org.ordeal.faults.NodeState;
 import org.ordeal.faults.disk.DiskControl;
 import org.ordeal.faults.disk.DiskException;
@@ -31,7 +31,7 @@ import org.ordeal.verdict.findings.Traces;
  */
 record FailureAnalysis(RunningCluster cluster, NemesisJournal journal, HostDisk hostDisk) {
 
-  private static final Duration PROBE_BOUND = Duration.ofSeconds(2);
+  private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
   private static final int TRIES = 3;
   private static final int LOG_LINES = 15;
   private static final String OUT_OF_HEAP = "Terminating due to java.lang.OutOfMemoryError";
@@ -65,7 +65,7 @@ record FailureAnalysis(RunningCluster cluster, NemesisJournal journal, HostDisk 
       for (ClusterNode to : cluster.nodes()) {
         boolean asked = names.contains(from.name()) || names.contains(to.name());
         if (asked && to.state() == NodeState.RUNNING) {
-          for (Link link : cluster.links(from.name(), to.name())) {
+          for (NetworkLink link : cluster.links(from.name(), to.name())) {
             ask(link, seen, blamed);
           }
         }
@@ -100,13 +100,13 @@ record FailureAnalysis(RunningCluster cluster, NemesisJournal journal, HostDisk 
     }
   }
 
-  private static void ask(Link link, Map<String, Object> seen, List<String> blamed)
+  private static void ask(NetworkLink link, Map<String, Object> seen, List<String> blamed)
       throws InterruptedException {
-    Link.Probe through = link.probe(0, PROBE_BOUND);
+    NetworkLink.ProbeResult through = link.probe(0, PROBE_TIMEOUT);
     for (int tries = 1; tries < TRIES && failed(through); tries++) {
-      through = link.probe(0, PROBE_BOUND);
+      through = link.probe(0, PROBE_TIMEOUT);
     }
-    Link.Probe past = failed(through) ? link.probeDirectly(PROBE_BOUND) : through;
+    NetworkLink.ProbeResult past = failed(through) ? link.probeDirectly(PROBE_TIMEOUT) : through;
     seen.put(link.label(), through.outcome().name());
     if (failed(through) && past.answered()) {
       blamed.add(
@@ -115,7 +115,7 @@ record FailureAnalysis(RunningCluster cluster, NemesisJournal journal, HostDisk 
     }
   }
 
-  private static boolean failed(Link.Probe probe) {
-    return !probe.answered() && probe.outcome() != Link.Probe.Outcome.NOT_PROBED;
+  private static boolean failed(NetworkLink.ProbeResult probe) {
+    return !probe.answered() && probe.outcome() != NetworkLink.ProbeResult.Outcome.NOT_PROBED;
   }
 }

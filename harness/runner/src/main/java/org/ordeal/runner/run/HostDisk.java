@@ -12,7 +12,7 @@ import java.util.Optional;
 final class HostDisk {
 
   /** Free bytes below which writes may have failed. */
-  private static final long LEAST_ROOM = 16L << 20;
+  private static final long MIN_ROOM = 16L << 20;
 
   /** RocketMQ's {@code diskSpaceWarningLevelRatio}, which cannot be raised. */
   private static final double BROKERS_REFUSE = 0.9;
@@ -40,8 +40,8 @@ final class HostDisk {
   }
 
   private final Gauge gauge;
-  private long leastUsable = Long.MAX_VALUE;
-  private double mostUsed;
+  private long minUsable = Long.MAX_VALUE;
+  private double maxUsed;
 
   HostDisk(Gauge gauge) {
     this.gauge = gauge;
@@ -64,8 +64,8 @@ final class HostDisk {
   void look() {
     try {
       Room room = gauge.read();
-      leastUsable = Math.min(leastUsable, room.usable());
-      mostUsed = Math.max(mostUsed, room.used());
+      minUsable = Math.min(minUsable, room.usable());
+      maxUsed = Math.max(maxUsed, room.used());
     } catch (IOException unknown) {
       // The next sample may succeed.
     }
@@ -73,19 +73,19 @@ final class HostDisk {
 
   /** Returns a sentence where the disk was full at some time, so that writes may have failed. */
   Optional<String> full() {
-    return leastUsable >= LEAST_ROOM
+    return minUsable >= MIN_ROOM
         ? Optional.empty()
         : Optional.of(
             "The machine's own disk was full: %d MiB were left. What the brokers could not write is not held against the system. Make room, or name another place with --store."
-                .formatted(leastUsable >> 20));
+                .formatted(minUsable >> 20));
   }
 
   /** Returns a sentence where so much was in use that brokers refuse to store. */
   Optional<String> refused() {
-    return mostUsed < BROKERS_REFUSE
+    return maxUsed < BROKERS_REFUSE
         ? Optional.empty()
         : Optional.of(
             "The machine's own disk is %.0f %% full: RocketMQ's brokers refuse to store from %.0f %% on, which is not held against the system. Make room, or name another place with --store."
-                .formatted(mostUsed * 100, BROKERS_REFUSE * 100));
+                .formatted(maxUsed * 100, BROKERS_REFUSE * 100));
   }
 }

@@ -17,7 +17,7 @@ import org.ordeal.verdict.evidence.Phases;
 final class LatencyLog implements AutoCloseable {
 
   private static final long SECOND = 1_000_000_000L;
-  private static final long MOST_NANOS = 3_600 * SECOND;
+  private static final long MAX_NANOS = 3_600 * SECOND;
   private static final int DIGITS = 3;
 
   private final HistogramLogWriter writer;
@@ -53,8 +53,8 @@ final class LatencyLog implements AutoCloseable {
     }
     current
         .computeIfAbsent(
-            operation + "-" + phase.label(), tag -> new Histogram(1_000, MOST_NANOS, DIGITS))
-        .recordValue(Math.clamp(latencyNanos, 0, MOST_NANOS));
+            operation + "-" + phase.label(), tag -> new Histogram(1_000, MAX_NANOS, DIGITS))
+        .recordValue(Math.clamp(latencyNanos, 0, MAX_NANOS));
   }
 
   private void flush() {

@@ -21,7 +21,7 @@ final class LoadWatch {
   private final Fleet fleet;
   private final Nemesis nemesis;
   private final RunEvents events;
-  private final RunFindings findings;
+  private final RunFacts facts;
   private final Progress progress;
   private final RunClock clock;
   private long startNanos;
@@ -33,13 +33,13 @@ final class LoadWatch {
       Fleet fleet,
       Nemesis nemesis,
       RunEvents events,
-      RunFindings findings,
+      RunFacts facts,
       Progress progress,
       long startNanos) {
     this.fleet = fleet;
     this.nemesis = nemesis;
     this.events = events;
-    this.findings = findings;
+    this.facts = facts;
     this.progress = progress;
     this.clock = events.clock();
     this.startNanos = startNanos;
@@ -53,10 +53,10 @@ final class LoadWatch {
   long awaitCarried(NemesisJournal journal) throws InterruptedException {
     long deadline = startNanos + COLD_START.toNanos();
     clock.sleep(Duration.ofNanos(Math.max(0, startNanos - clock.nanos())));
-    for (Reply.Progress from = fleet.progress(); startNanos < deadline; ) {
+    for (Reply.LoadProgress from = fleet.progress(); startNanos < deadline; ) {
       clock.sleep(SAMPLE);
-      Reply.Progress to = fleet.progress();
-      findings.progress(to);
+      Reply.LoadProgress to = fleet.progress();
+      facts.progress(to);
       if (carries(from, to)) {
         journal.write(new ClusterEvent.LoadCarried());
         break;
@@ -68,7 +68,7 @@ final class LoadWatch {
   }
 
   /** Returns whether two thirds of the operations succeeded; some, such as a cas, may fail. */
-  private static boolean carries(Reply.Progress from, Reply.Progress to) {
+  private static boolean carries(Reply.LoadProgress from, Reply.LoadProgress to) {
     long due = Math.max(from.outstanding(), to.attempted() - from.attempted() + to.waiting());
     return to.acknowledged() > from.acknowledged() && 3 * (to.ok() - from.ok()) >= 2 * due;
   }
@@ -79,11 +79,11 @@ final class LoadWatch {
    * @param pauseMillis at most
    * @param endNanos expected end of the load
    */
-  Reply.Progress look(long pauseMillis, long endNanos) throws InterruptedException {
+  Reply.LoadProgress look(long pauseMillis, long endNanos) throws InterruptedException {
     clock.sleep(Duration.ofMillis(Math.clamp(pauseMillis, 1, events.pollInterval().toMillis())));
-    Reply.Progress now = fleet.progress();
+    Reply.LoadProgress now = fleet.progress();
     events.acknowledged(now.ok());
-    findings.progress(now);
+    facts.progress(now);
     long before = ended;
     ended = now.ok() + now.failed() + now.indeterminate();
     long nanos = clock.nanos();
@@ -94,7 +94,7 @@ final class LoadWatch {
         now.attempted(),
         now.ok(),
         (ended - before) * 1e9 / Math.max(1, nanos - lookedNanos),
-        nemesis.inForce());
+        nemesis.active());
     lookedNanos = nanos;
     return now;
   }

@@ -13,11 +13,11 @@ public interface Progress {
   void phase(String phase);
 
   /** Reports an event on its own line. */
-  void say(String line);
+  void log(String line);
 
   /** Reports the verdict of a round of a series, as soon as it is known. */
   default void proved(String line) {
-    say(line);
+    log(line);
   }
 
   /**
@@ -29,7 +29,7 @@ public interface Progress {
    * @param attempted operations begun
    * @param ok operations that certainly took effect
    * @param perSecond operations that ended in the last second
-   * @param inForce faults in force, in words; empty for none
+   * @param active active faults, in words; empty for none
    */
   void tick(
       double elapsedSeconds,
@@ -37,7 +37,7 @@ public interface Progress {
       long attempted,
       long ok,
       double perSecond,
-      String inForce);
+      String active);
 
   /** Ends the live line, if there is one. */
   default void end() {}
@@ -59,21 +59,21 @@ public interface Progress {
   }
 
   /** Returns a listener that passes on the verdicts of rounds, and ignores the rest. */
-  static Progress onlyVerdicts(Consumer<String> say) {
+  static Progress onlyVerdicts(Consumer<String> log) {
     return new Progress() {
       @Override
       public void proved(String line) {
-        say.accept(line);
+        log.accept(line);
       }
 
       @Override
       public void phase(String phase) {}
 
       @Override
-      public void say(String line) {}
+      public void log(String line) {}
 
       @Override
-      public void tick(double e, double t, long a, long ok, double perSecond, String inForce) {}
+      public void tick(double e, double t, long a, long ok, double perSecond, String active) {}
     };
   }
 }

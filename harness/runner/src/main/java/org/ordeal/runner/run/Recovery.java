@@ -44,22 +44,22 @@ record Recovery(RunningCluster cluster, Fleet fleet, NemesisJournal journal, Pro
    * @param ended nodes that had ended by themselves, with a sentence each
    * @param harness why the harness itself could not tell, null where it could
    */
-  record Outcome(
+  record RecoveryResult(
       List<String> unrecovered,
       List<String> reasons,
       Map<String, String> lastLogs,
       List<String> ended,
       @org.jspecify.annotations.Nullable String harness) {
 
-    Outcome {
+    RecoveryResult {
       unrecovered = List.copyOf(unrecovered);
       reasons = List.copyOf(reasons);
       ended = List.copyOf(ended);
     }
   }
 
-  Outcome await(Duration bound) throws InterruptedException {
-    long deadline = cluster.nanos() + bound.toNanos();
+  RecoveryResult await(Duration timeout) throws InterruptedException {
+    long deadline = cluster.nanos() + timeout.toNanos();
     List<String> unrecovered = new ArrayList<>();
     List<String> reasons = new ArrayList<>();
     List<String> ended = new ArrayList<>();
@@ -67,21 +67,21 @@ record Recovery(RunningCluster cluster, Fleet fleet, NemesisJournal journal, Pro
     String harness = null;
     for (ClusterNode node : cluster.nodes()) {
       if (node.state() == NodeState.GONE) {
-        String sentence =
+        String message =
             "%s had ended by itself (%s)."
                 .formatted(
                     node.name(),
                     node.exitCode().isPresent()
                         ? "exit code " + node.exitCode().getAsInt()
                         : "exit code unknown");
-        ended.add(sentence);
+        ended.add(message);
         if (SIGNALLED.contains(node.exitCode().orElse(0))
             && node.member().kind() != NodeKind.CLIENT) {
           harness =
-              sentence + " Something else on this machine killed it, perhaps for lack of memory.";
+              message + " Something else on this machine killed it, perhaps for lack of memory.";
         }
         harness = FailureAnalysis.outOfHeap(node).orElse(harness);
-        progress.say(sentence + " Starting it again.");
+        progress.log(message + " Starting it again.");
         start(node);
       }
     }
@@ -91,15 +91,15 @@ record Recovery(RunningCluster cluster, Fleet fleet, NemesisJournal journal, Pro
         continue;
       }
       String log = String.join("\n", node.lastLogLines(LOG_LINES));
-      String sentence =
+      String message =
           "%s did not serve again within %d s. Its last log lines:%n%s"
-              .formatted(node.name(), bound.toSeconds(), log);
+              .formatted(node.name(), timeout.toSeconds(), log);
       if (node.member().kind() == NodeKind.CLIENT) {
-        harness = sentence;
+        harness = message;
       } else {
         unrecovered.add(node.name());
         lastLogs.put(node.name(), log);
-        reasons.add(sentence);
+        reasons.add(message);
       }
     }
     try {
@@ -111,7 +111,7 @@ record Recovery(RunningCluster cluster, Fleet fleet, NemesisJournal journal, Pro
             "The group %s acknowledged no message within %d s after all faults were healed: %s%s"
                 .formatted(
                     refused.getKey(),
-                    bound.toSeconds(),
+                    timeout.toSeconds(),
                     refused.getValue(),
                     lastLines(refused.getKey())));
       }
@@ -126,7 +126,7 @@ record Recovery(RunningCluster cluster, Fleet fleet, NemesisJournal journal, Pro
     journal.write(
         new RecoveryEnded(
             unrecovered.isEmpty(), unrecovered, reasons.isEmpty() ? null : reasons.getFirst()));
-    return new Outcome(unrecovered, reasons, Map.copyOf(lastLogs), ended, harness);
+    return new RecoveryResult(unrecovered, reasons, Map.copyOf(lastLogs), ended, harness);
   }
 
   /** Returns the last log lines of the brokers of a group without a leader. */
@@ -153,7 +153,7 @@ record Recovery(RunningCluster cluster, Fleet fleet, NemesisJournal journal, Pro
     try {
       NodeActions.<ClusterNode>onEach(brokers, kill ? ClusterNode::kill : ClusterNode::stop);
     } catch (FaultException stuck) {
-      progress.say(String.valueOf(stuck.getMessage()));
+      progress.log(String.valueOf(stuck.getMessage()));
     }
     for (ClusterNode broker : brokers) {
       start(broker);

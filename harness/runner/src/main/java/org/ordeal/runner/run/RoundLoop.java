@@ -7,9 +7,9 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.AnomalyKind;
-import org.ordeal.history.Doubt;
 import org.ordeal.history.FaultTraits;
 import org.ordeal.history.FaultTraits.Trait;
+import org.ordeal.history.InconclusiveReason;
 import org.ordeal.history.LossCause;
 import org.ordeal.history.NodeKind;
 import org.ordeal.history.Results;
@@ -44,7 +44,7 @@ record RoundLoop(
     Nemesis nemesis,
     LoadWatch watch,
     Recovery recovery,
-    RunFindings findings,
+    RunFacts facts,
     Progress progress,
     long startNanos) {
 
@@ -54,10 +54,10 @@ record RoundLoop(
   private static final long LOOK_MILLIS = 100;
 
   /** Longer than a client waits for an answer. */
-  private static final Duration ANSWER_BOUND = Duration.ofSeconds(10);
+  private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(10);
 
   /** The longest time for which a workload asks a broker to hold a message back. */
-  private static final Duration LONGEST_DELAY = Duration.ofSeconds(10);
+  private static final Duration MAX_DELAY = Duration.ofSeconds(10);
 
   /** Anomalies that stay in the brokers' stores, and would count against every later fault. */
   private static final Set<AnomalyKind> LASTING =
@@ -69,7 +69,7 @@ record RoundLoop(
           AnomalyKind.DUPLICATE);
 
   /** Runs rounds until all are done, or the cluster is unfit for another. */
-  void run(DrainStage reader) throws IOException, InterruptedException {
+  void run(FinalReadStage reader) throws IOException, InterruptedException {
 
     boolean eager = plan.request().faults().pace() == RunSpec.Pace.EAGER;
     Flow flow = flow();
@@ -79,14 +79,14 @@ record RoundLoop(
       List<Schedule.Entry> faults = steps.steps();
       long due = eager && round > 0 ? 0 : startNanos + steps.startMillis() * 1_000_000;
       if (!awaitFlow(round, flow, due)) {
-        findings.recovered(recovery.await(bound()));
-        findings.endsBefore(first, "no messages were acknowledged");
+        facts.recovered(recovery.await(timeout()));
+        facts.endsBefore(first, "no messages were acknowledged");
         return;
       }
       if (round == 0) {
         reader.beforeFaults();
       }
-      findings.roundBegins(first, faults.size(), plan.promise(plan.timetable().alone(round)));
+      facts.roundBegins(first, faults.size(), plan.guarantee(plan.timetable().alone(round)));
       nemesis.startRound(first, steps);
       while (nemesis.busy()) {
         watch.look(LOOK_MILLIS, expectedEnd(round));
@@ -94,7 +94,7 @@ record RoundLoop(
           nemesis.healAfterFailOver(first, RunInfo.Criteria.FLOOR, FLOW_NANOS);
         }
       }
-      String unfit = recoverAndReview(round, faults, reader);
+      String unfit = recoverAndRead(round, faults, reader);
       boolean last = steps.hidesDamage() || round + 1 == Timetable.MAX_ROUNDS;
       if (unfit == null) {
         // The load that the next fault needs goes on while this round is judged.
@@ -103,13 +103,13 @@ record RoundLoop(
         unfit = judge(round, reader);
       }
       if (unfit != null || last) {
-        findings.endsBefore(first + faults.size(), unfit);
+        facts.endsBefore(first + faults.size(), unfit);
         return;
       }
     }
     if (!eager && clock.nanos() < expectedEnd(0)) {
       awaitPlannedEnd();
-      findings.recovered(recovery.await(bound())); // a node may have ended meanwhile
+      facts.recovered(recovery.await(timeout())); // a node may have ended meanwhile
     }
   }
 
@@ -126,16 +126,16 @@ record RoundLoop(
   }
 
   /** Returns why the cluster is unfit for another round; null if it is fit. */
-  private @Nullable String recoverAndReview(
-      int round, List<Schedule.Entry> faults, DrainStage reader)
+  private @Nullable String recoverAndRead(
+      int round, List<Schedule.Entry> faults, FinalReadStage reader)
       throws IOException, InterruptedException {
-    if (!nemesis.inForce().isEmpty()) {
-      findings.unhealed(nemesis.healAll(Run.HEAL_BOUND.toNanos()), nemesis.leftInForce());
-      findings.recovered(recovery.await(bound()));
+    if (!nemesis.active().isEmpty()) {
+      facts.unhealed(nemesis.healAll(Run.HEAL_TIMEOUT.toNanos()), nemesis.leftActive());
+      facts.recovered(recovery.await(timeout()));
       return "a fault was not healed in time";
     }
-    Recovery.Outcome back = recovery.await(bound());
-    findings.recovered(back);
+    Recovery.RecoveryResult back = recovery.await(timeout());
+    facts.recovered(back);
     HistoryMerge.Tail sinceBack = HistoryMerge.fromNow(fleet.directories());
     long backNanos = clock.nanos();
     // A queue that the last fault has put out of service shows only after some seconds.
@@ -150,18 +150,20 @@ record RoundLoop(
             ? Set.of()
             : awaitWork(round, backNanos, sinceBack);
     if (!stalled.isEmpty()) {
-      findings.recovered(recovery.await(bound())); // a node may have ended meanwhile
+      facts.recovered(recovery.await(timeout())); // a node may have ended meanwhile
 
       String why = "the brokers made no progress with " + String.join(", ", stalled);
-      findings.doubt(Doubt.Kind.NOT_SERVING, "With no fault active, %s.".formatted(why));
+      facts.inconclusive(
+          InconclusiveReason.Kind.NOT_SERVING, "With no fault active, %s.".formatted(why));
       return why;
     }
     fleet.hold(true);
-    Reply.Progress held = clock.poll(ANSWER_BOUND, fleet::progress, p -> p.outstanding() == 0);
-    findings.progress(held);
+    Reply.LoadProgress held =
+        clock.poll(ANSWER_TIMEOUT, fleet::progress, p -> p.outstanding() == 0);
+    facts.progress(held);
     // A replica that has lost synced data must have fetched the old messages, too.
     boolean old = faults.stream().anyMatch(fault -> fault.traits().takes(LossCause.DAMAGED));
-    if (!reader.review(old)) {
+    if (!reader.roundRead(old)) {
       return "the replicas did not converge";
     }
     // A later election would fix the routes, and hide that they were missing.
@@ -171,30 +173,30 @@ record RoundLoop(
         && !reader.routes()) {
       return "a NameServer lacks routes";
     }
-    return findings.roundEnds(clock.nanos()) ? null : "the run is already inconclusive";
+    return facts.roundEnds(clock.nanos()) ? null : "the run is already inconclusive";
   }
 
   /** Says the verdict of a round, and returns why the cluster is unfit for another, if it is. */
-  private @Nullable String judge(int round, DrainStage reader) throws IOException {
+  private @Nullable String judge(int round, FinalReadStage reader) throws IOException {
     Optional<Results> judged = reader.judgeLastRound();
     progress.proved(
         "%d/%d %s"
             .formatted(
                 round + 1,
                 rounds(),
-                judged.map(RoundLoop::words).orElse("recovered; its verdict comes at the end")));
+                judged.map(RoundLoop::describe).orElse("recovered; its verdict comes at the end")));
     return judged.filter(RoundLoop::leavesDamage).isPresent()
         ? "the brokers' stores are damaged"
         : null;
   }
 
-  private static String words(Results round) {
+  private static String describe(Results round) {
     long missing = round.messages().lost() + round.messages().unreadable();
     return "%s%s: %s"
         .formatted(
             round.verdict().label(),
             missing == 0 ? "" : " (%d missing, not yet confirmed)".formatted(missing),
-            Rounds.sentence(round));
+            Rounds.message(round));
   }
 
   private static boolean leavesDamage(Results round) {
@@ -220,7 +222,7 @@ record RoundLoop(
   }
 
   /** The counters of the load at a moment from which it flows. */
-  private record Flow(Reply.Progress begin, long nanos) {}
+  private record Flow(Reply.LoadProgress begin, long nanos) {}
 
   private Flow flow() throws InterruptedException {
     return new Flow(fleet.progress(), clock.nanos());
@@ -232,14 +234,14 @@ record RoundLoop(
    * @return false if that took longer than a recovery may
    */
   private boolean awaitFlow(int round, Flow flow, long dueNanos) throws InterruptedException {
-    long deadline = Math.max(clock.nanos(), dueNanos) + bound().toNanos() + 2 * FLOW_NANOS;
-    Reply.Progress begin = flow.begin();
+    long deadline = Math.max(clock.nanos(), dueNanos) + timeout().toNanos() + 2 * FLOW_NANOS;
+    Reply.LoadProgress begin = flow.begin();
     long before = fleet.progress().ok();
     boolean flowed = before - begin.ok() >= RunInfo.Criteria.FLOOR;
     long flowsSince = flowed ? flow.nanos() : Long.MAX_VALUE;
     while (clock.nanos() < deadline) {
       long lookedNanos = clock.nanos();
-      Reply.Progress now = watch.look(LOOK_MILLIS, expectedEnd(round));
+      Reply.LoadProgress now = watch.look(LOOK_MILLIS, expectedEnd(round));
       if (now.ok() > before) {
         flowsSince = Math.min(flowsSince, lookedNanos);
         if (now.acknowledged() - begin.acknowledged() >= RunInfo.Criteria.FLOOR
@@ -258,7 +260,7 @@ record RoundLoop(
     while (true) {
       long lookedNanos = clock.nanos();
       Set<String> stalled = Stalls.since(sinceNanos, history.read());
-      if (stalled.isEmpty() || lookedNanos > sinceNanos + bound().plus(LONGEST_DELAY).toNanos()) {
+      if (stalled.isEmpty() || lookedNanos > sinceNanos + timeout().plus(MAX_DELAY).toNanos()) {
         return stalled;
       }
       // Reading the logs must leave processor time to the cluster.
@@ -269,7 +271,7 @@ record RoundLoop(
     }
   }
 
-  private Duration bound() {
+  private Duration timeout() {
     return plan.request().faults().recovery();
   }
 
@@ -278,7 +280,7 @@ record RoundLoop(
     if (plan.request().faults().pace() != RunSpec.Pace.EAGER) {
       return startNanos + plan.timetable().durationMillis() * 1_000_000;
     }
-    long spent = Math.max(0, findings.lastRoundNanos() - startNanos);
+    long spent = Math.max(0, facts.lastRoundNanos() - startNanos);
     long each = done == 0 ? plan.timetable().alone(0).durationMillis() * 1_000_000 : spent / done;
     return Math.max(clock.nanos(), startNanos + each * rounds());
   }

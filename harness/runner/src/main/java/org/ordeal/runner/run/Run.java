@@ -15,7 +15,7 @@ import org.ordeal.cluster.systems.ProxiedSystem;
 import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.history.CheckResult;
-import org.ordeal.history.Doubt;
+import org.ordeal.history.InconclusiveReason;
 import org.ordeal.history.NodeKind;
 import org.ordeal.history.Note;
 import org.ordeal.history.Verdict;
@@ -38,7 +38,7 @@ import org.ordeal.runner.nemesis.NemesisJournal;
 import org.ordeal.runner.nemesis.RoleWatch;
 import org.ordeal.runner.nemesis.RunEvents;
 import org.ordeal.runner.plan.RunPlan;
-import org.ordeal.verdict.promise.Promises;
+import org.ordeal.verdict.guarantee.Guarantees;
 import org.ordeal.workloads.ProcessLog;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Request;
@@ -49,10 +49,10 @@ import org.ordeal.workloads.control.Request;
  */
 public final class Run {
 
-  private static final Duration SETUP_BOUND = Duration.ofSeconds(60);
+  private static final Duration SETUP_TIMEOUT = Duration.ofSeconds(60);
 
   private static final Duration STOP_GRACE = Duration.ofSeconds(5);
-  static final Duration HEAL_BOUND = Duration.ofSeconds(45);
+  static final Duration HEAL_TIMEOUT = Duration.ofSeconds(45);
 
   /**
    * The pause between the order to load and its first operation, so that all clients start alike.
@@ -77,7 +77,7 @@ public final class Run {
   private final Interruption interruption;
   private final RunClock clock;
 
-  private final RunFindings findings = new RunFindings();
+  private final RunFacts facts = new RunFacts();
 
   Run(
       RunPlan plan,
@@ -108,13 +108,13 @@ public final class Run {
     var upgrade =
         plan.needs()
             .upgradeTo()
-            .map(name -> Systems.resolve(name, progress::say))
-            .map(other -> ProxiedSystem.of(other, plan.spec(), progress::say))
+            .map(name -> Systems.resolve(name, progress::log))
+            .map(other -> ProxiedSystem.of(other, plan.spec(), progress::log))
             .orElse(null);
     return new Run(
         plan,
         RunContext.ofClassPath(
-            runtime, ProxiedSystem.of(system, plan.spec(), progress::say), upgrade),
+            runtime, ProxiedSystem.of(system, plan.spec(), progress::log), upgrade),
         progress,
         interruption,
         RunClock.startingNow());
@@ -122,7 +122,7 @@ public final class Run {
 
   /** Adds notes to the results of this run, before it is executed, and returns the run. */
   public Run noting(List<Note> notes) {
-    notes.forEach(findings::note);
+    notes.forEach(facts::note);
     return this;
   }
 
@@ -169,7 +169,7 @@ public final class Run {
         }
       }
     } catch (IOException left) {
-      progress.say("Do not publish this run: %s.".formatted(left.getMessage()));
+      progress.log("Do not publish this run: %s.".formatted(left.getMessage()));
     }
   }
 
@@ -179,53 +179,52 @@ public final class Run {
     try {
       Documents.write(run.schedule(), plan.schedule());
       if (plan.request().faults().mixed() && plan.needs().disks() == null) {
-        findings.note(new Note(Note.Kind.NO_DISK_FAULTS, NO_DISKS));
-        progress.say(NO_DISKS);
+        facts.note(new Note(Note.NoteKind.NO_DISK_FAULTS, NO_DISKS));
+        progress.log(NO_DISKS);
       }
       progress.phase("start");
       try {
         onCluster(run, context.runtime().launch(launch(run)));
       } catch (InterruptedException ended) {
-        findings.doubt(ENDED);
+        facts.inconclusive(ENDED);
       } catch (ClusterException failed) {
-        findings.doubt(String.valueOf(failed.getMessage()));
+        facts.inconclusive(String.valueOf(failed.getMessage()));
       } catch (EnvironmentException refused) {
         if (!interruption.asked()) {
           throw refused;
         }
         // Not the machine's fault: what was under way was ended with the run.
-        findings.doubt(ENDED);
+        facts.inconclusive(ENDED);
       } finally {
         eraseSecrets(run);
-        plan.spec().members().forEach(one -> findings.readLogs(one.name(), run.node(one.name())));
+        plan.spec().members().forEach(one -> facts.readLogs(one.name(), run.node(one.name())));
       }
     } catch (OrdealException refused) {
-      findings.doubt(String.valueOf(refused.getMessage()));
+      facts.inconclusive(String.valueOf(refused.getMessage()));
       interruption.done(Thread.currentThread());
-      results.abandon(
-          findings.history(clock.startMillis()), findings.evidence(), refused.exitCode());
+      results.abandon(facts.history(clock.startMillis()), facts.evidence(), refused.exitCode());
       throw refused;
     } catch (IOException ours) {
-      findings.doubt("The run was aborted: %s.".formatted(ours.getMessage()));
+      facts.inconclusive("The run was aborted: %s.".formatted(ours.getMessage()));
     }
     interruption.done(Thread.currentThread());
     // Files cannot be written by a thread that is interrupted.
     Thread.interrupted();
-    return results.conclude(findings.history(clock.startMillis()), findings.evidence());
+    return results.conclude(facts.history(clock.startMillis()), facts.evidence());
   }
 
   private ClusterRuntime.Launch launch(RunDirectory run) {
     return new ClusterRuntime.Launch(
         context.system(),
         plan.spec(),
-        ClientLaunch.of(context.system(), plan.spec(), clock.originNanos(), progress::say),
+        ClientLaunch.of(context.system(), plan.spec(), clock.originNanos(), progress::log),
         run.path(),
         clock.originNanos(),
         new Provisions(
             plan.needs().disks(),
             plan.needs().requirements().containsKey(FaultRequirement.CLOCK),
             context.upgrade()),
-        progress::say);
+        progress::log);
   }
 
   private void onCluster(RunDirectory run, RunningCluster cluster)
@@ -237,9 +236,9 @@ public final class Run {
       RunEvents events = new RunEvents(clock);
       Nemesis nemesis =
           new Nemesis(
-              cluster, context.catalogue(), plan.schedule(), journal, events, progress::say);
+              cluster, context.catalogue(), plan.schedule(), journal, events, progress::log);
       nemesis.recordSettings(plan.traits(), plan.configuration());
-      findings.begin(nemesis, journal, fleet, HostDisk.of(run.path()));
+      facts.begin(nemesis, journal, fleet, HostDisk.of(run.path()));
       if (!disksAreProven(cluster)) {
         return;
       }
@@ -248,7 +247,7 @@ public final class Run {
         load(run, cluster, journal, fleet, nemesis, events);
       } finally {
         progress.stopping();
-        findings.nodesEnded(cluster.nanos());
+        facts.nodesEnded(cluster.nanos());
         closeQuietly(nemesis);
         Documents.write(run.executed(), nemesis.executed());
       }
@@ -262,9 +261,9 @@ public final class Run {
     }
     List<String> brokers =
         plan.spec().members(NodeKind.BROKER).stream().map(PlannedNode::name).toList();
-    CheckResult proof = DiskCanaryCheck.of(brokers, cluster.canaries());
-    findings.proof(proof);
-    progress.say(proof.reason());
+    CheckResult proof = DiskSelfTestCheck.of(brokers, cluster.selfTests());
+    facts.proof(proof);
+    progress.log(proof.reason());
     return proof.verdict() == Verdict.PASS;
   }
 
@@ -288,8 +287,8 @@ public final class Run {
                     .toList(),
             List::isEmpty);
     if (!without.isEmpty()) {
-      findings.doubt(
-          Doubt.Kind.NOTHING_AT_STAKE,
+      facts.inconclusive(
+          InconclusiveReason.Kind.NOTHING_AT_STAKE,
           "The commit log of %s is not on its fault disk, where no message was found: a disk fault would hit nothing that counts."
               .formatted(String.join(", ", without)));
     }
@@ -322,10 +321,11 @@ public final class Run {
     progress.phase("set up");
     Ageing ageing = new Ageing(plan, cluster, clock, progress);
     ageing.fillLogs();
-    fleet.awaitReady(SETUP_BOUND);
-    fleet.setUp(plan.program(), layout, SETUP_BOUND);
-    findings.created(layout);
-    double rate = new WarmUp(plan, fleet, clock, progress).rate(run, layout, SETUP_BOUND);
+    fleet.awaitReady(SETUP_TIMEOUT);
+    fleet.setUp(plan.program(), layout, SETUP_TIMEOUT);
+    facts.created(layout);
+    double rate =
+        new RateCalibration(plan, fleet, clock, progress).rate(run, layout, SETUP_TIMEOUT);
     ageing.awaitTopics(layout);
     if (!logsAreOnFaultDisks(cluster)) {
       return;
@@ -333,13 +333,13 @@ public final class Run {
     ageing.backdate();
     ageing.writeBack();
     Recovery recovery = new Recovery(cluster, fleet, journal, progress);
-    DrainStage reader =
-        new DrainStage(
-            plan, context, progress, findings, clock.startMillis(), run, cluster, fleet, layout);
+    FinalReadStage reader =
+        new FinalReadStage(
+            plan, context, progress, facts, clock.startMillis(), run, cluster, fleet, layout);
 
     try (LogWatch logs = nemesis.logs(cluster);
         RoleWatch watch = RoleWatch.ofRun(cluster, journal, events)) {
-      if (Promises.mayLose(plan.configuration(), plan.schedule(), plan.spec().nodes())) {
+      if (Guarantees.mayLose(plan.configuration(), plan.schedule(), plan.spec().nodes())) {
         logs.start();
       }
       progress.phase("load");
@@ -349,11 +349,11 @@ public final class Run {
           plan.load(layout, plan.request().seed(), rate, processes, begin, longestLoadMillis());
       fleet.start(order);
       LoadWatch counters =
-          new LoadWatch(fleet, nemesis, events, findings, progress, order.startNanos());
+          new LoadWatch(fleet, nemesis, events, facts, progress, order.startNanos());
       long start = counters.awaitCarried(journal);
       nemesis.loadStarts(start, plan.request().faults().recovery());
       RoundLoop loop =
-          new RoundLoop(plan, clock, fleet, nemesis, counters, recovery, findings, progress, start);
+          new RoundLoop(plan, clock, fleet, nemesis, counters, recovery, facts, progress, start);
       if (plan.keepsTimes()) {
         nemesis.startAll();
         reader.beforeFaults();
@@ -361,9 +361,9 @@ public final class Run {
         progress.end();
         Documents.write(run.executed(), nemesis.executed());
         progress.phase("heal");
-        findings.unhealed(nemesis.healAll(HEAL_BOUND.toNanos()), nemesis.leftInForce());
-        Recovery.Outcome back = recovery.await(plan.request().faults().recovery());
-        findings.recovered(back);
+        facts.unhealed(nemesis.healAll(HEAL_TIMEOUT.toNanos()), nemesis.leftActive());
+        Recovery.RecoveryResult back = recovery.await(plan.request().faults().recovery());
+        facts.recovered(back);
         if (back.unrecovered().isEmpty() && !plan.schedule().faults().isEmpty()) {
           loadAfterRecovery(cluster, fleet, order);
         }
@@ -377,27 +377,26 @@ public final class Run {
       }
       Documents.write(run.executed(), nemesis.executed());
       fleet.stop(STOP_GRACE);
-      findings.loadEnded(cluster.nanos());
+      facts.loadEnded(cluster.nanos());
       if (plan.canFailOver()
           && !plan.schedule().faults().isEmpty()
           && watch.roles().leaderChanges() == 0) {
-        findings.note(
+        facts.note(
             new Note(
-                Note.Kind.NO_FAIL_OVER,
+                Note.NoteKind.NO_FAIL_OVER,
                 "No broker was seen to take the place of a leader, so no fail-over was tested."));
       }
     }
-    reader.drain(recovery);
-    if (!findings.unrecovered().isEmpty()) {
-      findings.blameHarness(
-          new FailureAnalysis(cluster, journal, HostDisk.of(run.path()))
-              .of(findings.unrecovered()));
+    reader.finalRead(recovery);
+    if (!facts.unrecovered().isEmpty()) {
+      facts.blameHarness(
+          new FailureAnalysis(cluster, journal, HostDisk.of(run.path())).of(facts.unrecovered()));
     }
   }
 
   /** Returns the time after which clients stop by themselves; a fault has up to four waits. */
   private long longestLoadMillis() {
-    long waits = plan.request().faults().recovery().multipliedBy(4).plus(HEAL_BOUND).toMillis();
+    long waits = plan.request().faults().recovery().multipliedBy(4).plus(HEAL_TIMEOUT).toMillis();
     return LoadWatch.COLD_START.toMillis()
         + plan.schedule().durationMillis()
         + plan.schedule().faults().size() * waits;
@@ -422,7 +421,7 @@ public final class Run {
     fleet.stop(STOP_GRACE);
     long length = Math.min(LOAD_AFTER_RECOVERY_MILLIS, plan.schedule().durationMillis());
     long start = cluster.nanos() + LEAD_NANOS;
-    findings.loadBegins();
+    facts.loadBegins();
     fleet.start(
         plan.load(
             order.layout(),
@@ -435,7 +434,7 @@ public final class Run {
     while (cluster.nanos() < end) {
       clock.sleep(
           Duration.ofMillis(Math.clamp((end - cluster.nanos()) / 1_000_000, 1, TICK_MILLIS)));
-      findings.progress(fleet.progress());
+      facts.progress(fleet.progress());
     }
   }
 }

@@ -32,7 +32,7 @@ record RunContext(
     FaultCatalogue catalogue,
     Map<String, HistoryCheck> checks,
     Function<RunningCluster, Fleet> fleets,
-    List<RunResults.Report> reports) {
+    List<RunResults.ReportStep> reports) {
 
   RunContext {
     checks = Map.copyOf(checks);

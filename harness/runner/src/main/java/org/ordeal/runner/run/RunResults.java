@@ -8,7 +8,7 @@ import java.util.Map;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.HistoryCheck;
 import org.ordeal.checks.HistoryChecks;
-import org.ordeal.history.Doubt;
+import org.ordeal.history.InconclusiveReason;
 import org.ordeal.history.Results;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.ExitCode;
@@ -26,14 +26,18 @@ import org.ordeal.verdict.Judge;
  * @param reports each is written on its own: one that fails does not stop the next
  */
 public record RunResults(
-    RunDirectory run, Map<String, HistoryCheck> checks, List<Report> reports, Progress progress) {
+    RunDirectory run,
+    Map<String, HistoryCheck> checks,
+    List<ReportStep> reports,
+    Progress progress) {
 
   /** The reports that every run gets. */
-  public static final List<Report> REPORTS = List.of(ReportWriter::write, ReportWriter::writeXml);
+  public static final List<ReportStep> REPORTS =
+      List.of(ReportWriter::write, ReportWriter::writeXml);
 
   /** Writes one report of a finished run into its directory. */
   @FunctionalInterface
-  public interface Report {
+  public interface ReportStep {
     void write(Path run) throws IOException;
   }
 
@@ -52,11 +56,11 @@ public record RunResults(
     Results results = judge(history, seen);
     write(results);
     progress.phase("report");
-    for (Report report : reports) {
+    for (ReportStep report : reports) {
       try {
         report.write(run.path());
       } catch (IOException | RuntimeException failed) {
-        progress.say("A report could not be written: %s".formatted(failed));
+        progress.log("A report could not be written: %s".formatted(failed));
       }
     }
     return new RunOutcome(run, results, ExitCode.of(results.verdict()));
@@ -73,7 +77,7 @@ public record RunResults(
       evidence = history.write(run).addTo(seen);
     } catch (IOException | UncheckedIOException ours) {
       String why = "The history could not be written: %s.".formatted(ours.getMessage());
-      evidence = seen.with(new Doubt(Doubt.Kind.INCOMPLETE_HISTORY, why));
+      evidence = seen.with(new InconclusiveReason(InconclusiveReason.Kind.INCOMPLETE_HISTORY, why));
     }
     try {
       run.write(evidence);

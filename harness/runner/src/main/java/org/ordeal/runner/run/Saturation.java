@@ -1,6 +1,6 @@
 package org.ordeal.runner.run;
 
-import org.ordeal.history.Doubt;
+import org.ordeal.history.InconclusiveReason;
 import org.ordeal.history.Note;
 import org.ordeal.model.run.RunEvidence;
 
@@ -29,16 +29,17 @@ record Saturation(long medianMillis) {
   }
 
   /**
-   * Returns the evidence with a doubt or a note, where the load was more than the cluster carried.
+   * Returns the evidence with an inconclusive reason or a note, where the load was more than the
+   * cluster carried.
    */
   RunEvidence addTo(RunEvidence evidence) {
     if (doubted()) {
-      return evidence.with(new Doubt(Doubt.Kind.SATURATED, sentence()));
+      return evidence.with(new InconclusiveReason(InconclusiveReason.Kind.SATURATED, message()));
     }
-    return noted() ? evidence.with(new Note(Note.Kind.SATURATED, sentence())) : evidence;
+    return noted() ? evidence.with(new Note(Note.NoteKind.SATURATED, message())) : evidence;
   }
 
-  String sentence() {
+  String message() {
     return "The load saturated the cluster before the first fault: half of the sends took %.1f s or more. Give a lower --rate."
         .formatted(medianMillis / 1e3);
   }

@@ -3,7 +3,7 @@
  *
  * <p>A run goes through stages, each of which leaves its files before the next begins, so that a
  * crash leaves what is known: <em>plan</em>, <em>start</em>, <em>load and faults</em>,
- * <em>heal</em>, <em>drain</em>, <em>check</em>, <em>report</em>.
+ * <em>heal</em>, <em>final read</em>, <em>check</em>, <em>report</em>.
  *
  * <p>The harness itself sends no messages: clients are nodes of the cluster, as brokers are.
  */

@@ -28,7 +28,7 @@ import org.ordeal.workloads.control.Reply;
 import org.ordeal.workloads.control.Request;
 
 class ClientFleetTest {
-  private static final Duration BOUND = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   @TempDir private Path directory;
 
@@ -53,7 +53,7 @@ class ClientFleetTest {
 
       fleet.progress();
       fleet.hold(held);
-      fleet.awaitReady(BOUND);
+      fleet.awaitReady(TIMEOUT);
       fleet.progress();
 
       assertThat(fleet.progress().outstanding()).as("of its present life").isOne();
@@ -77,7 +77,7 @@ class ClientFleetTest {
         Reply reply =
             switch (next.request()) {
               case Request.Hello _ -> new Reply.Ready("c0", 1, "v");
-              case Request.Progress _ -> new Reply.Progress(true, 1, 0, 0, 0, 0, 1, 0, 0);
+              case Request.GetProgress _ -> new Reply.LoadProgress(true, 1, 0, 0, 0, 0, 1, 0, 0);
               default -> new Reply.Done();
             };
         codec.send(

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import org.junit.jupiter.api.Test;
-import org.ordeal.runner.run.WarmUp;
+import org.ordeal.runner.run.RateCalibration;
 
 class SteadyRateTest {
 
@@ -54,17 +54,17 @@ class SteadyRateTest {
 
   @Test
   void shouldLoadHalfOfWhatIsCarriedWithinTheWorkloadsBounds() {
-    assertThat(WarmUp.rateFor(1_000, 2_000)).isEqualTo(500);
-    assertThat(WarmUp.rateFor(9_000, 2_000)).isEqualTo(2_000);
-    assertThat(WarmUp.rateFor(0, 2_000)).isEqualTo(20);
-    assertThat(WarmUp.rateFor(0, 5)).isEqualTo(5);
+    assertThat(RateCalibration.rateFor(1_000, 2_000)).isEqualTo(500);
+    assertThat(RateCalibration.rateFor(9_000, 2_000)).isEqualTo(2_000);
+    assertThat(RateCalibration.rateFor(0, 2_000)).isEqualTo(20);
+    assertThat(RateCalibration.rateFor(0, 5)).isEqualTo(5);
   }
 
   @Test
   void shouldEndTheWarmUpEarlyOnlyForALightLoadThatIsCarriedTwice() {
-    assertThat(WarmUp.sufficesForLightLoad(400, 200)).isTrue();
-    assertThat(WarmUp.sufficesForLightLoad(399, 200)).isFalse();
-    assertThat(WarmUp.sufficesForLightLoad(50_000, 2_000)).isFalse();
+    assertThat(RateCalibration.sufficesForLightLoad(400, 200)).isTrue();
+    assertThat(RateCalibration.sufficesForLightLoad(399, 200)).isFalse();
+    assertThat(RateCalibration.sufficesForLightLoad(50_000, 2_000)).isFalse();
   }
 
   @Test

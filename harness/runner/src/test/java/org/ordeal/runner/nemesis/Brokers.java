@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultRequirement;
-import org.ordeal.faults.Link;
+import org.ordeal.faults.NetworkLink;
 import org.ordeal.faults.NodeHolds;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.TargetNode;
@@ -58,7 +58,7 @@ public final class Brokers implements FaultEnvironment {
   }
 
   @Override
-  public List<Link> links(String from, String to) {
+  public List<NetworkLink> links(String from, String to) {
     return List.of();
   }
 

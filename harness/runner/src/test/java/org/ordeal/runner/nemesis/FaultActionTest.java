@@ -10,10 +10,10 @@ import java.util.OptionalLong;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.faults.FaultRequirement;
-import org.ordeal.faults.Order;
+import org.ordeal.faults.InjectionRequest;
 import org.ordeal.history.ClusterEvent.MessagesExpired;
 import org.ordeal.history.FaultTarget;
-import org.ordeal.history.OlderFaults;
+import org.ordeal.history.SampleFaults;
 import org.ordeal.history.Schedule;
 import org.ordeal.runner.clock.RunClock;
 import org.ordeal.runner.plan.FakeFault;
@@ -22,7 +22,7 @@ class FaultActionTest {
 
   @ParameterizedTest
   @CsvSource({"kill, 1, false", "kill, 2, true", "power-loss, 2, false", "pause, 1, true"})
-  void shouldBelieveOnlyWhatProcessesAndDisksShow(String name, long pid, boolean took)
+  void shouldBelieveOnlyWhatProcessesAndDisksShow(String name, long pid, boolean tookEffect)
       throws Exception {
     Brokers brokers = new Brokers(RunClock.startingNow(), "n0");
     FakeFault fault = FakeFault.of(name, FaultRequirement.PROCESS, "one");
@@ -39,17 +39,18 @@ class FaultActionTest {
                 Map.of(),
                 null,
                 List.of(),
-                OlderFaults.traits(name, Map.of())),
+                SampleFaults.traits(name, Map.of())),
             1);
 
     brokers.pid = OptionalLong.of(1);
     action.witness(brokers);
     action.injected(
-        fault.inject(brokers, new Order("f0", FaultTarget.ONE, nodes, Map.of(), 1, List.of())));
+        fault.inject(
+            brokers, new InjectionRequest("f0", FaultTarget.ONE, nodes, Map.of(), 1, List.of())));
     brokers.pid = OptionalLong.of(pid);
     action.heal(brokers);
 
-    assertThat(action.record().took()).isEqualTo(took);
+    assertThat(action.record().tookEffect()).isEqualTo(tookEffect);
   }
 
   @ParameterizedTest
@@ -58,7 +59,7 @@ class FaultActionTest {
       String name, long hours, boolean expires) {
     List<String> nodes = List.of("n0");
     Map<String, Object> offset = Map.of("offset_ms", Long.toString(hours * 3_600_000));
-    var traits = OlderFaults.traits(name, offset);
+    var traits = SampleFaults.traits(name, offset);
     var entry =
         new Schedule.Entry(0, 0, name, FaultTarget.ONE, nodes, offset, null, List.of(), traits);
     FaultAction action = new FaultAction(0, entry, 1);

@@ -23,13 +23,13 @@ import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.Injection;
-import org.ordeal.faults.Order;
+import org.ordeal.faults.InjectionRequest;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.TargetOption;
 import org.ordeal.history.FaultRecord.Evidence;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.FaultTraits;
-import org.ordeal.history.OlderFaults;
+import org.ordeal.history.SampleFaults;
 import org.ordeal.history.Schedule;
 import org.ordeal.model.store.Documents;
 import org.ordeal.runner.clock.RunClock;
@@ -56,13 +56,13 @@ class NemesisTest {
   private volatile boolean stillInForce;
 
   @Test
-  void shouldInjectAnEntryOnlyWhenEveryEarlierOneIsInForce() throws Exception {
+  void shouldInjectAnEntryOnlyWhenEveryEarlierOneIsActive() throws Exception {
     carryOut(Conduct.TAKES, false);
     assertThat(injected).containsExactly("slow-fsync", "power-loss");
   }
 
   @Test
-  void shouldHealAnEntryOnlyWhenEveryOneWithinItIsInForce() throws Exception {
+  void shouldHealAnEntryOnlyWhenEveryOneWithinItIsActive() throws Exception {
     carryOut(Conduct.TAKES, false);
     assertThat(stillInForce).isTrue();
     assertThat(healed).isTrue();
@@ -103,7 +103,7 @@ class NemesisTest {
             Map.of(),
             new Schedule.Trigger(Schedule.Event.LEADER_ELECTED, 1, null, 0, 0, inferred),
             List.of(Schedule.Role.FOLLOWER),
-            OlderFaults.traits("kill", Map.of()));
+            SampleFaults.traits("kill", Map.of()));
     Fault fault = FakeFault.of("kill", FaultRequirement.PROCESS, "one");
 
     assertThat(executed(fault, entry).faults()).hasSize(entries);
@@ -123,12 +123,12 @@ class NemesisTest {
     Schedule.Entry before =
         new Schedule.Entry(
                 0, 2, first, FaultTarget.named(target).orElseThrow(), List.of("n0"), Map.of())
-            .declaring(OlderFaults.traits(first, Map.of()));
+            .declaring(SampleFaults.traits(first, Map.of()));
     List<String> hitByOthers = new ArrayList<>();
     Fault then =
         new Wrapped(FakeFault.of("kill", FaultRequirement.PROCESS, "others")) {
           @Override
-          public Injection inject(FaultEnvironment environment, Order order)
+          public Injection inject(FaultEnvironment environment, InjectionRequest order)
               throws FaultException, InterruptedException {
             hitByOthers.addAll(order.hitByOthers());
             injected.add(name());
@@ -146,7 +146,7 @@ class NemesisTest {
             Map.of(),
             null,
             roles,
-            OlderFaults.traits("kill", Map.of()));
+            SampleFaults.traits("kill", Map.of()));
     Brokers brokers = new Brokers(clock, "n0", "n1");
     brokers.leader = "n0";
     try (NemesisJournal journal =
@@ -295,13 +295,13 @@ class NemesisTest {
 
   private static Schedule.Entry entry(long at, String fault) {
     return new Schedule.Entry(at, 2, fault, FaultTarget.ONE, List.of("n0"), Map.of())
-        .declaring(OlderFaults.traits(fault, Map.of()));
+        .declaring(SampleFaults.traits(fault, Map.of()));
   }
 
   private Fault lingering(FakeFault fault) {
     return new Wrapped(fault) {
       @Override
-      public Injection inject(FaultEnvironment environment, Order order)
+      public Injection inject(FaultEnvironment environment, InjectionRequest order)
           throws FaultException, InterruptedException {
         clock.sleep(LINGER);
         Injection injection = super.inject(environment, order);
@@ -314,7 +314,7 @@ class NemesisTest {
   private Fault noted(FakeFault fault) {
     return new Wrapped(fault) {
       @Override
-      public Injection inject(FaultEnvironment environment, Order order)
+      public Injection inject(FaultEnvironment environment, InjectionRequest order)
           throws FaultException, InterruptedException {
 
         injected.add(name());
@@ -375,7 +375,7 @@ class NemesisTest {
     }
 
     @Override
-    public Injection inject(FaultEnvironment environment, Order order)
+    public Injection inject(FaultEnvironment environment, InjectionRequest order)
         throws FaultException, InterruptedException {
       return fault.inject(environment, order);
     }
@@ -411,8 +411,8 @@ class NemesisTest {
     }
 
     @Override
-    public boolean took() {
-      return injection.took();
+    public boolean tookEffect() {
+      return injection.tookEffect();
     }
 
     @Override

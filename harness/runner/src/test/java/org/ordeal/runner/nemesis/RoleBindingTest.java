@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.ordeal.history.FaultTarget;
-import org.ordeal.history.OlderFaults;
+import org.ordeal.history.SampleFaults;
 import org.ordeal.history.Schedule;
 import org.ordeal.history.Schedule.Role;
 import org.ordeal.runner.clock.SimulatedClock;
@@ -105,6 +105,6 @@ class RoleBindingTest {
         Map.of(),
         null,
         Arrays.asList(roles),
-        OlderFaults.traits(fault, Map.of()));
+        SampleFaults.traits(fault, Map.of()));
   }
 }

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.ordeal.faults.storage.DiskLinkFault;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.FaultTraits;
-import org.ordeal.history.OlderFaults;
+import org.ordeal.history.SampleFaults;
 import org.ordeal.history.Schedule;
 import org.ordeal.history.Schedule.Entry;
 
@@ -16,7 +16,7 @@ class DiskFaultSpacingTest {
 
   private static Entry entry(long at, long duration, String fault, String... nodes) {
     return new Entry(at, duration, fault, FaultTarget.ONE, List.of(nodes), Map.of())
-        .declaring(OlderFaults.traits(fault, Map.of()));
+        .declaring(SampleFaults.traits(fault, Map.of()));
   }
 
   private static List<Entry> apart(Entry... entries) {
@@ -27,7 +27,7 @@ class DiskFaultSpacingTest {
   }
 
   @Test
-  void shouldSpaceExactlyTheFaultsThatThePromiseCountsAsOne() {
+  void shouldSpaceExactlyTheFaultsThatTheGuaranteeCountsAsOne() {
     Entry first = entry(10_000, 1_000, "disk-link", "n0");
     Entry soon = entry(20_000, 1_000, "disk-link", "n1");
     FaultTraits breaking = new DiskLinkFault().traits(Map.of("toxic", "timeout"));
@@ -76,7 +76,7 @@ class DiskFaultSpacingTest {
     Entry first = entry(10_000, 1_000, "disk-error", "n0");
     Entry many =
         new Entry(50_000, 1_000, "disk-error", FaultTarget.MAJORITY, List.of("n0", "n1"), Map.of())
-            .declaring(OlderFaults.traits("disk-error", Map.of()));
+            .declaring(SampleFaults.traits("disk-error", Map.of()));
     Entry again = entry(90_000, 1_000, "disk-error", "n2");
     assertThat(apart(first, many, again)).containsExactly(first, again);
   }

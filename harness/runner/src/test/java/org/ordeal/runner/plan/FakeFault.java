@@ -15,8 +15,8 @@ import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.Injection;
+import org.ordeal.faults.InjectionRequest;
 import org.ordeal.faults.NotRecoveredException;
-import org.ordeal.faults.Order;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.TargetOption;
 import org.ordeal.faults.disk.WriteBackPolicy;
@@ -24,12 +24,12 @@ import org.ordeal.history.FaultRecord.Evidence;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.FaultTraits;
 import org.ordeal.history.NodeKind;
-import org.ordeal.history.OlderFaults;
+import org.ordeal.history.SampleFaults;
 
 /**
  * A fault that touches nothing, for tests of what stands around faults.
  *
- * @param inForce run while it is in force, just before it is healed
+ * @param active run while it is active, just before it is healed
  */
 public record FakeFault(
     String name,
@@ -37,7 +37,7 @@ public record FakeFault(
     List<String> targetNames,
     boolean momentary,
     Conduct conduct,
-    Runnable inForce)
+    Runnable active)
     implements Fault {
 
   /** Behaviour when injected. */
@@ -63,7 +63,7 @@ public record FakeFault(
   }
 
   public FakeFault that(Conduct other) {
-    return new FakeFault(name, needs, targetNames, momentary, other, inForce);
+    return new FakeFault(name, needs, targetNames, momentary, other, active);
   }
 
   /** Kill, pause, partition, latency, power loss and slow fsync, as far as planning goes. */
@@ -111,7 +111,7 @@ public record FakeFault(
 
   @Override
   public FaultTraits traits(Map<String, Object> attributes) {
-    return OlderFaults.traits(name, attributes);
+    return SampleFaults.traits(name, attributes);
   }
 
   @Override
@@ -163,7 +163,8 @@ public record FakeFault(
   }
 
   @Override
-  public Injection inject(FaultEnvironment environment, Order order) throws FaultException {
+  public Injection inject(FaultEnvironment environment, InjectionRequest order)
+      throws FaultException {
     if (conduct == Conduct.CANNOT_BE_INJECTED) {
       throw new FaultException("Nobody would hold still.");
     }
@@ -196,7 +197,7 @@ public record FakeFault(
         if (conduct == Conduct.CANNOT_BE_HEALED) {
           throw new FaultException("It would not go away.");
         }
-        inForce.run();
+        active.run();
         healed = true;
       }
 
@@ -206,13 +207,15 @@ public record FakeFault(
       }
 
       @Override
-      public boolean took() {
+      public boolean tookEffect() {
         return conduct != Conduct.LEAVES_NO_EVIDENCE;
       }
 
       @Override
       public List<Evidence> evidence() {
-        return took() ? List.of(new Evidence(start, nodes.getFirst(), "It was seen.")) : List.of();
+        return tookEffect()
+            ? List.of(new Evidence(start, nodes.getFirst(), "It was seen."))
+            : List.of();
       }
     };
   }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.history.FaultTarget;
-import org.ordeal.history.OlderFaults;
+import org.ordeal.history.SampleFaults;
 import org.ordeal.history.Schedule;
 import org.ordeal.history.Schedule.Entry;
 
@@ -29,7 +29,7 @@ class LaggingReplicasTest {
             FaultTarget.named(target).orElseThrow(),
             nodes,
             Map.of("keep", 0.5))
-        .declaring(OlderFaults.traits(fault, Map.of("keep", 0.5)));
+        .declaring(SampleFaults.traits(fault, Map.of("keep", 0.5)));
   }
 
   private static List<String> hit(Schedule schedule, String fault) {
@@ -43,9 +43,9 @@ class LaggingReplicasTest {
   @ParameterizedTest
   @CsvSource({"3,1,1,1", "3,2,1,0", "5,1,2,2", "5,2,1,2", "5,3,2,0", "5,4,1,0"})
   void shouldLeaveAMajorityThatKnowsOnlyWhatTheStruckDisksHaveKept(
-      int members, int struck, int lagging, int frozen) {
+      int members, int hit, int lagging, int frozen) {
     List<String> brokers = IntStream.range(0, members).mapToObj(i -> "n" + i).toList();
-    Entry cut = diskFault("power-loss", "majority", brokers.subList(0, struck));
+    Entry cut = diskFault("power-loss", "majority", brokers.subList(0, hit));
     Schedule held = LaggingReplicas.around(schedule(7, cut), brokers);
     assertThat(held.faults()).contains(cut);
     assertThat(hit(held, "partition")).hasSize(lagging);
@@ -56,7 +56,7 @@ class LaggingReplicasTest {
     assertThat(all).containsExactlyInAnyOrderElementsOf(brokers);
     int majority = members / 2 + 1;
     assertThat(members - lagging).as("can acknowledge before").isGreaterThanOrEqualTo(majority);
-    assertThat(struck + lagging).as("can elect after").isGreaterThanOrEqualTo(majority);
+    assertThat(hit + lagging).as("can elect after").isGreaterThanOrEqualTo(majority);
   }
 
   @Test
@@ -78,10 +78,10 @@ class LaggingReplicasTest {
   void shouldPutEverythingOffWhereAFaultLeavesNoTimeToLagBefore() {
     Entry early =
         new Entry(1_500, 2_000, "power-loss", FaultTarget.ONE, List.of("n1"), Map.of())
-            .declaring(OlderFaults.traits("power-loss", Map.of()));
+            .declaring(SampleFaults.traits("power-loss", Map.of()));
     Entry next =
         new Entry(5_000, 1_000, "kill", FaultTarget.ONE, List.of("n0"), Map.of())
-            .declaring(OlderFaults.traits("kill", Map.of()));
+            .declaring(SampleFaults.traits("kill", Map.of()));
     Schedule held = LaggingReplicas.around(schedule(1, early, next), THREE);
     assertThat(held.durationMillis()).isEqualTo(29_000);
     assertThat(held.faults())

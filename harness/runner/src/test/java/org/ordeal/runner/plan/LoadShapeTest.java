@@ -20,7 +20,8 @@ class LoadShapeTest {
     RunSpec spec =
         RunSpec.of("durability")
             .withLoad(
-                new RunSpec.Load("durability", Duration.ofSeconds(5), null, null, shape, false));
+                new RunSpec.LoadSpec(
+                    "durability", Duration.ofSeconds(5), null, null, shape, false));
     return RunPlan.of(
             spec,
             Workloads.all(),

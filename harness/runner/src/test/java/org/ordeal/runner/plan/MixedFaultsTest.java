@@ -19,7 +19,7 @@ import org.ordeal.faults.Fault;
 import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.Injection;
-import org.ordeal.faults.Order;
+import org.ordeal.faults.InjectionRequest;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.FaultTraits;
@@ -30,9 +30,9 @@ import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.FaultRequest;
-import org.ordeal.model.run.Promise;
+import org.ordeal.model.run.Guarantee;
 import org.ordeal.model.run.RunSpec;
-import org.ordeal.verdict.promise.Promises;
+import org.ordeal.verdict.guarantee.Guarantees;
 
 class MixedFaultsTest {
 
@@ -55,16 +55,16 @@ class MixedFaultsTest {
     }
   }
 
-  /** A pattern under which a sound group may lose messages would excuse a broken one. */
+  /** A pattern under which a sound group may lose messages would waive a broken one. */
   @ParameterizedTest
   @ValueSource(ints = {3, 5})
   void shouldDrawNothingThatAGroupWhichSyncsMayLoseMessagesTo(int brokers) {
     List<String> group = IntStream.range(0, brokers).mapToObj(i -> "n" + i).toList();
     for (long seed = 1; seed <= 3; seed++) {
-      Promise promise =
-          Promises.documented(
+      Guarantee guarantee =
+          Guarantees.documented(
               SAFE, planner(brokers, ALL).mixed(seed, 600_000, SAFE), List.of(group));
-      assertThat(promise.keeps()).as(promise.sentence()).isTrue();
+      assertThat(guarantee.keeps()).as(guarantee.message()).isTrue();
     }
   }
 
@@ -126,8 +126,8 @@ class MixedFaultsTest {
     for (long seed = 1; seed < 9; seed++) {
       Timetable timetable = planner(3, ALL).plan(Planner.run(seed, 60_000, "mixed"), SAFE);
       Schedule schedule = timetable.schedule();
-      RunSpec.Faults planned =
-          new RunSpec.Faults(List.of(), null, Duration.ZERO, RunSpec.Pace.PLANNED, List.of());
+      RunSpec.FaultSpec planned =
+          new RunSpec.FaultSpec(List.of(), null, Duration.ZERO, RunSpec.Pace.PLANNED, List.of());
 
       assertThat(schedule.faults())
           .anyMatch(entry -> entry.fault().endsWith("restart") && entry.target().hitsBrokers())
@@ -193,7 +193,7 @@ class MixedFaultsTest {
     }
 
     @Override
-    public Injection inject(FaultEnvironment environment, Order order) {
+    public Injection inject(FaultEnvironment environment, InjectionRequest order) {
       throw new UnsupportedOperationException();
     }
   }
@@ -213,8 +213,8 @@ class MixedFaultsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"mixed,kill", "mixed:leader", "mixed@keep=1"})
-  void shouldStandAlone(String words) {
-    List<FaultRequest> requests = FaultRequest.parse(List.of(words.split(",")));
+  void shouldStandAlone(String text) {
+    List<FaultRequest> requests = FaultRequest.parse(List.of(text.split(",")));
     assertThatThrownBy(() -> planner(3, ALL).plan(1, 60_000, requests))
         .isInstanceOf(UsageException.class)
         .hasMessageContaining("give it alone");

@@ -23,7 +23,7 @@ class OldStoreTest {
   private static final RunSpec APACHE =
       RunSpec.of("durability")
           .withSystem("rocketmq")
-          .withCluster(RunSpec.Cluster.of(Topology.SINGLE, Flush.SYNC));
+          .withCluster(RunSpec.Servers.of(Topology.SINGLE, Flush.SYNC));
 
   private static RunPlan plan(RunSpec spec) {
     return RunPlan.of(
@@ -73,7 +73,7 @@ class OldStoreTest {
         "",
         plan.traits(),
         RunInfo.Setup.of(settings),
-        RunInfo.Criteria.of(plan.promise(), List.of()),
+        RunInfo.Criteria.of(plan.guarantee(), List.of()),
         null);
   }
 

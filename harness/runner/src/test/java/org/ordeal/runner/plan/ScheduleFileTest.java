@@ -96,7 +96,7 @@ class ScheduleFileTest {
 
   private Timetable plan(int brokers, String text) throws IOException {
     Path file = Files.writeString(directory.resolve("rounds.json"), text.replace('\'', '"'));
-    RunSpec.Faults faults = ScheduleFile.faults(file, Duration.ofMinutes(1), Pace.EAGER);
+    RunSpec.FaultSpec faults = ScheduleFile.faults(file, Duration.ofMinutes(1), Pace.EAGER);
     return Planner.of(brokers)
         .plan(Planner.RUN.withSystem("rocketmq:5.5.1").withFaults(faults), Planner.SAFE);
   }

@@ -20,7 +20,7 @@ import org.ordeal.faults.process.UpgradeFault;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.FaultTraits;
 import org.ordeal.history.FaultTraits.Trait;
-import org.ordeal.history.OlderFaults;
+import org.ordeal.history.SampleFaults;
 import org.ordeal.history.Schedule;
 import org.ordeal.history.Schedule.Event;
 import org.ordeal.history.Schedule.Role;
@@ -266,18 +266,18 @@ class SchedulerTest {
   void shouldRefuseAScheduleForAnotherCluster() {
     Schedule.Entry entry =
         new Schedule.Entry(1_000, 1_000, "kill", FaultTarget.ONE, List.of("n7"), Map.of())
-            .declaring(OlderFaults.traits("kill", Map.of()));
+            .declaring(SampleFaults.traits("kill", Map.of()));
     assertThatThrownBy(() -> planner.declare(new Schedule(1, 10_000, List.of(entry))))
         .hasMessageContaining("'n7'")
         .hasMessageContaining("n0, n1, n2");
     Schedule.Entry late =
         new Schedule.Entry(11_000, 1, "kill", FaultTarget.ONE, List.of("n1"), Map.of())
-            .declaring(OlderFaults.traits("kill", Map.of()));
+            .declaring(SampleFaults.traits("kill", Map.of()));
     assertThatThrownBy(() -> planner.declare(new Schedule(1, 10_000, List.of(late))))
         .hasMessageContaining("outside");
     Schedule.Entry odd =
         new Schedule.Entry(1_000, 1, "kill", FaultTarget.ONE, List.of("n1"), Map.of("latency", 3L))
-            .declaring(OlderFaults.traits("kill", Map.of("latency", 3L)));
+            .declaring(SampleFaults.traits("kill", Map.of("latency", 3L)));
     assertThatThrownBy(() -> planner.declare(new Schedule(1, 10_000, List.of(odd))))
         .hasMessageContaining("has no attribute 'latency'");
   }
@@ -311,7 +311,7 @@ class SchedulerTest {
   void shouldRefuseEventsThatCannotCome() {
     Schedule.Entry entry =
         new Schedule.Entry(1_000, 1, "kill", FaultTarget.ONE, List.of("n1"), Map.of())
-            .declaring(OlderFaults.traits("kill", Map.of()));
+            .declaring(SampleFaults.traits("kill", Map.of()));
     assertRefused("only faults 0 to 0", entry.when(new Trigger(Event.HEALED, 1, null, 0, 0)));
     assertRefused("waits for itself", entry.when(new Trigger(Event.IN_FORCE, 0, null, 0, 0)));
     List<Schedule.Entry> circle =

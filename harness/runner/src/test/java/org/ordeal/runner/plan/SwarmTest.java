@@ -26,7 +26,7 @@ class SwarmTest {
   private static RunSpec wishing(String workload, String features) {
     LoadShape shape = new LoadShape(null, null, null, features);
     return ALL.withLoad(
-        new RunSpec.Load(workload, Duration.ofSeconds(5), null, null, shape, false));
+        new RunSpec.LoadSpec(workload, Duration.ofSeconds(5), null, null, shape, false));
   }
 
   @Test
@@ -54,7 +54,7 @@ class SwarmTest {
 
   @Test
   void shouldLeaveOutWhatTheGrpcClientLacks() {
-    RunSpec.Cluster proxied = ALL.cluster().withProxies(1);
+    RunSpec.Servers proxied = ALL.cluster().withProxies(1);
     assertThat(chosen(ALL.withCluster(proxied)).features())
         .contains("fifo", "timers", "transactions", "push", "pop")
         .doesNotContain("batches", "delay-levels", "lite-pull", "resets");

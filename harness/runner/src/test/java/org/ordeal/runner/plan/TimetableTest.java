@@ -55,7 +55,7 @@ class TimetableTest {
   void shouldJoinRoundsSoThatEachKeepsItsOwnEventsAndDistances() {
     Entry second = at(8_000).when(new Trigger(Event.IN_FORCE, 0, null, 0, 1_000));
     Schedule round = new Schedule(1, 20_000, List.of(at(7_000), second));
-    RunSpec.Faults joined =
+    RunSpec.FaultSpec joined =
         Timetable.join(List.of(round, round)).in(RunSpec.of("durability")).faults();
     Timetable series = Timetable.of(Objects.requireNonNull(joined.schedule()), joined.rounds());
 
@@ -116,7 +116,7 @@ class TimetableTest {
 
   private static RunSpec counted(RunSpec run, int count) {
     return run.withFaults(
-        new RunSpec.Faults(
+        new RunSpec.FaultSpec(
             run.faults().requests(),
             null,
             run.faults().recovery(),
@@ -135,7 +135,7 @@ class TimetableTest {
     Schedule schedule = new Schedule(1, 2_000_000, List.of(entries));
     Timetable timetable = Timetable.of(schedule, List.of());
     return timetable.keepsTimes(
-            new RunSpec.Faults(List.of(), schedule, Duration.ofMinutes(1), pace, List.of()))
+            new RunSpec.FaultSpec(List.of(), schedule, Duration.ofMinutes(1), pace, List.of()))
         ? List.of()
         : timetable.starts();
   }

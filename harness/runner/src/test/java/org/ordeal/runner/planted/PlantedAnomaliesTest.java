@@ -21,17 +21,17 @@ import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultTarget;
-import org.ordeal.history.OlderFaults;
+import org.ordeal.history.SampleFaults;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.run.AuditInfo;
-import org.ordeal.model.run.Promise;
+import org.ordeal.model.run.Guarantee;
 import org.ordeal.model.run.RunInfo;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.runner.planted.Plants.Plant;
 import org.ordeal.verdict.Judgement;
 import org.ordeal.verdict.WorkloadChecks;
-import org.ordeal.verdict.promise.Waivers;
+import org.ordeal.verdict.guarantee.Waivers;
 import org.ordeal.workloads.Workload;
 import org.ordeal.workloads.Workloads;
 
@@ -81,7 +81,7 @@ class PlantedAnomaliesTest {
     return Workloads.all().stream().filter(one -> one.features().isEmpty()).map(Workload::name);
   }
 
-  /** Leaves out the one that measures and promises nothing. */
+  /** Leaves out the one that measures and guarantees nothing. */
   private static List<String> checks(Workload workload) {
     return workload.checks().stream().filter(check -> !check.equals("availability")).toList();
   }
@@ -137,7 +137,7 @@ class PlantedAnomaliesTest {
     }
   }
 
-  /** An audit, since it has a promise as a given. */
+  /** An audit, since it has a guarantee as a given. */
   private static final RunInfo MAY_LOSE =
       new RunInfo(
           new RunInfo.Origin(List.of(), "1", "25", "", Map.of(), null),
@@ -145,14 +145,14 @@ class PlantedAnomaliesTest {
           "",
           SystemTraits.reference("reference"),
           RunInfo.Setup.of(Map.of()),
-          RunInfo.Criteria.of(new Promise(false, "It may lose messages."), List.of()),
+          RunInfo.Criteria.of(new Guarantee(false, "It may lose messages."), List.of()),
           new AuditInfo("c", List.of(), "t", "g", Map.of(), null, null));
 
   private static Judgement judge(CheckResult result) {
     FaultRecord powerLoss =
         new FaultRecord(
             "power-loss",
-            OlderFaults.traits("power-loss", Map.of()),
+            SampleFaults.traits("power-loss", Map.of()),
             FaultTarget.ONE,
             List.of("n0"),
             Map.of(),

@@ -11,13 +11,13 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.LogOperations;
-import org.ordeal.history.OlderFaults;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
+import org.ordeal.history.SampleFaults;
 import org.ordeal.history.format.HistorySource;
 
 /**
- * A cluster that keeps every promise, and the history that its clients record, in simulated time.
+ * A cluster that keeps every guarantee, and the history that its clients record, in simulated time.
  *
  * <p>An operation takes effect at one moment between its invocation and its completion; one whose
  * outcome its client does not know takes effect then, later or never. Several clients work at the
@@ -235,9 +235,9 @@ final class SimulatedCluster {
   }
 
   /** Returns at most so many messages from an offset on, as polls and drains do. */
-  static List<Object> pairs(List<String> log, long from, int most) {
+  static List<Object> pairs(List<String> log, long from, int max) {
     List<Object> pairs = new ArrayList<>();
-    for (int i = (int) from; i < log.size() && pairs.size() < most; i++) {
+    for (int i = (int) from; i < log.size() && pairs.size() < max; i++) {
       if (!log.get(i).isEmpty()) {
         pairs.add(List.of((long) i, log.get(i)));
       }
@@ -296,22 +296,22 @@ final class SimulatedCluster {
   }
 
   private void nemesis(OperationType type, String f, Object value) {
-    event(Operation.NEMESIS, type, f, OlderFaults.withTraits(f, value), null, null, null);
+    event(Operation.NEMESIS, type, f, SampleFaults.withTraits(f, value), null, null, null);
   }
 
   /** Reads every queue of every replica to its end. */
-  void drain() {
+  void finalRead() {
     for (String node : NODES) {
       Client client = new Client();
       logs.forEach(
           (queue, common) -> {
             List<String> log = replicas.getOrDefault(node + " " + queue, common);
             if (!log.isEmpty()) {
-              client.invoke(LogOperations.DRAIN, queue, node, 0L);
+              client.invoke(LogOperations.FINAL_READ, queue, node, 0L);
               client.end(OperationType.OK, pairs(log, 0, Integer.MAX_VALUE), null);
             }
             List<Long> ends = List.of(0L, (long) log.size());
-            client.invoke(LogOperations.DRAIN_END, queue, node, ends);
+            client.invoke(LogOperations.FINAL_READ_END, queue, node, ends);
             client.end(OperationType.OK, ends, null);
           });
     }

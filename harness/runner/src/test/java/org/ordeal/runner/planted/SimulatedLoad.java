@@ -61,7 +61,7 @@ final class SimulatedLoad {
     plant.accept(cluster);
     end.run();
     cluster.run();
-    cluster.drain();
+    cluster.finalRead();
     return cluster;
   }
 
@@ -198,7 +198,7 @@ final class SimulatedLoad {
         random.nextInt(5),
         () -> {
           boolean answered = !cluster.down() && random.nextInt(8) > 0;
-          // Nobody promises that one without an answer is stored whole or not at all.
+          // Nobody guarantees that one without an answer is stored whole or not at all.
           int stored = answered ? messages : random.nextInt(messages + 1);
           List<Long> offsets = new ArrayList<>();
           values.subList(0, stored).forEach(value -> offsets.add(cluster.append(queue, value)));
@@ -260,8 +260,8 @@ final class SimulatedLoad {
     offsets.put(queue, offset + found);
   }
 
-  private int pollFollower(Client reader, String queue, long offset, int most) {
-    List<Object> pairs = SimulatedCluster.pairs(cluster.log(queue), offset, most);
+  private int pollFollower(Client reader, String queue, long offset, int max) {
+    List<Object> pairs = SimulatedCluster.pairs(cluster.log(queue), offset, max);
     reader.invoke(LogOperations.POLL, queue, "n1", offset);
     reader.end(OperationType.OK, pairs, null);
     return pairs.size();

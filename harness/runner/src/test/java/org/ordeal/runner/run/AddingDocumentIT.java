@@ -27,7 +27,7 @@ import org.ordeal.cluster.RunningCluster;
 import org.ordeal.cluster.systems.ReferenceProvider;
 import org.ordeal.faults.Fault;
 import org.ordeal.faults.Injection;
-import org.ordeal.faults.Order;
+import org.ordeal.faults.InjectionRequest;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
@@ -143,10 +143,11 @@ class AddingDocumentIT {
           only(Fault.class)
               .inject(
                   cluster,
-                  new Order("f0", FaultTarget.LEADER, List.of(), Map.of("pause_ms", 10L), 1));
+                  new InjectionRequest(
+                      "f0", FaultTarget.LEADER, List.of(), Map.of("pause_ms", 10L), 1));
       injection.heal();
 
-      assertThat(injection.took()).isTrue();
+      assertThat(injection.tookEffect()).isTrue();
       assertThat(injection.nodes()).containsExactly("n0");
       assertThat(injection.evidence()).extracting(e -> e.node()).containsOnly("n0");
       assertThat(cluster.nodes().stream().map(node -> node.state().name()).collect(joining(" ")))

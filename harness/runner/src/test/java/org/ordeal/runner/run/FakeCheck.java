@@ -10,10 +10,10 @@ import org.ordeal.checks.HistoryCheck;
 import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
-import org.ordeal.history.Endings;
-import org.ordeal.history.Endings.Ending;
 import org.ordeal.history.Explanation;
 import org.ordeal.history.LossCause;
+import org.ordeal.history.ObligationLog;
+import org.ordeal.history.ObligationLog.ObligationStatus;
 import org.ordeal.history.Obligations;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationStream;
@@ -22,7 +22,7 @@ import org.ordeal.history.Verdict;
 import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.history.format.HistorySource;
 
-/** Which acknowledged sends did the drain not return? Every fault explains each of them. */
+/** Which acknowledged sends did the final read not return? Every fault explains each of them. */
 final class FakeCheck implements HistoryCheck {
 
   private final String fault;
@@ -80,13 +80,14 @@ final class FakeCheck implements HistoryCheck {
             AnomalyKind.LOST,
             Math.max(1, missing.size()),
             List.of(
-                new Explanation.Candidate(
+                new Explanation.Suspect(
                     LossCause.UNSYNCED,
                     fault,
                     0,
                     new Explanation.Copies("n0", List.of("n0"), List.of(), false))),
             List.of());
-    Ending lost = new Ending(Obligations.State.BROKEN, "lost", AnomalyKind.LOST, why);
+    ObligationStatus lost =
+        new ObligationStatus(Obligations.ObligationState.BROKEN, "lost", AnomalyKind.LOST, why);
     return new CheckResult(
             name(),
             missing.isEmpty() ? Verdict.PASS : Verdict.FAIL,
@@ -107,8 +108,10 @@ final class FakeCheck implements HistoryCheck {
             null,
             Map.of(),
             null)
-        .ending(
-            new Endings(
-                send -> Optional.of(missing.containsKey(send.value()) ? lost : Ending.MET)));
+        .status(
+            new ObligationLog(
+                send ->
+                    Optional.of(
+                        missing.containsKey(send.value()) ? lost : ObligationStatus.SATISFIED)));
   }
 }

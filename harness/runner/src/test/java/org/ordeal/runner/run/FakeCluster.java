@@ -21,12 +21,12 @@ import org.ordeal.cluster.RoleReport;
 import org.ordeal.cluster.RunningCluster;
 import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.faults.FaultRequirement;
-import org.ordeal.faults.Link;
+import org.ordeal.faults.NetworkLink;
 import org.ordeal.faults.NodeHolds;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.disk.DiskControl;
 import org.ordeal.faults.disk.DiskException;
-import org.ordeal.faults.disk.daemon.DiskCanary;
+import org.ordeal.faults.disk.daemon.DiskSelfTest;
 import org.ordeal.history.BrokerRole;
 import org.ordeal.history.NodeKind;
 
@@ -112,7 +112,7 @@ final class FakeCluster implements RunningCluster {
   }
 
   @Override
-  public List<Link> links(String from, String to) {
+  public List<NetworkLink> links(String from, String to) {
     return from.equals("n0") && to.equals("n1")
         ? List.of(
             new FakeLink(
@@ -143,28 +143,28 @@ final class FakeCluster implements RunningCluster {
   }
 
   @Override
-  public List<DiskCanary> canaries() {
+  public List<DiskSelfTest> selfTests() {
     if (launch.provisions().disks() == null || world.flaw == FakeWorld.Flaw.NO_CANARY) {
       return List.of();
     }
     boolean trusted = world.flaw != FakeWorld.Flaw.A_DISK_KEEPS_WHAT_WAS_NOT_FORCED;
     List<String> brokers = spec().members(NodeKind.BROKER).stream().map(PlannedNode::name).toList();
-    List<DiskCanary> canaries = new ArrayList<>();
+    List<DiskSelfTest> selfTests = new ArrayList<>();
     for (String broker : brokers) {
-      canaries.add(canary(List.of(broker), trusted));
+      selfTests.add(selfTest(List.of(broker), trusted));
     }
     if (world.flaw != FakeWorld.Flaw.NO_CANARY_OF_ALL_DISKS) {
-      canaries.add(canary(brokers, trusted));
+      selfTests.add(selfTest(brokers, trusted));
     }
-    return canaries;
+    return selfTests;
   }
 
-  private static DiskCanary canary(List<String> disks, boolean trusted) {
-    return new DiskCanary(
+  private static DiskSelfTest selfTest(List<String> disks, boolean trusted) {
+    return new DiskSelfTest(
         disks,
         trusted,
         List.of(
-            new DiskCanary.Observation(
+            new DiskSelfTest.SelfTestStep(
                 1, trusted, "The second page survived, and was not synced.")));
   }
 
@@ -197,7 +197,7 @@ final class FakeCluster implements RunningCluster {
   }
 
   @Override
-  public void awaitRoutes(Duration bound) {
+  public void awaitRoutes(Duration timeout) {
     world.routedNanos.compareAndSet(0, nanos());
   }
 }

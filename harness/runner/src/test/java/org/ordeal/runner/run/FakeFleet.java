@@ -48,14 +48,14 @@ final class FakeFleet implements Fleet {
   }
 
   @Override
-  public void awaitReady(Duration bound) throws IOException {
+  public void awaitReady(Duration timeout) throws IOException {
     Recorder opened = Recorder.open(directory, 0, 1000, cluster::nanos);
     recorder = opened;
     process = opened.newProcess();
   }
 
   @Override
-  public void setUp(String workload, Layout layout, Duration bound) throws IOException {
+  public void setUp(String workload, Layout layout, Duration timeout) throws IOException {
     for (ClusterNode node : cluster.nodes()) {
       if (world.flaw != FakeWorld.Flaw.A_LOG_IS_NOT_ON_ITS_DISK || !node.name().equals("n1")) {
         Files.writeString(node.store().resolve("log"), "ordeal:probe:%s:".formatted(crc("probe")));
@@ -85,15 +85,15 @@ final class FakeFleet implements Fleet {
   }
 
   @Override
-  public synchronized Reply.Progress progress() {
+  public synchronized Reply.LoadProgress progress() {
     if (warmUpNanos != 0) {
       long done = (cluster.nanos() - warmUpNanos) / 2_500_000;
-      return new Reply.Progress(true, done, done, done, 0, 0, 0, 0, 0);
+      return new Reply.LoadProgress(true, done, done, done, 0, 0, 0, 0, 0);
     }
     send();
     long now = attempted - attemptedBefore;
     long ok = world.flaw == FakeWorld.Flaw.ACKNOWLEDGES_NOTHING ? 0 : now;
-    return new Reply.Progress(running, now, ok, ok, 0, now - ok, 0, 0, 0);
+    return new Reply.LoadProgress(running, now, ok, ok, 0, now - ok, 0, 0, 0);
   }
 
   synchronized void send() {
@@ -123,7 +123,7 @@ final class FakeFleet implements Fleet {
   }
 
   @Override
-  public Reply.Probed probe(List<String> groups, Duration bound) {
+  public Reply.Probed probe(List<String> groups, Duration timeout) {
     return world.flaw == FakeWorld.Flaw.NEVER_COMES_BACK
             || world.flaw == FakeWorld.Flaw.NEVER_COMES_BACK_BEHIND_A_DEAD_PROXY
             || world.flaw == FakeWorld.Flaw.NEVER_COMES_BACK_WITH_DEAD_DISKS
@@ -132,8 +132,9 @@ final class FakeFleet implements Fleet {
   }
 
   @Override
-  public synchronized Reply.Drained drain(
-      String workload, Layout layout, List<ServingNode> nodes, Duration bound) throws IOException {
+  public synchronized Reply.ReadResult finalRead(
+      String workload, Layout layout, List<ServingNode> nodes, Duration timeout)
+      throws IOException {
     if (world.flaw == FakeWorld.Flaw.DRAIN_BREAKS_OFF) {
       throw new IOException("No client node can be reached.");
     }
@@ -155,10 +156,10 @@ final class FakeFleet implements Fleet {
       }
     }
     queues = layout.queues();
-    return end(LogOperations.DRAIN_END, nodes, readable.size());
+    return end(LogOperations.FINAL_READ_END, nodes, readable.size());
   }
 
-  private Reply.Drained end(String f, List<ServingNode> nodes, long messages) {
+  private Reply.ReadResult end(String f, List<ServingNode> nodes, long messages) {
     RecordedProcess reader = process;
     for (ServingNode node : nodes) {
       for (Layout.Queue queue : queues) {
@@ -168,9 +169,9 @@ final class FakeFleet implements Fleet {
         }
       }
     }
-    return new Reply.Drained(
+    return new Reply.ReadResult(
         nodes.stream()
-            .map(n -> new Reply.NodeDrain(n.node(), Reply.Outcome.COMPLETE, messages, null))
+            .map(n -> new Reply.NodeRead(n.node(), Reply.ReadStatus.COMPLETE, messages, null))
             .toList());
   }
 
@@ -180,13 +181,14 @@ final class FakeFleet implements Fleet {
   }
 
   @Override
-  public Reply.Drained review(Request.Review review) {
-    return end(LogOperations.REVIEW_END, review.drain().nodes(), log.size() + lost.size());
+  public Reply.ReadResult roundRead(Request.RoundRead roundRead) {
+    return end(
+        LogOperations.ROUND_READ_END, roundRead.finalRead().nodes(), log.size() + lost.size());
   }
 
   @Override
-  public Reply.Drained inspect(Request.Inspect inspection) {
-    return new Reply.Drained(List.of());
+  public Reply.ReadResult inspect(Request.Inspect inspection) {
+    return new Reply.ReadResult(List.of());
   }
 
   @Override

@@ -3,14 +3,14 @@ package org.ordeal.runner.run;
 import eu.rekawek.toxiproxy.Proxy;
 import java.time.Duration;
 import java.util.Optional;
-import org.ordeal.faults.Link;
+import org.ordeal.faults.NetworkLink;
 
 /**
  * A link to a node that answers; whether its proxy does is what a test decides.
  *
  * @param carried whether the proxy carries what is sent
  */
-record FakeLink(String from, String to, boolean carried) implements Link {
+record FakeLink(String from, String to, boolean carried) implements NetworkLink {
 
   @Override
   public String port() {
@@ -23,17 +23,18 @@ record FakeLink(String from, String to, boolean carried) implements Link {
   }
 
   @Override
-  public Probe probe(int payloadBytes, Duration atMost) {
-    return new Probe(carried ? Probe.Outcome.ANSWERED : Probe.Outcome.CLOSED, 1_000_000);
+  public ProbeResult probe(int payloadBytes, Duration timeout) {
+    return new ProbeResult(
+        carried ? ProbeResult.Outcome.ANSWERED : ProbeResult.Outcome.CLOSED, 1_000_000);
   }
 
   @Override
-  public Probe probeDirectly(Duration atMost) {
-    return new Probe(Probe.Outcome.ANSWERED, 1_000_000);
+  public ProbeResult probeDirectly(Duration timeout) {
+    return new ProbeResult(ProbeResult.Outcome.ANSWERED, 1_000_000);
   }
 
   @Override
-  public Optional<Traffic> traffic() {
+  public Optional<LinkTraffic> traffic() {
     return Optional.empty();
   }
 }

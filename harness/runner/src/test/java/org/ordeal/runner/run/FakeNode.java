@@ -106,7 +106,7 @@ final class FakeNode implements ClusterNode {
   }
 
   @Override
-  public boolean awaitServing(Duration atMost) {
+  public boolean awaitServing(Duration timeout) {
     return state == NodeState.RUNNING;
   }
 

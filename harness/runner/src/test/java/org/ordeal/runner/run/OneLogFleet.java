@@ -41,7 +41,7 @@ final class OneLogFleet implements Fleet {
   int sendsPerPoll = 10;
   boolean comesBack = true;
   boolean nextReviewFails;
-  Reply.Outcome drainEnds = Reply.Outcome.COMPLETE;
+  Reply.ReadStatus drainEnds = Reply.ReadStatus.COMPLETE;
   Runnable beforeDrain = () -> {};
   Runnable atEnd = () -> {};
   Runnable atProbe = () -> {};
@@ -70,10 +70,10 @@ final class OneLogFleet implements Fleet {
   }
 
   @Override
-  public void awaitReady(Duration bound) {}
+  public void awaitReady(Duration timeout) {}
 
   @Override
-  public void setUp(String workload, Layout layout, Duration bound) throws IOException {
+  public void setUp(String workload, Layout layout, Duration timeout) throws IOException {
     Files.write(cluster.node("n0").store().resolve("log"), MessageBody.of(Request.Probe.VALUE, 0));
   }
 
@@ -86,7 +86,7 @@ final class OneLogFleet implements Fleet {
   }
 
   @Override
-  public Reply.Progress progress() {
+  public Reply.LoadProgress progress() {
     besideSends.accept(process);
     for (int i = 0; i < sendsPerPoll && running; i++) {
       String value = "v" + attempted++;
@@ -100,7 +100,7 @@ final class OneLogFleet implements Fleet {
         ok++;
       }
     }
-    return new Reply.Progress(running, attempted, ok, ok, attempted - ok, 0, 0, 0, 0);
+    return new Reply.LoadProgress(running, attempted, ok, ok, attempted - ok, 0, 0, 0, 0);
   }
 
   @Override
@@ -114,7 +114,7 @@ final class OneLogFleet implements Fleet {
   }
 
   @Override
-  public Reply.Probed probe(List<String> groups, Duration bound) {
+  public Reply.Probed probe(List<String> groups, Duration timeout) {
     atProbe.run();
     return comesBack
         ? new Reply.Probed(Map.of())
@@ -122,37 +122,37 @@ final class OneLogFleet implements Fleet {
   }
 
   @Override
-  public Reply.Drained review(Request.Review review) throws InterruptedException {
+  public Reply.ReadResult roundRead(Request.RoundRead roundRead) throws InterruptedException {
     cluster.sleep(Duration.ofSeconds(1));
     if (nextReviewFails) {
       nextReviewFails = false;
-      return new Reply.Drained(
-          List.of(new Reply.NodeDrain("n0", Reply.Outcome.UNRECOVERED, 0, "it grows")));
+      return new Reply.ReadResult(
+          List.of(new Reply.NodeRead("n0", Reply.ReadStatus.UNRECOVERED, 0, "it grows")));
     }
     boolean marked =
-        !review.old()
+        !roundRead.old()
             && reviewed > 0
             && reviewed <= log.size()
             && Objects.equals(mark, log.get(reviewed - 1));
     reviewedFrom.add(marked ? reviewed : 0);
     reviewed = log.size();
     mark = log.getLast();
-    return read(LogOperations.REVIEW, LogOperations.REVIEW_END, reviewedFrom.getLast());
+    return read(LogOperations.ROUND_READ, LogOperations.ROUND_READ_END, reviewedFrom.getLast());
   }
 
   @Override
-  public Reply.Drained drain(
-      String workload, Layout layout, List<ServingNode> nodes, Duration bound)
+  public Reply.ReadResult finalRead(
+      String workload, Layout layout, List<ServingNode> nodes, Duration timeout)
       throws InterruptedException {
     cluster.sleep(Duration.ofSeconds(1));
     beforeDrain.run();
-    if (drainEnds != Reply.Outcome.COMPLETE) {
-      return new Reply.Drained(List.of(new Reply.NodeDrain("n0", drainEnds, 0, "no answer")));
+    if (drainEnds != Reply.ReadStatus.COMPLETE) {
+      return new Reply.ReadResult(List.of(new Reply.NodeRead("n0", drainEnds, 0, "no answer")));
     }
-    return read(LogOperations.DRAIN, LogOperations.DRAIN_END, 0);
+    return read(LogOperations.FINAL_READ, LogOperations.FINAL_READ_END, 0);
   }
 
-  private Reply.Drained read(String f, String end, int from) {
+  private Reply.ReadResult read(String f, String end, int from) {
     process.invoke(f, QUEUE, "n0", (long) from);
     process.ok(
         "n0",
@@ -164,7 +164,8 @@ final class OneLogFleet implements Fleet {
     List<Long> ends = List.of((long) from, (long) log.size());
     process.invoke(end, QUEUE, "n0", ends);
     process.ok("n0", ends);
-    return new Reply.Drained(List.of(new Reply.NodeDrain("n0", Reply.Outcome.COMPLETE, 0, null)));
+    return new Reply.ReadResult(
+        List.of(new Reply.NodeRead("n0", Reply.ReadStatus.COMPLETE, 0, null)));
   }
 
   /** Removes the newest messages. */
@@ -173,15 +174,15 @@ final class OneLogFleet implements Fleet {
   }
 
   @Override
-  public Reply.Drained inspect(Request.Inspect inspection) {
+  public Reply.ReadResult inspect(Request.Inspect inspection) {
     process.invoke(LogOperations.ROUTES, null, "ns0", null);
     if (routed) {
       process.ok("ns0", null);
     } else {
       process.fail("ns0", null, "routes nothing");
     }
-    Reply.Outcome outcome = routed ? Reply.Outcome.COMPLETE : Reply.Outcome.UNRECOVERED;
-    return new Reply.Drained(List.of(new Reply.NodeDrain("ns0", outcome, 0, null)));
+    Reply.ReadStatus outcome = routed ? Reply.ReadStatus.COMPLETE : Reply.ReadStatus.UNRECOVERED;
+    return new Reply.ReadResult(List.of(new Reply.NodeRead("ns0", outcome, 0, null)));
   }
 
   @Override

@@ -22,7 +22,7 @@ import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.Injection;
-import org.ordeal.faults.Order;
+import org.ordeal.faults.InjectionRequest;
 import org.ordeal.faults.Selection;
 import org.ordeal.faults.TargetOption;
 import org.ordeal.history.FaultRecord;
@@ -73,7 +73,8 @@ class PlugInFaultTest {
     }
 
     @Override
-    public Injection inject(FaultEnvironment environment, Order order) throws FaultException {
+    public Injection inject(FaultEnvironment environment, InjectionRequest order)
+        throws FaultException {
       return FakeFault.of(PLUG_IN, FaultRequirement.DISK).inject(environment, order);
     }
   }
@@ -106,8 +107,8 @@ class PlugInFaultTest {
     RunPlan plugIn = plan(world, topology, flush, faults.formatted(PLUG_IN), 50);
     RunPlan builtIn = plan(world, topology, flush, faults.formatted("power-loss"), 50);
 
-    assertThat(plugIn.promise()).isEqualTo(builtIn.promise());
-    assertThat(plugIn.promise().keeps()).isEqualTo(keeps);
+    assertThat(plugIn.guarantee()).isEqualTo(builtIn.guarantee());
+    assertThat(plugIn.guarantee().keeps()).isEqualTo(keeps);
     assertThat(plugIn.needs().disks()).isNotNull().isEqualTo(builtIn.needs().disks());
     assertThat(outline(plugIn.schedule())).isEqualTo(outline(builtIn.schedule()));
     assertThat(outline(inMatrix(plugIn))).isEqualTo(outline(inMatrix(builtIn)));
@@ -164,7 +165,7 @@ class PlugInFaultTest {
       FakeWorld world, Topology topology, Flush flush, String faults, int seconds) {
     RunSpec spec =
         RunSpec.of("durability")
-            .withCluster(RunSpec.Cluster.of(topology, flush).withNameServers(1))
+            .withCluster(RunSpec.Servers.of(topology, flush).withNameServers(1))
             .withFaults(FaultRequest.parse(List.of(faults.split(" "))), Duration.ofSeconds(seconds))
             .withRate(100)
             .withSeed(42);

@@ -126,7 +126,7 @@ class RoundLoopTest {
   }
 
   @Test
-  void shouldNotLetAPowerLossExcuseWhatTheKillBeforeOrAfterItLost() {
+  void shouldNotLetAPowerLossWaiveWhatTheKillBeforeOrAfterItLost() {
     harm.put(0, log -> log.truncate(3));
     harm.put(2, log -> log.truncate(3));
     RunOutcome run = run("kill", "power-loss", "kill");
@@ -177,7 +177,7 @@ class RoundLoopTest {
 
   @Test
   void shouldPassNoRoundIfTheLastDrainBreaksOff() {
-    harm.put(1, log -> log.drainEnds = Reply.Outcome.ABORTED);
+    harm.put(1, log -> log.drainEnds = Reply.ReadStatus.ABORTED);
     RunOutcome run = run("kill", "kill");
 
     assertThat(verdicts(run)).containsExactly(UNKNOWN, UNKNOWN);
@@ -223,7 +223,7 @@ class RoundLoopTest {
 
     assertThat(verdicts(run)).containsExactly(PASS, FAIL);
     assertThat(run.results().faults()).hasSize(2);
-    assertThat(run.results().notes()).anyMatch(note -> note.kind() == Note.Kind.SERIES_ENDED);
+    assertThat(run.results().notes()).anyMatch(note -> note.kind() == Note.NoteKind.SERIES_ENDED);
   }
 
   @Test
@@ -236,7 +236,7 @@ class RoundLoopTest {
     assertThat(run.results().verdict()).isEqualTo(FAIL);
   }
 
-  /** Only the last drain shows that a fault has left the messages of earlier rounds alone. */
+  /** Only the last final read shows that a fault has left the messages of earlier rounds alone. */
   @Test
   void shouldPassNoRoundOfAnInterruptedSeries() {
     stopAfterVerdicts = 1;
@@ -259,7 +259,7 @@ class RoundLoopTest {
   }
 
   @Test
-  void shouldLetAStallExcuseNoFailure() {
+  void shouldLetAStallWaiveNoFailure() {
     harm.put(
         0,
         log -> {
@@ -331,7 +331,7 @@ class RoundLoopTest {
 
   private RunOutcome run(String... faults) {
     AtomicInteger round = new AtomicInteger();
-    Runnable inForce = () -> harm.getOrDefault(round.getAndIncrement(), _ -> {}).accept(fleet());
+    Runnable active = () -> harm.getOrDefault(round.getAndIncrement(), _ -> {}).accept(fleet());
     FaultCatalogue catalogue =
         new FaultCatalogue(
             List.of(
@@ -341,18 +341,18 @@ class RoundLoopTest {
                     List.of("all", "nameservers"),
                     false,
                     FakeFault.Conduct.TAKES,
-                    inForce),
+                    active),
                 new FakeFault(
                     "power-loss",
                     Set.of(FaultRequirement.DISK),
                     List.of("all"),
                     false,
                     FakeFault.Conduct.TAKES,
-                    inForce)));
+                    active)));
     List<Schedule> rounds = Stream.of(faults).map(this::round).toList();
     RunSpec single =
         RunSpec.of("durability")
-            .withCluster(RunSpec.Cluster.of(Topology.SINGLE, Flush.ASYNC).withNameServers(1));
+            .withCluster(RunSpec.Servers.of(Topology.SINGLE, Flush.ASYNC).withNameServers(1));
     RunPlan plan =
         RunPlan.of(
             Timetable.join(rounds).in(single),

@@ -20,8 +20,8 @@ import org.ordeal.checks.CheckBudget;
 import org.ordeal.faults.FaultRequirement;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.Note;
-import org.ordeal.history.OlderFaults;
 import org.ordeal.history.Results;
+import org.ordeal.history.SampleFaults;
 import org.ordeal.history.Schedule;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.configuration.Flush;
@@ -48,12 +48,12 @@ class RunTest {
   private static final Schedule KILL =
       schedule(
           new Schedule.Entry(600, 500, "kill", FaultTarget.LEADER, List.of(), Map.of())
-              .declaring(OlderFaults.traits("kill", Map.of())));
+              .declaring(SampleFaults.traits("kill", Map.of())));
 
   private static final Schedule CUT =
       schedule(
           new Schedule.Entry(600, 500, "power-loss", FaultTarget.ALL, List.of("n0"), Map.of())
-              .declaring(OlderFaults.traits("power-loss", Map.of())));
+              .declaring(SampleFaults.traits("power-loss", Map.of())));
 
   private static final Schedule LATE_CUT =
       schedule(
@@ -64,7 +64,7 @@ class RunTest {
                   FaultTarget.ALL,
                   List.of("n0"),
                   Map.of("setup", "durable"))
-              .declaring(OlderFaults.traits("power-loss", Map.of("setup", "durable"))));
+              .declaring(SampleFaults.traits("power-loss", Map.of("setup", "durable"))));
 
   @TempDir private Path store;
   private Duration recovery = Duration.ofSeconds(1);
@@ -80,7 +80,9 @@ class RunTest {
     assertThat(results.messages().acknowledged())
         .isPositive()
         .isEqualTo(results.messages().attempted());
-    assertThat(results.faults()).singleElement().matches(f -> f.took() && f.endNanos() != null);
+    assertThat(results.faults())
+        .singleElement()
+        .matches(f -> f.tookEffect() && f.endNanos() != null);
     assertThat(world.closed).hasValue(1);
     assertThat(world.routedNanos.get())
         .as("wait for routes")
@@ -91,7 +93,7 @@ class RunTest {
     assertThat(run.readResults().verdict()).isEqualTo(Verdict.PASS);
     RunInfo info = run.info();
     assertThat(info.seed()).isEqualTo(42);
-    assertThat(info.promise()).contains("keeps every acknowledged message");
+    assertThat(info.guarantee()).contains("keeps every acknowledged message");
     Schedule executed = ScheduleFile.read(run.executed());
     assertThat(executed.faults())
         .singleElement()
@@ -173,7 +175,7 @@ class RunTest {
           run(new FakeWorld(flaw), Conduct.TAKES, schedule, Requirement.DOCUMENTED, Flush.SYNC)
               .results();
       assertThat(results.verdict()).as(results.reason()).isEqualTo(Verdict.UNKNOWN);
-      assertThat(results.faults().getLast().took()).isFalse();
+      assertThat(results.faults().getLast().tookEffect()).isFalse();
     }
   }
 
@@ -217,7 +219,7 @@ class RunTest {
   }
 
   @Test
-  void shouldPermitALossThatNobodyPromisedAgainst() {
+  void shouldPermitALossThatNobodyGuaranteedAgainst() {
     RunOutcome permitted =
         run(
             new FakeWorld(Flaw.LOSES_MESSAGES),
@@ -386,7 +388,7 @@ class RunTest {
     assertThat(outcome.exitCode()).isEqualTo(ExitCode.BROKEN);
     assertThat(outcome.results().broken()).containsExactly("not-serving");
     assertThat(outcome.results().notes())
-        .extracting(Note::sentence)
+        .extracting(Note::message)
         .anyMatch(note -> note.contains("n1 had ended by itself (exit code 3)"));
   }
 
@@ -396,7 +398,7 @@ class RunTest {
       RunOutcome outcome =
           run(new FakeWorld(flaw), Conduct.TAKES, KILL, Requirement.DOCUMENTED, Flush.SYNC);
       assertThat(outcome.results().notes())
-          .filteredOn(note -> note.kind() == Note.Kind.NO_FAIL_OVER)
+          .filteredOn(note -> note.kind() == Note.NoteKind.NO_FAIL_OVER)
           .hasSize(flaw == Flaw.NONE ? 1 : 0);
     }
   }
@@ -451,10 +453,10 @@ class RunTest {
           public void phase(String phase) {}
 
           @Override
-          public void say(String line) {}
+          public void log(String line) {}
 
           @Override
-          public void tick(double e, double t, long a, long ok, double p, String inForce) {
+          public void tick(double e, double t, long a, long ok, double p, String active) {
             interruption.stop();
           }
         };
@@ -483,10 +485,10 @@ class RunTest {
           }
 
           @Override
-          public void say(String line) {}
+          public void log(String line) {}
 
           @Override
-          public void tick(double e, double t, long a, long ok, double p, String inForce) {}
+          public void tick(double e, double t, long a, long ok, double p, String active) {}
         };
     RunOutcome outcome =
         runWith(
@@ -538,10 +540,10 @@ class RunTest {
           }
 
           @Override
-          public void say(String line) {}
+          public void log(String line) {}
 
           @Override
-          public void tick(double e, double t, long a, long ok, double p, String inForce) {
+          public void tick(double e, double t, long a, long ok, double p, String active) {
             assertThatNoException()
                 .isThrownBy(
                     () ->
@@ -599,14 +601,14 @@ class RunTest {
   }
 
   @Test
-  void shouldPromiseOfAControllerGroupWhatItsOwnSettingsPromise() {
+  void shouldGuaranteeOfAControllerGroupWhatItsOwnSettingsGuarantee() {
     FakeWorld world = new FakeWorld(Flaw.NONE);
     RunSpec defaults =
         request("durability", Topology.CONTROLLER, Flush.SYNC, KILL, Requirement.DOCUMENTED);
-    assertThat(plan(world, defaults).promise().keeps()).isFalse();
+    assertThat(plan(world, defaults).guarantee().keeps()).isFalse();
     RunSpec hardened =
         defaults.withCluster(defaults.cluster().withProperties(Topology.CONTROLLER.hardened()));
-    assertThat(plan(world, hardened).promise().keeps()).isTrue();
+    assertThat(plan(world, hardened).guarantee().keeps()).isTrue();
   }
 
   private RunOutcome runWith(
@@ -681,7 +683,7 @@ class RunTest {
       @Nullable Integer rate) {
     return RunSpec.of(workload)
         .withSystem("reference")
-        .withCluster(RunSpec.Cluster.of(topology, flush).withNameServers(1))
+        .withCluster(RunSpec.Servers.of(topology, flush).withNameServers(1))
         .withSchedule(schedule)
         .withRate(rate)
         .withClients(1)

@@ -47,7 +47,7 @@ class SaturationTest {
     Phases noFault = new Phases(Long.MAX_VALUE, 0);
     Saturation slow = after(5.2, noFault);
     assertThat(slow.doubted()).isTrue();
-    assertThat(slow.sentence()).contains("saturated").contains("5.2 s").contains("--rate");
+    assertThat(slow.message()).contains("saturated").contains("5.2 s").contains("--rate");
     assertThat(after(1.5, noFault)).matches(s -> s.noted() && !s.doubted());
   }
 

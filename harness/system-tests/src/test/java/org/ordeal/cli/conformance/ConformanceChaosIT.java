@@ -99,14 +99,14 @@ public class ConformanceChaosIT {
   }
 
   private CommandRun conformance(String system, String... options) {
-    List<String> words =
+    List<String> args =
         new ArrayList<>(
             List.of("conformance", "--system", system, "--store", directory.toString()));
-    words.addAll(List.of(options));
-    StringWriter said = new StringWriter();
-    PrintWriter out = new PrintWriter(said, true);
-    int code = Main.execute(out, out, words.toArray(String[]::new));
-    return new CommandRun(code, said.toString());
+    args.addAll(List.of(options));
+    StringWriter output = new StringWriter();
+    PrintWriter out = new PrintWriter(output, true);
+    int code = Main.execute(out, out, args.toArray(String[]::new));
+    return new CommandRun(code, output.toString());
   }
 
   @Test
@@ -137,8 +137,9 @@ public class ConformanceChaosIT {
   }
 
   /** Leaves out the hundreds of cases that passed: reports of a build cut long messages. */
-  private static String failures(String said) {
-    return said.lines()
+  private static String failures(String output) {
+    return output
+        .lines()
         .filter(line -> !line.matches("(same|chosen) .*"))
         .collect(Collectors.joining("\n"));
   }

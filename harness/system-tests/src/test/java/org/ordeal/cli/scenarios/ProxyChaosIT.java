@@ -16,7 +16,7 @@ import org.ordeal.cli.CommandRun;
 class ProxyChaosIT {
 
   @Test
-  void shouldKeepEveryPromiseWhenAProxyIsKilled(@TempDir Path store) {
+  void shouldKeepEveryGuaranteeWhenAProxyIsKilled(@TempDir Path store) {
     CommandRun command =
         CommandRun.of(
             "run",

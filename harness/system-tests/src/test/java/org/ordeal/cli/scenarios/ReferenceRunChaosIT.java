@@ -54,9 +54,9 @@ class ReferenceRunChaosIT {
     assertThat(results.messages().lost()).as(results.reason()).isPositive();
     assertThat(results.unrecovered()).isEmpty();
     assertThat(results.notes())
-        .filteredOn(note -> note.kind() == Note.Kind.UNLIKE_FILES)
+        .filteredOn(note -> note.kind() == Note.NoteKind.UNLIKE_FILES)
         .singleElement()
-        .matches(note -> note.sentence().contains("reference broker"));
+        .matches(note -> note.message().contains("reference broker"));
     assertThat(CommandRun.of("reproduce", "--once", run.path().toString(), "--dry-run").output())
         .contains("reference broker");
     assertThat(results.checks())
@@ -64,7 +64,7 @@ class ReferenceRunChaosIT {
             "disk-canary", proof -> assertThat(proof.verdict()).isEqualTo(Verdict.PASS));
     assertThat(results.faults())
         .singleElement()
-        .matches(fault -> fault.took())
+        .matches(fault -> fault.tookEffect())
         .satisfies(
             fault ->
                 assertThat(fault.evidence())
@@ -88,7 +88,7 @@ class ReferenceRunChaosIT {
     assertThat(results.verdict()).isEqualTo(Verdict.PASS);
     assertThat(results.messages().acknowledged()).isPositive();
     assertThat(results.messages().lost()).isZero();
-    assertThat(results.faults()).isNotEmpty().allMatch(fault -> fault.took());
+    assertThat(results.faults()).isNotEmpty().allMatch(fault -> fault.tookEffect());
     assertThat(run.report()).exists();
     assertThat(run.file("junit.xml")).exists();
     assertThat(run.latency()).exists();

@@ -37,7 +37,7 @@ class ReferenceRunTest {
     assertThat(results.verdict()).isEqualTo(Verdict.PASS);
     assertThat(results.messages().acknowledged()).isPositive();
     assertThat(results.messages().lost()).isZero();
-    assertThat(results.faults()).isNotEmpty().allMatch(fault -> fault.took());
+    assertThat(results.faults()).isNotEmpty().allMatch(fault -> fault.tookEffect());
     assertThat(run.report()).exists();
     assertThat(run.file("junit.xml")).exists();
     assertThat(run.latency()).exists();

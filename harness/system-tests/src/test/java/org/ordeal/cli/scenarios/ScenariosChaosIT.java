@@ -73,16 +73,16 @@ class ScenariosChaosIT {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("scenarios")
-  void shouldKeepItsPromises(String scenario, @TempDir Path directory) {
-    String[] words = scenario.split(" ");
+  void shouldKeepItsGuarantees(String scenario, @TempDir Path directory) {
+    String[] args = scenario.split(" ");
     // System properties put another broker, or more time, to the same scenarios.
     assertPasses(
         WaitingSchedule.run(
             directory,
-            words[3],
-            words[0],
-            "--topology=" + words[1],
-            "--flush=" + words[2],
+            args[3],
+            args[0],
+            "--topology=" + args[1],
+            "--flush=" + args[2],
             "--system=" + System.getProperty("ordeal.system", "reference"),
             "--runtime=" + System.getProperty("ordeal.runtime", "process"),
             "--time=" + System.getProperty("ordeal.time", "30s"),

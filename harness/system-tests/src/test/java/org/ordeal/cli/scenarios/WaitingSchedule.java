@@ -32,11 +32,11 @@ public final class WaitingSchedule {
    *
    * @param directory takes the schedule
    * @param faults as {@code --faults} takes them
-   * @param words the workload and further options
+   * @param args the workload and further options
    */
-  public static CommandRun run(Path directory, String faults, String... words) {
+  public static CommandRun run(Path directory, String faults, String... args) {
     List<String> command = new ArrayList<>(List.of("run"));
-    command.addAll(List.of(words));
+    command.addAll(List.of(args));
     command.addAll(List.of("--nameservers=1", "--clients=1", "--rate=100", "--recovery=120s"));
     List<String> dryRun = new ArrayList<>(command);
     dryRun.addAll(List.of("--faults=" + faults, "--dry-run"));

@@ -21,9 +21,9 @@ import org.ordeal.cluster.StoreDisks;
 import org.ordeal.cluster.Systems;
 import org.ordeal.cluster.runtime.NodeClock;
 import org.ordeal.faults.Injection;
-import org.ordeal.faults.Link;
-import org.ordeal.faults.Link.Probe;
-import org.ordeal.faults.Order;
+import org.ordeal.faults.InjectionRequest;
+import org.ordeal.faults.NetworkLink;
+import org.ordeal.faults.NetworkLink.ProbeResult;
 import org.ordeal.faults.WallClock;
 import org.ordeal.faults.disk.FuseSupport;
 import org.ordeal.faults.storage.SlowFsyncFault;
@@ -34,7 +34,7 @@ import org.ordeal.model.configuration.Topology;
 /** Apache's newest release loads RocksDB at its start, which needs the C++ libraries. */
 @Timeout(value = 400, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class ApacheInContainersIT {
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   @TempDir Path directory;
 
@@ -54,19 +54,20 @@ class ApacheInContainersIT {
             line -> {});
 
     try (RunningCluster cluster = new ContainerRuntime().launch(launch)) {
-      await().atMost(PATIENCE).until(() -> cluster.leader("g0").equals(Optional.of("n0")));
-      Link link = cluster.links("n0", "ns0").getFirst();
-      assertThat(List.of(link.probe(0, PATIENCE), link.probeDirectly(PATIENCE)))
-          .allMatch(Probe::answered);
+      await().atMost(TIMEOUT).until(() -> cluster.leader("g0").equals(Optional.of("n0")));
+      NetworkLink link = cluster.links("n0", "ns0").getFirst();
+      assertThat(List.of(link.probe(0, TIMEOUT), link.probeDirectly(TIMEOUT)))
+          .allMatch(ProbeResult::answered);
       WallClock clock = cluster.node("n0").clock().orElseThrow();
       clock.shift(1_000, 0);
-      await().atMost(PATIENCE).until(() -> clock.shiftedReadings() > 0);
+      await().atMost(TIMEOUT).until(() -> clock.shiftedReadings() > 0);
 
-      Order order = new Order("slow", FaultTarget.ONE, List.of("n0"), Map.of("latency_ms", 20), 1);
+      InjectionRequest order =
+          new InjectionRequest("slow", FaultTarget.ONE, List.of("n0"), Map.of("latency_ms", 20), 1);
       Injection slow = new SlowFsyncFault().inject(cluster, order);
       assertThat(cluster.fillLogs(1)).as("messages are acknowledged").isTrue();
       slow.heal();
-      assertThat(slow.took()).as("%s", slow.evidence()).isTrue();
+      assertThat(slow.tookEffect()).as("%s", slow.evidence()).isTrue();
     }
 
     String owner = Owner.current().label();

@@ -22,7 +22,7 @@ import org.ordeal.cluster.RunningCluster;
 import org.ordeal.cluster.Systems;
 import org.ordeal.cluster.process.ProcessRuntime;
 import org.ordeal.faults.Injection;
-import org.ordeal.faults.Order;
+import org.ordeal.faults.InjectionRequest;
 import org.ordeal.faults.process.NewAddressFault;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.model.configuration.Flush;
@@ -31,7 +31,7 @@ import org.ordeal.model.configuration.Topology;
 /** The fault {@code new-address} on the reference broker, in both runtimes. */
 @Timeout(value = 400, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class NewAddressIT {
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   @TempDir Path directory;
 
@@ -55,7 +55,7 @@ class NewAddressIT {
     try (RunningCluster cluster = launch(new ProcessRuntime(), Topology.SINGLE, 1, 1)) {
       List<String> before = hosts(cluster, "c0");
 
-      assertThat(move(cluster, "n0").took()).isFalse();
+      assertThat(move(cluster, "n0").tookEffect()).isFalse();
       assertThat(hosts(cluster, "c0")).isEqualTo(before);
     }
   }
@@ -66,18 +66,19 @@ class NewAddressIT {
 
       Injection moved = move(cluster, "n1", "n2");
 
-      assertThat(moved.took()).isTrue();
+      assertThat(moved.tookEffect()).isTrue();
       gone.removeAll(hosts(cluster, "n0"));
       assertThat(gone).map(line -> line.replaceFirst(".* ", "")).containsExactly("n1", "n2");
-      assertThat(cluster.links("n0", "n1").getFirst().probe(0, PATIENCE).answered()).isTrue();
+      assertThat(cluster.links("n0", "n1").getFirst().probe(0, TIMEOUT).answered()).isTrue();
       // Only members that reach each other at the new addresses can elect a leader now.
       cluster.node("n0").kill();
-      await().atMost(PATIENCE).until(() -> cluster.leader("g0").isPresent());
+      await().atMost(TIMEOUT).until(() -> cluster.leader("g0").isPresent());
     }
   }
 
   private static Injection move(RunningCluster cluster, String... nodes) throws Exception {
-    Order order = new Order("move", FaultTarget.MAJORITY, List.of(nodes), Map.of(), 1);
+    InjectionRequest order =
+        new InjectionRequest("move", FaultTarget.MAJORITY, List.of(nodes), Map.of(), 1);
     Injection moved = new NewAddressFault().inject(cluster, order);
     moved.heal();
     return moved;

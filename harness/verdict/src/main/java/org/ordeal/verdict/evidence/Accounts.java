@@ -11,16 +11,16 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
-import org.ordeal.history.Doubt;
-import org.ordeal.history.Endings.Ending;
 import org.ordeal.history.Explanation;
 import org.ordeal.history.FaultRecord;
+import org.ordeal.history.InconclusiveReason;
 import org.ordeal.history.LossCause;
 import org.ordeal.history.MessageCounts;
+import org.ordeal.history.ObligationLog.ObligationStatus;
 import org.ordeal.history.Obligations;
+import org.ordeal.history.Obligations.Category;
 import org.ordeal.history.Obligations.Count;
-import org.ordeal.history.Obligations.Kind;
-import org.ordeal.history.Obligations.State;
+import org.ordeal.history.Obligations.ObligationState;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.messaging.MessageType;
@@ -28,8 +28,8 @@ import org.ordeal.history.typed.History;
 import org.ordeal.history.typed.Op;
 import org.ordeal.history.typed.Op.SendOp;
 import org.ordeal.history.typed.Sighting;
-import org.ordeal.verdict.promise.Ruling;
-import org.ordeal.verdict.promise.Waivers;
+import org.ordeal.verdict.guarantee.Ruling;
+import org.ordeal.verdict.guarantee.Waivers;
 
 /**
  * The one sum of a run. Reads the history, opens an obligation for every acknowledgement, and ends
@@ -38,7 +38,8 @@ import org.ordeal.verdict.promise.Waivers;
  */
 public final class Accounts {
 
-  private static final Ending UNSEEN = Ending.untested("no check saw whether they held");
+  private static final ObligationStatus UNSEEN =
+      ObligationStatus.untested("no check saw whether they held");
 
   /**
    * An obligation that did not hold.
@@ -49,7 +50,7 @@ public final class Accounts {
    * @param explained whether a check says that this fault can have caused it
    * @param consumed whether a consumer had received the message
    */
-  public record Lapse(
+  public record Violation(
       Count count,
       @Nullable AnomalyKind anomaly,
       long nanos,
@@ -60,7 +61,7 @@ public final class Accounts {
 
     /** Returns whether nothing but the fault that is named can be to blame. */
     public boolean attributed() {
-      return explained || count.state() == State.WAIVED;
+      return explained || count.state() == ObligationState.WAIVED;
     }
   }
 
@@ -72,7 +73,7 @@ public final class Accounts {
   private final Map<Object, Ruling> rulings = new HashMap<>();
 
   private final Map<Count, Long> sums = new HashMap<>();
-  private final List<Lapse> lapses = new ArrayList<>();
+  private final List<Violation> violations = new ArrayList<>();
 
   /** Begins with no obligation. */
   public Accounts(History history, Waivers waivers) {
@@ -82,18 +83,18 @@ public final class Accounts {
   }
 
   /** Returns the obligation that a success opens. A new kind needs a line here, and a check. */
-  private @Nullable Kind opens(Op op) {
+  private @Nullable Category opens(Op op) {
     return switch (op) {
-      case SendOp send when !send.held() -> Kind.SEND;
+      case SendOp send when !send.held() -> Category.SEND;
       case SendOp _ when transactional && MessageType.of(op.key()) != MessageType.DELAY ->
-          Kind.HALF_MESSAGE;
-      case SendOp _ -> Kind.DELAYED_SEND;
-      case Op.CommitOp _ -> Kind.OFFSET_COMMIT;
-      case Op.AckOp _ -> Kind.POP_ACKNOWLEDGEMENT;
-      case Op.LockOp lock when lock.granted() -> Kind.LOCK;
-      case Op.NameChangeOp _ -> Kind.NAME_CHANGE;
+          Category.HALF_MESSAGE;
+      case SendOp _ -> Category.DELAYED_SEND;
+      case Op.CommitOp _ -> Category.OFFSET_COMMIT;
+      case Op.AckOp _ -> Category.POP_ACKNOWLEDGEMENT;
+      case Op.LockOp lock when lock.granted() -> Category.LOCK;
+      case Op.NameChangeOp _ -> Category.NAME_CHANGE;
       case Op.GenericOp(_, String name) when name.equals("write") || name.equals("cas") ->
-          Kind.WRITE;
+          Category.WRITE;
       default -> null;
     };
   }
@@ -105,55 +106,57 @@ public final class Accounts {
    */
   public void add(Collection<CheckResult> checks, Proofs proofs) {
     for (Op op : history.ok(Op.class).toList()) {
-      Kind kind = opens(op);
+      Category kind = opens(op);
       if (kind == null) {
         continue;
       }
       Operation event = op.completion();
-      Ending ending =
+      ObligationStatus status =
           checks.stream()
               .flatMap(check -> ruled(check, event).stream())
-              .reduce(Ending::or)
+              .reduce(ObligationStatus::or)
               .orElse(UNSEEN);
-      Count one = new Count(kind, ending.state(), ending.reason(), 1);
+      Count one = new Count(kind, status.state(), status.reason(), 1);
       sums.merge(one, 1L, Long::sum);
       FaultRecord blamed = null;
-      if (ending.anomaly() != null) {
-        blamed = blame(ending, event.time());
-        boolean explained = ending.explanation() != null;
+      if (status.anomaly() != null) {
+        blamed = blame(status, event.time());
+        boolean explained = status.explanation() != null;
         boolean consumed =
             op instanceof SendOp send
                 && !history.survived(send.message())
                 && history.sightings(send.message()).anyMatch(Sighting::isDirect);
-        lapses.add(
-            new Lapse(
-                one, ending.anomaly(), event.time(), event.node(), blamed, explained, consumed));
+        violations.add(
+            new Violation(
+                one, status.anomaly(), event.time(), event.node(), blamed, explained, consumed));
       }
       proofs.take(event, one, blamed);
     }
   }
 
   /** Returns the ending that a check gives an obligation, waived if its anomaly is permitted. */
-  private Optional<Ending> ruled(CheckResult check, Operation acknowledgement) {
-    return Optional.ofNullable(check.endings())
-        .flatMap(endings -> endings.of(acknowledgement))
+  private Optional<ObligationStatus> ruled(CheckResult check, Operation acknowledgement) {
+    return Optional.ofNullable(check.statuses())
+        .flatMap(statuses -> statuses.of(acknowledgement))
         .map(
-            ending -> {
-              AnomalyKind anomaly = ending.anomaly();
-              Explanation why = ending.explanation();
+            status -> {
+              AnomalyKind anomaly = status.anomaly();
+              Explanation why = status.explanation();
               if (anomaly == null) {
-                return ending;
+                return status;
               }
               Ruling ruling =
                   rulings.computeIfAbsent(
                       List.of(check.check(), anomaly), _ -> waivers.rule(check, Set.of(anomaly)));
-              if (ruling.state() != Ruling.State.WAIVED && why != null) {
+              if (ruling.state() != Ruling.RulingKind.WAIVED && why != null) {
                 ruling = rulings.computeIfAbsent(why, _ -> waivers.rule(why));
               }
               return switch (ruling.state()) {
-                case WAIVED -> new Ending(State.WAIVED, ending.reason(), anomaly, why);
-                case UNDECIDED -> Ending.of(State.UNTESTED, "missing, and perhaps waived");
-                case BROKEN -> ending;
+                case WAIVED ->
+                    new ObligationStatus(ObligationState.WAIVED, status.reason(), anomaly, why);
+                case UNDECIDED ->
+                    ObligationStatus.of(ObligationState.UNTESTED, "missing, and perhaps waived");
+                case BROKEN -> status;
               };
             });
   }
@@ -163,14 +166,14 @@ public final class Accounts {
    * first that was not over by then. One that destroys data comes before one that ends a
    * leadership, and that one before the rest.
    */
-  private @Nullable FaultRecord blame(Ending ending, long nanos) {
-    Explanation why = ending.explanation();
+  private @Nullable FaultRecord blame(ObligationStatus status, long nanos) {
+    Explanation why = status.explanation();
     List<FaultRecord> faults = waivers.faults();
     List<FaultRecord> suspects =
         (why == null
                 ? faults.stream()
                 : why.faults().stream().flatMap(one -> one.among(faults).stream()))
-            .filter(FaultRecord::took)
+            .filter(FaultRecord::tookEffect)
             .sorted(Comparator.comparingLong(FaultRecord::startNanos))
             .toList();
     // A deposed master may acknowledge for a moment after the healing.
@@ -193,8 +196,8 @@ public final class Accounts {
   }
 
   /** Returns the obligations that an anomaly broke, waived or not, in order of time. */
-  public List<Lapse> lapses() {
-    return lapses;
+  public List<Violation> violations() {
+    return violations;
   }
 
   /** Returns the classes of the messages; the checks add what they saw of unacknowledged ones. */
@@ -209,7 +212,7 @@ public final class Accounts {
     for (Count count : messages.counts()) {
       if (classes.contains(count.reason())) {
         counts.merge(count.reason(), count.count(), Long::sum);
-      } else if (count.state() == State.UNTESTED) {
+      } else if (count.state() == ObligationState.UNTESTED) {
         counts.merge(MessageCounts.UNDECIDED, count.count(), Long::sum);
       }
     }
@@ -218,7 +221,7 @@ public final class Accounts {
     long weaker = history.all(SendOp.class).filter(SendOp::weaklyAcknowledged).count();
     long failed = sends.stream().filter(op -> op.outcome() == OperationType.FAIL).count();
     counts.put("attempted", (long) sends.size());
-    counts.put("acknowledged", ok - messages.count(State.EXPIRED));
+    counts.put("acknowledged", ok - messages.count(ObligationState.EXPIRED));
     counts.put("weaker", weaker);
     counts.put("failed", failed);
     counts.put("indeterminate", sends.size() - ok - weaker - failed);
@@ -226,29 +229,32 @@ public final class Accounts {
   }
 
   /**
-   * Returns a doubt unless every message is decided, an obligation of each kind was met, and at
-   * least {@code floor} in all.
+   * Returns an inconclusive reason unless every message is decided, an obligation of each kind was
+   * met, and at least {@code floor} in all.
    */
-  public Optional<Doubt> doubt(long floor) {
+  public Optional<InconclusiveReason> inconclusive(long minSamples) {
     Obligations all = obligations();
-    long met = all.count(State.MET);
+    long met = all.count(ObligationState.MET);
     return all.counts().stream()
         .filter(
             count ->
-                (count.kind().isMessage() && count.state() == State.UNTESTED)
-                    || all.only(other -> other.kind() == count.kind()).count(State.MET) == 0)
+                (count.kind().isMessage() && count.state() == ObligationState.UNTESTED)
+                    || all.only(other -> other.kind() == count.kind()).count(ObligationState.MET)
+                        == 0)
         .findFirst()
         .map(
             count ->
                 "%s: %s (%s)."
                     .formatted(
-                        count.kind().words(count.count()), count.state().label(), count.reason()))
+                        count.kind().describe(count.count()),
+                        count.state().label(),
+                        count.reason()))
         .or(
             () ->
                 Optional.of(
                         "Only %d acknowledgements were seen to hold, fewer than the minimum of %d."
-                            .formatted(met, floor))
-                    .filter(_ -> met < floor))
-        .map(why -> new Doubt(Doubt.Kind.NOTHING_AT_STAKE, why));
+                            .formatted(met, minSamples))
+                    .filter(_ -> met < minSamples))
+        .map(why -> new InconclusiveReason(InconclusiveReason.Kind.NOTHING_AT_STAKE, why));
   }
 }

@@ -18,13 +18,13 @@ import org.ordeal.history.FaultRecord;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.Operation;
 import org.ordeal.history.Results.Failure;
-import org.ordeal.verdict.evidence.Accounts.Lapse;
+import org.ordeal.verdict.evidence.Accounts.Violation;
 
 /**
  * Groups the findings of failed checks by cause, a sentence each. What follows from a loss, such as
  * an offset that is given out again, gets no separate entry. Immutable.
  */
-public record Causes(List<FaultRecord> faults, List<Lapse> lapses) {
+public record Causes(List<FaultRecord> faults, List<Violation> violations) {
 
   /** Anomalies that follow from a loss of the same messages, in any check. */
   private static final Set<AnomalyKind> DETAILS_OF_LOSS =
@@ -34,8 +34,8 @@ public record Causes(List<FaultRecord> faults, List<Lapse> lapses) {
   private static final Set<AnomalyKind> ONE_FOR_EACH_MISSING =
       EnumSet.of(AnomalyKind.NEVER_DELIVERED, AnomalyKind.COMMITTED_MISSING);
 
-  /** Anomalies that only a drain shows, whichever operations prove them. */
-  private static final Set<AnomalyKind> SHOWN_BY_DRAIN =
+  /** Anomalies that only a final read shows, whichever operations prove them. */
+  private static final Set<AnomalyKind> SHOWN_BY_FINAL_READ =
       EnumSet.of(
           AnomalyKind.TRUNCATED,
           AnomalyKind.CONSUMED_THEN_LOST,
@@ -52,15 +52,15 @@ public record Causes(List<FaultRecord> faults, List<Lapse> lapses) {
    * Prepares the analysis of a run.
    *
    * @param faults of the run, in order of the schedule
-   * @param lapses its obligations that did not hold
+   * @param violations its obligations that did not hold
    */
   public Causes {
     faults = List.copyOf(faults);
   }
 
-  /** Returns whether only a drain shows an anomaly, so that its operations do not date it. */
-  public static boolean shownByDrain(AnomalyKind kind) {
-    return SHOWN_BY_DRAIN.contains(kind);
+  /** Returns whether only a final read shows an anomaly, so that its operations do not date it. */
+  public static boolean shownByFinalRead(AnomalyKind kind) {
+    return SHOWN_BY_FINAL_READ.contains(kind);
   }
 
   /**
@@ -74,14 +74,16 @@ public record Causes(List<FaultRecord> faults, List<Lapse> lapses) {
     }
     String cause =
         faults.stream()
-            .filter(fault -> fault.took() && fault.nodes().stream().anyMatch(unrecovered::contains))
+            .filter(
+                fault ->
+                    fault.tookEffect() && fault.nodes().stream().anyMatch(unrecovered::contains))
             .max(Comparator.comparingLong(FaultRecord::startNanos))
-            .map(fault -> FaultWords.sentence(fault) + " ")
+            .map(fault -> FaultText.message(fault) + " ")
             .orElse("");
     return List.of(
         new Failure(
             "%s%s did not recover after all faults were healed."
-                .formatted(cause, FaultWords.names(unrecovered)),
+                .formatted(cause, FaultText.names(unrecovered)),
             Map.of(),
             unrecovered));
   }
@@ -101,7 +103,7 @@ public record Causes(List<FaultRecord> faults, List<Lapse> lapses) {
         explained.merge(kind, explained(check, kind), Math::max);
       }
       if (kinds.isEmpty()) {
-        failures.add(new Failure(check.check() + ": " + sentence(check.reason()), Map.of()));
+        failures.add(new Failure(check.check() + ": " + message(check.reason()), Map.of()));
       }
     }
     failures.addAll(0, missing(found, explained, failed));
@@ -109,11 +111,11 @@ public record Causes(List<FaultRecord> faults, List<Lapse> lapses) {
         (kind, count) -> {
           Anomaly example = examples.get(kind);
           if (count > 0) {
-            String sentence =
+            String message =
                 example == null
                     ? "%s was found %d times: %s".formatted(kind.id(), count, kind.meaning())
-                    : cause(kind) + sentence(example, count);
-            failures.add(new Failure(sentence, Map.of(kind, count)));
+                    : cause(kind) + message(example, count);
+            failures.add(new Failure(message, Map.of(kind, count)));
           }
         });
     return failures;
@@ -129,7 +131,7 @@ public record Causes(List<FaultRecord> faults, List<Lapse> lapses) {
       Map<AnomalyKind, Long> found,
       Map<AnomalyKind, Long> explained,
       Collection<CheckResult> failed) {
-    Losses losses = new Losses(faults, lapses);
+    Losses losses = new Losses(faults, violations);
     List<Failure> failures = new ArrayList<>();
     for (AnomalyKind kind : List.of(AnomalyKind.LOST, AnomalyKind.UNREADABLE)) {
       Long count = found.remove(kind);
@@ -164,7 +166,7 @@ public record Causes(List<FaultRecord> faults, List<Lapse> lapses) {
           }
           return count - following;
         });
-    failures.set(0, new Failure(first.sentence(), all, List.of(), first.acknowledged(), null));
+    failures.set(0, new Failure(first.message(), all, List.of(), first.acknowledged(), null));
     return failures;
   }
 
@@ -179,11 +181,11 @@ public record Causes(List<FaultRecord> faults, List<Lapse> lapses) {
    * Returns the sentence of the fault that took a message which is missing in the end, or nothing.
    */
   private String cause(AnomalyKind kind) {
-    return lapses.stream()
-        .filter(lapse -> lapse.anomaly() == kind && SHOWN_BY_DRAIN.contains(kind))
-        .flatMap(lapse -> Losses.cause(lapse).stream())
+    return violations.stream()
+        .filter(violation -> violation.anomaly() == kind && SHOWN_BY_FINAL_READ.contains(kind))
+        .flatMap(violation -> Losses.cause(violation).stream())
         .findFirst()
-        .map(fault -> FaultWords.sentence(fault) + " ")
+        .map(fault -> FaultText.message(fault) + " ")
         .orElse("");
   }
 
@@ -191,8 +193,8 @@ public record Causes(List<FaultRecord> faults, List<Lapse> lapses) {
   private long explained(CheckResult check, AnomalyKind kind) {
     Set<String> missing = Set.of(AnomalyKind.LOST.id(), AnomalyKind.UNREADABLE.id());
     List<Optional<FaultRecord>> losing =
-        lapses.stream()
-            .filter(lapse -> missing.contains(lapse.count().reason()))
+        violations.stream()
+            .filter(violation -> missing.contains(violation.count().reason()))
             .map(Losses::cause)
             .distinct()
             .toList();
@@ -200,18 +202,18 @@ public record Causes(List<FaultRecord> faults, List<Lapse> lapses) {
         .filter(explanation -> explanation.anomaly() == kind)
         .filter(
             why ->
-                lapses.isEmpty()
+                violations.isEmpty()
                     || why.faults().stream()
                         .anyMatch(fault -> losing.contains(fault.among(faults))))
         .mapToLong(Explanation::count)
         .sum();
   }
 
-  private String sentence(Anomaly example, long count) {
+  private String message(Anomaly example, long count) {
     return "%s%s%s"
         .formatted(
             circumstances(example),
-            sentence(MISPLACED.matcher(example.summary()).replaceAll("$2 of another queue ($1)")),
+            message(MISPLACED.matcher(example.summary()).replaceAll("$2 of another queue ($1)")),
             count > 1 ? " (%s: %d times.)".formatted(example.kind().id(), count) : "");
   }
 
@@ -223,23 +225,23 @@ public record Causes(List<FaultRecord> faults, List<Lapse> lapses) {
       return "";
     }
     Operation operation = shown.get();
-    if (SHOWN_BY_DRAIN.contains(example.kind())
-        || operation.f().equals(LogOperations.DRAIN)
-        || operation.f().equals(LogOperations.DRAIN_END)
+    if (SHOWN_BY_FINAL_READ.contains(example.kind())
+        || operation.f().equals(LogOperations.FINAL_READ)
+        || operation.f().equals(LogOperations.FINAL_READ_END)
         || LogOperations.inspects(operation.f())) {
       return "When the queues were read in the end: ";
     }
-    String when = "At " + FaultWords.seconds(operation.time());
+    String when = "At " + FaultText.seconds(operation.time());
     Optional<FaultRecord> last =
         faults.stream()
-            .filter(fault -> fault.took() && fault.startNanos() <= operation.time())
+            .filter(fault -> fault.tookEffect() && fault.startNanos() <= operation.time())
             .max(Comparator.comparingLong(FaultRecord::startNanos));
-    return last.map(fault -> "%s %s: ".formatted(FaultWords.sentence(fault), when))
+    return last.map(fault -> "%s %s: ".formatted(FaultText.message(fault), when))
         .orElse("%s, before any fault: ".formatted(when));
   }
 
   /** Returns words with a full stop at their end. */
-  public static String sentence(String words) {
-    return words.endsWith(".") ? words : words + ".";
+  public static String message(String text) {
+    return text.endsWith(".") ? text : text + ".";
   }
 }

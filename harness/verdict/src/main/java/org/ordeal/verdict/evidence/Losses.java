@@ -10,19 +10,19 @@ import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.LossCause;
-import org.ordeal.history.Obligations.State;
+import org.ordeal.history.Obligations.ObligationState;
 import org.ordeal.history.Results.Failure;
 import org.ordeal.history.text.Plurals;
-import org.ordeal.verdict.evidence.Accounts.Lapse;
+import org.ordeal.verdict.evidence.Accounts.Violation;
 
 /**
  * Missing messages by the fault that took them, a sentence each: the cause, then the messages with
  * the time of their acknowledgement.
  *
  * @param faults of the run
- * @param lapses the obligations that did not hold
+ * @param violations the obligations that did not hold
  */
-record Losses(List<FaultRecord> faults, List<Lapse> lapses) {
+record Losses(List<FaultRecord> faults, List<Violation> violations) {
 
   /**
    * Returns a failure for each fault that took messages, and one for what no fault explains. A
@@ -32,15 +32,15 @@ record Losses(List<FaultRecord> faults, List<Lapse> lapses) {
    * @param found number of such messages that the checks found, for results without obligations
    */
   List<Failure> of(AnomalyKind kind, long found) {
-    Map<Optional<FaultRecord>, List<Lapse>> byCause = new LinkedHashMap<>();
-    for (Lapse lapse : lapses) {
-      if (lapse.count().reason().equals(kind.id())) {
-        byCause.computeIfAbsent(cause(lapse), _ -> new ArrayList<>()).add(lapse);
+    Map<Optional<FaultRecord>, List<Violation>> byCause = new LinkedHashMap<>();
+    for (Violation violation : violations) {
+      if (violation.count().reason().equals(kind.id())) {
+        byCause.computeIfAbsent(cause(violation), _ -> new ArrayList<>()).add(violation);
       }
     }
     if (byCause.isEmpty()) {
-      String sentence = "%d acknowledged messages are %s.".formatted(found, kind.id());
-      return List.of(new Failure(sentence, Map.of(kind, found)));
+      String message = "%d acknowledged messages are %s.".formatted(found, kind.id());
+      return List.of(new Failure(message, Map.of(kind, found)));
     }
     if (byCause.values().stream().anyMatch(gone -> waived(gone) < gone.size())) {
       byCause.values().removeIf(gone -> waived(gone) == gone.size());
@@ -50,7 +50,7 @@ record Losses(List<FaultRecord> faults, List<Lapse> lapses) {
         (cause, gone) ->
             failures.add(
                 new Failure(
-                    sentence(kind, cause, gone),
+                    message(kind, cause, gone),
                     Map.of(kind, (long) gone.size()),
                     List.of(),
                     new Failure.Span(gone.getFirst().nanos(), gone.getLast().nanos()),
@@ -58,26 +58,28 @@ record Losses(List<FaultRecord> faults, List<Lapse> lapses) {
     return failures;
   }
 
-  private static long waived(List<Lapse> gone) {
-    return gone.stream().filter(lapse -> lapse.count().state() == State.WAIVED).count();
+  private static long waived(List<Violation> gone) {
+    return gone.stream()
+        .filter(violation -> violation.count().state() == ObligationState.WAIVED)
+        .count();
   }
 
   /** Returns the fault to name. Nothing waives an unreadable message, so no check explains it. */
-  static Optional<FaultRecord> cause(Lapse lapse) {
-    return Optional.ofNullable(lapse.fault())
+  static Optional<FaultRecord> cause(Violation violation) {
+    return Optional.ofNullable(violation.fault())
         .filter(
             fault ->
-                lapse.explained()
+                violation.explained()
                     || (fault.traits().has(Trait.STOPS_WRITES)
-                        && lapse.nanos() <= fault.lastNanos())
-                    || lapse.count().reason().equals(AnomalyKind.UNREADABLE.id()));
+                        && violation.nanos() <= fault.lastNanos())
+                    || violation.count().reason().equals(AnomalyKind.UNREADABLE.id()));
   }
 
   /** Returns what kept other replicas from helping meanwhile: "while n2 was frozen", or nothing. */
   private String meanwhile(FaultRecord cause) {
     List<FaultRecord> others =
         faults.stream()
-            .filter(FaultRecord::took)
+            .filter(FaultRecord::tookEffect)
             .filter(fault -> !fault.traits().destroys() && cause.traits().destroys())
             .filter(fault -> fault.traits().takes(LossCause.UNREPLICATED))
             .filter(fault -> Collections.disjoint(fault.nodes(), cause.nodes()))
@@ -91,21 +93,21 @@ record Losses(List<FaultRecord> faults, List<Lapse> lapses) {
     }
     boolean before = others.stream().allMatch(fault -> fault.startNanos() <= cause.startNanos());
     return (before ? " while " : "; during that fault ")
-        + String.join(" and ", others.stream().map(FaultWords::state).distinct().toList());
+        + String.join(" and ", others.stream().map(FaultText::state).distinct().toList());
   }
 
-  private String sentence(AnomalyKind kind, Optional<FaultRecord> cause, List<Lapse> messages) {
+  private String message(AnomalyKind kind, Optional<FaultRecord> cause, List<Violation> messages) {
     String effect = effect(kind, cause, messages);
     if (cause.isEmpty()) {
       return "No fault explains it: " + effect;
     }
-    String fault = FaultWords.sentence(cause.get()).replaceAll("\\.$", "");
+    String fault = FaultText.message(cause.get()).replaceAll("\\.$", "");
     return fault + meanwhile(cause.get()) + despiteDiskError(cause.get(), messages) + ". " + effect;
   }
 
   /** Returns a clause if a broker acknowledged messages while its disk refused to keep them. */
-  private static String despiteDiskError(FaultRecord cause, List<Lapse> messages) {
-    List<Lapse> during =
+  private static String despiteDiskError(FaultRecord cause, List<Violation> messages) {
+    List<Violation> during =
         messages.stream()
             .filter(one -> cause.nodes().contains(String.valueOf(one.node())))
             .filter(one -> cause.startNanos() <= one.nanos() && one.nanos() <= cause.lastNanos())
@@ -122,7 +124,7 @@ record Losses(List<FaultRecord> faults, List<Lapse> lapses) {
                             one ->
                                 sync.node().equals(one.node()) && sync.timeNanos() <= one.nanos()));
     return ", and "
-        + FaultWords.names(cause.nodes())
+        + FaultText.names(cause.nodes())
         + (told
             ? " acknowledged messages after a failed sync, which had dropped them"
             : " went on acknowledging");
@@ -130,17 +132,17 @@ record Losses(List<FaultRecord> faults, List<Lapse> lapses) {
 
   /** Says which messages are gone: "364 messages that it had acknowledged between ... are gone." */
   private static String effect(
-      AnomalyKind kind, Optional<FaultRecord> cause, List<Lapse> messages) {
+      AnomalyKind kind, Optional<FaultRecord> cause, List<Violation> messages) {
     long count = messages.size();
     boolean one = count == 1;
-    String fate =
+    String outcome =
         (one ? "is " : "are ")
             + (kind == AnomalyKind.LOST
                 ? "gone"
                 : "in a node's files, and no node serves " + (one ? "it" : "them"));
     List<String> nodes =
         messages.stream()
-            .map(Lapse::node)
+            .map(Violation::node)
             .flatMap(node -> Optional.ofNullable(node).stream())
             .distinct()
             .sorted()
@@ -149,17 +151,17 @@ record Losses(List<FaultRecord> faults, List<Lapse> lapses) {
     long first = messages.getFirst().nanos();
     long last = messages.getLast().nanos();
     String when =
-        FaultWords.number(first).equals(FaultWords.number(last))
-            ? "at " + FaultWords.seconds(first)
-            : "between %s and %s".formatted(FaultWords.number(first), FaultWords.seconds(last));
-    long consumed = messages.stream().filter(Lapse::consumed).count();
+        FaultText.number(first).equals(FaultText.number(last))
+            ? "at " + FaultText.seconds(first)
+            : "between %s and %s".formatted(FaultText.number(first), FaultText.seconds(last));
+    long consumed = messages.stream().filter(Violation::consumed).count();
     long waived = waived(messages);
     return "%s that %s had acknowledged %s %s%s.%s"
         .formatted(
             Plurals.counted(count, "message"),
-            same ? "it" : FaultWords.names(nodes),
+            same ? "it" : FaultText.names(nodes),
             when,
-            fate,
+            outcome,
             consumed == 0
                 ? ""
                 : one

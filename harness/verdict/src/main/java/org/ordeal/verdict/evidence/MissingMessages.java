@@ -9,7 +9,7 @@ import org.ordeal.history.typed.IndexedMessage;
 import org.ordeal.history.typed.Op;
 import org.ordeal.history.typed.Op.TransactionDecision;
 
-/** The messages that a history acknowledges and no drain returned. */
+/** The messages that a history acknowledges and no final read returned. */
 public record MissingMessages(Set<String> values) {
 
   /** Looks them up in the message index. A message that was rolled back is not missing. */

@@ -13,16 +13,16 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.checks.explanation.RoleTimeline;
 import org.ordeal.history.AnomalyKind;
-import org.ordeal.history.Doubt;
 import org.ordeal.history.FaultProof;
 import org.ordeal.history.FaultProof.Hit;
-import org.ordeal.history.FaultProof.Role;
+import org.ordeal.history.FaultProof.NodeRole;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultTraits.Trait;
+import org.ordeal.history.InconclusiveReason;
 import org.ordeal.history.LossCause;
 import org.ordeal.history.Obligations;
 import org.ordeal.history.Obligations.Count;
-import org.ordeal.history.Obligations.State;
+import org.ordeal.history.Obligations.ObligationState;
 import org.ordeal.history.Operation;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.text.Plurals;
@@ -50,20 +50,20 @@ public final class Proofs {
   private final Set<RoleTimeline.TakeOver> attributed = new HashSet<>();
   private final FaultTimeline timeline;
   private final RoleTimeline roles;
-  private final long floor;
+  private final long minSamples;
   private final boolean elects;
 
   /**
    * Begins with nothing exposed.
    *
-   * @param floor least number of met obligations for each fault
+   * @param minSamples least number of met obligations for each fault
    * @param elects whether the topology replaces a leader by itself
    */
-  public Proofs(List<FaultRecord> faults, FaultTimeline timeline, long floor, boolean elects) {
-    this.acted = faults.stream().filter(FaultRecord::took).toList();
+  public Proofs(List<FaultRecord> faults, FaultTimeline timeline, long minSamples, boolean elects) {
+    this.acted = faults.stream().filter(FaultRecord::tookEffect).toList();
     this.timeline = timeline;
     this.roles = timeline.roles();
-    this.floor = floor;
+    this.minSamples = minSamples;
     this.elects = elects;
     this.exposures = faults.stream().map(Exposure::new).toList();
   }
@@ -89,7 +89,7 @@ public final class Proofs {
     /** The end of the earlier faults, and the obligations that were met since. */
     final long faultFreeSince;
 
-    long metSince;
+    long satisfiedSince;
 
     /** The time in which an acknowledgement was in danger, and whether there was one. */
     final long dangerFrom;
@@ -155,7 +155,7 @@ public final class Proofs {
 
     /** A fault that hit no broker gets only what no earlier fault explains. */
     private Optional<RoleTimeline.TakeOver> election(long from, long until) {
-      boolean bystander = hits.stream().allMatch(hit -> hit.role() == Role.NO_BROKER);
+      boolean bystander = hits.stream().allMatch(hit -> hit.role() == NodeRole.NO_BROKER);
       return roles.takeOvers().stream()
           .filter(change -> groups.contains(change.group()))
           .filter(change -> from <= change.nanos() && change.nanos() <= until)
@@ -169,14 +169,16 @@ public final class Proofs {
     }
 
     boolean hitLeader() {
-      return hits.stream().anyMatch(hit -> hit.role() == Role.LEADER);
+      return hits.stream().anyMatch(hit -> hit.role() == NodeRole.LEADER);
     }
 
     void take(long nanos, @Nullable String group, Count one, @Nullable FaultRecord blamed) {
       boolean own = (group == null || groups.contains(group)) && nanos <= fault.lastNanos();
       atStake |= own && dangerFrom <= nanos && nanos <= dangerTo;
-      metSince +=
-          own && one.state() == State.MET && faultFreeSince < nanos && nanos < start ? 1 : 0;
+      satisfiedSince +=
+          own && one.state() == ObligationState.MET && faultFreeSince < nanos && nanos < start
+              ? 1
+              : 0;
       for (int reach : REACHES) {
         if (blamed == null
             ? own && nanos >= start - reach * SECOND
@@ -188,7 +190,7 @@ public final class Proofs {
 
     int reach() {
       return REACHES.stream()
-          .filter(reach -> exposed(reach).count(State.MET) >= floor)
+          .filter(reach -> exposed(reach).count(ObligationState.MET) >= minSamples)
           .findFirst()
           .orElse(REACHES.getLast());
     }
@@ -203,10 +205,10 @@ public final class Proofs {
 
     /** Returns why the fault proves nothing, though it took. */
     Optional<String> lack() {
-      long met = exposed(reach()).count(State.MET);
+      long met = exposed(reach()).count(ObligationState.MET);
       if (fault.traits().has(Trait.LOSES_DISK) && sizes.equals(List.of(1))) {
         // Nothing can outlast the only disk: the permitted loss is all that there is to see.
-        met += exposed(reach()).count(State.WAIVED);
+        met += exposed(reach()).count(ObligationState.WAIVED);
       }
       if (!atStake) {
         return Optional.of(
@@ -214,10 +216,10 @@ public final class Proofs {
                 ? "Nothing unsynced was at stake, so it proves nothing."
                 : "Nothing was acknowledged during it or in the second before, so it proves nothing.");
       }
-      if (met < floor) {
+      if (met < minSamples) {
         return Optional.of(
             "Only %d acknowledgements of that time were seen to hold, fewer than the minimum of %d."
-                .formatted(met, floor));
+                .formatted(met, minSamples));
       }
       return Optional.of("It can do nothing but replace a leader, so it proves nothing.")
           .filter(
@@ -228,27 +230,28 @@ public final class Proofs {
     }
 
     String happened() {
-      String sentence =
-          FaultWords.sentence(
+      String message =
+          FaultText.message(
               fault,
               hits.stream()
-                  .map(hit -> hit.node() + (hit.role() == Role.LEADER ? " (the master)" : ""))
+                  .map(hit -> hit.node() + (hit.role() == NodeRole.LEADER ? " (the master)" : ""))
                   .toList());
       return takeOver
-          .map(change -> "%s %s took over.".formatted(sentence, change.next()))
+          .map(change -> "%s %s took over.".formatted(message, change.next()))
           .orElse(
               leaderStayed() && fault.traits().takes(LossCause.UNREPLICATED)
-                  ? sentence + " No other broker took over, so this was no test of a fail-over."
-                  : sentence);
+                  ? message + " No other broker took over, so this was no test of a fail-over."
+                  : message);
     }
 
     FaultProof proof(int number, Verdict verdict) {
-      Obligations exposed = verdict == Verdict.FAIL ? exposed(reach()) : exposed(reach()).inDoubt();
+      Obligations exposed =
+          verdict == Verdict.FAIL ? exposed(reach()) : exposed(reach()).inconclusive();
       String outcome =
           "Of what was acknowledged during it or up to %d s before, %s"
               .formatted(reach(), outcome(exposed, sizes));
-      String sentence =
-          !fault.took()
+      String message =
+          !fault.tookEffect()
               ? "There is no evidence that the fault %s took effect.".formatted(fault.fault())
               : happened() + " " + lack().filter(_ -> verdict != Verdict.FAIL).orElse(outcome);
       return new FaultProof(
@@ -260,7 +263,7 @@ public final class Proofs {
           takeOver.isPresent(),
           exposed,
           verdict,
-          verdict == Verdict.FAIL ? sentence + " A guarantee was violated." : sentence);
+          verdict == Verdict.FAIL ? message + " A guarantee was violated." : message);
     }
   }
 
@@ -274,11 +277,12 @@ public final class Proofs {
                 : "on all %d replicas".formatted(groupSizes.getFirst());
     List<String> parts = new ArrayList<>();
     // A workload with many kinds of acknowledgement would fill lines with what went well.
-    Predicate<Count> other = one -> one.state() == State.MET && one.kind() != Obligations.Kind.SEND;
+    Predicate<Count> other =
+        one -> one.state() == ObligationState.MET && one.kind() != Obligations.Category.SEND;
     Obligations others = obligations.only(other);
     boolean summed = others.counts().size() > 2;
     for (Count count : obligations.only(one -> !summed || !other.test(one)).counts()) {
-      String some = count.kind().words(count.count()) + (count.count() == 1 ? " is " : " are ");
+      String some = count.kind().describe(count.count()) + (count.count() == 1 ? " is " : " are ");
       switch (count.state()) {
         case MET ->
             parts.add(
@@ -293,45 +297,46 @@ public final class Proofs {
     if (summed) {
       parts.add(others.opened() + " other acknowledgements held");
     }
-    return (parts.isEmpty() ? "nothing was seen to hold" : FaultWords.names(parts)) + ".";
+    return (parts.isEmpty() ? "nothing was seen to hold" : FaultText.names(parts)) + ".";
   }
 
   /** Returns the faults that were seen to hit followers only, and to replace no leader. */
   public List<FaultRecord> sparedLeaders() {
     return exposures.stream()
         .filter(one -> one.takeOver.isEmpty() && !one.hits.isEmpty())
-        .filter(one -> one.hits.stream().allMatch(hit -> hit.role() == Role.FOLLOWER))
+        .filter(one -> one.hits.stream().allMatch(hit -> hit.role() == NodeRole.FOLLOWER))
         .map(one -> one.fault)
         .toList();
   }
 
   /**
-   * Returns a doubt for each fault that proves nothing. A fault that came while the cluster was
-   * still down from another is no doubt, unless no fault that drops unsynced data proves anything.
+   * Returns an inconclusive reason for each fault that proves nothing. A fault that came while the
+   * cluster was still down from another is no doubt, unless no fault that drops unsynced data
+   * proves anything.
    */
-  public List<Doubt> doubts() {
-    List<Exposure> all = exposures.stream().filter(one -> one.fault.took()).toList();
+  public List<InconclusiveReason> inconclusive() {
+    List<Exposure> all = exposures.stream().filter(one -> one.fault.tookEffect()).toList();
     boolean dropped =
         all.stream().anyMatch(one -> one.fault.traits().dropsUnsynced() && one.lack().isEmpty());
     return all.stream()
         .filter(
             one ->
                 one.faultFreeSince < 0
-                    || one.metSince >= floor
+                    || one.satisfiedSince >= minSamples
                     || (one.fault.traits().dropsUnsynced() && !dropped))
         .flatMap(one -> one.lack().map(why -> one.happened() + " " + why).stream())
-        .map(why -> new Doubt(Doubt.Kind.NOTHING_AT_STAKE, why))
+        .map(why -> new InconclusiveReason(InconclusiveReason.Kind.NOTHING_AT_STAKE, why))
         .toList();
   }
 
   /**
    * Returns what each fault proved.
    *
-   * @param failedAt the times at which promises were seen to break that are no obligations; each is
-   *     attributed to the last fault before it
-   * @param sound whether nothing puts the whole run in doubt
+   * @param failedAt the times at which guarantees were seen to break that are no obligations; each
+   *     is attributed to the last fault before it
+   * @param valid whether nothing puts the whole run in doubt
    */
-  public List<FaultProof> proven(boolean failed, List<Long> failedAt, boolean sound) {
+  public List<FaultProof> proven(boolean failed, List<Long> failedAt, boolean valid) {
     Set<FaultRecord> last = new HashSet<>();
     for (long nanos : failedAt) {
       acted.stream()
@@ -342,8 +347,8 @@ public final class Proofs {
     List<FaultProof> proofs = new ArrayList<>();
     for (Exposure one : exposures) {
       Verdict verdict =
-          sound && one.fault.took() && one.lack().isEmpty() ? Verdict.PASS : Verdict.UNKNOWN;
-      if (one.exposed(one.reach()).count(State.BROKEN) > 0 || last.contains(one.fault)) {
+          valid && one.fault.tookEffect() && one.lack().isEmpty() ? Verdict.PASS : Verdict.UNKNOWN;
+      if (one.exposed(one.reach()).count(ObligationState.BROKEN) > 0 || last.contains(one.fault)) {
         verdict = failed ? Verdict.FAIL : Verdict.UNKNOWN;
       }
       proofs.add(one.proof(proofs.size(), verdict));
@@ -357,8 +362,8 @@ public final class Proofs {
    * @param unseen whether failed sends were the only sign of faults
    */
   public String summary(List<FaultProof> proven, Obligations all, boolean unseen) {
-    if (!proven.isEmpty() && proven.size() <= 2 && all.count(State.WAIVED) == 0) {
-      return String.join(" ", proven.stream().map(FaultProof::sentence).toList());
+    if (!proven.isEmpty() && proven.size() <= 2 && all.count(ObligationState.WAIVED) == 0) {
+      return String.join(" ", proven.stream().map(FaultProof::message).toList());
     }
     long idle = proven.stream().filter(proof -> proof.verdict() != Verdict.PASS).count();
     long changes = attributed.size();
@@ -378,10 +383,10 @@ public final class Proofs {
   /** The reason of a count is the id of an anomaly, or a clause. */
   private static String undone(Count count) {
     String reason = count.reason();
-    if (count.state() == State.WAIVED && AnomalyKind.named(reason).isEmpty()) {
+    if (count.state() == ObligationState.WAIVED && AnomalyKind.named(reason).isEmpty()) {
       return "waived (%s)".formatted(reason);
     }
     return (reason.equals(AnomalyKind.LOST.id()) ? "lost" : "reported as " + reason)
-        + (count.state() == State.WAIVED ? " (waived)" : "");
+        + (count.state() == ObligationState.WAIVED ? " (waived)" : "");
   }
 }

@@ -36,13 +36,13 @@ public record CheckRequest(
     List<Path> files,
     String model,
     @Nullable Object initial,
-    Engine engine,
+    CheckEngine engine,
     Set<Convention> conventions,
     CheckBudget budget,
     @Nullable String knossosClasspath) {
 
   /** Engine that decides whether a history is linearizable. */
-  public enum Engine implements Labeled {
+  public enum CheckEngine implements Labeled {
     /** The engines of Ordeal. */
     NATIVE,
     /** Knossos. */
@@ -71,7 +71,7 @@ public record CheckRequest(
    */
   public Verdict run(Consumer<FileCheck> each) throws IOException {
     LinearizabilityCheck check = new LinearizabilityCheck(model, initial);
-    Knossos knossos = engine == Engine.NATIVE ? null : Knossos.load(knossosClasspath);
+    Knossos knossos = engine == CheckEngine.NATIVE ? null : Knossos.load(knossosClasspath);
     Verdict worst = Verdict.PASS;
     Exception unjudged = null;
     for (Path file : files) {
@@ -112,12 +112,12 @@ public record CheckRequest(
     for (Convention convention : Convention.values()) {
       history = conventions.contains(convention) ? convention.resolve(history) : history;
     }
-    if (QueueDrains.MODELS.contains(model)) {
-      history = QueueDrains.expand(history);
+    if (QueueFinalReads.MODELS.contains(model)) {
+      history = QueueFinalReads.expand(history);
     }
     List<CheckResult> results = new ArrayList<>();
     try {
-      if (engine != Engine.KNOSSOS) {
+      if (engine != CheckEngine.KNOSSOS) {
         results.add(check.check(history, budget));
       }
       if (knossos != null) {

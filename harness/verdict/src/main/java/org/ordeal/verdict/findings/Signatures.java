@@ -34,7 +34,7 @@ import org.ordeal.verdict.evidence.Causes;
  * The ways in which a defect shows. One signature must fit with all its conditions; a condition
  * that is null always holds. Immutable.
  */
-public record Signatures(List<OfRun> runs, List<OfImage> images) {
+public record Signatures(List<RunFailure> runs, List<ImageFailure> images) {
 
   /** The key of a queue: topic, group of brokers, number. */
   private static final Pattern QUEUE = Pattern.compile(".+-(g\\d+)-\\d+");
@@ -60,14 +60,14 @@ public record Signatures(List<OfRun> runs, List<OfImage> images) {
    * @param most the most occurrences that the defect explains
    * @param keepsSynced whether a master with SYNC_FLUSH must still have all that it acknowledged
    */
-  public record OfRun(
+  public record RunFailure(
       Set<AnomalyKind> anomalies,
       @Nullable AnomalyKind beside,
       @Nullable String check,
       @Nullable List<AnomalyMatch> match,
       @Nullable Pattern log,
       @Nullable Pattern trace,
-      @Nullable Trigger fault,
+      @Nullable DefectTrigger fault,
       @Nullable Integer most,
       boolean keepsSynced) {
 
@@ -188,7 +188,7 @@ public record Signatures(List<OfRun> runs, List<OfImage> images) {
    *     nothing
    * @param withinSeconds the last operation of every example is at most so far from the fault
    */
-  public record Trigger(
+  public record DefectTrigger(
       Set<Trait> effects,
       Reach hits,
       FaultRecord.@Nullable Fact fact,
@@ -222,7 +222,7 @@ public record Signatures(List<OfRun> runs, List<OfImage> images) {
         return false;
       }
       // A message that was read before a fault can be gone after it.
-      return (Causes.shownByDrain(example.kind())
+      return (Causes.shownByFinalRead(example.kind())
               || example.kind() == AnomalyKind.UNREADABLE
               || shown >= fault.startNanos())
           && (!queue.matches()
@@ -232,8 +232,8 @@ public record Signatures(List<OfRun> runs, List<OfImage> images) {
     private boolean fits(FaultProof proof, Failure failure, Results run) {
       FaultRecord fault = run.faults().get(proof.number());
       long brokers =
-          proof.nodes().stream().filter(hit -> hit.role() != FaultProof.Role.NO_BROKER).count();
-      return fault.took()
+          proof.nodes().stream().filter(hit -> hit.role() != FaultProof.NodeRole.NO_BROKER).count();
+      return fault.tookEffect()
           && effects.stream().anyMatch(fault.traits().effects()::contains)
           && (fact == null || !fault.seen(fact).isEmpty())
           && (!failure.anomalies().containsKey(AnomalyKind.LOST)
@@ -270,7 +270,7 @@ public record Signatures(List<OfRun> runs, List<OfImage> images) {
     }
 
     private static boolean cutsAt(FaultRecord fault, long nanos) {
-      return fault.took()
+      return fault.tookEffect()
           && fault.traits().has(Trait.CUTS_NETWORK)
           && fault.startNanos() < nanos
           && nanos < fault.lastNanos();
@@ -294,7 +294,7 @@ public record Signatures(List<OfRun> runs, List<OfImage> images) {
    * @param damage one of these is the damage of that write
    * @param emptyFile matches the path of an empty file
    */
-  public record OfImage(
+  public record ImageFailure(
       Set<AnomalyKind> anomalies,
       @Nullable AnomalyMatch match,
       Set<String> lacks,

@@ -18,12 +18,12 @@ import java.util.stream.Stream;
 /** The words that known defects leave in the log files of a node. Thread-safe. */
 public final class Traces {
 
-  private static final int MOST = 1000;
+  private static final int MAX = 1000;
 
   private Traces() {}
 
   /**
-   * Returns the first match of each signature's trace, or up to {@value #MOST} of one with named
+   * Returns the first match of each signature's trace, or up to {@value #MAX} of one with named
    * groups. A log that cannot be read has none.
    *
    * @param node its directory
@@ -34,16 +34,16 @@ public final class Traces {
 
   /** Returns whether the logs of a broker show a defect by which it ends. */
   public static boolean explainEnd(Path node) {
-    return !in(node, Signatures.OfRun::endsBroker).isEmpty();
+    return !in(node, Signatures.RunFailure::endsBroker).isEmpty();
   }
 
-  private static List<String> in(Path node, Predicate<Signatures.OfRun> wanted) {
+  private static List<String> in(Path node, Predicate<Signatures.RunFailure> wanted) {
     List<Pattern> sought =
         new ArrayList<>(
-            KnownFindings.all().stream()
-                .flatMap(finding -> finding.signatures().runs().stream())
+            KnownDefects.all().stream()
+                .flatMap(defect -> defect.signatures().runs().stream())
                 .filter(wanted)
-                .map(Signatures.OfRun::trace)
+                .map(Signatures.RunFailure::trace)
                 .filter(Objects::nonNull)
                 .toList());
     Set<String> found = new TreeSet<>();
@@ -65,6 +65,6 @@ public final class Traces {
     if (matches) {
       found.add(trace.group());
     }
-    return matches && (trace.namedGroups().isEmpty() || found.size() >= MOST);
+    return matches && (trace.namedGroups().isEmpty() || found.size() >= MAX);
   }
 }

@@ -16,28 +16,28 @@ import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
-import org.ordeal.history.Endings;
-import org.ordeal.history.Endings.Ending;
 import org.ordeal.history.Explanation;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.FaultTraits;
 import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.LossCause;
+import org.ordeal.history.ObligationLog;
+import org.ordeal.history.ObligationLog.ObligationStatus;
+import org.ordeal.history.Obligations.Category;
 import org.ordeal.history.Obligations.Count;
-import org.ordeal.history.Obligations.Kind;
-import org.ordeal.history.Obligations.State;
-import org.ordeal.history.OlderFaults;
+import org.ordeal.history.Obligations.ObligationState;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.Results.Failure;
+import org.ordeal.history.SampleFaults;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.history.format.HistorySource;
 import org.ordeal.history.typed.History;
-import org.ordeal.model.run.Promise;
+import org.ordeal.model.run.Guarantee;
 import org.ordeal.model.run.SampleRuns;
-import org.ordeal.verdict.promise.Waivers;
+import org.ordeal.verdict.guarantee.Waivers;
 
 /** Tests the sentences of cause and effect that a verdict begins with. */
 class CausesTest {
@@ -47,7 +47,7 @@ class CausesTest {
   private static final FaultRecord CUT =
       new FaultRecord(
           "power-loss",
-          OlderFaults.traits("power-loss", Map.of()),
+          SampleFaults.traits("power-loss", Map.of()),
           FaultTarget.ONE,
           List.of("n0"),
           Map.of(),
@@ -66,7 +66,7 @@ class CausesTest {
   void shouldNameTheFaultTheMessagesAndWhoHadReadThem() throws Exception {
     HistorySketch history =
         new HistorySketch().sent(30, 0).sent(30.8, 1).sent(31, 2).read(31.1, "poll", 0, 2);
-    assertThat(sentences(history, 3, List.of(CUT), AnomalyKind.LOST))
+    assertThat(messages(history, 3, List.of(CUT), AnomalyKind.LOST))
         .containsExactly(
             "The power of n0 was cut at 31.2 s. 3 messages that it had acknowledged between 30.0 and"
                 + " 31.0 s are gone; consumers had read 2 of them.");
@@ -79,7 +79,7 @@ class CausesTest {
             .sent(5, 0)
             .sent(6, 1)
             .add(50, "found-in-files", null, OperationType.OK, List.of("m0", "m1"));
-    assertThat(sentences(history, 2, List.of(CUT), AnomalyKind.UNREADABLE))
+    assertThat(messages(history, 2, List.of(CUT), AnomalyKind.UNREADABLE))
         .containsExactly(
             "The power of n0 was cut at 31.2 s. 2 messages that it had acknowledged between 5.0 and"
                 + " 6.0 s are in a node's files, and no node serves them.");
@@ -113,7 +113,7 @@ class CausesTest {
   @Test
   void shouldNotPutWhatAnotherFaultDidUnderALoss() throws Exception {
     var other =
-        new Explanation.Candidate(LossCause.UNSYNCED, "disk-error", 1, Explanation.Copies.UNKNOWN);
+        new Explanation.Suspect(LossCause.UNSYNCED, "disk-error", 1, Explanation.Copies.UNKNOWN);
     CheckResult check =
         check(
             Map.of("lost", 1L, "vanished", 1L),
@@ -143,7 +143,7 @@ class CausesTest {
 
   @Test
   void shouldSayThatABrokerAcknowledgedWhileItsSyncsFailed() throws Exception {
-    assertThat(sentences(new HistorySketch().sent(30, 0), 1, List.of(failing()), AnomalyKind.LOST))
+    assertThat(messages(new HistorySketch().sent(30, 0), 1, List.of(failing()), AnomalyKind.LOST))
         .containsExactly(
             "Syncs of the disk of n0 failed from 29.0 to 40.0 s, and n0 went on acknowledging. 1"
                 + " message that it had acknowledged at 30.0 s is gone.");
@@ -152,13 +152,13 @@ class CausesTest {
   /** Just after a restart, a client may not know which node it sends to. */
   @Test
   void shouldExplainALossWhoseBrokerIsUnknown() {
-    Count count = new Count(Kind.SEND, State.BROKEN, "unreadable", 1);
-    var lapse =
-        new Accounts.Lapse(
+    Count count = new Count(Category.SEND, ObligationState.BROKEN, "unreadable", 1);
+    var violation =
+        new Accounts.Violation(
             count, AnomalyKind.UNREADABLE, 30 * SECOND, null, failing(), false, false);
 
-    assertThat(new Losses(List.of(failing()), List.of(lapse)).of(AnomalyKind.UNREADABLE, 1))
-        .extracting(Failure::sentence)
+    assertThat(new Losses(List.of(failing()), List.of(violation)).of(AnomalyKind.UNREADABLE, 1))
+        .extracting(Failure::message)
         .singleElement()
         .asString()
         .contains("1 message that the cluster had acknowledged at 30.0 s");
@@ -171,11 +171,11 @@ class CausesTest {
           failing(
               new FaultRecord.Evidence(
                   dropped, "n0", "dropped", FaultRecord.Fact.DROPPED_BY_FAILED_SYNC));
-      assertThat(sentences(new HistorySketch().sent(30, 0), 1, List.of(fault), AnomalyKind.LOST))
+      assertThat(messages(new HistorySketch().sent(30, 0), 1, List.of(fault), AnomalyKind.LOST))
           .singleElement()
           .matches(
-              sentence ->
-                  sentence.contains("n0 acknowledged messages after a failed sync")
+              message ->
+                  message.contains("n0 acknowledged messages after a failed sync")
                       == dropped < 30 * SECOND);
     }
   }
@@ -183,7 +183,7 @@ class CausesTest {
   @Test
   void shouldSayThatNoFaultExplainsALoss() throws Exception {
     HistorySketch history = new HistorySketch().sent(5, 0).sent(30, 1);
-    assertThat(sentences(history, 2, List.of(CUT), AnomalyKind.LOST))
+    assertThat(messages(history, 2, List.of(CUT), AnomalyKind.LOST))
         .containsExactly(
             "No fault explains it: 1 message that n0 had acknowledged at 5.0 s is gone.",
             "The power of n0 was cut at 31.2 s. 1 message that it had acknowledged at 30.0 s is"
@@ -192,7 +192,7 @@ class CausesTest {
 
   @Test
   void shouldTellWhenAContradictionShowed() throws Exception {
-    assertThat(sentences(new HistorySketch(), 1, List.of(CUT), AnomalyKind.DUPLICATE))
+    assertThat(messages(new HistorySketch(), 1, List.of(CUT), AnomalyKind.DUPLICATE))
         .containsExactly("At 30.5 s, before any fault: It is wrong.");
   }
 
@@ -200,13 +200,13 @@ class CausesTest {
   void shouldNameTheFaultAfterWhichANodeStayedAway() {
     Causes causes = new Causes(List.of(CUT), List.of());
     assertThat(causes.ofUnrecovered(List.of("n0")))
-        .extracting(Failure::sentence)
+        .extracting(Failure::message)
         .containsExactly(
             "The power of n0 was cut at 31.2 s. n0 did not recover after all faults were healed.");
     assertThat(causes.ofUnrecovered(List.of())).isEmpty();
   }
 
-  private List<String> sentences(
+  private List<String> messages(
       HistorySketch history, long count, List<FaultRecord> faults, AnomalyKind kind)
       throws IOException {
     Explanation explanation =
@@ -214,14 +214,14 @@ class CausesTest {
             kind,
             1,
             List.of(
-                new Explanation.Candidate(
+                new Explanation.Suspect(
                     LossCause.UNSYNCED,
                     faults.getFirst().fault(),
                     0,
                     new Explanation.Copies("n0", List.of("n0"), List.of(), false))),
             List.of());
     CheckResult check = check(Map.of(kind.id(), count), List.of(explanation), kind);
-    return failures(history, faults, check).stream().map(Failure::sentence).toList();
+    return failures(history, faults, check).stream().map(Failure::message).toList();
   }
 
   /** Lets the first anomaly of a check break every send, and explains it from 20 s on. */
@@ -229,20 +229,23 @@ class CausesTest {
       throws IOException {
     AnomalyKind kind = check.anomalies().getFirst().kind();
     Explanation why = check.explanations().isEmpty() ? null : check.explanations().getFirst();
-    Endings endings =
-        new Endings(
+    ObligationLog statuses =
+        new ObligationLog(
             send ->
                 Optional.of(
-                    new Ending(
-                        State.BROKEN, kind.id(), kind, send.time() > 20 * SECOND ? why : null)));
+                    new ObligationStatus(
+                        ObligationState.BROKEN,
+                        kind.id(),
+                        kind,
+                        send.time() > 20 * SECOND ? why : null)));
     HistorySource history = written.in(directory);
 
-    Waivers none = Waivers.of(SampleRuns.audit(new Promise(true, "It keeps.")), faults);
+    Waivers none = Waivers.of(SampleRuns.audit(new Guarantee(true, "It keeps.")), faults);
     Accounts accounts = new Accounts(History.of(history), none);
     accounts.add(
-        List.of(check.ending(endings)),
+        List.of(check.status(statuses)),
         new Proofs(faults, FaultTimeline.of(History.of(history)), 1, false));
-    return new Causes(faults, accounts.lapses()).of(List.of(check));
+    return new Causes(faults, accounts.violations()).of(List.of(check));
   }
 
   private static Explanation explained(AnomalyKind kind, long count) {
@@ -250,7 +253,7 @@ class CausesTest {
         kind,
         count,
         List.of(
-            new Explanation.Candidate(
+            new Explanation.Suspect(
                 LossCause.UNSYNCED,
                 "power-loss",
                 0,
@@ -286,12 +289,12 @@ class CausesTest {
   /** Two of three replicas lose power while the third is frozen: the cut is the cause. */
   @ParameterizedTest
   @CsvSource({"30, ' while'", "32, ; during that fault"})
-  void shouldNameThePowerLossBeforeThePauseThatKeptTheThirdReplicaAway(long pausedAt, String words)
+  void shouldNameThePowerLossBeforeThePauseThatKeptTheThirdReplicaAway(long pausedAt, String text)
       throws Exception {
     FaultRecord cut =
         new FaultRecord(
             "power-loss",
-            OlderFaults.traits("power-loss", Map.of()),
+            SampleFaults.traits("power-loss", Map.of()),
             FaultTarget.MAJORITY,
             List.of("n0", "n1"),
             Map.of(),
@@ -302,7 +305,7 @@ class CausesTest {
     FaultRecord pause =
         new FaultRecord(
             "pause",
-            OlderFaults.traits("pause", Map.of()),
+            SampleFaults.traits("pause", Map.of()),
             FaultTarget.ONE,
             List.of("n2"),
             Map.of(),
@@ -315,12 +318,12 @@ class CausesTest {
             AnomalyKind.LOST,
             2,
             List.of(
-                new Explanation.Candidate(
+                new Explanation.Suspect(
                     LossCause.UNREPLICATED,
                     "pause",
                     0,
                     new Explanation.Copies("n0", List.of("n0"), List.of(), false)),
-                new Explanation.Candidate(
+                new Explanation.Suspect(
                     LossCause.UNSYNCED,
                     "power-loss",
                     1,
@@ -329,10 +332,10 @@ class CausesTest {
     CheckResult check = check(Map.of("lost", 2L), List.of(explanation), AnomalyKind.LOST);
     HistorySketch history = new HistorySketch().sent(28, 0).sent(30.5, 1);
     assertThat(failures(history, List.of(pause, cut), check))
-        .extracting(Failure::sentence)
+        .extracting(Failure::message)
         .containsExactly(
             "The power of n0 and n1 was cut at 31.0 s"
-                + words
+                + text
                 + " n2 was frozen. 2 messages that n0 had"
                 + " acknowledged between 28.0 and 30.5 s are gone.");
   }
@@ -344,7 +347,7 @@ class CausesTest {
         .singleElement()
         .satisfies(
             failure -> {
-              assertThat(failure.sentence()).startsWith("duplicate was found 2 times");
+              assertThat(failure.message()).startsWith("duplicate was found 2 times");
               assertThat(failure.anomalies()).isEqualTo(Map.of(AnomalyKind.DUPLICATE, 2L));
             });
   }
@@ -355,7 +358,7 @@ class CausesTest {
         List.of(
             new FaultRecord(
                 "partition",
-                OlderFaults.traits("partition", Map.of()),
+                SampleFaults.traits("partition", Map.of()),
                 FaultTarget.ONE,
                 List.of("n0"),
                 Map.of(),
@@ -365,7 +368,7 @@ class CausesTest {
                 List.of()),
             new FaultRecord(
                 "partition",
-                OlderFaults.traits("partition", Map.of()),
+                SampleFaults.traits("partition", Map.of()),
                 FaultTarget.ONE,
                 List.of("n1"),
                 Map.of(),
@@ -378,12 +381,12 @@ class CausesTest {
             AnomalyKind.LOST,
             2,
             List.of(
-                new Explanation.Candidate(
+                new Explanation.Suspect(
                     LossCause.UNREPLICATED,
                     "partition",
                     0,
                     new Explanation.Copies("n0", List.of("n0"), List.of(), false)),
-                new Explanation.Candidate(
+                new Explanation.Suspect(
                     LossCause.UNREPLICATED,
                     "partition",
                     1,
@@ -400,9 +403,9 @@ class CausesTest {
   @Test
   void shouldNameTheFaultThatTookACommittedMessage() throws IOException {
     AnomalyKind kind = AnomalyKind.COMMITTED_MISSING;
-    assertThat(sentences(new HistorySketch().sent(30, 0), 1, List.of(CUT), kind).getFirst())
+    assertThat(messages(new HistorySketch().sent(30, 0), 1, List.of(CUT), kind).getFirst())
         .startsWith("The power of n0 was cut at 31.2 s. When the queues");
-    assertThat(sentences(new HistorySketch().sent(5, 0), 1, List.of(CUT), kind).getFirst())
+    assertThat(messages(new HistorySketch().sent(5, 0), 1, List.of(CUT), kind).getFirst())
         .startsWith("When the queues");
   }
 
@@ -412,7 +415,7 @@ class CausesTest {
         List.of(
             new FaultRecord(
                 "latency",
-                OlderFaults.traits("latency", Map.of()),
+                SampleFaults.traits("latency", Map.of()),
                 FaultTarget.ONE,
                 List.of("n0"),
                 Map.of(),
@@ -422,7 +425,7 @@ class CausesTest {
                 List.of()),
             new FaultRecord(
                 "pause",
-                OlderFaults.traits("pause", Map.of()),
+                SampleFaults.traits("pause", Map.of()),
                 FaultTarget.ONE,
                 List.of("n0"),
                 Map.of(),
@@ -434,7 +437,7 @@ class CausesTest {
         new HistorySketch()
             .sent(5, 0)
             .add(50, "found-in-files", null, OperationType.OK, List.of("m0"));
-    assertThat(sentences(history, 1, faults, AnomalyKind.UNREADABLE).getFirst())
+    assertThat(messages(history, 1, faults, AnomalyKind.UNREADABLE).getFirst())
         .startsWith("n0 was frozen");
   }
 }

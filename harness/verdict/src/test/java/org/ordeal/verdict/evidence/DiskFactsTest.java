@@ -9,17 +9,17 @@ import org.junit.jupiter.api.Test;
 import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
-import org.ordeal.history.Doubt;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultRecord.Fact;
 import org.ordeal.history.FaultTarget;
-import org.ordeal.history.OlderFaults;
+import org.ordeal.history.InconclusiveReason;
+import org.ordeal.history.SampleFaults;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.anomaly.AnomalyDetails;
-import org.ordeal.model.run.Promise;
+import org.ordeal.model.run.Guarantee;
 import org.ordeal.model.run.SampleRuns;
 import org.ordeal.verdict.Judgement;
-import org.ordeal.verdict.promise.Waivers;
+import org.ordeal.verdict.guarantee.Waivers;
 
 /** Tests that nothing is judged that a fault disk did and no local disk does. */
 class DiskFactsTest {
@@ -28,7 +28,7 @@ class DiskFactsTest {
     FaultRecord fault =
         new FaultRecord(
             "disk-full",
-            OlderFaults.traits("disk-full", Map.of()),
+            SampleFaults.traits("disk-full", Map.of()),
             FaultTarget.ONE,
             List.of("n0"),
             Map.of(),
@@ -41,7 +41,7 @@ class DiskFactsTest {
             ? List.of()
             : List.of(new Anomaly(AnomalyKind.LOST, "q", "Gone.", List.of(), AnomalyDetails.NONE));
     return Judgement.of(
-        Waivers.of(SampleRuns.audit(new Promise(true, "It keeps.")), List.of(fault)),
+        Waivers.of(SampleRuns.audit(new Guarantee(true, "It keeps.")), List.of(fault)),
         Map.of(
             "durability",
             new CheckResult("durability", check, "Judged.", 1, 0, Map.of(), lost, Map.of())),
@@ -56,9 +56,9 @@ class DiskFactsTest {
       Judgement judgement = judgement(Fact.MAPPED_WRITE_ON_FULL_DISK, check);
       assertThat(judgement.verdict()).isEqualTo(Verdict.UNKNOWN);
       assertThat(judgement.reason()).contains("n0").contains("3 pages").contains("SIGBUS");
-      assertThat(judgement.doubts())
-          .extracting(Doubt::kind)
-          .containsExactly(Doubt.Kind.NOT_IMITATED);
+      assertThat(judgement.inconclusive())
+          .extracting(InconclusiveReason::kind)
+          .containsExactly(InconclusiveReason.Kind.NOT_IMITATED);
     }
   }
 

@@ -58,7 +58,7 @@ class CheckRequestTest {
         List.of(files),
         "log",
         null,
-        CheckRequest.Engine.NATIVE,
+        CheckRequest.CheckEngine.NATIVE,
         Set.of(),
         CheckBudget.ofTime(Duration.ofSeconds(10)),
         null);
@@ -145,7 +145,7 @@ class CheckRequestTest {
               List.of(file),
               "register",
               null,
-              CheckRequest.Engine.NATIVE,
+              CheckRequest.CheckEngine.NATIVE,
               independent ? Set.of(Convention.INDEPENDENT) : Set.of(),
               CheckBudget.standard(),
               null);

@@ -31,7 +31,7 @@ class KnownFilesTest {
             List.of(file),
             model,
             initial,
-            CheckRequest.Engine.NATIVE,
+            CheckRequest.CheckEngine.NATIVE,
             Set.of(conventions),
             CheckBudget.standard(),
             null)
@@ -124,8 +124,11 @@ class KnownFilesTest {
         .hasMessageContaining(advice);
   }
 
-  /** Enqueues 1 and 2 one after the other; a drain then ends with the given lines before it. */
-  private static Path drained(Path directory, String during, String completion) throws IOException {
+  /**
+   * Enqueues 1 and 2 one after the other; a final read then ends with the given lines before it.
+   */
+  private static Path readToEnd(Path directory, String during, String completion)
+      throws IOException {
     return Files.writeString(
         directory.resolve("drained.edn"),
         """
@@ -150,7 +153,8 @@ class KnownFilesTest {
       })
   void shouldTakeADrainForDequeuesUntilTheQueueIsEmpty(
       String values, Verdict fifo, Verdict unordered, @TempDir Path directory) throws IOException {
-    Path file = drained(directory, "", "{:process 0 :type :ok :f :drain :value " + values + "}\n");
+    Path file =
+        readToEnd(directory, "", "{:process 0 :type :ok :f :drain :value " + values + "}\n");
 
     assertThat(check(file, "fifo-queue", null).verdict()).isEqualTo(fifo);
     assertThat(check(file, "unordered-queue", null).verdict()).isEqualTo(unordered);
@@ -165,15 +169,15 @@ class KnownFilesTest {
         """;
     String end = "{:process 0 :type :ok :f :drain :value [2]}\n";
 
-    assertThat(check(drained(directory, during, end), "fifo-queue", null).verdict())
+    assertThat(check(readToEnd(directory, during, end), "fifo-queue", null).verdict())
         .isEqualTo(Verdict.PASS);
-    assertThat(check(drained(directory, "", end), "fifo-queue", null).verdict())
+    assertThat(check(readToEnd(directory, "", end), "fifo-queue", null).verdict())
         .isEqualTo(Verdict.FAIL);
   }
 
   @Test
   void shouldRefuseADrainThatNeverCompleted(@TempDir Path directory) throws IOException {
-    Path file = drained(directory, "", "{:process 0 :type :info :f :drain :value nil}\n");
+    Path file = readToEnd(directory, "", "{:process 0 :type :info :f :drain :value nil}\n");
 
     assertThatThrownBy(() -> check(file, "fifo-queue", null))
         .isInstanceOf(ModelMismatchException.class)

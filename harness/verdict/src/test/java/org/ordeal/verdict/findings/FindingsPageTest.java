@@ -44,22 +44,22 @@ class FindingsPageTest {
       this.space = space;
     }
 
-    Map<String, String> texts(Finding finding) {
+    Map<String, String> texts(KnownDefect defect) {
       if (this == CHINESE) {
-        return finding.analysis().chinese();
+        return defect.analysis().chinese();
       }
       Map<String, String> texts = new HashMap<>();
-      texts.put("title", finding.title());
-      texts.put("effect", finding.analysis().effect());
-      texts.put("cause", finding.analysis().cause());
-      texts.put("seen", finding.analysis().seen());
-      texts.put("remedy", finding.remedy().text());
-      texts.compute("trial", (_, _) -> finding.remedy().trial());
+      texts.put("title", defect.title());
+      texts.put("effect", defect.analysis().effect());
+      texts.put("cause", defect.analysis().cause());
+      texts.put("seen", defect.analysis().seen());
+      texts.put("remedy", defect.remedy().text());
+      texts.compute("trial", (_, _) -> defect.remedy().trial());
       return texts;
     }
 
-    String row(Finding finding) {
-      Finding.Scope scope = finding.configuration();
+    String row(KnownDefect defect) {
+      KnownDefect.DefectScope scope = defect.configuration();
       List<String> conditions = new ArrayList<>();
       if (scope.topologies() != null) {
         conditions.add(
@@ -71,11 +71,11 @@ class FindingsPageTest {
       if (scope.on() != null) {
         conditions.add(scope.on());
       }
-      Finding.Releases releases = finding.releases();
+      KnownDefect.Releases releases = defect.releases();
       return "|[%s](#%s)|%s|%s%s → %s|%s|\n"
           .formatted(
-              texts(finding).get("title"),
-              finding.id(),
+              texts(defect).get("title"),
+              defect.id(),
               conditions.isEmpty() ? any : String.join("; ", conditions),
               releases.orEarlier() ? "≤" : "",
               releases.since(),
@@ -83,11 +83,11 @@ class FindingsPageTest {
               String.join(", ", releases.seen()));
     }
 
-    String section(Finding finding) {
-      Map<String, String> texts = texts(finding);
+    String section(KnownDefect defect) {
+      Map<String, String> texts = texts(defect);
       // On the site, docs/hooks.py turns this into a link to the report of the run.
-      String run = "../harness/verdict/src/test/findings/" + finding.id();
-      Integer issue = finding.analysis().issue();
+      String run = "../harness/verdict/src/test/findings/" + defect.id();
+      Integer issue = defect.analysis().issue();
       String story =
           String.join(space, texts.get("effect"), texts.get("cause"), texts.get("seen"))
               + (issue == null ? "" : " (apache/rocketmq#%d)".formatted(issue))
@@ -109,16 +109,16 @@ class FindingsPageTest {
       **%s** %s
       %s"""
           .formatted(
-              finding.id(),
+              defect.id(),
               texts.get("title"),
               story.replaceAll(
                   "apache/rocketmq#(\\d+)", "[#$1](https://github.com/apache/rocketmq/issues/$1)"),
-              finding.analysis().diagram(),
+              defect.analysis().diagram(),
               remedy,
               String.join(space, texts.get("remedy"), texts.getOrDefault("trial", ""))
                   .strip()
                   .replace("*", "`*`"),
-              finding.command() == null ? "" : "\n```\n%s\n```\n".formatted(finding.command()));
+              defect.command() == null ? "" : "\n```\n%s\n```\n".formatted(defect.command()));
     }
   }
 
@@ -133,7 +133,7 @@ class FindingsPageTest {
   @EnumSource
   void shouldHaveWrittenThePageFromTheData(Language language) throws IOException {
     Path file = Path.of(language.page);
-    List<Finding> all = KnownFindings.all();
+    List<KnownDefect> all = KnownDefects.all();
     String table =
         "\n%s\n|---|---|---|---|\n%s"
             .formatted(language.header, all.stream().map(language::row).collect(joining()));
@@ -151,10 +151,10 @@ class FindingsPageTest {
 
   @Test
   void shouldHaveTranslatedEveryText() {
-    for (Finding finding : KnownFindings.all()) {
-      assertThat(Language.CHINESE.texts(finding))
-          .as(finding.id())
-          .containsOnlyKeys(Language.ENGLISH.texts(finding).keySet());
+    for (KnownDefect defect : KnownDefects.all()) {
+      assertThat(Language.CHINESE.texts(defect))
+          .as(defect.id())
+          .containsOnlyKeys(Language.ENGLISH.texts(defect).keySet());
     }
   }
 }

@@ -58,7 +58,7 @@ class RecognitionTest {
     Path stored = run.resolve("nodes.json");
     Map<String, String> logs =
         Files.exists(stored) ? Documents.read(stored, Nodes.class).lastLogs() : Map.of();
-    return KnownFindings.recognise(
+    return KnownDefects.recognise(
         info,
         results,
         new Nodes(List.of(), List.of(), List.of(), Map.of("n0", Traces.in(run)), logs));
@@ -331,25 +331,25 @@ class RecognitionTest {
   void shouldKnowWhichReleaseHasADefect(String id, String release, Topology topology, boolean has) {
     Configuration cluster = new Configuration(topology, Flush.SYNC, Map.of());
     assertThat(
-            KnownFindings.of(SystemTraits.apache("Apache", release), cluster)
-                .contains(KnownFindings.named(id).orElseThrow()))
+            KnownDefects.of(SystemTraits.apache("Apache", release), cluster)
+                .contains(KnownDefects.named(id).orElseThrow()))
         .isEqualTo(has);
   }
 
   @Test
   void shouldHaveRunEachRemedyOrSayThatNoneIsKnown() {
-    assertThat(KnownFindings.all()).extracting(Finding::id).doesNotHaveDuplicates();
-    for (Finding finding : KnownFindings.all()) {
-      Finding.Remedy remedy = finding.remedy();
+    assertThat(KnownDefects.all()).extracting(KnownDefect::id).doesNotHaveDuplicates();
+    for (KnownDefect defect : KnownDefects.all()) {
+      KnownDefect.Remedy remedy = defect.remedy();
       assertThat(remedy.trial() != null || remedy.text().startsWith("No remedy is known"))
-          .as(finding.id())
+          .as(defect.id())
           .isTrue();
-      assertThat(remedy.prevents() && remedy.properties().isEmpty()).as(finding.id()).isFalse();
+      assertThat(remedy.prevents() && remedy.properties().isEmpty()).as(defect.id()).isFalse();
       remedy
           .properties()
           .forEach((key, value) -> assertThat(remedy.text()).contains(key + "=" + value));
-      assertThat(finding.releases().seen()).allMatch(finding.releases()::contain);
-      assertThat(finding.report()).startsWith(finding.title()).doesNotContain("null");
+      assertThat(defect.releases().seen()).allMatch(defect.releases()::contain);
+      assertThat(defect.report()).startsWith(defect.title()).doesNotContain("null");
     }
   }
 

@@ -8,10 +8,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.ordeal.history.Anomaly;
 import org.ordeal.checks.HistoryCheck;
 import org.ordeal.checks.delivery.DelayCheck;
 import org.ordeal.checks.delivery.Script;
+import org.ordeal.history.Anomaly;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.ClusterEvent;
 import org.ordeal.history.Operation;
@@ -24,7 +24,7 @@ import org.ordeal.history.anomaly.AnomalyDetails.ObservedState;
 class DelayCheckTest {
 
   private static final String VALUE = "1000ms-1.0";
-  private static final long LATE = DelayCheck.LATE_BOUND.toMillis();
+  private static final long LATE = DelayCheck.LATE_TIMEOUT.toMillis();
 
   private final HistoryCheck check = new WithWaivers(new DelayCheck());
 
@@ -36,22 +36,22 @@ class DelayCheckTest {
     return script.at(millis).done("poll", 0L, List.of(List.of(0L, VALUE)));
   }
 
-  private CheckResult drained(Script script, String... values) {
-    return script.at(100_000).drained(values).check(check);
+  private CheckResult readToEnd(Script script, String... values) {
+    return script.at(100_000).readToEnd(values).check(check);
   }
 
   @Test
   void shouldGiveTheFieldsThatKnownDefectsMatch() {
     AnomalyDetails timer = AnomalyDetails.of(VALUE).stage(DeliveryStage.TIMER);
-    Script inLog = sent().at(100_000).drained().done("found-in-files", null, List.of(VALUE));
+    Script inLog = sent().at(100_000).readToEnd().done("found-in-files", null, List.of(VALUE));
 
-    assertThat(drained(seen(sent(), 900), VALUE).anomalies())
+    assertThat(readToEnd(seen(sent(), 900), VALUE).anomalies())
         .map(Anomaly::details)
         .containsExactly(timer.earlyMillis(99));
-    assertThat(drained(seen(sent(), 90_000), VALUE).anomalies())
+    assertThat(readToEnd(seen(sent(), 90_000), VALUE).anomalies())
         .map(Anomaly::details)
         .containsExactly(timer);
-    assertThat(drained(sent()).anomalies()).map(Anomaly::details).containsExactly(timer);
+    assertThat(readToEnd(sent()).anomalies()).map(Anomaly::details).containsExactly(timer);
     assertThat(inLog.check(check).anomalies())
         .map(Anomaly::details)
         .containsExactly(timer.observed(ObservedState.ONLY_IN_LOG));
@@ -59,25 +59,25 @@ class DelayCheckTest {
 
   @Test
   void shouldPassWhatComesInTime() {
-    CheckResult result = drained(seen(sent(), 1_100), VALUE);
+    CheckResult result = readToEnd(seen(sent(), 1_100), VALUE);
 
     assertThat(result.verdict()).as(result.reason()).isEqualTo(Verdict.PASS);
   }
 
   @Test
   void shouldFindWhatNobodySent() {
-    assertThat(drained(seen(sent(), 1_100), VALUE, "1000ms-9.9").counts())
+    assertThat(readToEnd(seen(sent(), 1_100), VALUE, "1000ms-9.9").counts())
         .containsOnlyKeys("unexpected", "delay-levels");
   }
 
   @Test
   void shouldFindWhatComesEarly() {
-    assertThat(drained(seen(sent(), 900), VALUE).counts()).containsOnlyKeys("early-delivery");
+    assertThat(readToEnd(seen(sent(), 900), VALUE).counts()).containsOnlyKeys("early-delivery");
   }
 
   @Test
   void shouldFindWhatComesLateInQuietTimes() {
-    assertThat(drained(seen(sent(), 1_100 + LATE), VALUE).counts())
+    assertThat(readToEnd(seen(sent(), 1_100 + LATE), VALUE).counts())
         .containsOnlyKeys("late-delivery");
   }
 
@@ -85,7 +85,7 @@ class DelayCheckTest {
   void shouldNotAskPunctualityOfADisturbedSystem() {
     Script script = sent().at(LATE).nemesis(OperationType.INFO, "kill");
 
-    assertThat(drained(seen(script, 1_100 + LATE), VALUE).verdict()).isEqualTo(Verdict.PASS);
+    assertThat(readToEnd(seen(script, 1_100 + LATE), VALUE).verdict()).isEqualTo(Verdict.PASS);
   }
 
   @Test
@@ -95,7 +95,7 @@ class DelayCheckTest {
       Operation written = note.at(0, 0);
       Script script = sent().at(LATE).nemesis(written.type(), written.f(), written.value());
 
-      assertThat(drained(seen(script, 1_100 + LATE), VALUE).counts())
+      assertThat(readToEnd(seen(script, 1_100 + LATE), VALUE).counts())
           .containsOnlyKeys("late-delivery");
     }
   }
@@ -105,7 +105,7 @@ class DelayCheckTest {
     Script script =
         sent().at(500).nemesis(OperationType.INVOKE, "restart", Map.of("stage", "inject"));
     seen(script, 2 * LATE).nemesis(OperationType.INFO, "restart", Map.of("stage", "healed"));
-    assertThat(drained(script, VALUE).verdict()).isEqualTo(Verdict.PASS);
+    assertThat(readToEnd(script, VALUE).verdict()).isEqualTo(Verdict.PASS);
   }
 
   @ParameterizedTest
@@ -125,7 +125,7 @@ class DelayCheckTest {
         .done("poll", 0L, List.of(List.of(0L, other)))
         .at(20_000)
         .done("poll", 1L, List.of(List.of(1L, VALUE)));
-    assertThat(drained(script, other, VALUE).verdict()).isEqualTo(verdict);
+    assertThat(readToEnd(script, other, VALUE).verdict()).isEqualTo(verdict);
   }
 
   private static Script nothingAt(Script script, long millis, long offset) {
@@ -134,15 +134,15 @@ class DelayCheckTest {
 
   @Test
   void shouldFindWhatOnlyTheDrainReturnedLongAfterAConsumerHadAskedForIt() {
-    assertThat(drained(nothingAt(sent(), 1_100 + LATE, 0), VALUE).counts())
+    assertThat(readToEnd(nothingAt(sent(), 1_100 + LATE, 0), VALUE).counts())
         .containsOnlyKeys("late-delivery");
   }
 
   @Test
   void shouldNotPassWhereNoConsumerReceivedAnything() {
-    assertThat(drained(nothingAt(sent(), 2_000, 0), VALUE).verdict()).isEqualTo(Verdict.UNKNOWN);
+    assertThat(readToEnd(nothingAt(sent(), 2_000, 0), VALUE).verdict()).isEqualTo(Verdict.UNKNOWN);
     // One that had read on would not have seen it.
-    assertThat(drained(nothingAt(sent(), 1_100 + LATE, 1), VALUE).verdict())
+    assertThat(readToEnd(nothingAt(sent(), 1_100 + LATE, 1), VALUE).verdict())
         .isEqualTo(Verdict.UNKNOWN);
   }
 
@@ -150,7 +150,7 @@ class DelayCheckTest {
   void shouldNotAskPunctualityOfADisturbedSystemThatAnswersNothing() {
     Script script = sent().at(LATE).nemesis(OperationType.INFO, "kill");
 
-    assertThat(drained(nothingAt(script, 1_100 + LATE, 0), VALUE).counts())
+    assertThat(readToEnd(nothingAt(script, 1_100 + LATE, 0), VALUE).counts())
         .doesNotContainKey("late-delivery");
   }
 
@@ -166,8 +166,8 @@ class DelayCheckTest {
             .nemesis(OperationType.INFO, "clock", Map.of("stage", "healed"));
     CheckResult result =
         seenMillis < 0
-            ? wrong.at(70_000).drained().check(check)
-            : drained(seen(wrong, seenMillis), VALUE);
+            ? wrong.at(70_000).readToEnd().check(check)
+            : readToEnd(seen(wrong, seenMillis), VALUE);
     assertThat(result.verdict()).as(result.reason()).isEqualTo(Verdict.UNKNOWN);
   }
 
@@ -182,10 +182,10 @@ class DelayCheckTest {
             .done("send", other, other)
             .done("poll", 1L, List.of(List.of(1L, other)))
             .nemesis(OperationType.INFO, "clock", Map.of("stage", "healed"));
-    CheckResult result = drained(wrong, VALUE, other);
+    CheckResult result = readToEnd(wrong, VALUE, other);
     assertThat(result.verdict()).as(result.reason()).isEqualTo(Verdict.PASS);
     assertThat(result.reason()).contains("1 came while a clock was wrong");
-    assertThat(drained(seen(sent(), 1_100), VALUE).reason()).doesNotContain("clock");
+    assertThat(readToEnd(seen(sent(), 1_100), VALUE).reason()).doesNotContain("clock");
   }
 
   /** A clock that was two seconds ahead comes to where it had been two seconds later. */
@@ -200,29 +200,29 @@ class DelayCheckTest {
             .nemesis(OperationType.INFO, "clock", Map.of("stage", "healed"))
             .at(sentMillis)
             .done("send", VALUE, VALUE);
-    CheckResult result = drained(seen(later, sentMillis + 500), VALUE);
+    CheckResult result = readToEnd(seen(later, sentMillis + 500), VALUE);
     assertThat(result.counts().containsKey("early-delivery")).isEqualTo(judged);
     assertThat(result.verdict()).isEqualTo(judged ? Verdict.FAIL : Verdict.UNKNOWN);
   }
 
   @Test
   void shouldFindWhatNeverComes() {
-    assertThat(drained(sent()).counts()).containsOnlyKeys("never-delivered");
+    assertThat(readToEnd(sent()).counts()).containsOnlyKeys("never-delivered");
   }
 
   @Test
   void shouldLetOnlyARestartBeforeTheDrainExplainAMissingMessage() {
     Script before = sent().at(99_000).nemesis(OperationType.INFO, "restart-brokers", Map.of());
-    assertThat(drained(before).verdict()).isEqualTo(Verdict.UNKNOWN);
+    assertThat(readToEnd(before).verdict()).isEqualTo(Verdict.UNKNOWN);
 
     Script after =
-        sent().at(100_000).drained().nemesis(OperationType.INFO, "restart-brokers", Map.of());
+        sent().at(100_000).readToEnd().nemesis(OperationType.INFO, "restart-brokers", Map.of());
     assertThat(after.check(check).counts()).containsOnlyKeys("never-delivered");
   }
 
   @Test
   void shouldNotMissWhatIsNotDueForLong() {
-    assertThat(sent().at(2_000).drained().check(check).verdict()).isEqualTo(Verdict.UNKNOWN);
+    assertThat(sent().at(2_000).readToEnd().check(check).verdict()).isEqualTo(Verdict.UNKNOWN);
   }
 
   @Test
@@ -234,9 +234,9 @@ class DelayCheckTest {
   @Test
   void shouldFindAnotherMessageAtAnOffsetThatAConsumerHasPassed() {
     String other = "1000ms-2.0";
-    assertThat(drained(seen(sent().done("send", other, other), 1_100), other, VALUE).counts())
+    assertThat(readToEnd(seen(sent().done("send", other, other), 1_100), other, VALUE).counts())
         .containsOnlyKeys("inconsistent-offset", "delay-levels");
-    assertThat(drained(seen(sent().done("send", other, other), 1_100), VALUE, other).counts())
+    assertThat(readToEnd(seen(sent().done("send", other, other), 1_100), VALUE, other).counts())
         .containsOnlyKeys("delay-levels");
   }
 
@@ -246,7 +246,7 @@ class DelayCheckTest {
     Script script =
         seen(sent().done("send", other, other), 1_100)
             .done("poll", 0L, List.of(List.of(0L, other)));
-    assertThat(drained(script, other, VALUE).counts()).containsEntry("inconsistent-offset", 1L);
+    assertThat(readToEnd(script, other, VALUE).counts()).containsEntry("inconsistent-offset", 1L);
   }
 
   @ParameterizedTest
@@ -265,7 +265,7 @@ class DelayCheckTest {
         nothingAt(sent(), askedMillis, 0)
             .at(21_000)
             .nemesis(OperationType.INFO, "kill", Map.of("stage", "healed"));
-    assertThat(drained(seen(nothingAt(script, 22_000, 0), 23_000), VALUE).verdict())
+    assertThat(readToEnd(seen(nothingAt(script, 22_000, 0), 23_000), VALUE).verdict())
         .isEqualTo(verdict);
   }
 
@@ -279,6 +279,6 @@ class DelayCheckTest {
                 "clock",
                 Map.of("stage", "inject", "attributes", Map.of("offset_ms", offsetMillis)))
             .nemesis(OperationType.INFO, "clock", Map.of("stage", "healed"));
-    assertThat(drained(script).verdict()).isEqualTo(verdict);
+    assertThat(readToEnd(script).verdict()).isEqualTo(verdict);
   }
 }

@@ -28,8 +28,8 @@ import org.ordeal.history.anomaly.AnomalyDetails.MetadataKind;
 import org.ordeal.history.anomaly.AnomalyDetails.ObservedState;
 import org.ordeal.history.format.HistorySource;
 import org.ordeal.history.typed.History;
-import org.ordeal.model.run.Promise;
-import org.ordeal.verdict.promise.WaiverTally;
+import org.ordeal.model.run.Guarantee;
+import org.ordeal.verdict.guarantee.WaiverTally;
 
 class FinalStateCheckTest {
 
@@ -44,7 +44,7 @@ class FinalStateCheckTest {
         null);
     add(LogOperations.IDLE_STATE, Map.of("the group g", "b"), null);
     drainAndRestart();
-    read(LogOperations.REVIEW, 0, "ax");
+    read(LogOperations.ROUND_READ, 0, "ax");
 
     AnomalyDetails absent = AnomalyDetails.NONE.node("n0").observed(ObservedState.ABSENT);
     AnomalyDetails different = absent.observed(ObservedState.DIFFERENT);
@@ -67,13 +67,17 @@ class FinalStateCheckTest {
     "the offset, , DROPS_UNSYNCED, false, 0"
   })
   void shouldWantIdleStateToOutlastFaults(
-      String what, @Nullable Long after, FaultTraits.Trait trait, boolean promised, long forgotten)
+      String what,
+      @Nullable Long after,
+      FaultTraits.Trait trait,
+      boolean guaranteed,
+      long forgotten)
       throws IOException {
-    keeps = promised;
+    keeps = guaranteed;
     add(LogOperations.IDLE_STATE, Map.of(what, 32L), null);
     add(
         new ClusterEvent.FaultChanged(
-            new ClusterEvent.Fault(
+            new ClusterEvent.FaultInfo(
                 "f", 0, FaultTraits.of(trait), FaultTarget.ONE, List.of("n0"), Map.of(), null),
             ClusterEvent.Stage.BEGINNING,
             null));
@@ -86,7 +90,7 @@ class FinalStateCheckTest {
     if (forgotten == 0) {
       assertThat(result().reason())
           .contains(
-              promised && trait != FaultTraits.Trait.LOSES_DISK
+              guaranteed && trait != FaultTraits.Trait.LOSES_DISK
                   ? "unchanged in 2 comparisons"
                   : "were not compared");
     }
@@ -142,11 +146,11 @@ class FinalStateCheckTest {
 
   @ParameterizedTest
   @CsvSource({"SHIFTS_CLOCK, PASS", "ENDS_PROCESS, FAIL"})
-  void shouldExcuseASearchByTimeAfterAWrongClockOnly(FaultTraits.Trait trait, Verdict verdict)
+  void shouldWaiveASearchByTimeAfterAWrongClockOnly(FaultTraits.Trait trait, Verdict verdict)
       throws IOException {
     add(
         new ClusterEvent.FaultChanged(
-            new ClusterEvent.Fault(
+            new ClusterEvent.FaultInfo(
                 "f", 0, FaultTraits.of(trait), FaultTarget.ONE, List.of("n0"), Map.of(), null),
             ClusterEvent.Stage.BEGINNING,
             null));
@@ -172,7 +176,7 @@ class FinalStateCheckTest {
   void shouldWantEveryMessageAgainAfterTheRestart(int first, String values, long gone)
       throws IOException {
     drainAndRestart();
-    read(LogOperations.REVIEW, first, values);
+    read(LogOperations.ROUND_READ, first, values);
     assertThat(result().count(AnomalyKind.GONE_AFTER_RESTART)).isEqualTo(gone);
     assertThat(result().verdict()).isEqualTo(gone == 0 ? Verdict.PASS : Verdict.FAIL);
   }
@@ -181,7 +185,7 @@ class FinalStateCheckTest {
   void shouldLetOnlyTheHeadOfAQueueExpire() throws IOException {
     add(new ClusterEvent.MessagesExpired(0, ""));
     drainAndRestart();
-    read(LogOperations.REVIEW, 1, "b");
+    read(LogOperations.ROUND_READ, 1, "b");
     assertThat(result().count(AnomalyKind.GONE_AFTER_RESTART)).isEqualTo(1);
   }
 
@@ -192,7 +196,7 @@ class FinalStateCheckTest {
     history.add(new Operation(1, 1, 2, OperationType.INFO, "send", "a", "q0", "n0", null));
     add(new ClusterEvent.MessagesExpired(beforeSeconds * 1_000_000_000, ""));
     drainAndRestart();
-    read(LogOperations.REVIEW, 1, "bc");
+    read(LogOperations.ROUND_READ, 1, "bc");
     assertThat(result().count(AnomalyKind.GONE_AFTER_RESTART)).isEqualTo(gone);
   }
 
@@ -205,12 +209,12 @@ class FinalStateCheckTest {
   @Test
   void shouldLeaveASecondDrainToTheChecksOfTheWorkload() throws IOException {
     drainAndRestart();
-    read(LogOperations.DRAIN, 0, "a");
+    read(LogOperations.FINAL_READ, 0, "a");
     assertThat(inspection().result()).isEmpty();
   }
 
   private void drainAndRestart() {
-    read(LogOperations.DRAIN, 0, "abc");
+    read(LogOperations.FINAL_READ, 0, "abc");
     add(new ClusterEvent.BrokersRestarted(false));
     add(new ClusterEvent.BrokersRestarted(true));
   }
@@ -239,7 +243,7 @@ class FinalStateCheckTest {
   private FinalStateCheck inspection() throws IOException {
     History decoded = History.of(HistorySource.of("test", history));
     return new FinalStateCheck(
-        decoded, WaiverTally.ofFinalState(FaultTimeline.of(decoded), new Promise(keeps, "")));
+        decoded, WaiverTally.ofFinalState(FaultTimeline.of(decoded), new Guarantee(keeps, "")));
   }
 
   private CheckResult result() throws IOException {
@@ -255,7 +259,7 @@ class FinalStateCheckTest {
         new Operation(
             1, 1, 3, OperationType.INVOKE, "end", List.of(sent, decision), "q0", "n0", null));
     drainAndRestart();
-    read(LogOperations.REVIEW, 0, "abcd");
+    read(LogOperations.ROUND_READ, 0, "abcd");
 
     assertThat(result().anomalies().stream().map(found -> found.kind()).toList())
         .isEqualTo(kind == null ? List.of() : List.of(kind));

@@ -21,8 +21,8 @@ import org.ordeal.history.OperationType;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.messaging.Feature;
 import org.ordeal.history.messaging.Subscription;
+import org.ordeal.history.messaging.Subscription.ConsumerKind;
 import org.ordeal.history.messaging.Subscription.Filter;
-import org.ordeal.history.messaging.Subscription.Kind;
 import org.ordeal.history.typed.History;
 
 /** One named group and one queue; times are in seconds. */
@@ -33,15 +33,15 @@ class GroupsCheckTest {
   private final Script script = new Script();
   private final List<String> queue = new ArrayList<>();
   private Subscription group =
-      new Subscription("g", Kind.PUSH, List.of("t0"), Filter.ALL, false, 1, 0);
+      new Subscription("g", ConsumerKind.PUSH, List.of("t0"), Filter.ALL, false, 1, 0);
 
-  private void join(Kind kind, Filter filter, boolean fromEnd, int retries) {
+  private void join(ConsumerKind kind, Filter filter, boolean fromEnd, int retries) {
     group = new Subscription("ordeal-push", kind, List.of("t0"), filter, fromEnd, retries, 10_000);
     change(0, "join");
   }
 
   private void join() {
-    join(Kind.PUSH, Filter.ALL, false, 1);
+    join(ConsumerKind.PUSH, Filter.ALL, false, 1);
   }
 
   private Script at(double seconds) {
@@ -96,7 +96,7 @@ class GroupsCheckTest {
   }
 
   private CheckResult settled() {
-    at(300).on(QUEUE).done("settle", null, null).drained(queue.toArray(String[]::new));
+    at(300).on(QUEUE).done("settle", null, null).readToEnd(queue.toArray(String[]::new));
     return script.check(
         switch (group.kind()) {
           case POP -> new WithWaivers(new GroupsCheck.Pops());
@@ -130,7 +130,7 @@ class GroupsCheckTest {
 
   @ParameterizedTest
   @CsvSource({"PUSH_POP, true,", "PUSH_POP, false, unexpected", "PUSH, true, unexpected"})
-  void shouldLetOnlyAFaultUseUpTheAttemptsOfAPop(Kind kind, boolean fault, String anomaly) {
+  void shouldLetOnlyAFaultUseUpTheAttemptsOfAPop(ConsumerKind kind, boolean fault, String anomaly) {
     join(kind, Filter.ALL, false, 1);
     send(1, "a", "b");
     consume(1.5, "b");
@@ -147,7 +147,7 @@ class GroupsCheckTest {
   @ParameterizedTest
   @CsvSource({"5,", "30, unexpected"})
   void shouldLetAFaultWaiveNoDeadLetterThatWasPassedOverBefore(int fault, String anomaly) {
-    join(Kind.PUSH_POP, Filter.ALL, false, 1);
+    join(ConsumerKind.PUSH_POP, Filter.ALL, false, 1);
     send(1, "a");
     if (fault < 20) {
       kill(fault, fault + 1);
@@ -164,7 +164,7 @@ class GroupsCheckTest {
   @ParameterizedTest
   @CsvSource({"2, PASS", "1, UNKNOWN"})
   void shouldNotPassIfMostMessagesAreUndeliveredDeadLetters(int consumed, Verdict verdict) {
-    join(Kind.PUSH_POP, Filter.ALL, false, 1);
+    join(ConsumerKind.PUSH_POP, Filter.ALL, false, 1);
     List<String> values = List.of("a", "b", "c");
     send(1, "a", "b", "c");
     values.subList(0, consumed).forEach(value -> consume(1.5, value));
@@ -175,7 +175,7 @@ class GroupsCheckTest {
 
   @Test
   void shouldLetNoFaultWaiveADeadLetterThatTheFilterExcludes() {
-    join(Kind.PUSH_POP, Filter.TAGS, false, 1);
+    join(ConsumerKind.PUSH_POP, Filter.TAGS, false, 1);
     List<String> values = List.of("abcdefghijklmnop".split(""));
     String wanted = values.stream().filter(Filter.TAGS::passes).findFirst().orElseThrow();
     String other = values.stream().filter(v -> !Filter.TAGS.passes(v)).findFirst().orElseThrow();
@@ -189,7 +189,7 @@ class GroupsCheckTest {
   @ParameterizedTest
   @CsvSource({"30,", "200, double-ownership"})
   void shouldLetTheHoldOfAnOrderlyPopLapseOnlyNearAFault(int second, String anomaly) {
-    join(Kind.ORDERLY_POP, Filter.ALL, false, Subscription.ENDLESS);
+    join(ConsumerKind.ORDERLY_POP, Filter.ALL, false, Subscription.ENDLESS);
     kill(2, 3);
     send(second, "a");
     change(second, "join");
@@ -201,7 +201,7 @@ class GroupsCheckTest {
 
   @Test
   void shouldWantTheOrderOfAnOrderlyPopWhateverFailed() {
-    join(Kind.ORDERLY_POP, Filter.ALL, false, Subscription.ENDLESS);
+    join(ConsumerKind.ORDERLY_POP, Filter.ALL, false, Subscription.ENDLESS);
     queue.addAll(List.of("a", "b"));
     at(1).on(QUEUE).invoke(3, "send", "a").ok(3, List.of(0L, "a"));
     script.invoke(3, "send", "b").ok(3, List.of(1L, "b"));
@@ -229,7 +229,7 @@ class GroupsCheckTest {
     "SQL, -1, never-delivered"
   })
   void shouldWantJustWhatTheFilterPasses(Filter filter, int more, String anomaly) {
-    join(Kind.PUSH, filter, false, 1);
+    join(ConsumerKind.PUSH, filter, false, 1);
     List<String> all = IntStream.range(0, 20).mapToObj("m%d"::formatted).toList();
     send(1, all.toArray(String[]::new));
     consume(2, all.stream().filter(filter::passes).skip(more < 0 ? 1 : 0).toArray(String[]::new));
@@ -307,7 +307,7 @@ class GroupsCheckTest {
   @ParameterizedTest
   @CsvSource({"1,", "20, redelivered"})
   void shouldLetALostPopExplainOnlySomeRepeats(int repeats, String anomaly) {
-    join(Kind.POP, Filter.ALL, false, Subscription.ENDLESS);
+    join(ConsumerKind.POP, Filter.ALL, false, Subscription.ENDLESS);
     send(1, "calm");
     pop(1.1, "calm");
     acknowledge("calm");
@@ -330,15 +330,15 @@ class GroupsCheckTest {
     "POP, 140, false, late-delivery",
     "POP, 140, true,"
   })
-  void shouldWantARetryInTime(Kind kind, int comes, boolean fault, String anomaly) {
+  void shouldWantARetryInTime(ConsumerKind kind, int comes, boolean fault, String anomaly) {
     join(kind, Filter.ALL, false, Subscription.ENDLESS);
     send(1, "a", "b", "c");
-    queue.forEach(kind == Kind.POP ? value -> pop(2, value) : value -> giveBack(2, value));
+    queue.forEach(kind == ConsumerKind.POP ? value -> pop(2, value) : value -> giveBack(2, value));
     if (fault) {
       kill(5, 6);
     }
     for (String value : queue) {
-      if (kind == Kind.POP) {
+      if (kind == ConsumerKind.POP) {
         pop(comes, value);
         acknowledge(value);
       } else {
@@ -364,11 +364,11 @@ class GroupsCheckTest {
   @ParameterizedTest
   @CsvSource({"3, PASS", "20, UNKNOWN"})
   void shouldNotPassAGroupThatStartsAtTheEndAndNeverReadsAQueue(int sent, Verdict verdict) {
-    join(Kind.PUSH, Filter.ALL, true, 1);
+    join(ConsumerKind.PUSH, Filter.ALL, true, 1);
     at(1).on("t0-b-1").sent("other", 0);
     consume(2, "other");
     send(sent, "a");
-    at(299).on("t0-b-1").drained("other");
+    at(299).on("t0-b-1").readToEnd("other");
     assertThat(settled().verdict()).isEqualTo(verdict);
   }
 
@@ -447,7 +447,7 @@ class GroupsCheckTest {
   @ParameterizedTest
   @CsvSource({"true,", "false, never-delivered"})
   void shouldOweAGroupThatStartsAtTheEndWhatFollowsItsFirstMessage(boolean comes, String anomaly) {
-    join(Kind.PUSH, Filter.ALL, true, 1);
+    join(ConsumerKind.PUSH, Filter.ALL, true, 1);
     send(1, "old", "first");
     consume(2, "first");
     send(3, "a");
@@ -471,7 +471,7 @@ class GroupsCheckTest {
   @ParameterizedTest
   @CsvSource({"8,", "5, redelivered"})
   void shouldHideAMessageForItsChangedTime(int again, String anomaly) {
-    join(Kind.POP, Filter.ALL, false, Subscription.ENDLESS);
+    join(ConsumerKind.POP, Filter.ALL, false, Subscription.ENDLESS);
     send(1, "a");
     pop(1.1, "a");
     script.invoke(2, "hide", List.of("a", 6_000L)).ok(2, List.of("a", 6_000L));
@@ -485,7 +485,7 @@ class GroupsCheckTest {
   @CsvSource({"12, true,", "70, true, redelivered", "12, false, redelivered"})
   void shouldLetOnlyAnEarlierPopThatAFaultHitWaiveASecond(
       int sent, boolean earlier, String anomaly) {
-    join(Kind.POP, Filter.ALL, false, Subscription.ENDLESS);
+    join(ConsumerKind.POP, Filter.ALL, false, Subscription.ENDLESS);
     send(1, "calm");
     pop(1.1, "calm");
     acknowledge("calm");
@@ -538,7 +538,7 @@ class GroupsCheckTest {
   @ParameterizedTest
   @CsvSource({"true,", "false, order-violation"})
   void shouldWantTheOrderAcrossAMessageThatTheFilterExcludes(boolean inOrder, String anomaly) {
-    join(Kind.ORDERLY_POP, Filter.TAGS, false, Subscription.ENDLESS);
+    join(ConsumerKind.ORDERLY_POP, Filter.TAGS, false, Subscription.ENDLESS);
     List<String> values = List.of("abcdefghijklmnop".split(""));
     List<String> wanted = values.stream().filter(Filter.TAGS::passes).toList();
     String other = values.stream().filter(v -> !wanted.contains(v)).findFirst().orElseThrow();
@@ -566,7 +566,7 @@ class GroupsCheckTest {
   @ParameterizedTest
   @CsvSource({"1,", "4, redelivered"})
   void shouldLetAPopOvertakeOnlyOneWhoseTimeCanBeOver(int sent, String anomaly) {
-    join(Kind.POP, Filter.ALL, false, Subscription.ENDLESS);
+    join(ConsumerKind.POP, Filter.ALL, false, Subscription.ENDLESS);
     at(0.5).on(group.key("t0-b")).invoke(5, "pop", 3_000L);
     send(sent, "a");
     pop(5, "a");
@@ -582,7 +582,13 @@ class GroupsCheckTest {
   void shouldOweOneRetryToEachMemberThatFailed(int retries, String anomaly) {
     group =
         new Subscription(
-            "ordeal-push", Kind.PUSH, List.of("t0"), Filter.ALL, false, Subscription.ENDLESS, 0);
+            "ordeal-push",
+            ConsumerKind.PUSH,
+            List.of("t0"),
+            Filter.ALL,
+            false,
+            Subscription.ENDLESS,
+            0);
     change(0, "join");
     send(1, "a");
     List<Object> held = List.of(0L, "a");
@@ -620,7 +626,8 @@ class GroupsCheckTest {
     "PUSH_POP, 20, 1, unexpected",
     "PUSH_POP, 20, 6,"
   })
-  void shouldWantRetriesSoonAfterAFault(Kind kind, int sent, int failsAfter, String anomaly) {
+  void shouldWantRetriesSoonAfterAFault(
+      ConsumerKind kind, int sent, int failsAfter, String anomaly) {
     join(kind, Filter.ALL, false, 1);
     kill(2, 3);
     send(sent, "a");
@@ -658,7 +665,7 @@ class GroupsCheckTest {
   @CsvSource({"5, 6.5, 0, 1", "6, 7.5, 0, 0", "7.4, 7.5, 0, 1", "7.4, 7.5, 2, 0"})
   void shouldLetOnlyASlowMemberOrBrokerOutlastTheHoldOfAPop(
       double first, double second, int sendSeconds, long twice) {
-    join(Kind.ORDERLY_POP, Filter.ALL, false, Subscription.ENDLESS);
+    join(ConsumerKind.ORDERLY_POP, Filter.ALL, false, Subscription.ENDLESS);
     send(1, "a");
     List<Object> held = List.of(-1L, "a");
     at(2).on(QUEUE).invoke(3, "send", "b");

@@ -14,9 +14,9 @@ import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.delivery.GroupsCheck;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.LogOperations;
-import org.ordeal.history.OlderFaults;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
+import org.ordeal.history.SampleFaults;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.format.HistorySource;
 import org.ordeal.history.messaging.DeliveryOperations;
@@ -39,7 +39,7 @@ class PopCheckTest {
             process,
             type,
             f,
-            OlderFaults.withTraits(f, value),
+            SampleFaults.withTraits(f, value),
             queue,
             "n0",
             null));
@@ -70,9 +70,9 @@ class PopCheckTest {
   private CheckResult ended(OperationType settled, Object... messages) throws IOException {
     event(2, OperationType.INVOKE, DeliveryOperations.SETTLE, "group");
     event(2, settled, DeliveryOperations.SETTLE, "group");
-    done(3, LogOperations.DRAIN, 0L, List.of(messages));
+    done(3, LogOperations.FINAL_READ, 0L, List.of(messages));
     long end = messages.length;
-    done(3, LogOperations.DRAIN_END, List.of(0L, end), List.of(0L, end));
+    done(3, LogOperations.FINAL_READ_END, List.of(0L, end), List.of(0L, end));
     return new WithWaivers(new GroupsCheck.Pops())
         .check(HistorySource.of("test", operations), CheckBudget.standard());
   }
@@ -133,7 +133,7 @@ class PopCheckTest {
     assertThat(settled().verdict()).isEqualTo(Verdict.FAIL);
   }
 
-  /** A fault may excuse the second delivery, and nobody knows of the rest. */
+  /** A fault may waive the second delivery, and nobody knows of the rest. */
   @ParameterizedTest
   @CsvSource({"OK, false", "FAIL, true"})
   void shouldTellThatAFailureIsNotAllThereMayBe(OperationType settled, boolean doubted)
@@ -144,7 +144,7 @@ class PopCheckTest {
 
     CheckResult result = ended(settled, MESSAGE);
     assertThat(result.verdict()).isEqualTo(Verdict.FAIL);
-    assertThat(result.doubt() != null).as(result.doubt()).isEqualTo(doubted);
+    assertThat(result.inconclusive() != null).as(result.inconclusive()).isEqualTo(doubted);
   }
 
   @Test

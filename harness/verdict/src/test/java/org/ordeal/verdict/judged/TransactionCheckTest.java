@@ -43,7 +43,7 @@ class TransactionCheckTest {
 
   @Test
   void shouldPassWhereJustTheCommittedAreSeen() {
-    CheckResult result = settled(three()).drained("a", "c").check(check);
+    CheckResult result = settled(three()).readToEnd("a", "c").check(check);
 
     assertThat(result.verdict()).as(result.reason()).isEqualTo(Verdict.PASS);
     assertThat(result.reason()).doesNotContain("more than once");
@@ -51,7 +51,7 @@ class TransactionCheckTest {
 
   @Test
   void shouldFindASecondCopyWithoutAFault() {
-    assertThat(settled(three()).drained("a", "c", "a").check(check).counts())
+    assertThat(settled(three()).readToEnd("a", "c", "a").check(check).counts())
         .containsEntry("duplicate", 1L);
   }
 
@@ -69,7 +69,7 @@ class TransactionCheckTest {
     killed(script).done("poll", 2L + seconds, List.of(List.of(2L + seconds, "a")));
     queue.add("a");
 
-    CheckResult result = settled(script).drained(queue.toArray(String[]::new)).check(check);
+    CheckResult result = settled(script).readToEnd(queue.toArray(String[]::new)).check(check);
 
     assertThat(result.count(AnomalyKind.DUPLICATE)).isEqualTo(duplicates);
     assertThat(result.occurrences()).hasSize((int) duplicates);
@@ -83,14 +83,14 @@ class TransactionCheckTest {
 
   @Test
   void shouldTellOfSecondCopies() {
-    CheckResult result = settled(killed(three())).drained("a", "c", "a").check(check);
+    CheckResult result = settled(killed(three())).readToEnd("a", "c", "a").check(check);
 
     assertThat(result.reason()).endsWith("Messages that are stored more than once: 1.");
   }
 
   @Test
   void shouldFindWhatWasRolledBackAndIsSeen() {
-    CheckResult result = settled(three()).drained("a", "b", "c").check(check);
+    CheckResult result = settled(three()).readToEnd("a", "b", "c").check(check);
 
     assertThat(result.verdict()).isEqualTo(Verdict.FAIL);
     assertThat(result.anomalies())
@@ -105,14 +105,14 @@ class TransactionCheckTest {
     told(script, "end", "d", "commit");
     told(half(script, "b"), "end", "b", "rollback");
 
-    assertThat(settled(script).drained("d").check(check).counts())
+    assertThat(settled(script).readToEnd("d").check(check).counts())
         .containsEntry("uncommitted-visible", 1L)
         .doesNotContainKey("committed-missing");
   }
 
   @Test
   void shouldFindACommittedOneThatIsMissing() {
-    CheckResult result = settled(three()).drained("a").check(check);
+    CheckResult result = settled(three()).readToEnd("a").check(check);
 
     assertThat(result.anomalies())
         .singleElement()
@@ -125,7 +125,7 @@ class TransactionCheckTest {
 
   @Test
   void shouldNotMissWhatTheBrokerMayStillAskAfter() {
-    assertThat(three().drained("a").check(check).verdict()).isEqualTo(Verdict.UNKNOWN);
+    assertThat(three().readToEnd("a").check(check).verdict()).isEqualTo(Verdict.UNKNOWN);
   }
 
   @ParameterizedTest
@@ -133,7 +133,7 @@ class TransactionCheckTest {
   void shouldFindAnOpenTransactionThatNobodyAskedAbout(boolean waited, Verdict verdict) {
     Script script = told(half(three(), "d"), "end", "d", "unknown");
 
-    CheckResult result = (waited ? settled(script) : script).drained("a", "c").check(check);
+    CheckResult result = (waited ? settled(script) : script).readToEnd("a", "c").check(check);
 
     assertThat(result.verdict()).isEqualTo(verdict);
     assertThat(result.count(AnomalyKind.NEVER_ASKED)).isEqualTo(waited ? 1 : 0);
@@ -144,14 +144,14 @@ class TransactionCheckTest {
     Script script = told(half(new Script(), "a"), "end", "a", "commit");
     told(half(script, "b"), "end", "b", "rollback");
 
-    assertThat(settled(script).drained("a").check(check).verdict()).isEqualTo(Verdict.UNKNOWN);
+    assertThat(settled(script).readToEnd("a").check(check).verdict()).isEqualTo(Verdict.UNKNOWN);
   }
 
   @Test
   void shouldNotMissWhatWasNeverAcknowledged() {
     Script script = three().invoke(1, "send", "e").info(1, "e", "time-out");
 
-    assertThat(settled(script).drained("a", "c").check(check).verdict()).isEqualTo(Verdict.PASS);
+    assertThat(settled(script).readToEnd("a", "c").check(check).verdict()).isEqualTo(Verdict.PASS);
   }
 
   @ParameterizedTest
@@ -161,7 +161,7 @@ class TransactionCheckTest {
     told(half(script, "a"), "end", "a", "commit");
     told(half(script, "b"), "answer", "b", "rollback");
 
-    assertThat(settled(script).on(queue).drained("a").check(check).verdict()).isEqualTo(verdict);
+    assertThat(settled(script).on(queue).readToEnd("a").check(check).verdict()).isEqualTo(verdict);
   }
 
   @ParameterizedTest
@@ -169,7 +169,7 @@ class TransactionCheckTest {
   void shouldMissAnUnansweredHalfThatTheBrokerAskedAbout(String f, int killedAt, long missing) {
     Script script = told(three().invoke(7, "send", "d").info(7, "d", "timeout"), f, "d", "commit");
     CheckResult result =
-        settled(killed(script.at(killedAt * 1_000L)).at(60_000)).drained("a", "c").check(check);
+        settled(killed(script.at(killedAt * 1_000L)).at(60_000)).readToEnd("a", "c").check(check);
     assertThat(result.count(AnomalyKind.COMMITTED_MISSING)).isEqualTo(missing);
   }
 }

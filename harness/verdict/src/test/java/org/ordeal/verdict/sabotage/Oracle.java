@@ -44,7 +44,7 @@ final class Oracle {
   private final Set<String> objections = new TreeSet<>();
 
   /** The last complete reading of each queue on each node. */
-  private final Map<List<String>, Map<Long, String>> drained = new HashMap<>();
+  private final Map<List<String>, Map<Long, String>> readToEnd = new HashMap<>();
 
   private final Set<String> served = new HashSet<>();
   private final Map<String, Call> sends = new HashMap<>();
@@ -58,10 +58,11 @@ final class Oracle {
         Map<Long, String> queue = reading.computeIfAbsent(place(line), _ -> new TreeMap<>());
         line.entries().forEach(entry -> queue.put(entry.offset(), entry.value()));
       } else if (line.ok("drain-end")) {
-        drained.put(place(line), Objects.requireNonNullElse(reading.remove(place(line)), Map.of()));
+        readToEnd.put(
+            place(line), Objects.requireNonNullElse(reading.remove(place(line)), Map.of()));
       }
     }
-    drained.values().forEach(queue -> served.addAll(queue.values()));
+    readToEnd.values().forEach(queue -> served.addAll(queue.values()));
     calls.stream().filter(call -> call.is("send")).forEach(c -> sends.put(c.argument(), c));
   }
 
@@ -139,14 +140,14 @@ final class Oracle {
 
   /** Replicas agree, have only what was sent, and keep what a consumer has seen. */
   private void queues() {
-    drained.forEach(
+    readToEnd.forEach(
         (place, queue) -> {
           for (String value : queue.values()) {
             Call send = sends.get(value);
             object(send == null && !sends.isEmpty(), "never sent", value);
             object(send != null && send.failed(), "refused and stored", value);
           }
-          drained.forEach(
+          readToEnd.forEach(
               (other, copy) ->
                   object(
                       other.getFirst().equals(place.getFirst()) && !copy.equals(queue),
@@ -159,7 +160,7 @@ final class Oracle {
   }
 
   private void stays(String key, Entry entry, String what) {
-    drained.forEach(
+    readToEnd.forEach(
         (place, queue) ->
             object(
                 place.getFirst().equals(key) && !entry.value().equals(queue.get(entry.offset())),
@@ -172,7 +173,7 @@ final class Oracle {
   /** A message with an acknowledged offset is there, once. */
   private void messages() {
     Map<String, Set<Long>> offsets = new HashMap<>();
-    drained
+    readToEnd
         .values()
         .forEach(q -> q.forEach((o, v) -> offsets.computeIfAbsent(v, _ -> new HashSet<>()).add(o)));
     for (Call send : placed()) {
@@ -231,7 +232,7 @@ final class Oracle {
   }
 
   private void delays() {
-    long calm = history.stream().filter(Line::ofNemesis).mapToLong(Line::time).max().orElse(0);
+    long faultFree = history.stream().filter(Line::ofNemesis).mapToLong(Line::time).max().orElse(0);
     for (Call send : ok("send")) {
       object(
           send.argument().contains("ms-") && !served.contains(send.argument()),
@@ -245,7 +246,7 @@ final class Oracle {
         object(
             send != null && poll.end() < send.start() + delay(send) - SECOND / 10, "early", entry);
       }
-      Map<Long, String> queue = drained.getOrDefault(place(poll.completion()), Map.of());
+      Map<Long, String> queue = readToEnd.getOrDefault(place(poll.completion()), Map.of());
       String value = queue.get(poll.invocation().number());
       Call next = delayed(value);
       object(
@@ -254,7 +255,7 @@ final class Oracle {
               && poll.completion().entries().isEmpty()
               // A second copy may come at any time.
               && Collections.frequency(queue.values(), value) == 1
-              && poll.start() > Math.max(calm, next.end() + delay(next)) + 16 * SECOND,
+              && poll.start() > Math.max(faultFree, next.end() + delay(next)) + 16 * SECOND,
           "late",
           poll.key());
     }

@@ -21,7 +21,7 @@ import org.ordeal.verdict.sabotage.Victim.Message;
 @SuppressWarnings("ImmutableEnumChecker") // the functions have no state
 enum Sabotage {
 
-  // Messages in the drain.
+  // Messages in the final read.
   DROP_EVERYWHERE(v -> drop(v, v.message(), false)),
   DROP_ON_ONE_REPLICA(v -> drop(v, v.message(), true)),
   DROP_AND_CLOSE_GAP(Sabotage::closeGap),
@@ -314,7 +314,7 @@ enum Sabotage {
         : from.equals(value) ? to : value;
   }
 
-  /** Hides the rest of a queue from its consumer; only the drain finds it. */
+  /** Hides the rest of a queue from its consumer; only the final read finds it. */
   private static void deliverLate(Victim v) {
     hideFromPolls(v, delayed(v));
   }

@@ -22,7 +22,7 @@ final class Victim {
   final List<Call> calls;
   final Random random;
 
-  /** An acknowledged message that the drain has found, with one of the nodes that serve it. */
+  /** An acknowledged message that the final read has found, with one of the nodes that serve it. */
   record Message(Call send, String queue, long offset, String value, String node) {}
 
   Victim(List<Line> history, Random random) {

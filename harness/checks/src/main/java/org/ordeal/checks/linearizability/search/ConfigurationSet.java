@@ -13,7 +13,7 @@ final class ConfigurationSet {
   private static final int FIRST_CAPACITY = 4;
 
   /** Largest array that the JVM allocates. */
-  private static final int MOST_LONGS = 1 << 30;
+  private static final int MAX_LONGS = 1 << 30;
 
   private final int words;
   private final UsageVectors usages;
@@ -114,7 +114,7 @@ final class ConfigurationSet {
   }
 
   private void grow() {
-    if (states.length >= MOST_LONGS / (2 * words)) {
+    if (states.length >= MAX_LONGS / (2 * words)) {
       throw new RemainingBudget.Exceeded(
           "there are more than " + states.length + " configurations at one moment");
     }

@@ -2,7 +2,7 @@ package org.ordeal.checks.linearizability.search;
 
 import java.util.BitSet;
 import java.util.List;
-import org.ordeal.checks.linearizability.search.Decision.Configuration;
+import org.ordeal.checks.linearizability.search.Decision.SearchState;
 
 /**
  * Explanation why a partition is not linearizable, in as few operations as possible.
@@ -27,37 +27,37 @@ public record Counterexample(
     BitSet loosened,
     String reason,
     String algorithm,
-    List<Configuration> configurations,
+    List<SearchState> configurations,
     boolean minimal) {
 
-  private static final long MOST_NANOS = 3_000_000_000L;
-  private static final int MOST_LOOSENED_SHOWN = 24;
-  private static final int MOST_ROWS_FOR_CONFIGURATIONS = 400;
+  private static final long MAX_NANOS = 3_000_000_000L;
+  private static final int MAX_LOOSENED_SHOWN = 24;
+  private static final int MAX_ROWS_FOR_CONFIGURATIONS = 400;
 
   /** Finds the counterexample of a partition that was decided to fail. */
   public static Counterexample find(
       Partition partition, Decision decision, RemainingBudget limits) {
-    return new Search(partition, limits.part(Math.max(limits.leftNanos() / 2, MOST_NANOS / 30)))
+    return new Minimizer(partition, limits.part(Math.max(limits.leftNanos() / 2, MAX_NANOS / 30)))
         .run(decision);
   }
 
   /** The search for one counterexample. */
-  private static final class Search {
+  private static final class Minimizer {
     private final Partition partition;
     private final RemainingBudget limits;
     private final long startNanos = System.nanoTime();
 
-    Search(Partition partition, RemainingBudget limits) {
+    Minimizer(Partition partition, RemainingBudget limits) {
       this.partition = partition;
       this.limits = limits;
     }
 
     private boolean inTime() {
-      return System.nanoTime() - startNanos < MOST_NANOS && limits.leftNanos() > 0;
+      return System.nanoTime() - startNanos < MAX_NANOS && limits.leftNanos() > 0;
     }
 
     private Decision decide(Partition candidate) {
-      long left = MOST_NANOS - (System.nanoTime() - startNanos);
+      long left = MAX_NANOS - (System.nanoTime() - startNanos);
       return FrontierEngine.decideBest(candidate, limits.part(Math.max(left / 4, 1_000_000)));
     }
 
@@ -79,7 +79,7 @@ public record Counterexample(
       kept.set(0, prefix.size);
       kept.andNot(dropped);
       BitSet shown = explaining(prefix, kept, dropped);
-      List<Configuration> configurations = configurations(prefix, kept, dropped, shown);
+      List<SearchState> configurations = configurations(prefix, kept, dropped, shown);
       return new Counterexample(
           failing < prefix.size ? prefix.originOf(failing) : -1,
           origins(prefix, kept),
@@ -187,15 +187,15 @@ public record Counterexample(
       dropped.stream()
           .filter(row -> !prefix.model.observer(prefix.cells(row)))
           .filter(row -> kept.stream().anyMatch(other -> prefix.model.related(prefix, row, other)))
-          .limit(MOST_LOOSENED_SHOWN)
+          .limit(MAX_LOOSENED_SHOWN)
           .forEach(shown::set);
       return shown;
     }
 
-    private List<Configuration> configurations(
+    private List<SearchState> configurations(
         Partition prefix, BitSet kept, BitSet dropped, BitSet shown) {
       Partition few = prefix.loosened(dropped);
-      if (few.size > MOST_ROWS_FOR_CONFIGURATIONS) {
+      if (few.size > MAX_ROWS_FOR_CONFIGURATIONS) {
         BitSet rows = (BitSet) kept.clone();
         rows.or(shown);
 

@@ -22,7 +22,7 @@ public record Decision(
     String reason,
     List<Integer> rows,
     int failedAt,
-    List<Configuration> configurations) {
+    List<SearchState> configurations) {
 
   /**
    * One thing that the object could be like.
@@ -31,7 +31,7 @@ public record Decision(
    * @param tookEffect rows, of the original partition, of the open operations that already took
    *     effect
    */
-  public record Configuration(String state, List<Integer> tookEffect) {}
+  public record SearchState(String state, List<Integer> tookEffect) {}
 
   public static Decision pass(String algorithm) {
     return new Decision(

@@ -2,7 +2,7 @@ package org.ordeal.checks.linearizability.search;
 
 import com.carrotsearch.hppc.LongHashSet;
 import java.util.SplittableRandom;
-import org.ordeal.checks.linearizability.search.Automaton.Kind;
+import org.ordeal.checks.linearizability.search.Automaton.Transition;
 
 /**
  * Looks for one linearization, depth first (Wing and Gong, 1993; Lowe, 2017).
@@ -20,14 +20,14 @@ final class DepthFirstSearch {
   static final String NAME = "depth-first";
 
   private static final int STEPS_BETWEEN_CHECKS = 1 << 10;
-  private static final int MOST_HASHES = 1 << 23;
+  private static final int MAX_HASHES = 1 << 23;
   private static final int BYTES_PER_HASH = 16;
   private static final int END = 0;
 
   private final Partition partition;
   private final Automaton automaton;
   private final RemainingBudget limits;
-  private final Kind[] kinds;
+  private final Transition[] kinds;
 
   /** Events in a ring, from 1; 0 is the begin and the end. An event that took effect is out. */
   private final int[] next;
@@ -51,7 +51,7 @@ final class DepthFirstSearch {
     this.limits = limits;
     this.automaton = partition.model.automaton(partition, limits);
     int size = partition.size;
-    this.kinds = new Kind[size];
+    this.kinds = new Transition[size];
     this.marks = new SplittableRandom(size).longs(size).toArray();
     this.callOf = new int[size];
     this.retOf = new int[size];
@@ -121,7 +121,7 @@ final class DepthFirstSearch {
           event = next[END];
           continue;
         }
-        if (depth == 0 || seen.size() >= MOST_HASHES) {
+        if (depth == 0 || seen.size() >= MAX_HASHES) {
           return false;
         }
         depth--;

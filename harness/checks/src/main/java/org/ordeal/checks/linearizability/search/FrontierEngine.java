@@ -6,8 +6,8 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.ordeal.checks.linearizability.search.Automaton.Kind;
-import org.ordeal.checks.linearizability.search.Decision.Configuration;
+import org.ordeal.checks.linearizability.search.Automaton.Transition;
+import org.ordeal.checks.linearizability.search.Decision.SearchState;
 import org.ordeal.history.Verdict;
 
 /**
@@ -38,7 +38,7 @@ public final class FrontierEngine {
   static final String NAME = "frontier";
 
   private static final int STEPS_BETWEEN_CHECKS = 512;
-  private static final int MOST_CONFIGURATIONS = 16;
+  private static final int MAX_CONFIGURATIONS = 16;
   private static final long SOON_NANOS = 500_000_000;
 
   private final Partition partition;
@@ -46,7 +46,7 @@ public final class FrontierEngine {
   private final RemainingBudget limits;
 
   private final int[] events;
-  private final Kind[] kinds;
+  private final Transition[] kinds;
   private final int[] kindOf;
 
   private final int words;
@@ -87,7 +87,7 @@ public final class FrontierEngine {
     this.kindOf = new int[partition.size];
     this.kinds = numberKinds();
     this.triedIn = new int[kinds.length];
-    int slots = mostOpen();
+    int slots = maxOpen();
     this.words = Math.max(1, (slots + 63) / 64);
     this.slotRow = new int[slots];
     this.slotKind = new int[slots];
@@ -151,28 +151,28 @@ public final class FrontierEngine {
     usages.release();
   }
 
-  private Kind[] numberKinds() {
-    Map<Kind, Integer> numbers = new LinkedHashMap<>();
+  private Transition[] numberKinds() {
+    Map<Transition, Integer> numbers = new LinkedHashMap<>();
     for (int row = 0; row < partition.size; row++) {
       kindOf[row] = numbers.computeIfAbsent(partition.kind(row), absent -> numbers.size());
     }
-    return numbers.keySet().toArray(new Kind[0]);
+    return numbers.keySet().toArray(new Transition[0]);
   }
 
-  private int mostOpen() {
+  private int maxOpen() {
     int open = 0;
-    int most = 0;
+    int max = 0;
     for (int event : events) {
       if (event >= 0) {
         int row = event >> 1;
         if ((event & 1) == 1) {
           open--;
         } else if (partition.completed(row)) {
-          most = Math.max(most, ++open);
+          max = Math.max(max, ++open);
         }
       }
     }
-    return most;
+    return max;
   }
 
   private Decision run() {
@@ -298,7 +298,7 @@ public final class FrontierEngine {
       while (candidates != 0) {
         int bit = Long.numberOfTrailingZeros(candidates);
         candidates &= candidates - 1;
-        Kind kind = kinds[slotKind[(word << 6) + bit]];
+        Transition kind = kinds[slotKind[(word << 6) + bit]];
         if (automaton.next(state, kind, 0) == state) {
           scratch[word] |= 1L << bit;
         }
@@ -350,8 +350,8 @@ public final class FrontierEngine {
   }
 
   private Decision failure(int row, int position) {
-    List<Configuration> configurations = new ArrayList<>();
-    for (int i = 0; i < frontier.count() && configurations.size() < MOST_CONFIGURATIONS; i++) {
+    List<SearchState> configurations = new ArrayList<>();
+    for (int i = 0; i < frontier.count() && configurations.size() < MAX_CONFIGURATIONS; i++) {
       if (frontier.alive(i)) {
         configurations.add(configuration(i));
       }
@@ -365,7 +365,7 @@ public final class FrontierEngine {
         configurations);
   }
 
-  private Configuration configuration(int index) {
+  private SearchState configuration(int index) {
     frontier.copyWords(index, scratch);
     List<Integer> tookEffect = new ArrayList<>();
     for (int slot = 0; slot < slotRow.length; slot++) {
@@ -373,6 +373,6 @@ public final class FrontierEngine {
         tookEffect.add(partition.originOf(slotRow[slot]));
       }
     }
-    return new Configuration(automaton.show(frontier.state(index)), tookEffect);
+    return new SearchState(automaton.show(frontier.state(index)), tookEffect);
   }
 }

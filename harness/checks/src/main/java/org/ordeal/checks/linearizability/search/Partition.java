@@ -68,8 +68,8 @@ public final class Partition {
     return new Cells(f[row], a[row], b[row]);
   }
 
-  Automaton.Kind kind(int row) {
-    return new Automaton.Kind(f[row], a[row], b[row], model.observer(cells(row)));
+  Automaton.Transition kind(int row) {
+    return new Automaton.Transition(f[row], a[row], b[row], model.observer(cells(row)));
   }
 
   public boolean completed(int row) {

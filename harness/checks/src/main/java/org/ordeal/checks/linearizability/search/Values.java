@@ -5,14 +5,14 @@ import org.jspecify.annotations.Nullable;
 /** Values as text, short enough for one line. */
 public final class Values {
 
-  private static final int LONGEST = 80;
+  private static final int MAX = 80;
 
   private Values() {}
 
   public static String show(@Nullable Object value) {
     String text = value instanceof String string ? "\"" + string + "\"" : String.valueOf(value);
-    return text.length() <= LONGEST
+    return text.length() <= MAX
         ? text
-        : text.substring(0, LONGEST / 2 - 2) + "..." + text.substring(text.length() - LONGEST / 2);
+        : text.substring(0, MAX / 2 - 2) + "..." + text.substring(text.length() - MAX / 2);
   }
 }

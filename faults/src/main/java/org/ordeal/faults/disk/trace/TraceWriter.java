@@ -1,0 +1,91 @@
+package org.ordeal.faults.disk.trace;
+
+import com.fasterxml.jackson.databind.MappingIterator;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.SequenceWriter;
+import java.io.IOException;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes the operations of a disk into a file, one JSON object a line. It stops at {@link
+ * #LIMIT_BYTES}, which bounds the file and the memory of a replay. Thread-safe.
+ */
+public final class TraceWriter {
+  /** Bound on the pages that are written, plus an allowance for each operation. */
+  public static final long LIMIT_BYTES = 256L << 20;
+
+  private static final int OPERATION_BYTES = 1024;
+  private static final int ZERO_PAGE_BYTES = 64;
+
+  /** An operation and its end by {@link System#nanoTime()}. */
+  public record TraceEntry(long nanos, DiskOp what) {}
+
+  private final SequenceWriter out;
+  private long bytes;
+  private @Nullable IOException failure;
+
+  /** Creates the file, which must not exist. */
+  public TraceWriter(Path file) throws IOException {
+    out =
+        json()
+            .writer()
+            .withRootValueSeparator("\n")
+            .writeValues(Files.newOutputStream(file, StandardOpenOption.CREATE_NEW));
+  }
+
+  /** Opens a record for reading. */
+  public static MappingIterator<TraceEntry> read(Path file) throws IOException {
+    return json().readerFor(TraceEntry.class).readValues(file.toFile());
+  }
+
+  private static ObjectMapper json() {
+    ObjectMapper json = new ObjectMapper();
+    json.registerSubtypes(DiskOp.class.getPermittedSubclasses());
+    return json;
+  }
+
+  /** Appends a write. */
+  public void write(long inode, long offset, MemorySegment data) {
+    byte[] written = data.toArray(ValueLayout.JAVA_BYTE);
+    boolean zeros = Arrays.equals(written, new byte[written.length]);
+    long pages = (offset + written.length - 1) / Page.BYTES - offset / Page.BYTES + 1;
+    add(
+        new DiskOp.Write(inode, offset, written.length, zeros ? new byte[0] : written),
+        pages * (zeros ? ZERO_PAGE_BYTES : Page.BYTES));
+  }
+
+  /** Appends an operation. The program never sees a failure of the record; {@link #end} does. */
+  public void add(DiskOp operation) {
+    add(operation, 0);
+  }
+
+  private synchronized void add(DiskOp operation, long pageBytes) {
+    bytes += OPERATION_BYTES + pageBytes;
+    if (bytes <= LIMIT_BYTES && failure == null) {
+      try {
+        out.write(new TraceEntry(System.nanoTime(), operation));
+      } catch (IOException e) {
+        failure = e;
+      }
+    }
+  }
+
+  /**
+   * Closes the file.
+   *
+   * @throws IOException if any part of it could not be written
+   */
+  public synchronized void end() throws IOException {
+    add(new DiskOp.End());
+    out.close();
+    if (failure != null) {
+      throw new IOException("The record could not be written: " + failure.getMessage(), failure);
+    }
+  }
+}

@@ -1,0 +1,124 @@
+package org.ordeal.faults.storage;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.ordeal.faults.EvidenceLog;
+import org.ordeal.faults.FaultEnvironment;
+import org.ordeal.faults.FaultException;
+import org.ordeal.faults.NodeActions;
+import org.ordeal.faults.NodeHolds;
+import org.ordeal.faults.NodeState;
+import org.ordeal.faults.TargetNode;
+import org.ordeal.faults.disk.DiskControl;
+import org.ordeal.faults.disk.DiskException;
+import org.ordeal.faults.disk.PowerLoss;
+import org.ordeal.faults.disk.PowerLossReport;
+import org.ordeal.faults.disk.PowerLossReport.FileLoss;
+import org.ordeal.history.FaultRecord.Fact;
+
+/**
+ * Brokers that are down while something is done to their disks: killed together, held down, started
+ * again. For use by one thread.
+ */
+public final class Downtime {
+  private final FaultEnvironment environment;
+  private final String id;
+  private final List<TargetNode> hit;
+  private final EvidenceLog log;
+
+  /**
+   * @param id of the order on whose behalf the nodes are held down
+   */
+  Downtime(FaultEnvironment environment, String id, List<TargetNode> hit, EvidenceLog log) {
+    this.environment = environment;
+    this.id = id;
+    this.hit = List.copyOf(hit);
+    this.log = log;
+  }
+
+  /**
+   * All at once, as nearly as can be; returns when the kernel has no process left of them.
+   *
+   * @return whether all are gone
+   */
+  public boolean kill() throws FaultException, InterruptedException {
+    hit.forEach(node -> environment.holds().hold(node.name(), NodeHolds.DOWN, id));
+    NodeActions.onEach(hit, TargetNode::kill);
+    boolean gone = true;
+    for (TargetNode node : hit) {
+      log.add(node.name(), "after SIGKILL: " + node.stateEvidence(), Fact.ENDED);
+      gone &= node.state() == NodeState.GONE;
+    }
+    return gone;
+  }
+
+  /**
+   * Drops what the disks of these nodes have not made durable, in one instant.
+   *
+   * @return how many disks were cut
+   */
+  int cut(DiskControl disks, PowerLoss spec) throws DiskException {
+    PowerLossReport report = disks.powerLoss(spec);
+    for (PowerLossReport.Loss loss : report.disks()) {
+      Map<String, Long> dropped =
+          loss.files().stream()
+              .filter(file -> file.firstLostByte() >= 0)
+              .collect(Collectors.toMap(FileLoss::path, FileLoss::firstLostByte, Math::min));
+      environment.holds().dropped(loss.disk(), dropped);
+      log.add(
+          loss.disk(),
+          "its disk lost %d unsynced pages (%d survived, %d of them torn) and %d changes of metadata (%d survived); epoch %d"
+              .formatted(
+                  loss.pagesLost(),
+                  loss.pagesKept(),
+                  loss.pagesTorn(),
+                  loss.metadataLost(),
+                  loss.metadataKept(),
+                  loss.epoch()),
+          dropped.isEmpty() && loss.pagesLost() + loss.pagesTorn() + loss.metadataLost() == 0
+              ? Fact.DROPPED_NOTHING
+              : Fact.DROPPED_UNSYNCED);
+    }
+    noteHostRefusals(disks);
+    return report.disks().size();
+  }
+
+  /**
+   * Notes the last write under each node's disk that the machine's own disk refused, such as for
+   * lack of room. It looks like a failure of the broker, and is none.
+   */
+  void noteHostRefusals(DiskControl disks) throws DiskException {
+    for (TargetNode node : hit) {
+      String refusal = disks.statistics(node.name()).hostRefusal();
+      if (refusal != null) {
+        log.add(node.name(), refusal, Fact.HOST_REFUSED);
+      }
+    }
+  }
+
+  /** Lets go of the nodes and starts those that nobody else holds down; waits for nothing. */
+  List<TargetNode> start() throws FaultException, InterruptedException {
+    List<TargetNode> mine = new ArrayList<>();
+    for (TargetNode node : hit) {
+      if (environment.holds().release(node.name(), NodeHolds.DOWN, id)) {
+        mine.add(node);
+      } else {
+        log.add(node.name(), "stays down: another fault holds it there");
+      }
+    }
+    NodeActions.onEach(mine, TargetNode::start);
+    return mine;
+  }
+
+  /**
+   * Starts the nodes and waits until they serve.
+   *
+   * @param onWhat completes the sentence "serves again on ..."
+   * @throws FaultException naming those that do not
+   */
+  void end(String onWhat) throws FaultException, InterruptedException {
+    NodeActions.awaitServing(start(), onWhat, log);
+  }
+}

@@ -1,0 +1,57 @@
+package org.ordeal.campaigns.gate;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.ordeal.explore.results.FailureGroup;
+import org.ordeal.history.Results.DefectMatch;
+import org.ordeal.history.Results.Failure;
+import org.ordeal.verdict.findings.KnownDefects;
+
+/**
+ * A known defect that a policy accepts.
+ *
+ * @param finding its id
+ * @param messages most acknowledged messages that it may cost one run; 0 unless the policy says so
+ * @param anomalies most anomalies of one run that follow from no such loss; 0 likewise
+ * @param expires the last day on which it is accepted
+ */
+record AcceptedDefect(int line, String finding, long messages, long anomalies, LocalDate expires) {
+  static final List<String> KEYS = List.of("finding", "messages", "anomalies", "expires");
+
+  static AcceptedDefect of(PolicyEntry entry) {
+    Stream<String> ids = KnownDefects.all().stream().map(finding -> finding.id());
+    return new AcceptedDefect(
+        entry.line(),
+        entry
+            .value("finding", PolicyEntry.among("finding", ids))
+            .orElseThrow(() -> entry.error("A known finding needs its id, as in 'finding: ID'.")),
+        entry.count("messages").orElse(0L),
+        entry.count("anomalies").orElse(0L),
+        entry.value("expires", LocalDate::parse).orElse(LocalDate.MAX));
+  }
+
+  /** Returns the id of the finding that a failure shows; empty for a new failure. */
+  static String id(Failure failure) {
+    return Optional.ofNullable(failure.known()).map(DefectMatch::id).orElse("");
+  }
+
+  /** Returns the id of the finding that crash images show; empty for a new failure. */
+  static String id(FailureGroup group) {
+    return Optional.ofNullable(group.known()).map(DefectMatch::id).orElse("");
+  }
+
+  /** Returns why a failure with this id is not accepted, given its messages and anomalies. */
+  Optional<String> objection(long cost, long found, LocalDate today) {
+    if (today.isAfter(expires)) {
+      return Optional.of("line %d expired on %s".formatted(line, expires));
+    }
+    if (found > anomalies) {
+      return Optional.of("line %d accepts %d anomalies, not %d".formatted(line, anomalies, found));
+    }
+    return cost > messages
+        ? Optional.of("line %d accepts %d missing messages, not %d".formatted(line, messages, cost))
+        : Optional.empty();
+  }
+}

@@ -1,0 +1,97 @@
+package org.ordeal.campaigns.gate;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+import org.ordeal.cluster.systems.Digests;
+import org.ordeal.explore.results.ExplorationResults;
+import org.ordeal.history.Results;
+import org.ordeal.history.Verdict;
+import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.store.RunDirectory;
+import org.ordeal.model.store.SpecFile;
+import org.ordeal.reports.ConformanceReport;
+
+/**
+ * All results of one build.
+ *
+ * @param baseline whether it is the build that the release is compared with
+ * @param runs with any verdict; no two are copies of one run
+ * @param unsettled runs without a verdict or a history that have not been repeated
+ */
+record BuildResults(
+    Build build,
+    boolean baseline,
+    List<JudgedRun> runs,
+    List<StoredRun> unsettled,
+    Map<Path, ExplorationResults> explorations,
+    Map<Path, ConformanceReport> conformance) {
+
+  /** Stands for the baseline where there is none. */
+  static final BuildResults NONE =
+      new BuildResults(
+          new Build("", "", "", "", 0), true, List.of(), List.of(), Map.of(), Map.of());
+
+  /** Chooses the results of a build, and judges its runs. */
+  static BuildResults of(
+      Build build, boolean baseline, ResultStore store, Function<StoredRun, Results> judge) {
+    List<StoredRun> stored = store.runs().stream().filter(build::made).toList();
+    Map<List<Object>, JudgedRun> runs = new LinkedHashMap<>();
+    List<StoredRun> unsettled = new ArrayList<>();
+    for (StoredRun run : stored) {
+      Results results =
+          Files.exists(new RunDirectory(run.path()).history()) ? judge.apply(run) : null;
+      if (results == null || results.verdict() == Verdict.UNKNOWN) {
+        unsettled.add(run);
+      }
+      if (results != null) {
+        // A copy that is judged otherwise than its original must not hide behind it.
+        runs.putIfAbsent(
+            List.of(run.info(), results.verdict(), results.failures(), results.notes()),
+            new JudgedRun(run, results));
+      }
+    }
+    List<StoredRun> settled = stored.stream().filter(run -> !unsettled.contains(run)).toList();
+    List<StoredRun> repeated =
+        unsettled.stream().filter(run -> settled.stream().anyMatch(s -> s.repeats(run))).toList();
+    unsettled.removeAll(repeated);
+    runs.values().removeIf(run -> repeated.contains(run.stored()));
+    Map<Path, ExplorationResults> explorations = new TreeMap<>(store.explorations());
+    explorations.values().removeIf(each -> !each.subject().digest().equals(build.digest()));
+    Map<Path, ConformanceReport> conformance = new TreeMap<>(store.conformance());
+    conformance.values().removeIf(r -> r.build().isEmpty() || !r.build().equals(build.digest()));
+    return new BuildResults(
+        build, baseline, List.copyOf(runs.values()), unsettled, explorations, conformance);
+  }
+
+  List<JudgedRun> runs(Scope scope) {
+    return runs.stream().filter(scope::contains).toList();
+  }
+
+  /** Returns whether another build can waive failures of this one: it cannot waive its own. */
+  boolean differsFrom(BuildResults other) {
+    return Digests.identifies(other.build.digest()) && !other.build.digest().equals(build.digest());
+  }
+
+  Work work(int number, Work.WorkSpec spec) {
+    return new Work(number, spec, build.system(), baseline);
+  }
+
+  /** Returns whether a specification was run and has left a run without a verdict. */
+  boolean mustRepeat(RunSpec spec) {
+    String digest = SpecFile.digest(spec);
+    return unsettled.stream().anyMatch(run -> run.job().digest().equals(digest));
+  }
+
+  /** Returns whether a specification was run to a verdict. */
+  boolean ran(RunSpec spec) {
+    String digest = SpecFile.digest(spec);
+    return !mustRepeat(spec)
+        && runs.stream().anyMatch(run -> run.stored().job().digest().equals(digest));
+  }
+}

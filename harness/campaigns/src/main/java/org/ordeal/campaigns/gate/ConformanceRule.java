@@ -1,0 +1,148 @@
+package org.ordeal.campaigns.gate;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.ordeal.campaigns.gate.Gate.RuleResult;
+import org.ordeal.conformance.CaseFiles;
+import org.ordeal.conformance.ConformanceCase;
+import org.ordeal.conformance.ConformanceSuite;
+import org.ordeal.reports.ConformanceReport;
+import org.ordeal.reports.ConformanceReport.Case;
+
+/**
+ * Conformance cases that a build must answer like Apache RocketMQ, or like its baseline. A case
+ * that differs in one result fails, whatever other results say.
+ *
+ * @param areas empty for all
+ */
+record ConformanceRule(Scope scope, List<String> areas) implements PolicyRule {
+  static final List<String> KEYS = List.of("system", "areas");
+
+  static ConformanceRule of(PolicyEntry entry) {
+    return new ConformanceRule(
+        Scope.of(entry),
+        entry.list("areas", PolicyEntry.among("area", ConformanceSuite.areaNames().stream())));
+  }
+
+  @Override
+  public List<RuleResult> evaluate(BuildResults release, BuildResults baseline) {
+    List<RuleResult> findings = new ArrayList<>();
+    List<ConformanceCase> cases = cases(release);
+    int impossible = ConformanceSuite.of(areas).cases().size() - cases.size();
+    int old = 0;
+    int alike = 0;
+    for (ConformanceCase each : cases) {
+      List<Case> results = results(release, each);
+      List<Case> refused = refused(release, baseline, each);
+      if (!refused.isEmpty()) {
+        String text = refused.getFirst().text().replaceAll("\\s+", " ");
+        findings.add(
+            new RuleResult(scope.entry().line(), Status.FAIL, "conformance: " + text, null));
+      } else if (results.stream().anyMatch(Case::passed)) {
+        alike++;
+      } else if (!results.isEmpty()) {
+        old++;
+      }
+    }
+    findings.add(
+        new RuleResult(
+            scope.entry().line(),
+            alike + old < cases.size() ? Status.UNMET : old > 0 ? Status.OLD : Status.OK,
+            "conformance: %d of %d cases pass%s.%s%s"
+                .formatted(
+                    alike,
+                    cases.size(),
+                    old == 0 ? "" : ", and %d differ as in the baseline".formatted(old),
+                    impossible == 0
+                        ? ""
+                        : " %d more cannot be run on this system.".formatted(impossible),
+                    untested(release)),
+            null));
+    return findings;
+  }
+
+  private static String untested(BuildResults build) {
+    return build.conformance().values().stream()
+        .flatMap(report -> report.untested().stream())
+        .distinct()
+        .map(" "::concat)
+        .collect(Collectors.joining());
+  }
+
+  /** An area that the policy names is demanded even where it cannot be run. */
+  private List<ConformanceCase> cases(BuildResults build) {
+    ConformanceSuite suite = ConformanceSuite.of(areas);
+    return (areas.isEmpty() ? suite.possibleFor(build.build().system(), true) : suite).cases();
+  }
+
+  private static List<Case> results(BuildResults build, ConformanceCase of) {
+    return build.conformance().values().stream()
+        .flatMap(report -> report.cases().stream())
+        .filter(result -> result.id().equals(of.id()))
+        .toList();
+  }
+
+  /**
+   * Returns the results that stand against a case. One that may come from a slow machine yields to
+   * one that passed.
+   */
+  private static List<Case> refused(
+      BuildResults release, BuildResults baseline, ConformanceCase of) {
+    List<Case> results = results(release, of);
+    boolean passed = results.stream().anyMatch(Case::passed);
+    List<Case> before = release.differsFrom(baseline) ? results(baseline, of) : List.of();
+    return results.stream()
+        .filter(result -> !passed || !(result.passed() || mayBeSlowness(result)))
+        .filter(result -> before.stream().noneMatch(result::differsAs))
+        .toList();
+  }
+
+  @Override
+  public List<Work> lacking(
+      int number, BuildResults release, BuildResults baseline, boolean unrecoverable) {
+    List<Work> work = new ArrayList<>();
+    ask(
+            release,
+            number,
+            each -> results(release, each).isEmpty() || retries(release, baseline, each))
+        .ifPresent(work::add);
+    if (!baseline.equals(BuildResults.NONE)) {
+      ask(
+              baseline,
+              number,
+              each ->
+                  results(baseline, each).isEmpty() && !refused(release, baseline, each).isEmpty())
+          .ifPresent(work::add);
+    }
+    return work;
+  }
+
+  /** Returns whether the only result of a case is flaky, as it may be on a busy machine. */
+  private static boolean retries(BuildResults release, BuildResults baseline, ConformanceCase of) {
+    return results(release, of).size() == 1
+        && refused(release, baseline, of).stream().anyMatch(ConformanceRule::mayBeSlowness);
+  }
+
+  /** A race or a restart goes wrong only now and then: there, one wrong value in time is enough. */
+  private static boolean mayBeSlowness(Case result) {
+    List<ConformanceReport.Difference> differences = result.comparison().differences();
+    return result.outcome() == ConformanceReport.CaseStatus.FLAKY
+        && (CaseFiles.area(result.area()).restarts().isEmpty()
+            || differences.isEmpty()
+            || differences.stream()
+                .anyMatch(each -> each.value().matches("(awaited|outcome)\\b.*")));
+  }
+
+  /** Returns the work for the areas in which a case is lacking. */
+  private Optional<Work> ask(BuildResults build, int number, Predicate<ConformanceCase> lacks) {
+    List<String> open =
+        cases(build).stream().filter(lacks).map(ConformanceCase::area).distinct().toList();
+
+    return open.isEmpty()
+        ? Optional.empty()
+        : Optional.of(build.work(number, new Work.OfConformance(open)));
+  }
+}

@@ -1,0 +1,69 @@
+package org.ordeal.campaigns.gate;
+
+import java.util.List;
+import org.ordeal.campaigns.gate.Gate.RuleResult;
+import org.ordeal.history.Verdict;
+import org.ordeal.model.run.RunSpec;
+import org.ordeal.verdict.Judge;
+
+/**
+ * A permitted loss that must have been seen, or the harness was too weak for its passes to mean
+ * anything.
+ *
+ * @param lost messages that the demanded faults must have taken, in all runs together
+ */
+record ControlRule(Scope scope, long runs, long lost) implements RunRule {
+
+  static final List<String> KEYS = List.of("runs", "lost");
+
+  static ControlRule of(PolicyEntry entry) {
+    return new ControlRule(
+        Scope.of(entry), entry.count("runs").orElse(1L), entry.count("lost").orElse(1L));
+  }
+
+  @Override
+  public int planned() {
+    return Math.clamp(runs, 1, 1_000);
+  }
+
+  @Override
+  public RunSpec spec() {
+    return scope.run(3);
+  }
+
+  @Override
+  public long missing(List<JudgedRun> all) {
+    List<JudgedRun> controls = controls(all);
+    return Math.max(
+        runs - controls.size(), controls.stream().mapToLong(this::lost).sum() < lost ? 1 : 0);
+  }
+
+  private List<JudgedRun> controls(List<JudgedRun> all) {
+    return all.stream().filter(run -> run.is(Verdict.PASS) || expects(run)).toList();
+  }
+
+  @Override
+  public List<RuleResult> evaluate(BuildResults release, BuildResults baseline) {
+    List<JudgedRun> controls = controls(release.runs(scope));
+    long seen = controls.stream().mapToLong(this::lost).sum();
+    return List.of(
+        scope.atLeast("runs", controls.size(), runs, "runs of a positive control"),
+        scope.atLeast("lost", seen, lost, "messages lost where that is permitted"));
+  }
+
+  private long lost(JudgedRun run) {
+    long all = run.results().messages().lost();
+    long taken =
+        scope.faults().stream()
+            .flatMap(fault -> fault.in(run).stream())
+            .mapToLong(JudgedRun::messagesTaken)
+            .sum();
+    return scope.faults().isEmpty() ? all : Math.min(all, taken);
+  }
+
+  /** Expects the failure that {@code --require keeps} makes of a permitted loss, and no other. */
+  @Override
+  public boolean expects(JudgedRun run) {
+    return run.is(Verdict.FAIL) && Judge.passesAsDocumented(run.info(), run.results());
+  }
+}

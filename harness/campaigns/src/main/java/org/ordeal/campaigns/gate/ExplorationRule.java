@@ -1,0 +1,64 @@
+package org.ordeal.campaigns.gate;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.ordeal.campaigns.gate.Gate.RuleResult;
+import org.ordeal.explore.results.ExplorationResults;
+import org.ordeal.history.Verdict;
+import org.ordeal.model.configuration.Configuration;
+import org.ordeal.model.configuration.Flush;
+import org.ordeal.model.configuration.Requirement;
+import org.ordeal.model.configuration.Topology;
+
+/**
+ * Crash images that one exploration must have tried. Images resemble each other, so those of
+ * several explorations are not added up, and they count towards no bound.
+ */
+record ExplorationRule(Scope scope, long images) implements PolicyRule {
+  static final List<String> KEYS = List.of("system", "topology", "flush", "properties", "images");
+
+  /** Images a second of a slow broker: Apache's DLedger mode on two processors. */
+  private static final int SLOW = 5;
+
+  static ExplorationRule of(PolicyEntry entry) {
+    return new ExplorationRule(Scope.of(entry), entry.count("images").orElse(1000L));
+  }
+
+  @Override
+  public List<RuleResult> evaluate(BuildResults release, BuildResults baseline) {
+    return List.of(
+        scope.atLeast("images", most(release), images, "crash images in one exploration"));
+  }
+
+  private Stream<ExplorationResults> explorations(BuildResults release) {
+    return release.explorations().values().stream()
+        .filter(each -> each.subject().spec().require() != Requirement.NONE)
+        .filter(each -> scope.fits(each.subject().spec().configuration()));
+  }
+
+  private long most(BuildResults release) {
+    return explorations(release)
+        .filter(each -> each.verdict() != Verdict.UNKNOWN)
+        .mapToLong(each -> each.effort().images())
+        .max()
+        .orElse(0);
+  }
+
+  /** Asks for one exploration; for twice the time after each that was too short, twice at most. */
+  @Override
+  public List<Work> lacking(
+      int number, BuildResults release, BuildResults baseline, boolean unrecoverable) {
+    long tries = explorations(release).filter(each -> each.verdict() != Verdict.UNKNOWN).count();
+    if (most(release) >= images || tries > (unrecoverable ? 0 : 2)) {
+      return List.of();
+    }
+    Configuration group =
+        new Configuration(
+            scope.topology().orElse(Topology.SINGLE),
+            scope.flush().orElse(Flush.SYNC),
+            scope.properties());
+    Duration time = Duration.ofSeconds(Math.max(10, images / SLOW) << tries);
+    return List.of(release.work(number, new Work.OfExploration(group, time)));
+  }
+}

@@ -1,0 +1,253 @@
+package org.ordeal.campaigns.gate;
+
+import static org.ordeal.history.text.Plurals.counted;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import org.ordeal.campaigns.Binomial;
+import org.ordeal.campaigns.gate.Gate.RuleResult;
+import org.ordeal.history.Verdict;
+import org.ordeal.model.configuration.Topology;
+import org.ordeal.model.run.RunSpec;
+
+/**
+ * A guarantee that must have been at stake often enough, and have held.
+ *
+ * <p>A run is one cluster. A trial is one fault in a run that passed, as {@link RequiredFault}
+ * defines it; if the rule names several faults, a run has as many trials as it has of the rarest,
+ * and if it names none, one.
+ *
+ * @param nodes brokers in a group; empty for the default of each run's topology
+ * @param bound share of trials that fail, to be undercut with 95 % confidence
+ */
+record GuaranteeRule(
+    Scope scope, Optional<Long> nodes, Least least, Optional<Double> bound, Limits limits)
+    implements RunRule {
+
+  static final List<String> KEYS =
+      List.of(
+          "nodes",
+          "trials",
+          "runs",
+          "seeds",
+          "acknowledged",
+          "bound",
+          "unavailability",
+          "p99",
+          "slowdown");
+
+  private static final double CONFIDENCE = 0.95;
+
+  /** Most trials that are planned for one cluster. */
+  private static final int TRIALS_OF_A_RUN = 10;
+
+  /** Runs of each build that are planned for a comparison of times; 4 give the first interval. */
+  private static final int COMPARED_RUNS = 5;
+
+  /** Amounts that the runs with a trial must reach together. */
+  record Least(long trials, long runs, long seeds, long acknowledged) {}
+
+  static GuaranteeRule of(PolicyEntry entry) {
+    return new GuaranteeRule(
+        Scope.of(entry),
+        entry.count("nodes"),
+        new Least(
+            entry.count("trials").orElse(1L),
+            entry.count("runs").orElse(1L),
+            entry.count("seeds").orElse(1L),
+            entry.count("acknowledged").orElse(1L)),
+        entry.share("bound"),
+        Limits.of(entry));
+  }
+
+  @Override
+  public int planned() {
+    long runs = Math.ceilDiv(wanted(0), scope.faults().isEmpty() ? 1 : TRIALS_OF_A_RUN);
+    return Math.clamp(Math.max(runs, minRuns()), 1, 100_000);
+  }
+
+  private long minRuns() {
+    return Math.max(Math.max(least.runs, least.seeds), compares() ? COMPARED_RUNS : 1);
+  }
+
+  private long trialsOfARun() {
+    return Math.ceilDiv(wanted(0), planned());
+  }
+
+  /** Returns the number of trials that must hold beside some that failed. */
+  private long wanted(int failures) {
+    // No fewer can suffice: without a failure, (1 - bound)^trials must be below 5 %.
+    int trials = bound.map(b -> (int) (Math.log(1 - CONFIDENCE) / Math.log1p(-b))).orElse(0);
+    while (bound.isPresent()
+        && Binomial.upperBound(failures, failures + trials, CONFIDENCE) >= bound.get()) {
+      trials += 1 + trials / 100;
+    }
+    return Math.max(least.trials, trials);
+  }
+
+  @Override
+  public boolean compares() {
+    return limits.slowdown().isPresent();
+  }
+
+  /**
+   * Hardens the cluster unless the policy has settings of its own, or it would guarantee nothing.
+   */
+  @Override
+  public RunSpec spec() {
+    RunSpec run = scope.run(trialsOfARun());
+    Map<String, String> hardening = run.cluster().topology().hardened();
+    Map<String, String> properties = new TreeMap<>(scope.properties());
+    if (Collections.disjoint(hardening.keySet(), properties.keySet())) {
+      properties.putAll(hardening);
+    }
+    Integer size = nodes.map(count -> Math.clamp(count, 1, Integer.MAX_VALUE)).orElse(null);
+    return run.withCluster(run.cluster().withNodes(size).withProperties(properties));
+  }
+
+  @Override
+  public long missing(List<JudgedRun> runs) {
+    List<JudgedRun> counting = runs.stream().filter(run -> trials(run, _ -> {}) > 0).toList();
+    long trials = counting.stream().mapToLong(run -> trials(run, _ -> {})).sum();
+    return LongStream.of(
+            Math.ceilDiv(wanted(failures(runs)) - trials, trialsOfARun()),
+            Math.max(least.runs, compares() ? COMPARED_RUNS : 1) - counting.size(),
+            least.seeds - seeds(counting),
+            acknowledged(counting) < least.acknowledged ? 1 : 0)
+        .max()
+        .orElseThrow();
+  }
+
+  private static long seeds(List<JudgedRun> runs) {
+    return runs.stream().mapToLong(run -> run.info().seed()).distinct().count();
+  }
+
+  private static long acknowledged(List<JudgedRun> runs) {
+    return runs.stream().mapToLong(run -> run.results().messages().acknowledged()).sum();
+  }
+
+  @Override
+  public List<RuleResult> evaluate(BuildResults release, BuildResults baseline) {
+    List<JudgedRun> runs = release.runs(scope);
+    Map<String, Integer> uncounted = new TreeMap<>();
+    List<JudgedRun> counting = new ArrayList<>();
+    int trials = 0;
+    for (JudgedRun run : runs) {
+      int found = trials(run, why -> uncounted.merge(why, 1, Integer::sum));
+      trials += found;
+      if (found > 0) {
+        counting.add(run);
+      }
+    }
+    String reasons =
+        uncounted.entrySet().stream()
+            .map(
+                why ->
+                    ". Not counted, %s: %s"
+                        .formatted(counted(why.getValue(), "time"), why.getKey()))
+            .collect(Collectors.joining());
+    List<RuleResult> findings = new ArrayList<>();
+    findings.add(
+        scope.atLeast(
+            "trials", trials, least.trials, "trials that held" + properties(counting) + reasons));
+    // One trial implies one of each.
+    if (least.runs > 1) {
+      findings.add(scope.atLeast("runs", counting.size(), least.runs, "runs with such a trial"));
+    }
+    if (least.seeds > 1) {
+      findings.add(scope.atLeast("seeds", seeds(counting), least.seeds, "different seeds"));
+    }
+    if (least.acknowledged > 1) {
+      findings.add(
+          scope.atLeast(
+              "acknowledged", acknowledged(counting), least.acknowledged, "acknowledged messages"));
+    }
+    if (trials > 0 || bound.isPresent()) {
+      findings.add(confidence(trials, counting.size(), runs));
+    }
+    BuildResults other = release.differsFrom(baseline) ? baseline : BuildResults.NONE;
+    findings.addAll(limits.evaluate(scope, counting, other.runs(scope)));
+    return findings;
+  }
+
+  /** Names the properties that runs were given: without them, the trials may not hold. */
+  private static String properties(List<JudgedRun> runs) {
+    List<String> given =
+        runs.stream()
+            .flatMap(run -> run.info().spec().cluster().properties().entrySet().stream())
+            .map(Object::toString)
+            .distinct()
+            .sorted()
+            .toList();
+    return given.isEmpty() ? "" : ", with " + String.join(", ", given);
+  }
+
+  /** Returns the number of trials in a run, and reports why the others are none. */
+  private int trials(JudgedRun run, Consumer<String> uncounted) {
+    Optional<String> unproven = run.whyUnproven();
+    if (unproven.isPresent()) {
+      uncounted.accept(unproven.get());
+      return 0;
+    }
+    Topology topology = run.info().topology();
+    long size = nodes.orElse((long) topology.defaultNodes());
+    int had = run.info().spec().cluster().groupSize();
+    if (had != size) {
+      uncounted.accept("the group's size was %d, not %d".formatted(had, size));
+      return 0;
+    }
+    int rarest = scope.faults().isEmpty() ? 1 : Integer.MAX_VALUE;
+    for (RequiredFault fault : scope.faults()) {
+      List<Optional<String>> shortfalls =
+          fault.in(run).stream().map(p -> fault.shortfall(p, size, topology.elects())).toList();
+      shortfalls.forEach(why -> why.ifPresent(uncounted));
+      rarest = Math.min(rarest, (int) shortfalls.stream().filter(Optional::isEmpty).count());
+    }
+    return rarest;
+  }
+
+  /**
+   * Bounds the share of trials that fail. Known failures count against it. Trials on one cluster
+   * share its state, so the sentence also has the weaker bound that holds without independence.
+   */
+  private RuleResult confidence(int trials, int clusters, List<JudgedRun> runs) {
+    List<JudgedRun> failed = runs.stream().filter(run -> run.is(Verdict.FAIL)).toList();
+    int failures = failures(runs);
+    double share = Binomial.upperBound(failures, failures + trials, CONFIDENCE);
+    String message =
+        "%d of %s failed. With 95 %% confidence, fewer than %s of such trials fail"
+            .formatted(failures, counted(failures + trials, "trial"), percent(share));
+    if (trials > clusters) {
+      int all = failed.size() + clusters;
+      message +=
+          " if trials on one cluster are independent; otherwise, fewer than %s of such runs (%s)"
+              .formatted(
+                  percent(Binomial.upperBound(failed.size(), all, CONFIDENCE)),
+                  counted(all, "run"));
+    }
+    return scope.finding(
+        "bound",
+        bound.isEmpty() || share < bound.get(),
+        message + bound.map(limit -> ". The limit is %s.".formatted(percent(limit))).orElse("."));
+  }
+
+  /** Returns the number of trials that failed; at least one for each failed run. */
+  private static int failures(List<JudgedRun> runs) {
+    return runs.stream()
+        .filter(run -> run.is(Verdict.FAIL))
+        .mapToInt(run -> Math.max(1, run.failedFaults().size()))
+        .sum();
+  }
+
+  /** Rounds up, so that a sentence never claims too much. */
+  private static String percent(double share) {
+    return "%.1f %%".formatted(Math.ceil(share * 1000 - 1e-9) / 10);
+  }
+}

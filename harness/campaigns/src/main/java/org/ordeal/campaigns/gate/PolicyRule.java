@@ -1,0 +1,26 @@
+package org.ordeal.campaigns.gate;
+
+import java.util.List;
+import org.ordeal.campaigns.gate.Gate.RuleResult;
+
+/**
+ * Evidence that a policy asks for. A rule only counts: {@link Admission} decides whether a single
+ * run or exploration closes the gate. Immutable.
+ */
+interface PolicyRule {
+
+  /** Returns the results that the rule is about. */
+  Scope scope();
+
+  /** Returns a finding for each thing that the rule asks for. */
+  List<RuleResult> evaluate(BuildResults release, BuildResults baseline);
+
+  /**
+   * Returns the results that the release or its baseline lacks.
+   *
+   * @param number of the first of them
+   * @param unrecoverable whether a failure closes the gate, so that further tries are in vain
+   */
+  List<Work> lacking(
+      int number, BuildResults release, BuildResults baseline, boolean unrecoverable);
+}

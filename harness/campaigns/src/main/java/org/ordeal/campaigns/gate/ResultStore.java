@@ -1,0 +1,121 @@
+package org.ordeal.campaigns.gate;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import org.ordeal.campaigns.matrix.MatrixDirectory;
+import org.ordeal.explore.results.ExplorationResults;
+import org.ordeal.model.failure.UsageException;
+import org.ordeal.model.run.AuditInfo;
+import org.ordeal.model.store.Documents;
+import org.ordeal.model.store.FileTree;
+import org.ordeal.model.store.RunDirectory;
+import org.ordeal.reports.ConformanceReport;
+
+/**
+ * The results at or below some directories, however deep, in order of their paths.
+ *
+ * @param runs of a matrix, only its {@link MatrixDirectory#evidence}. Audits judge no build, and
+ *     runs of mutants and known bugs are broken on purpose: these are left out
+ * @param baselines the directories that {@link Work} for a baseline has filled; not searched
+ */
+record ResultStore(
+    List<StoredRun> runs,
+    Map<Path, ExplorationResults> explorations,
+    Map<Path, ConformanceReport> conformance,
+    List<Path> baselines) {
+
+  static final String BASELINE = "gate-baseline";
+  private static final String RUN = "run.json";
+
+  /**
+   * Reads directories.
+   *
+   * @throws UsageException if one does not exist, or has a corrupt document
+   */
+  static ResultStore below(List<Path> paths) {
+    Set<Path> found = new TreeSet<>();
+    List<Path> baselines = new ArrayList<>();
+    for (Path path : paths) {
+      if (!Files.isDirectory(path)) {
+        throw new UsageException("There is no run at %s.".formatted(path));
+      }
+      try {
+        find(path.toRealPath(), true, found, baselines);
+      } catch (IOException e) {
+        throw new UsageException("Cannot read the runs of %s: %s.".formatted(path, e), e);
+      }
+    }
+    return new ResultStore(
+        read(found, RUN, run -> new StoredRun(run, RunDirectory.existing(run).info()))
+            .values()
+            .stream()
+            .filter(run -> !run.info().runtime().equals(AuditInfo.RUNTIME))
+            .toList(),
+        read(found, ExplorationResults.FILE, ExplorationResults::read),
+        read(
+            found,
+            ConformanceReport.FILE,
+            each -> Documents.read(each.resolve(ConformanceReport.FILE), ConformanceReport.class)),
+        baselines);
+  }
+
+  boolean isEmpty() {
+    return runs.isEmpty() && explorations.isEmpty() && conformance.isEmpty();
+  }
+
+  private static <T> Map<Path, T> read(Set<Path> found, String file, Function<Path, T> reader) {
+    Map<Path, T> documents = new TreeMap<>();
+    found.stream()
+        .filter(directory -> Files.exists(directory.resolve(file)))
+        .forEach(directory -> documents.put(directory, reader.apply(directory)));
+    return documents;
+  }
+
+  private static void find(Path directory, boolean runs, Set<Path> found, List<Path> baselines)
+      throws IOException {
+    boolean run = Files.exists(directory.resolve(RUN));
+    if (runs || !run) {
+      found.add(directory);
+    }
+    if (run) {
+      return; // what is below are the stores of its brokers
+    }
+    MatrixDirectory matrix = new MatrixDirectory(directory);
+    boolean chooses = Files.isDirectory(directory.resolve("entries")) && matrix.plan().isPresent();
+    if (chooses) {
+      if (matrix.runs().isEmpty()) {
+        throw new UsageException("The matrix %s has no run yet.".formatted(directory));
+      }
+      for (Path chosen : matrix.evidence()) {
+        found.add(chosen.toRealPath());
+      }
+    }
+    for (Path next : FileTree.directories(directory)) {
+      if (next.endsWith(BASELINE)) {
+        baselines.add(next);
+      } else if (!brokenOnPurpose(next)) {
+        find(next, runs && !chooses, found, baselines);
+      }
+    }
+  }
+
+  /**
+   * Returns whether {@code ordeal reproduce} or {@code ordeal dev detect} keeps its runs here. The
+   * name alone does not tell: a user's directory of failed runs may have the same name.
+   */
+  private static boolean brokenOnPurpose(Path directory) {
+    return switch (directory.getFileName().toString()) {
+      case RunDirectory.KNOWN_BUGS -> Files.exists(directory.resolveSibling("known-bugs.json"));
+      case RunDirectory.DETECTION -> Files.isDirectory(directory.resolve("trials"));
+      default -> false;
+    };
+  }
+}

@@ -1,0 +1,96 @@
+package org.ordeal.checks.log;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
+import org.ordeal.checks.explanation.AnomalyCollector;
+import org.ordeal.checks.explanation.FaultTimeline;
+import org.ordeal.history.typed.History;
+import org.ordeal.history.typed.IndexedMessage;
+import org.ordeal.history.typed.Op;
+
+/**
+ * Final reads of a history, for checks whose messages are no plain log: tells whether every replica
+ * was read to its end, and how they differ.
+ *
+ * <p>Not thread-safe.
+ */
+public final class ReplicaFinalReads {
+
+  private final LogPass pass;
+
+  /** Reads the final read of a history. */
+  public ReplicaFinalReads(History history) {
+    pass = new LogPass(history);
+
+    history.only(Op::isFinalRead).positions().forEach(pass::take);
+  }
+
+  /** Returns the faults so far. */
+  public FaultTimeline faults() {
+    return pass.faults;
+  }
+
+  /** Returns why not every replica was read to its end; empty where each was. */
+  public Optional<String> incomplete() {
+    return lacking(queue -> true, ReadCoverage::complete);
+  }
+
+  /**
+   * Returns why it is not known of every message of some queues if any replica serves it. Replicas
+   * that end a queue before others do are not whole, but say so much.
+   */
+  public Optional<String> undecided(Predicate<String> queues) {
+    return lacking(queues, ReadCoverage::decided);
+  }
+
+  private Optional<String> lacking(
+      Predicate<String> keys, BiPredicate<ReadCoverage, QueueLog> enough) {
+    ReadCoverage coverage = new ReadCoverage(pass.queueList);
+    List<QueueLog> queues = pass.queueList.stream().filter(queue -> keys.test(queue.key)).toList();
+    return queues.isEmpty()
+        ? Optional.of("no final read")
+        : queues.stream()
+            .filter(queue -> !enough.test(coverage, queue))
+            .findFirst()
+            .map(coverage::reason);
+  }
+
+  /**
+   * Returns whether each replica of a queue returned a value at an offset in its last final read.
+   */
+  public boolean onEveryReplica(String queue, long offset, IndexedMessage message) {
+    QueueLog log = pass.queues.get(queue);
+    int number = message.number();
+    return log != null
+        && log.finalReads.values().stream()
+            .allMatch(
+                finalRead ->
+                    finalRead.values.value(offset) == number
+                        || pass.expiry.on(finalRead, offset, ValueRecords.NONE));
+  }
+
+  /**
+   * Returns whether a message at an unknown place may have expired: it is old enough, and a node
+   * has deleted the beginning of a queue.
+   *
+   * @param sentAt position of its send in the history
+   */
+  public boolean mayHaveExpired(long sentAt) {
+    return pass.queueList.stream()
+        .flatMap(queue -> queue.finalReads.values().stream())
+        .anyMatch(finalRead -> pass.expiry.on(finalRead, 0, sentAt));
+  }
+
+  /**
+   * Compares the replicas of every queue; call it once.
+   *
+   * @return whether the time sufficed
+   */
+  public boolean compare(long deadlineNanos, AnomalyCollector differences) {
+    ReplicaComparison comparison = new ReplicaComparison(pass, differences, deadlineNanos);
+    pass.queueList.forEach(comparison::compare);
+    return !comparison.outOfTime();
+  }
+}

@@ -1,0 +1,165 @@
+package org.ordeal.cli.help;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.ordeal.checks.HistoryChecks;
+import org.ordeal.cluster.Runtimes;
+import org.ordeal.cluster.Systems;
+import org.ordeal.faults.Attribute;
+import org.ordeal.faults.Fault;
+import org.ordeal.faults.FaultRegistry;
+import org.ordeal.faults.FaultRequirement;
+import org.ordeal.faults.Selection;
+import org.ordeal.history.AnomalyKind;
+import org.ordeal.model.configuration.Topology;
+import org.ordeal.model.run.RunSpec;
+import org.ordeal.verdict.findings.KnownBug;
+import org.ordeal.verdict.findings.KnownDefect;
+import org.ordeal.verdict.findings.KnownDefects;
+import org.ordeal.workloads.Workloads;
+
+/** A kind of name that commands take or print. Each thing describes itself, plug-ins too. */
+enum HelpTopic {
+  WORKLOADS,
+  FAULTS,
+  TARGETS,
+  SYSTEMS,
+  TOPOLOGIES,
+  RUNTIMES,
+  CHECKS,
+  ANOMALIES,
+  FINDINGS,
+  BUGS;
+
+  /**
+   * One name of a topic.
+   *
+   * @param description a clause or a sentence
+   * @param lists by their titles, such as the targets of a fault; empty ones are left out
+   * @param terms sentences by the word that each explains, such as the attributes of a fault
+   */
+  record Item(
+      String name, String description, Map<String, List<String>> lists, Map<String, String> terms) {
+
+    Item(String name, String description) {
+      this(name, message(description), new LinkedHashMap<>(), new LinkedHashMap<>());
+    }
+
+    private Item with(String title, List<?> values) {
+      if (!values.isEmpty()) {
+        lists.put(title, values.stream().map(String::valueOf).toList());
+      }
+      return this;
+    }
+  }
+
+  /** Returns its names, in the order in which help shows them. */
+  List<Item> items() {
+    Stream<Item> items =
+        switch (this) {
+          case WORKLOADS ->
+              Workloads.all().stream()
+                  .map(
+                      w ->
+                          new Item(w.name(), w.description())
+                              .with("Checks", w.checks())
+                              .with("Features", w.features()));
+          case FAULTS -> FaultRegistry.all().stream().map(HelpTopic::fault);
+          case TARGETS ->
+              Selection.options().stream()
+                  .map(o -> new Item(o.target().toString(), o.description()));
+          case SYSTEMS ->
+              Systems.providers().stream()
+                  .map(
+                      p ->
+                          new Item(p.usage(), p.description())
+                              .with("Known", p.known().size() < 2 ? List.of() : p.known()));
+          case TOPOLOGIES ->
+              Arrays.stream(Topology.values()).map(t -> new Item(t.label(), t.description()));
+          case RUNTIMES -> Runtimes.all().stream().map(r -> new Item(r.name(), r.description()));
+          case CHECKS ->
+              HistoryChecks.byName().entrySet().stream()
+                  .map(
+                      c ->
+                          new Item(c.getKey(), c.getValue().description())
+                              .with("Anomalies", reportedBy(c.getKey())));
+          case ANOMALIES -> Arrays.stream(AnomalyKind.values()).map(HelpTopic::anomaly);
+          case FINDINGS -> KnownDefects.all().stream().map(HelpTopic::finding);
+          case BUGS -> KnownDefects.bugs().stream().map(HelpTopic::bug);
+        };
+    return items.toList();
+  }
+
+  private static Item fault(Fault fault) {
+    Item item = new Item(fault.name(), fault.description()).with("Targets", fault.targets());
+    fault.options().stream()
+        .filter(
+            option ->
+                Selection.options().stream()
+                    .noneMatch(usual -> usual.description().equals(option.description())))
+        .forEach(option -> item.terms.put(":" + option.target(), message(option.description())));
+    List<String> defaults = new ArrayList<>();
+    for (Attribute attribute : fault.attributes()) {
+      defaults.add(attribute.name() + "=" + attribute.defaultValue());
+      String choices =
+          attribute.choices().isEmpty()
+              ? ""
+              : " One of: %s.".formatted(String.join(", ", attribute.choices()));
+      item.terms.put("@" + defaults.getLast(), message(attribute.description()) + choices);
+    }
+    return item.with("Attributes", defaults)
+        .with("Needs", fault.needs().stream().map(FaultRequirement::describe).sorted().toList());
+  }
+
+  private static Item anomaly(AnomalyKind kind) {
+    String waiver =
+        kind.causes().isEmpty()
+            ? ""
+            : " A fault can waive it where the configuration guarantees nothing.";
+    return new Item(kind.id(), kind.meaning() + waiver)
+        .with("Look first at", kind.suspects())
+        .with(
+            "Checks", HistoryChecks.byName().keySet().stream().filter(kind::isReportedBy).toList());
+  }
+
+  private static Item finding(KnownDefect defect) {
+    return new Item(defect.id(), defect.title())
+        .with("Releases", List.of(defect.releases()))
+        .with("What to do", List.of(defect.remedy().text()))
+        .with(
+            "Shown by", Stream.ofNullable(defect.analysis().run()).map(RunSpec::describe).toList())
+        .with("To file upstream", List.of(defect.report()));
+  }
+
+  private static Item bug(KnownBug bug) {
+    return new Item(bug.name(), bug.summary())
+        .with("Broken", List.of(bug.broken()))
+        .with("Not affected", List.of(bug.sound() == null ? "none known" : bug.sound()))
+        .with("Shown by", List.of(bug.describe()));
+  }
+
+  private static List<String> reportedBy(String check) {
+    return Arrays.stream(AnomalyKind.values())
+        .filter(anomaly -> anomaly.isReportedBy(check))
+        .map(AnomalyKind::id)
+        .toList();
+  }
+
+  private static String message(String clause) {
+    return clause.isEmpty()
+        ? ""
+        : Character.toUpperCase(clause.charAt(0))
+            + clause.substring(1)
+            + (clause.endsWith(".") ? "" : ".");
+  }
+
+  @Override
+  public String toString() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+}

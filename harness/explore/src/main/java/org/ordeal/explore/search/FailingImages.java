@@ -1,0 +1,288 @@
+package org.ordeal.explore.search;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.ordeal.explore.check.ImageAnomaly;
+import org.ordeal.explore.check.ImageResult;
+import org.ordeal.explore.recovery.Recoverer;
+import org.ordeal.explore.results.FailureGroup;
+import org.ordeal.explore.results.FailureGroup.Confirmation;
+import org.ordeal.explore.search.Image.MissingWrite;
+import org.ordeal.explore.search.Shrinker.Shrunk;
+
+/**
+ * The failing images, grouped by anomaly and cause. The helper proposes groups, and only the
+ * process confirms one. The cause is the set of kinds of write that the shrunk image lacks.
+ *
+ * <p>A known cause could hide a new one in the same image. So some images are recovered again with
+ * the writes of known causes given back. Thread-safe, but only one thread may use the process.
+ */
+public final class FailingImages {
+
+  /** Images that the process is given before a proposal counts as not confirmed. */
+  private static final int MAX_TRIES = 3;
+
+  private static final int MAX_GROUPS = 40;
+
+  /**
+   * Of the images of known causes, the first so many are tested for another, then one in so many.
+   */
+  private static final int RETEST = 8;
+
+  /** A group and its smallest image. */
+  public record Kept(FailureGroup group, Image image) {}
+
+  private static final class ImageGroup {
+    Shrunk smallest;
+    Confirmation standing;
+    final List<Image> untried = new ArrayList<>();
+    int tries;
+    long images = 1;
+    boolean awaitsShrinking;
+
+    ImageGroup(Shrunk smallest, Confirmation standing) {
+      this.smallest = smallest;
+      this.standing = standing;
+    }
+
+    ImageAnomaly finding() {
+      return smallest.finding();
+    }
+
+    List<String> cause() {
+      return smallest.image().kinds();
+    }
+
+    FailureGroup told(String directory) {
+      FailureGroup.Story story = smallest.image().story(finding());
+      List<String> cause =
+          smallest.image().losses().stream()
+              .map(MissingWrite::describe)
+              .distinct()
+              .sorted()
+              .toList();
+      return new FailureGroup(
+          finding(), standing, cause, images, smallest.complete(), story, directory, null);
+    }
+  }
+
+  private final Recoverer process;
+  private final BooleanSupplier inTime;
+  private final Consumer<String> news;
+  private final List<ImageGroup> groups = new ArrayList<>();
+  private final Set<Object> shrinking = new HashSet<>();
+
+  /**
+   * Begins without groups.
+   *
+   * @param inTime whether there is still time for shrinking
+   * @param news takes a line when a group is confirmed
+   */
+  public FailingImages(Recoverer process, BooleanSupplier inTime, Consumer<String> news) {
+    this.process = process;
+    this.inTime = inTime;
+    this.news = news;
+  }
+
+  /** Returns the worst violation and the worst waived loss; others often follow from them. */
+  private static List<ImageAnomaly> worst(ImageResult outcome) {
+    return Stream.of(false, true)
+        .flatMap(
+            waived ->
+                outcome.findings().stream()
+                    .filter(anomaly -> anomaly.waived() == waived)
+                    .min(Comparator.comparingInt(ImageAnomaly::rank))
+                    .stream())
+        .toList();
+  }
+
+  /** Takes an outcome of the helper, and shrinks the image with it if the cause may be new. */
+  public void proposed(Recoverer helper, Image image, ImageResult outcome)
+      throws IOException, InterruptedException {
+    for (ImageAnomaly anomaly : worst(outcome)) {
+      List<String> known = new ArrayList<>();
+      Optional<ImageGroup> group = count(image, anomaly, _ -> true, known);
+      if (group.isEmpty()) {
+        shrink(helper, image, anomaly);
+      } else if (!anomaly.waived() && retest(group.get())) {
+        // A cause that needs no loss explains only an image that also fails without its losses.
+        Predicate<MissingWrite> stays = loss -> !known.isEmpty() && !known.contains(loss.kind());
+        Image healed = image.with(image.losses().stream().filter(stays).toList());
+        Optional<ImageAnomaly> still = helper.recover(healed, healed.moment()).like(anomaly);
+        if (still.isPresent() != known.isEmpty()) {
+          shrink(helper, still.isPresent() ? healed : image, still.orElse(anomaly));
+        }
+      }
+    }
+  }
+
+  private synchronized boolean retest(ImageGroup group) {
+    return group.images < RETEST || group.images % RETEST == 0;
+  }
+
+  /** Counts an image for the first group that can explain it, and adds the causes of all. */
+  private synchronized Optional<ImageGroup> count(
+      Image image, ImageAnomaly anomaly, Predicate<ImageGroup> eligible, List<String> causes) {
+    List<String> kinds = image.expanded().kinds();
+    List<ImageGroup> matching =
+        groups.stream()
+            .filter(group -> group.finding().resembles(anomaly) && eligible.test(group))
+            .filter(g -> anomaly.waived() || g.awaitsShrinking || kinds.containsAll(g.cause()))
+            .toList();
+    matching.forEach(group -> causes.addAll(group.cause()));
+    Optional<ImageGroup> first = matching.stream().findFirst();
+    first.ifPresent(group -> join(group, image));
+    return first;
+  }
+
+  private static void join(ImageGroup group, Image image) {
+    group.images++;
+    if (group.standing != Confirmation.CONFIRMED
+        && group.tries + group.untried.size() < MAX_TRIES) {
+      group.untried.add(image);
+    }
+  }
+
+  private void shrink(Recoverer helper, Image image, ImageAnomaly anomaly)
+      throws IOException, InterruptedException {
+    // Many lanes meet a common failure at once; one of them shrinks it.
+    Object key = List.of(anomaly.kind(), anomaly.waived());
+    synchronized (this) {
+      if (!shrinking.add(key)) {
+        return;
+      }
+    }
+    Shrunk shrunk = new Shrunk(image, anomaly, false);
+    try {
+      shrunk = new Shrinker(helper, inTime, image, anomaly).shrink();
+    } finally {
+      synchronized (this) {
+        shrinking.remove(key);
+        ImageGroup group = new ImageGroup(shrunk, Confirmation.PROPOSED);
+        group.untried.add(shrunk.image());
+        add(group);
+      }
+    }
+  }
+
+  /** Adds a group, or merges it into that of the same anomaly and cause. */
+  private synchronized void add(ImageGroup group) {
+    for (ImageGroup same : groups) {
+      if (same.finding().resembles(group.finding()) && same.cause().equals(group.cause())) {
+        same.images += group.images - 1;
+        join(same, group.smallest.image());
+        if (group.standing == Confirmation.CONFIRMED && same.standing != Confirmation.CONFIRMED) {
+          same.smallest = group.smallest;
+          same.standing = Confirmation.CONFIRMED;
+          same.untried.clear();
+        }
+        return;
+      }
+    }
+    if (groups.size() < MAX_GROUPS || group.standing == Confirmation.CONFIRMED) {
+      groups.add(group);
+    }
+  }
+
+  /** Takes an outcome of the process. Shrinking is left to {@link #work}. */
+  public synchronized void shown(Image image, ImageResult outcome) {
+    for (ImageAnomaly anomaly : worst(outcome)) {
+      if (count(image, anomaly, g -> g.standing == Confirmation.CONFIRMED, new ArrayList<>())
+          .isEmpty()) {
+        ImageGroup group =
+            new ImageGroup(
+                new Shrunk(image, anomaly, image.losses().isEmpty()), Confirmation.CONFIRMED);
+        group.awaitsShrinking = !anomaly.waived();
+        add(group);
+        news.accept(anomaly.describe());
+      }
+    }
+  }
+
+  /**
+   * Does the most urgent work of the process: tries a proposal, or else shrinks what it has found.
+   *
+   * @return false if there was none
+   */
+  public boolean work(boolean mayShrink) throws IOException, InterruptedException {
+    Optional<ImageGroup> proposal = first(group -> !group.untried.isEmpty() && group.tries == 0);
+    Optional<ImageGroup> large =
+        first(group -> mayShrink && group.awaitsShrinking && inTime.getAsBoolean());
+    if (proposal.isEmpty() && large.isPresent()) {
+      ImageGroup group = large.get();
+      Shrunk shrunk =
+          new Shrinker(process, inTime, group.smallest.image(), group.finding()).shrink();
+      synchronized (this) {
+        groups.remove(group);
+        group.smallest = shrunk;
+        group.awaitsShrinking = false;
+        add(group);
+      }
+      return true;
+    }
+    proposal = proposal.or(() -> first(group -> !group.untried.isEmpty()));
+    if (proposal.isPresent()) {
+      confirm(proposal.get());
+    }
+    return proposal.isPresent();
+  }
+
+  private synchronized Optional<ImageGroup> first(Predicate<ImageGroup> wanted) {
+    return groups.stream().filter(wanted).min(order());
+  }
+
+  private static Comparator<ImageGroup> order() {
+    return Comparator.comparing((ImageGroup group) -> group.finding().waived())
+        .thenComparingInt(group -> group.finding().rank());
+  }
+
+  private void confirm(ImageGroup group) throws IOException, InterruptedException {
+    Image image;
+    synchronized (this) {
+      image = group.untried.removeFirst();
+      group.tries++;
+    }
+    ImageResult outcome = process.recover(image, image.moment());
+    Optional<ImageAnomaly> shown = outcome.like(group.finding());
+    synchronized (this) {
+      group.standing = shown.isPresent() ? Confirmation.CONFIRMED : Confirmation.NOT_CONFIRMED;
+      if (shown.isPresent()) {
+        boolean shrunk = group.tries == 1 && group.smallest.complete();
+        group.smallest = new Shrunk(image, shown.get(), shrunk);
+        group.awaitsShrinking = !shrunk && !shown.get().waived();
+        group.untried.clear();
+        news.accept(shown.get().describe());
+      }
+      List<ImageAnomaly> others = new ArrayList<>(outcome.findings());
+      others.removeIf(
+          anomaly ->
+              shown.isPresent()
+                  && anomaly.waived() == shown.get().waived()
+                  && anomaly.rank() >= shown.get().rank());
+      shown(image, new ImageResult(others, outcome.obligations()));
+    }
+  }
+
+  /** Returns the groups, the worst first, each with the name of a directory for its image. */
+  public synchronized List<Kept> groups() {
+    List<Kept> kept = new ArrayList<>();
+    for (ImageGroup group :
+        groups.stream()
+            .sorted(
+                Comparator.comparing((ImageGroup group) -> group.standing).thenComparing(order()))
+            .toList()) {
+      String directory = "images/%d-%s".formatted(kept.size() + 1, group.finding().kind().id());
+      kept.add(new Kept(group.told(directory), group.smallest.image()));
+    }
+    return kept;
+  }
+}

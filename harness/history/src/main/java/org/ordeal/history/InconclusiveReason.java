@@ -1,0 +1,35 @@
+package org.ordeal.history;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import org.ordeal.history.text.Labeled;
+
+/**
+ * A reason why a run proves nothing.
+ *
+ * @param message what was seen, for people
+ */
+public record InconclusiveReason(Kind kind, @JsonProperty("sentence") String message) {
+
+  public enum Kind implements Labeled {
+    /** A planned fault left no evidence that it was active. */
+    FAULT_WITHOUT_EVIDENCE,
+    /** A check ran out of its budget or could not judge. */
+    UNDECIDED_CHECK,
+    /** Too little was acknowledged, consumed or committed for a guarantee to be at stake. */
+    NOTHING_AT_STAKE,
+    /** The system was saturated by the load before its first fault. */
+    SATURATED,
+    /** Most sends failed, or work of one kind stood still, with no fault active. */
+    NOT_SERVING,
+    /** A fault could not be lifted. */
+    NOT_HEALED,
+    /** The queues were not read to their end, for a reason of the harness. */
+    NOT_DRAINED,
+    /** The history lacks operations that the clients had counted. */
+    INCOMPLETE_HISTORY,
+    /** The fault disk cannot imitate what a real disk does here. */
+    NOT_IMITATED,
+    /** The harness or its machine failed. */
+    HARNESS
+  }
+}

@@ -1,0 +1,55 @@
+package org.ordeal.lint.container;
+
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A container image, known by its name only. Facts about Apache's image come from the Dockerfiles
+ * of apache/rocketmq-docker.
+ *
+ * @param name empty where it is not known
+ */
+public record ImageName(String name) {
+
+  private static final Pattern VERSION =
+      Pattern.compile(".*rocketmq[^/]*?(?<![\\d.])([45]\\.\\d{1,2}\\.\\d{1,2})[^/]*");
+
+  public boolean isApaches() {
+    return name.matches("(.*/)?(apache|apacherocketmq)/rocketmq([:@].*)?");
+  }
+
+  /** Returns the version of RocketMQ in it; empty where the name has none. */
+  public String version() {
+    Matcher version = VERSION.matcher(name);
+    return version.matches() ? version.group(1) : "";
+  }
+
+  /** Returns the directory in which a command runs; empty where it is not known. */
+  String workingDirectory() {
+    return isApaches() && !version().isEmpty()
+        ? "/home/rocketmq/rocketmq-%s/bin".formatted(version())
+        : "";
+  }
+
+  /** Returns the home of a user (empty for the image's user), or an empty text if not known. */
+  String homeOf(String user) {
+    return switch (isApaches() ? user.replaceFirst(":.*", "") : "?") {
+      case "", "3000", "rocketmq" -> "/home/rocketmq";
+      case "0", "root" -> "/root";
+      default -> "";
+    };
+  }
+
+  /** Returns whether the image may have a file at an absolute path. */
+  public boolean mayHave(String path) {
+    String release = version().isEmpty() ? "[\\d.]+" : Pattern.quote(version());
+    return !isApaches() || path.matches("/home/rocketmq/rocketmq-" + release + "/conf/.*");
+  }
+
+  /**
+   * Returns whether a path is that of the image's sample, which guarantees what the defaults do.
+   */
+  public boolean hasSampleAt(String path) {
+    return isApaches() && mayHave(path) && path.endsWith("/conf/broker.conf");
+  }
+}

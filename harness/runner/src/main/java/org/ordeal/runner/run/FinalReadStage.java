@@ -1,0 +1,260 @@
+package org.ordeal.runner.run;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListMap;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.checks.CheckBudget;
+import org.ordeal.cluster.ClusterNode;
+import org.ordeal.cluster.RunningCluster;
+import org.ordeal.history.CheckResult;
+import org.ordeal.history.Results;
+import org.ordeal.history.format.HistorySource;
+import org.ordeal.history.messaging.MessageType;
+import org.ordeal.history.typed.History;
+import org.ordeal.model.store.RunDirectory;
+import org.ordeal.runner.load.Fleet;
+import org.ordeal.runner.load.StoreSearch;
+import org.ordeal.runner.plan.FaultRound;
+import org.ordeal.runner.plan.RunPlan;
+import org.ordeal.verdict.Rounds;
+import org.ordeal.verdict.WorkloadChecks;
+import org.ordeal.verdict.evidence.MissingMessages;
+import org.ordeal.workloads.control.Layout;
+import org.ordeal.workloads.control.Reply;
+import org.ordeal.workloads.control.Request;
+import org.ordeal.workloads.control.Request.Inspect.Part;
+import org.ordeal.workloads.control.ServingNode;
+
+/**
+ * Reads every queue from every broker: what is new after each round of a series, and everything in
+ * the last stage of a run, which also looks for what is missing.
+ *
+ * @param startMillis wall-clock time of the start of the run
+ */
+record FinalReadStage(
+    RunPlan plan,
+    RunContext context,
+    Progress progress,
+    RunFacts facts,
+    long startMillis,
+    RunDirectory run,
+    RunningCluster cluster,
+    Fleet fleet,
+    Layout layout) {
+
+  /**
+   * Time for the ends of the queues to hold still, where a per-round read has waited in vain
+   * already.
+   */
+  private static final Duration SECOND_WAIT = Duration.ofSeconds(10);
+
+  /** Time within which a broker writes the offsets of groups. */
+  private static final Duration WRITTEN = Duration.ofSeconds(12);
+
+  /**
+   * Reads what is new, and returns whether all replicas of each group ended alike.
+   *
+   * @param old whether to read the older messages again, too
+   */
+  boolean roundRead(boolean old) throws IOException, InterruptedException {
+    Reply.ReadResult read = read(still(), old);
+    facts.reviewed(read);
+    return read.complete();
+  }
+
+  /** Leaves out messages that brokers hold back: they go on arriving until the final read. */
+  private Layout still() {
+    List<String> topics =
+        layout.topics().stream().filter(t -> !MessageType.of(t).isHeld()).toList();
+    return topics.isEmpty() ? layout : new Layout(topics, layout.groups(), layout.queuesPerGroup());
+  }
+
+  private Reply.ReadResult read(Layout some, boolean old) throws IOException, InterruptedException {
+    long millis = plan.request().faults().recovery().toMillis();
+    Request.FinalRead finalRead = new Request.FinalRead(plan.program(), some, brokers(), millis);
+    cluster.openSlaves(true);
+    try {
+      return fleet.roundRead(new Request.RoundRead(finalRead, old));
+    } finally {
+      cluster.openSlaves(false);
+    }
+  }
+
+  /** Returns whether every NameServer has every route within the time of a recovery. */
+  boolean routes() throws IOException, InterruptedException {
+    Reply.ReadResult routes =
+        fleet.inspect(new Request.Inspect(everything(timeout()), Set.of(Part.ROUTES)));
+    facts.reviewed(routes);
+    return routes.complete();
+  }
+
+  /** Records the state that every fault must leave, if the brokers get the time to write it. */
+  void beforeFaults() throws IOException, InterruptedException {
+    if (new FaultRound(plan.schedule().faults()).startMillis() > WRITTEN.toMillis()) {
+      idleState();
+    }
+  }
+
+  private void idleState() throws IOException, InterruptedException {
+    fleet.inspect(new Request.Inspect(everything(timeout()), Set.of(Part.IDLE_STATE)));
+  }
+
+  private Request.FinalRead everything(Duration timeout) {
+    return new Request.FinalRead(plan.program(), layout, brokers(), timeout.toMillis());
+  }
+
+  private Duration timeout() {
+    return facts.timedOut() ? secondWait() : plan.request().faults().recovery();
+  }
+
+  private Duration secondWait() {
+    return Collections.min(List.of(SECOND_WAIT, plan.request().faults().recovery()));
+  }
+
+  /** Returns the results of the round that was reviewed last, if the workload has any yet. */
+  Optional<Results> judgeLastRound() throws IOException {
+    Path file = run.file("rounds.jsonl");
+    try {
+      facts.history(startMillis).writeWithoutGroups(file); // no check of a round reads them
+      return new Rounds(
+              run.info(), facts.evidence(), History.of(HistorySource.of(file)), context.checks())
+          .last();
+    } finally {
+      Files.deleteIfExists(file);
+    }
+  }
+
+  private History written() throws IOException {
+    try {
+      facts.history(startMillis).write(run);
+    } catch (UncheckedIOException unreadable) {
+      throw unreadable.getCause();
+    }
+    return History.of(HistorySource.of(run.history()));
+  }
+
+  /** Reads and inspects the cluster, restarts all brokers, and reads once more. */
+  void finalRead(Recovery recovery) throws IOException, InterruptedException {
+    Duration timeout = plan.request().faults().recovery();
+    progress.phase("final read");
+    // Nothing comes from a cluster that has taken no message for as long as a recovery may take.
+    boolean dead = facts.unrecovered().containsAll(cluster.groups());
+    Reply.ReadResult first = readOnce(dead ? secondWait() : timeout(), !dead);
+    facts.readToEnd(first);
+    boolean healthy = first != null && first.complete() && facts.unrecovered().isEmpty();
+    if (healthy) {
+      inspect();
+    }
+    WorkloadChecks checks = new WorkloadChecks(plan.workload().checks(), context.checks());
+    History history = written();
+    Collection<CheckResult> results = checks.judge(history, CheckBudget.standard()).values();
+    if (results.stream().anyMatch(WorkloadChecks::missesMessages)) {
+      progress.log(
+          "Acknowledged messages are missing: looking into the brokers' files, restarting the brokers"
+              + " and reading once more, since what is on disk and not readable is not lost.");
+      searchFiles(history);
+      recovery.restartBrokers(false); // consumers still run, and a kill would be a fault to them
+      facts.recovered(recovery.await(timeout));
+      facts.readToEnd(readOnce(timeout, true));
+      return;
+    }
+    if (results.stream().anyMatch(WorkloadChecks::missesDeliveries)) {
+      searchFiles(history);
+    }
+    if (healthy && plan.timetable().rounds().stream().noneMatch(FaultRound::hidesDamage)) {
+      killAndReadAgain(recovery, timeout);
+    }
+  }
+
+  private void inspect() throws IOException, InterruptedException {
+    cluster.openSlaves(true);
+    try {
+      fleet.inspect(new Request.Inspect(everything(timeout()), Set.of(Part.values())));
+    } finally {
+      cluster.openSlaves(false);
+    }
+  }
+
+  /**
+   * Shows what brokers have in their memory only. The reading is a per-round read, which the checks
+   * of the workload do not see: to them, a timer that fires again now would be a duplicate without
+   * a fault. Brokers that may lose messages to a kill are stopped in an orderly way.
+   */
+  private void killAndReadAgain(Recovery recovery, Duration timeout)
+      throws IOException, InterruptedException {
+    progress.phase("read again");
+    fleet.end();
+    recovery.restartBrokers(!plan.configuration().forgetsWhenKilled());
+    facts.recovered(recovery.await(timeout));
+    if (facts.unrecovered().isEmpty()) {
+      facts.readToEnd(read(layout, true));
+    }
+    if (facts.unrecovered().isEmpty()) {
+      idleState();
+    }
+    facts.unrecoveredSince("This showed when all brokers were restarted after the final read.");
+  }
+
+  /** Searches the brokers' files for missing messages, as evidence beside the final read. */
+  private void searchFiles(History history) throws IOException {
+    Set<String> missing = MissingMessages.in(history).values();
+    if (missing.isEmpty()) {
+      return;
+    }
+    Map<String, Set<String>> found = new ConcurrentSkipListMap<>();
+    cluster.brokerNodes().parallelStream()
+        .forEach(
+            node ->
+                found.put(
+                    node.name(), StoreSearch.find(node.store(), missing, Request.Probe.VALUE)));
+    found.forEach(
+        (node, values) -> {
+          if (!values.isEmpty()) {
+            progress.log(
+                "%d of %d missing messages are in the log of %s."
+                    .formatted(values.size(), missing.size(), node));
+            facts.found(layout.queues().getFirst().key(), node, values);
+          }
+        });
+  }
+
+  private List<ServingNode> brokers() {
+    List<ServingNode> nodes = new ArrayList<>();
+    for (ClusterNode node : cluster.brokerNodes()) {
+      String address = cluster.brokerAddresses().get(node.name());
+      if (address != null) {
+        nodes.add(new ServingNode(node.name(), node.member().group(), address));
+      }
+    }
+    return nodes;
+  }
+
+  private Reply.@Nullable ReadResult readOnce(Duration timeout, boolean awaitHeld)
+      throws InterruptedException {
+    List<ServingNode> nodes = brokers();
+    cluster.openSlaves(true); // replicas are compared by reading each of them
+    try {
+      facts.toRead(nodes.stream().map(ServingNode::node).toList());
+      if (awaitHeld && plan.workload().holdsMessages()) {
+        fleet.awaitHeld(layout);
+      }
+      return fleet.finalRead(plan.program(), layout, nodes, timeout);
+    } catch (IOException ours) {
+      facts.inconclusive("The final read was aborted: %s".formatted(ours.getMessage()));
+      return null;
+    } finally {
+      cluster.openSlaves(false);
+    }
+  }
+}

@@ -1,0 +1,118 @@
+package org.ordeal.runner.run;
+
+import java.io.IOException;
+import java.time.Duration;
+import org.ordeal.model.store.RunDirectory;
+import org.ordeal.runner.clock.RunClock;
+import org.ordeal.runner.load.Fleet;
+import org.ordeal.runner.load.SteadyRate;
+import org.ordeal.runner.plan.RunPlan;
+import org.ordeal.workloads.control.Layout;
+
+/**
+ * Finds a rate for a full load: warms the cluster up with the workload itself until its latency is
+ * steady, and takes half of what it carried then, at most the workload's own rate. On a saturated
+ * cluster a fault shows little: messages wait in queues of their own, and a leader may be too busy
+ * to say that it leads.
+ */
+public record RateCalibration(RunPlan plan, Fleet fleet, RunClock clock, Progress progress) {
+
+  private static final Duration MAX = Duration.ofSeconds(15);
+  private static final Duration SAMPLE_INTERVAL = Duration.ofMillis(250);
+  private static final Duration STOP_GRACE = Duration.ofSeconds(5);
+
+  /** Processes per queue: enough to keep two processors busy; more would only wait. */
+  private static final int PROCESSES_PER_QUEUE = 4;
+
+  /** Share of what the cluster carries that a load uses. */
+  private static final double SHARE = 0.5;
+
+  /** Lowest rate: fewer operations a second would prove nothing in a short run. */
+  private static final int MIN_PER_SECOND = 20;
+
+  /** Workloads with a lower rate of their own do not serve to measure throughput. */
+  private static final int HEAVY_PER_SECOND = 1_000;
+
+  /** Prefix of the topics that it writes to; no check looks at them. */
+  private static final String TOPICS = Run.TOPICS + "-warm-up";
+
+  /**
+   * Returns the rate of the load, in operations a second. One that was measured is written to the
+   * run's {@code run.json}, so that a replay uses it too.
+   */
+  double rate(RunDirectory run, Layout layout, Duration setUpTimeout)
+      throws IOException, InterruptedException {
+    boolean given = plan.request().load().rate() != null || !plan.request().load().full();
+    // The rate of a recorded run was carried by warm JVMs, and would saturate cold ones.
+    boolean recorded =
+        plan.ratePerSecond() > RunPlan.MODEST_RATE
+            && plan.schedule().faults().stream().anyMatch(entry -> !entry.roles().isEmpty());
+    if (given && !recorded) {
+      return plan.ratePerSecond();
+    }
+    progress.phase("warm up");
+    double carried;
+    try {
+      carried = carried(layout, setUpTimeout);
+    } catch (IOException brokeOff) {
+      progress.log(
+          "the warm-up was aborted, so the load has the workload's own rate: %s"
+              .formatted(brokeOff.getMessage()));
+      return plan.ratePerSecond();
+    }
+    if (given) {
+      return plan.ratePerSecond();
+    }
+    long rate = rateFor(carried, plan.ratePerSecond());
+    if (sufficesForLightLoad(carried, plan.ratePerSecond())) {
+      progress.log(
+          "the cluster carries at least %d operations a second on this machine; the load is %d (--rate sets it)"
+              .formatted(Math.round(carried), rate));
+      return rate;
+    }
+    run.write(run.info().measured(Math.round(carried), (int) rate));
+    progress.log(
+        "the cluster carries %d operations a second on this machine; the load is %d (--rate sets it)"
+            .formatted(Math.round(carried), rate));
+    return rate;
+  }
+
+  /**
+   * @param carried operations a second that the warm cluster carried
+   * @param max the workload's own rate
+   */
+  public static long rateFor(double carried, double max) {
+    return Math.round(Math.min(max, Math.max(MIN_PER_SECOND, carried * SHARE)));
+  }
+
+  /**
+   * Returns whether a light workload gets its full rate already, so that warming up further would
+   * not change the load.
+   */
+  public static boolean sufficesForLightLoad(double carried, double max) {
+    return max < HEAVY_PER_SECOND && carried * SHARE >= max;
+  }
+
+  /** Returns operations a second that the warm cluster carried; 0 where it carried none. */
+  private double carried(Layout layout, Duration setUpTimeout)
+      throws IOException, InterruptedException {
+    int processes = Math.min(PROCESSES_PER_QUEUE, plan.workload().defaults().processesPerQueue());
+    Layout apart = plan.layout(TOPICS, layout.groups());
+    fleet.setUp(plan.program(), apart, setUpTimeout);
+    long seed = plan.request().seed();
+    fleet.warmUp(
+        plan.load(apart, seed, plan.ratePerSecond(), processes, clock.nanos(), MAX.toMillis()));
+    SteadyRate rate = new SteadyRate();
+    long end = clock.nanos() + MAX.toNanos();
+    while (!rate.steady() && clock.nanos() < end) {
+      clock.sleep(SAMPLE_INTERVAL);
+      long done = fleet.progress().ok();
+      rate.add(clock.nanos(), done);
+      if (rate.spansPeriod() && sufficesForLightLoad(rate.perSecond(), plan.ratePerSecond())) {
+        break;
+      }
+    }
+    fleet.stop(STOP_GRACE);
+    return rate.perSecond();
+  }
+}

@@ -1,0 +1,330 @@
+package org.ordeal.runner.run;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedSet;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.history.CheckResult;
+import org.ordeal.history.FaultRecord;
+import org.ordeal.history.InconclusiveReason;
+import org.ordeal.history.Note;
+import org.ordeal.history.Operation;
+import org.ordeal.history.Verdict;
+import org.ordeal.model.run.Guarantee;
+import org.ordeal.model.run.RunEvidence;
+import org.ordeal.runner.load.Fleet;
+import org.ordeal.runner.nemesis.Nemesis;
+import org.ordeal.runner.nemesis.NemesisJournal;
+import org.ordeal.verdict.evidence.Phases;
+import org.ordeal.verdict.findings.Traces;
+import org.ordeal.workloads.control.Layout;
+import org.ordeal.workloads.control.Reply;
+
+/** Evidence of a run so far; filled stage by stage, by one thread. */
+final class RunFacts {
+
+  private final List<InconclusiveReason> inconclusive = new ArrayList<>();
+  private final Set<String> unrecovered = new LinkedHashSet<>();
+  private final SequencedSet<String> recoveryReasons = new LinkedHashSet<>();
+  private final Map<String, String> lastLogs = new HashMap<>();
+  private final List<Note> notes = new ArrayList<>();
+  private @Nullable Nemesis nemesis;
+  private @Nullable NemesisJournal journal;
+  private @Nullable HostDisk hostDisk;
+  private List<Path> clients = List.of();
+  private long loadEndNanos = Long.MAX_VALUE;
+  private long endNanos = Long.MAX_VALUE;
+  private final List<CheckResult> proofs = new ArrayList<>();
+  private final List<RunEvidence.Round> rounds = new ArrayList<>();
+  private final Map<String, List<String>> traces = new TreeMap<>();
+  private long lastRoundNanos;
+  private int faultsOfThisCluster = Integer.MAX_VALUE;
+  private boolean timedOut;
+  private boolean readToEnd;
+  private boolean heldDown;
+  private List<String> queues = List.of();
+  private List<String> toRead = List.of();
+  private long acknowledgedBefore;
+  private long acknowledged;
+  private long skippedBefore;
+  private long skipped;
+
+  void begin(Nemesis runner, NemesisJournal written, Fleet fleet, HostDisk disk) {
+    nemesis = runner;
+    journal = written;
+    hostDisk = disk;
+    clients = fleet.directories();
+  }
+
+  void created(Layout layout) {
+    queues = layout.queues().stream().map(Layout.Queue::key).toList();
+  }
+
+  /** Records that the harness or its machine failed. */
+  void inconclusive(String message) {
+    inconclusive(InconclusiveReason.Kind.HARNESS, message);
+  }
+
+  void inconclusive(InconclusiveReason.Kind kind, String message) {
+    inconclusive.add(new InconclusiveReason(kind, message));
+  }
+
+  /**
+   * Records faults that could not be healed.
+   *
+   * @param byUs whether any of them is active still: a cluster that stays down under it has broken
+   *     no guarantee
+   */
+  void unhealed(List<String> messages, boolean byUs) {
+    messages.forEach(message -> inconclusive(InconclusiveReason.Kind.NOT_HEALED, message));
+    heldDown = byUs;
+  }
+
+  void recovered(Recovery.RecoveryResult outcome) {
+    if (heldDown) {
+      outcome.reasons().forEach(this::inconclusive);
+    } else {
+      unrecovered.addAll(outcome.unrecovered());
+      recoveryReasons.addAll(outcome.reasons());
+      lastLogs.putAll(outcome.lastLogs());
+    }
+    outcome.ended().forEach(message -> notes.add(new Note(Note.NoteKind.NODE_ENDED, message)));
+    if (outcome.harness() != null) {
+      inconclusive(outcome.harness());
+    }
+  }
+
+  /**
+   * Reclassifies unrecovered nodes as failures of the harness, which makes the run {@code unknown}.
+   *
+   * @param messages what the harness did not carry; nothing changes where there are none
+   */
+  void blameHarness(List<String> messages) {
+    if (!messages.isEmpty()) {
+      messages.forEach(this::inconclusive);
+      recoveryReasons.forEach(this::inconclusive);
+      unrecovered.clear();
+      recoveryReasons.clear();
+      readToEnd = false;
+    }
+  }
+
+  /**
+   * Records the result of the fault disks' canaries; no verdict may rest on disks that failed it.
+   */
+  void proof(CheckResult result) {
+    proofs.add(result);
+    if (result.verdict() != Verdict.PASS) {
+      inconclusive(result.reason());
+    }
+  }
+
+  /** Says since when nodes are unrecovered, if any are. */
+  void unrecoveredSince(String message) {
+    if (!unrecovered.isEmpty()) {
+      recoveryReasons.addFirst(message);
+    }
+  }
+
+  List<String> unrecovered() {
+    return List.copyOf(unrecovered);
+  }
+
+  void note(Note note) {
+    notes.add(note);
+  }
+
+  /** Records that a round of a series begins with the fault at a position. */
+  void roundBegins(int firstFault, int faults, Guarantee guarantee) {
+    rounds.add(new RunEvidence.Round(firstFault, faults, guarantee, null));
+  }
+
+  /**
+   * Ends the round after its per-round read; returns false if an inconclusive reason must be
+   * weighed with it instead.
+   */
+  boolean roundEnds(long nanos) {
+    if (inconclusive.stream()
+            .anyMatch(reason -> reason.kind() != InconclusiveReason.Kind.NOT_DRAINED)
+        || (hostDisk != null && hostDisk.full().isPresent())) {
+      return false;
+    }
+    RunEvidence.Round open = rounds.removeLast();
+    rounds.add(new RunEvidence.Round(open.firstFault(), open.faults(), open.guarantee(), nanos));
+    lastRoundNanos = nanos;
+    return true;
+  }
+
+  /** Returns when the last round was reviewed; 0 before the first. */
+  long lastRoundNanos() {
+    return lastRoundNanos;
+  }
+
+  /**
+   * Leaves the faults from a position on to another cluster, unless this one has had none.
+   *
+   * @param why null where nothing is wrong with the cluster
+   */
+  void endsBefore(int fault, @Nullable String why) {
+    int left = faults().size() - fault;
+    faultsOfThisCluster = fault > 0 ? fault : faultsOfThisCluster;
+    if (fault > 0 && left > 0 && why != null) {
+      notes.add(
+          new Note(
+              Note.NoteKind.SERIES_ENDED,
+              "Skipped the last %d of the planned faults on this cluster because %s."
+                  .formatted(left, why)));
+    }
+  }
+
+  void loadEnded(long nanos) {
+    loadEndNanos = nanos;
+    HostDisk disk = hostDisk;
+    if (disk != null) {
+      disk.full()
+          .or(() -> acknowledgedBefore + acknowledged == 0 ? disk.refused() : Optional.empty())
+          .ifPresent(this::inconclusive);
+    }
+    if (skippedBefore + skipped > 0) {
+      notes.add(
+          new Note(
+              Note.NoteKind.LOAD_SHORT,
+              "%d operations were skipped because they had waited too long to begin. The load was lower than asked for."
+                  .formatted(skippedBefore + skipped)));
+    }
+  }
+
+  /** Looks for the traces of known defects in the directory of a node that has ended. */
+  void readLogs(String node, Path directory) {
+    traces.put(node, Traces.in(directory));
+  }
+
+  void nodesEnded(long nanos) {
+    endNanos = nanos;
+    if (loadEndNanos == Long.MAX_VALUE) {
+      loadEndNanos = nanos;
+    }
+  }
+
+  /** Records that the next counters are those of a new load, from 0. */
+  void loadBegins() {
+    acknowledgedBefore += acknowledged;
+    acknowledged = 0;
+    skippedBefore += skipped;
+    skipped = 0;
+  }
+
+  void progress(Reply.LoadProgress now) {
+    if (hostDisk != null) {
+      hostDisk.look();
+    }
+    skipped = now.skipped();
+    acknowledged = Math.max(acknowledged, now.acknowledged());
+  }
+
+  void reviewed(Reply.ReadResult roundRead) {
+    timedOut =
+        roundRead.nodes().stream().anyMatch(n -> n.outcome() == Reply.ReadStatus.UNRECOVERED);
+  }
+
+  /**
+   * Returns whether the last per-round read has waited for a replica as long as a recovery may
+   * take.
+   */
+  boolean timedOut() {
+    return timedOut;
+  }
+
+  /** Names the nodes that the next final read must read. */
+  void toRead(List<String> nodes) {
+    toRead = List.copyOf(nodes);
+  }
+
+  /**
+   * Takes the result of a final read in place of that of an earlier one; null where it broke off.
+   */
+  void readToEnd(Reply.@Nullable ReadResult finalRead) {
+    inconclusive.removeIf(reason -> reason.kind() == InconclusiveReason.Kind.NOT_DRAINED);
+    readToEnd = finalRead != null && !finalRead.nodes().isEmpty();
+    if (finalRead == null) {
+      return;
+    }
+    Set<String> silent = new LinkedHashSet<>(toRead);
+    finalRead.nodes().forEach(node -> silent.remove(node.node()));
+    if (!silent.isEmpty()) {
+      readToEnd = false;
+      inconclusive(
+          InconclusiveReason.Kind.NOT_DRAINED,
+          "The final read skipped %s.".formatted(String.join(", ", silent)));
+    }
+    for (Reply.NodeRead node : finalRead.nodes()) {
+      switch (node.outcome()) {
+        case COMPLETE -> {}
+        case UNRECOVERED -> {
+          String message =
+              "%s does not serve every queue to its end: %s".formatted(node.node(), node.reason());
+          if (heldDown) {
+            readToEnd = false;
+            inconclusive(InconclusiveReason.Kind.NOT_DRAINED, message);
+          } else {
+            unrecovered.add(node.node());
+            recoveryReasons.add(message);
+          }
+        }
+        case ABORTED -> {
+          readToEnd = false;
+          inconclusive(
+              InconclusiveReason.Kind.NOT_DRAINED,
+              "The final read of %s did not reach the end: %s"
+                  .formatted(node.node(), node.reason()));
+        }
+      }
+    }
+  }
+
+  private List<FaultRecord> faults() {
+    return nemesis == null
+        ? List.of()
+        : nemesis.records().stream().limit(faultsOfThisCluster).toList();
+  }
+
+  /** Records missing messages that were found in a node's files. */
+  void found(String key, String node, Set<String> values) {
+    if (journal != null) {
+      journal.found(key, node, values);
+    }
+  }
+
+  /** Returns the history of what is known by now. */
+  HistoryFile history(long startMillis) {
+    List<Operation> events = journal == null ? List.of() : journal.operations();
+    return new HistoryFile(
+        clients, events, Phases.of(faults(), endNanos), loadEndNanos, startMillis);
+  }
+
+  /** Returns what is known beside the history, once the nodes have ended. */
+  RunEvidence evidence() {
+    if (!readToEnd
+        && inconclusive.stream()
+            .noneMatch(reason -> reason.kind() == InconclusiveReason.Kind.NOT_DRAINED)) {
+      inconclusive(InconclusiveReason.Kind.NOT_DRAINED, "The queues were not read to their end.");
+    }
+    return new RunEvidence(
+        faults(),
+        new RunEvidence.Nodes(
+            unrecovered(), List.copyOf(recoveryReasons), List.of(), traces, lastLogs),
+        acknowledgedBefore + acknowledged,
+        proofs,
+        inconclusive,
+        notes,
+        rounds,
+        queues);
+  }
+}

@@ -1,0 +1,161 @@
+package org.ordeal.verdict.findings;
+
+import java.lang.module.ModuleDescriptor.Version;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.history.Results.DefectMatch;
+import org.ordeal.model.configuration.Configuration;
+import org.ordeal.model.configuration.Flush;
+import org.ordeal.model.configuration.SystemTraits;
+import org.ordeal.model.configuration.Topology;
+import org.ordeal.model.run.RunSpec;
+import org.ordeal.verdict.guarantee.FaultImpact;
+
+/**
+ * A defect of Apache RocketMQ that was traced to its source. Immutable.
+ *
+ * @param id never changes: policies name it, and it is the anchor in {@code docs/findings.md}
+ * @param title one clause, without a full stop
+ */
+public record KnownDefect(
+    String id,
+    String title,
+    Releases releases,
+    DefectScope configuration,
+    Signatures signatures,
+    Remedy remedy,
+    Analysis analysis) {
+
+  /**
+   * The releases that have a defect.
+   *
+   * @param since the first release whose source has it
+   * @param orEarlier whether older releases may have it too, since they were not read
+   * @param repaired the first release without it; null if the newest has it
+   * @param seen the releases on which it was seen
+   */
+  public record Releases(
+      String since, boolean orEarlier, @Nullable String repaired, List<String> seen) {
+
+    /** A build that names no release, such as a fork, has what no release has repaired. */
+    boolean contain(String release) {
+      return release.matches("\\d{1,4}(\\.\\d{1,4})*")
+          ? !isBefore(release, since) && (repaired == null || isBefore(release, repaired))
+          : repaired == null;
+    }
+
+    @Override
+    public String toString() {
+      return "since %s%s%s"
+          .formatted(
+              since,
+              orEarlier ? " or earlier" : "",
+              repaired == null ? "" : ", repaired in " + repaired);
+    }
+
+    private static boolean isBefore(String release, String other) {
+      return Version.parse(release).compareTo(Version.parse(other)) < 0;
+    }
+  }
+
+  /**
+   * The configurations that have a defect.
+   *
+   * @param topologies null for all
+   * @param flush null for both modes
+   * @param on a property that must be true; null for none
+   * @param losesTo the faults under which the defect takes acknowledged messages
+   * @param survives one of these faults that a topology makes up for by a fail-over
+   */
+  public record DefectScope(
+      @Nullable Set<Topology> topologies,
+      @Nullable Flush flush,
+      @Nullable String on,
+      Set<FaultImpact> losesTo,
+      Map<Topology, FaultImpact> survives) {
+
+    public DefectScope {
+      losesTo = losesTo == null ? Set.of() : Set.copyOf(losesTo);
+      survives = survives == null ? Map.of() : Map.copyOf(survives);
+    }
+
+    boolean contains(Configuration other) {
+      return (topologies == null || topologies.contains(other.topology()))
+          && (flush == null || flush == other.flush())
+          && (on == null || other.on(on));
+    }
+  }
+
+  /**
+   * The advice for a defect.
+   *
+   * @param text one or two sentences; begins with "No remedy is known" unless it was tested
+   * @param properties for {@code broker.conf}; empty where no setting helps
+   * @param prevents whether a cluster with the properties is free of the defect, or only loses less
+   * @param trial the result of a run with the remedy; null where no remedy is known
+   */
+  public record Remedy(
+      String text, Map<String, String> properties, boolean prevents, @Nullable String trial) {
+
+    public Remedy {
+      properties = properties == null ? Map.of() : Map.copyOf(properties);
+    }
+  }
+
+  /**
+   * The texts about a defect, in Markdown.
+   *
+   * @param seen how often it was seen, and how much it took
+   * @param run repeats it; null where no single run does
+   * @param command repeats it where no single run does, as by an exploration; else null
+   * @param issue number of the issue of apache/rocketmq; null if we know none
+   * @param diagram lines of a Mermaid sequence diagram
+   * @param chinese the translations, by the name of the English field
+   */
+  public record Analysis(
+      String effect,
+      String cause,
+      String seen,
+      @Nullable RunSpec run,
+      @Nullable String command,
+      @Nullable Integer issue,
+      String diagram,
+      Map<String, String> chinese) {}
+
+  /** Returns the command that repeats the defect; null where no command fails for it. */
+  public @Nullable String command() {
+    return analysis.run == null
+        ? analysis.command
+        : "ordeal run --spec " + KnownDefects.SCHEME + id;
+  }
+
+  /** Returns whether a system has the defect in a configuration. */
+  public boolean affects(SystemTraits system, Configuration cluster) {
+    return system.lineage() == SystemTraits.Lineage.APACHE
+        && releases.contain(system.release())
+        && configuration.contains(cluster)
+        && !(remedy.prevents
+            && cluster.properties().entrySet().containsAll(remedy.properties.entrySet()));
+  }
+
+  /** Returns what results say of a failure that is this defect. */
+  public DefectMatch known() {
+    return new DefectMatch(id, title, remedy.text, remedy.properties);
+  }
+
+  /** Returns a bug report for RocketMQ's maintainers: one paragraph of Markdown. */
+  public String report() {
+    return "%s (%s; run on %s). %s %s %s"
+            .formatted(
+                title,
+                releases,
+                String.join(", ", releases.seen),
+                analysis.effect,
+                analysis.cause,
+                analysis.seen)
+        + (command() == null ? "" : " To repeat it: `%s`.".formatted(command()))
+        + (analysis.issue == null ? "" : " Already reported as #%d.".formatted(analysis.issue));
+  }
+}

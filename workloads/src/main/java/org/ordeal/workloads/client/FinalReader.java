@@ -1,0 +1,300 @@
+package org.ordeal.workloads.client;
+
+import static org.ordeal.workloads.client.BrokerCalls.inParallel;
+import static org.ordeal.workloads.client.BrokerCalls.retrying;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.apache.rocketmq.client.exception.MQBrokerException;
+import org.apache.rocketmq.common.message.MessageExt;
+import org.apache.rocketmq.remoting.exception.RemotingException;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.history.LogOperations;
+import org.ordeal.workloads.control.Layout;
+import org.ordeal.workloads.control.Reply;
+import org.ordeal.workloads.control.Request;
+import org.ordeal.workloads.control.ServingNode;
+import org.ordeal.workloads.recorder.RecordedProcess;
+import org.ordeal.workloads.recorder.Recorder;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reads every queue from its first offset to its end from each node that ought to serve reads.
+ *
+ * <p>First the end must be an end: a probe is acknowledged by each group, so that whatever its log
+ * held before is decided, and then all nodes of a group must name the same end of every queue (see
+ * {@link EndWatch}). A node that never gets there is told as {@link Reply.ReadStatus#UNRECOVERED},
+ * and is read as far as it can be.
+ *
+ * <p>In the history: {@code drain} operations (key: the queue, node: the node that was read, ok
+ * value: a list of {@code [offset, value]}), and behind the last of them one {@code drain-end}. Its
+ * invocation has the value {@code [min, end]} as the node names them, its completion {@code [min,
+ * end]} as the node serves them: {@code end} is one past the last message that came, and everything
+ * up to the named end was asked for. {@code ok} says that what did not come is not there; so does a
+ * {@code fail} with {@link LogOperations#ENDS_SHORT}, of a node that has less than another.
+ */
+final class FinalReader {
+
+  private static final Logger log = LoggerFactory.getLogger(FinalReader.class);
+  private static final long REQUEST_MILLIS = 3_000;
+  private static final long LOOK_MILLIS = 250;
+  private static final int PAIRS_PER_OPERATION = 512;
+  private static final String INTERRUPTED = "The final read was interrupted.";
+
+  private final BrokerWire wire;
+  private final Recorder recorder;
+  private final TopicSetup topics;
+  private final Map<List<?>, DeadOffsets> sources = new ConcurrentHashMap<>();
+
+  private final @Nullable ReadMarks marks;
+  private final String readName;
+  private final String endName;
+
+  /** With marks it makes a per-round read of what is new, under other names of operations. */
+  FinalReader(BrokerWire wire, Recorder recorder, TopicSetup topics, @Nullable ReadMarks marks) {
+    this.marks = marks;
+    this.readName = marks == null ? LogOperations.FINAL_READ : LogOperations.ROUND_READ;
+    this.endName = marks == null ? LogOperations.FINAL_READ_END : LogOperations.ROUND_READ_END;
+    this.wire = wire;
+    this.recorder = recorder;
+    this.topics = topics;
+  }
+
+  /** Reasons why nothing counts as missing on a node's word. */
+  private interface UncertainEnds {
+    EndWatch.@Nullable UncertainEnd of(String node, String queue);
+  }
+
+  /** Reads all groups to their ends, in parallel. */
+  Reply.ReadResult finalRead(Request.FinalRead request) throws InterruptedException {
+    Map<String, List<ServingNode>> groups =
+        request.nodes().stream()
+            .collect(Collectors.groupingBy(ServingNode::group, TreeMap::new, Collectors.toList()));
+    Map<String, Reply.NodeRead> readToEnd = new ConcurrentHashMap<>();
+    inParallel(
+        groups.entrySet(),
+        group -> readGroup(request, group.getKey(), group.getValue(), readToEnd));
+    return new Reply.ReadResult(
+        request.nodes().stream()
+            .map(node -> readToEnd.getOrDefault(node.node(), aborted(node, 0, INTERRUPTED)))
+            .toList());
+  }
+
+  private void readGroup(
+      Request.FinalRead request,
+      String group,
+      List<ServingNode> nodes,
+      Map<String, Reply.NodeRead> readToEnd) {
+    List<Layout.Queue> queues =
+        request.layout().queues().stream().filter(queue -> queue.group().equals(group)).toList();
+    long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(request.timeoutMillis());
+    try {
+      UncertainEnds inconclusive = awaitStableEnds(group, queues, nodes, deadline);
+      if (marks != null) {
+        marks.begin(wire, queues, nodes);
+      }
+      inParallel(
+          nodes,
+          node -> readToEnd.put(node.node(), readNode(node, queues, inconclusive, deadline)));
+    } catch (InterruptedException | RuntimeException | Error e) {
+      log.error("The final read of group {} failed", group, e);
+      String reason = "The final read of group %s failed: %s".formatted(group, Outcomes.text(e));
+      nodes.forEach(node -> readToEnd.putIfAbsent(node.node(), aborted(node, 0, reason)));
+    }
+  }
+
+  /**
+   * Waits until all nodes agree on all ends and the ends hold still.
+   *
+   * @return what was still undecided at the deadline
+   */
+  private UncertainEnds awaitStableEnds(
+      String group, List<Layout.Queue> queues, List<ServingNode> nodes, long deadline)
+      throws InterruptedException {
+    long left = Math.max(1, deadline - System.nanoTime());
+    Reply.Probed probed = topics.probe(List.of(group), java.time.Duration.ofNanos(left));
+    String refused = probed.refused().get(group);
+    if (refused != null) {
+      return (node, queue) -> new EndWatch.UncertainEnd(refused, false);
+    }
+    EndWatch watch = new EndWatch();
+    while (true) {
+      Map<String, Map<String, EndWatch.Ends>> told = new HashMap<>();
+      Map<String, String> silent = new HashMap<>();
+      for (ServingNode node : nodes) {
+        try {
+          told.put(node.node(), endsOf(node, queues));
+        } catch (RemotingException | MQBrokerException e) {
+          silent.put(
+              node.node(),
+              "%s at %s did not report the ends of its queues: %s"
+                  .formatted(node.node(), node.address(), Outcomes.text(e)));
+        }
+      }
+      long now = System.nanoTime();
+      watch.look(now, told, silent);
+      if (watch.settled() || now > deadline) {
+        return watch::inconclusive;
+      }
+      Thread.sleep(LOOK_MILLIS);
+    }
+  }
+
+  private Map<String, EndWatch.Ends> endsOf(ServingNode node, List<Layout.Queue> queues)
+      throws RemotingException, MQBrokerException, InterruptedException {
+    Map<String, EndWatch.Ends> ends = new HashMap<>();
+    for (Layout.Queue queue : queues) {
+      ends.put(queue.key(), endsOf(node, queue));
+    }
+    return ends;
+  }
+
+  private EndWatch.Ends endsOf(ServingNode node, Layout.Queue queue)
+      throws RemotingException, MQBrokerException, InterruptedException {
+    long max = Math.max(0, wire.maxOffset(node.address(), queue, REQUEST_MILLIS));
+    // A node that has no consume queue file yet names a first offset of -1 or 0.
+    long min = Math.max(0, wire.minOffset(node.address(), queue, REQUEST_MILLIS));
+    try {
+      return new EndWatch.Ends(min, max, new QueueReader(source(node, queue)).servedEnd(min, max));
+    } catch (RemotingException | MQBrokerException ofThisQueue) {
+      return new EndWatch.Ends(min, max, max); // its own final read will fail, and no other
+    }
+  }
+
+  private DeadOffsets source(ServingNode node, Layout.Queue queue) {
+    return sources.computeIfAbsent(
+        List.of(node, queue),
+        _ ->
+            new DeadOffsets(
+                (at, maximum) -> wire.pull(node.address(), queue, at, maximum, REQUEST_MILLIS)));
+  }
+
+  private Reply.NodeRead readNode(
+      ServingNode node, List<Layout.Queue> queues, UncertainEnds inconclusive, long deadline) {
+    RecordedProcess process = recorder.newProcess();
+    long messages = 0;
+    String reason = null;
+    try {
+      for (Layout.Queue queue : queues) {
+        EndWatch.UncertainEnd why = inconclusive.of(node.node(), queue.key());
+        reason = reason == null && why != null ? why.reason() : reason;
+        try {
+          messages += readQueue(process, node, queue, why, deadline);
+        } catch (RemotingException | MQBrokerException e) {
+          log.warn("The final read of {} from {} ended early", queue, node, e);
+          reason = "%s could not be read: %s".formatted(node.node(), Outcomes.text(e));
+          // The check must know that this node was asked, and that its word is missing.
+          process.invoke(endName, queue.key(), node.node(), null);
+          process.fail(node.node(), null, reason);
+        }
+      }
+    } catch (InterruptedException | RuntimeException | Error e) {
+      log.error("The final read of {} failed", node, e);
+      if (process.isOpen()) {
+        process.fail(node.node(), null, Outcomes.text(e));
+      }
+      return aborted(
+          node,
+          messages,
+          "The final read of %s failed: %s".formatted(node.node(), Outcomes.text(e)));
+    }
+    return new Reply.NodeRead(
+        node.node(),
+        reason == null ? Reply.ReadStatus.COMPLETE : Reply.ReadStatus.UNRECOVERED,
+        messages,
+        reason);
+  }
+
+  /**
+   * Reads one queue of one node.
+   *
+   * @param why why the queue's end is not to be trusted; it is read all the same, but its {@code
+   *     drain-end} is a {@code fail}, so that nothing is held to be missing on its word alone
+   */
+  private long readQueue(
+      RecordedProcess process,
+      ServingNode node,
+      Layout.Queue queue,
+      EndWatch.@Nullable UncertainEnd why,
+      long deadline)
+      throws RemotingException, MQBrokerException, InterruptedException {
+    QueueReader reader =
+        new QueueReader(
+            (at, maximum) -> retrying(deadline, () -> source(node, queue).pull(at, maximum)));
+    TagReader byTag =
+        new TagReader(
+            (tag, at, maximum) ->
+                retrying(
+                    deadline,
+                    () -> wire.pull(node.address(), queue, tag, at, maximum, REQUEST_MILLIS)));
+    EndWatch.Ends ends = retrying(deadline, () -> endsOf(node, queue));
+    long first = Math.max(ends.min(), marks == null ? 0 : marks.start(queue));
+    long offset = first;
+    long named = ends.named();
+    long served = offset;
+    long messages = 0;
+    while (true) {
+      while (offset < named) {
+        process.invoke(readName, queue.key(), node.node(), offset);
+        List<MessageExt> found = new ArrayList<>();
+        List<Long> skipped;
+        try {
+          offset = reader.read(found, offset, named, PAIRS_PER_OPERATION);
+          skipped = source(node, queue).any() ? List.of() : byTag.skipped(found);
+        } catch (RemotingException | MQBrokerException e) {
+          process.fail(node.node(), null, Outcomes.text(e));
+          throw e;
+        }
+        if (skipped.isEmpty()) {
+          process.ok(node.node(), pairs(found, queue));
+        } else {
+          String offsets = skipped.stream().map(String::valueOf).collect(Collectors.joining(" "));
+          process.ok(node.node(), pairs(found, queue), LogOperations.SKIPPED_BY_TAG + offsets);
+        }
+        if (marks != null) {
+          marks.read(queue, found);
+        }
+        messages += found.size();
+        served = found.isEmpty() ? served : found.getLast().getQueueOffset() + 1;
+      }
+      long now = retrying(deadline, () -> wire.maxOffset(node.address(), queue, REQUEST_MILLIS));
+      if (now <= named) {
+        // The beginning may have expired while it was read.
+        first =
+            Math.max(
+                first,
+                retrying(deadline, () -> wire.minOffset(node.address(), queue, REQUEST_MILLIS)));
+        List<Object> read = List.of(first, Math.max(first, served));
+        process.invoke(endName, queue.key(), node.node(), List.of(first, named));
+        if (why == null) {
+          process.ok(node.node(), read);
+        } else {
+          String error = (why.endsShort() ? LogOperations.ENDS_SHORT : "") + why.reason();
+          process.fail(node.node(), read, error);
+        }
+        return messages;
+      }
+      named = now;
+    }
+  }
+
+  /** Returns messages as a history has them: {@code [offset, value]} each. */
+  static List<Object> pairs(List<MessageExt> messages, Layout.Queue queue) {
+    List<Object> pairs = new ArrayList<>();
+    for (MessageExt message : messages) {
+      pairs.add(List.of(message.getQueueOffset(), WholeMessage.read(message, queue)));
+    }
+    return pairs;
+  }
+
+  private static Reply.NodeRead aborted(ServingNode node, long messages, String reason) {
+    return new Reply.NodeRead(node.node(), Reply.ReadStatus.ABORTED, messages, reason);
+  }
+}
