@@ -88,7 +88,7 @@ public interface Fault {
   }
 
   /**
-   * Draws the nodes that can be decided before anything runs.
+   * Chooses the nodes that can be decided before anything runs.
    *
    * @return the nodes, in an order that means something to this fault; empty where the moment
    *     decides, as for {@code leader}
@@ -99,23 +99,23 @@ public interface Fault {
   }
 
   /**
-   * Returns an order with the nodes that it means now, and with every attribute.
+   * Returns a request with the nodes that it means now, and with every attribute.
    *
    * @throws FaultException where it wants a leader and there is none for a while
    */
-  default InjectionRequest resolve(FaultEnvironment environment, InjectionRequest order)
+  default InjectionRequest resolve(FaultEnvironment environment, InjectionRequest request)
       throws FaultException, InterruptedException {
-    return order.with(complete(order.attributes()), Selection.resolve(environment, order));
+    return request.with(complete(request.attributes()), Selection.resolve(environment, request));
   }
 
   /**
    * Injects the fault and returns once it is active and its first evidence was taken.
    *
    * @throws FaultException where it could not be injected; whatever was half done has been undone
-   * @throws IllegalArgumentException with a sentence, where the order names an unknown target, node
-   *     or attribute, or a value out of bounds
+   * @throws IllegalArgumentException with a sentence, where the request names an unknown target,
+   *     node or attribute, or a value out of bounds
    */
-  Injection inject(FaultEnvironment environment, InjectionRequest order)
+  Injection inject(FaultEnvironment environment, InjectionRequest request)
       throws FaultException, InterruptedException;
 
   /**

@@ -32,7 +32,7 @@ public interface Injection {
   long startNanos();
 
   /**
-   * Returns when a replay must order it, in nanoseconds since the start of the run. Earlier than
+   * Returns when a replay must request it, in nanoseconds since the start of the run. Earlier than
    * {@link #startNanos} where it has waited for an operation.
    */
   default long orderedNanos() {

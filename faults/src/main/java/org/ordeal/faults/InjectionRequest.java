@@ -30,7 +30,7 @@ public record InjectionRequest(
     hitByOthers = List.copyOf(hitByOthers);
   }
 
-  /** An order for the only fault of a run. */
+  /** A request for the only fault of a run. */
   public InjectionRequest(
       String id,
       FaultTarget target,
@@ -40,7 +40,7 @@ public record InjectionRequest(
     this(id, target, nodes, attributes, seed, List.of());
   }
 
-  /** Returns the same order with other attributes and nodes. */
+  /** Returns the same request with other attributes and nodes. */
   public InjectionRequest with(Map<String, Object> otherAttributes, List<String> otherNodes) {
     return new InjectionRequest(id, target, otherNodes, otherAttributes, seed, hitByOthers);
   }

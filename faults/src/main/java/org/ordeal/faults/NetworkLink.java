@@ -36,7 +36,7 @@ public interface NetworkLink {
    * Sends a harmless request through the proxy, as {@code from} would, and waits for the answer.
    *
    * @param payloadBytes how much to send along, 0 for as little as the protocol needs
-   * @param timeout bound on the wait
+   * @param timeout limit on the wait
    */
   ProbeResult probe(int payloadBytes, Duration timeout) throws InterruptedException;
 
@@ -45,7 +45,7 @@ public interface NetworkLink {
    * node's doing or the proxy's. {@link ProbeResult.Outcome#NOT_PROBED} where the node can be
    * reached through the proxy only.
    *
-   * @param timeout bound on the wait
+   * @param timeout limit on the wait
    */
   default ProbeResult probeDirectly(Duration timeout) throws InterruptedException {
     return new ProbeResult(ProbeResult.Outcome.NOT_PROBED, 0);

@@ -118,7 +118,7 @@ public final class Selection {
             String.join(", ", known.stream().map(option -> option.target().toString()).toList()));
   }
 
-  /** Draws nodes; empty where the moment decides, as for {@code leader}. */
+  /** Chooses nodes; empty where the moment decides, as for {@code leader}. */
   public static List<String> choose(
       List<PlannedNode> members, FaultTarget target, RandomGenerator random) {
     List<PlannedNode> candidates = of(members, target.kind());
@@ -135,35 +135,35 @@ public final class Selection {
   }
 
   /**
-   * The nodes that an order means, now: those it names, or else those that its target selects.
+   * The nodes that a request means, now: those it names, or else those that its target selects.
    *
    * @throws FaultException where it wants a leader and there is none for a while
    * @throws IllegalArgumentException with a sentence, where a name or the target is unknown
    */
-  public static List<String> resolve(FaultEnvironment environment, InjectionRequest order)
+  public static List<String> resolve(FaultEnvironment environment, InjectionRequest request)
       throws FaultException, InterruptedException {
-    if (!order.nodes().isEmpty()) {
-      order.nodes().forEach(environment::target);
-      return order.nodes();
+    if (!request.nodes().isEmpty()) {
+      request.nodes().forEach(environment::target);
+      return request.nodes();
     }
     List<PlannedNode> members = members(environment);
-    Optional<String> refusal = refusal(members, order.target());
+    Optional<String> refusal = refusal(members, request.target());
     if (refusal.isPresent()) {
       throw new IllegalArgumentException(refusal.get());
     }
-    Random random = new Random(order.seed());
-    return switch (order.target()) {
+    Random random = new Random(request.seed());
+    return switch (request.target()) {
       case LEADER -> List.of(leader(environment, random));
       case FOLLOWER -> List.of(follower(environment, members, random));
-      case OTHERS -> others(members, order);
+      case OTHERS -> others(members, request);
       case ANOTHER -> {
-        List<String> others = others(members, order);
+        List<String> others = others(members, request);
         yield List.of(others.get(random.nextInt(others.size())));
       }
-      case NEW_LEADER -> List.of(newLeader(environment, members, order));
+      case NEW_LEADER -> List.of(newLeader(environment, members, request));
       case CONTROLLER_LEADER -> List.of(controllerLeader(environment));
       case LEADERS -> List.of(leader(environment, random), controllerLeader(environment));
-      default -> choose(members, order.target(), random);
+      default -> choose(members, request.target(), random);
     };
   }
 
@@ -179,36 +179,36 @@ public final class Selection {
     return followers.get(random.nextInt(followers.size())).name();
   }
 
-  private static List<String> others(List<PlannedNode> members, InjectionRequest order)
+  private static List<String> others(List<PlannedNode> members, InjectionRequest request)
       throws FaultException {
     List<String> others =
         of(members, NodeKind.BROKER).stream()
-            .filter(member -> groupsHit(members, order).contains(member.group()))
+            .filter(member -> groupsHit(members, request).contains(member.group()))
             .map(PlannedNode::name)
-            .filter(name -> !order.hitByOthers().contains(name))
+            .filter(name -> !request.hitByOthers().contains(name))
             .toList();
     if (others.isEmpty()) {
       throw new FaultException(
           "The target %s selects nobody: no other fault has hit a part of a group yet."
-              .formatted(order.target()));
+              .formatted(request.target()));
     }
     return others;
   }
 
-  private static List<String> groupsHit(List<PlannedNode> members, InjectionRequest order) {
+  private static List<String> groupsHit(List<PlannedNode> members, InjectionRequest request) {
     return members.stream()
-        .filter(member -> order.hitByOthers().contains(member.name()))
+        .filter(member -> request.hitByOthers().contains(member.name()))
         .map(PlannedNode::group)
         .distinct()
         .toList();
   }
 
   private static String newLeader(
-      FaultEnvironment environment, List<PlannedNode> members, InjectionRequest order)
+      FaultEnvironment environment, List<PlannedNode> members, InjectionRequest request)
       throws FaultException, InterruptedException {
     Optional<String> group =
         of(members, NodeKind.BROKER).stream()
-            .filter(broker -> order.hitByOthers().contains(broker.name()))
+            .filter(broker -> request.hitByOthers().contains(broker.name()))
             .map(PlannedNode::group)
             .findFirst();
     if (group.isEmpty()) {
@@ -217,9 +217,9 @@ public final class Selection {
     }
     return await(
         environment,
-        () -> environment.leader(group.get()).filter(name -> !order.hitByOthers().contains(name)),
+        () -> environment.leader(group.get()).filter(name -> !request.hitByOthers().contains(name)),
         "No broker of %s took the place of %s"
-            .formatted(group.get(), String.join(", ", order.hitByOthers())));
+            .formatted(group.get(), String.join(", ", request.hitByOthers())));
   }
 
   private static String controllerLeader(FaultEnvironment environment)
@@ -227,7 +227,7 @@ public final class Selection {
     return await(environment, environment::controllerLeader, "No controller claimed to lead");
   }
 
-  /** The leader of a group that is drawn; waits a while for there to be one. */
+  /** The leader of a random group; waits a while for there to be one. */
   public static String leader(FaultEnvironment environment, RandomGenerator random)
       throws FaultException, InterruptedException {
     List<String> groups = new ArrayList<>(groups(members(environment)).keySet());
@@ -305,7 +305,7 @@ public final class Selection {
     return groups;
   }
 
-  /** The names of some members in an order drawn at random. */
+  /** The names of some members in random order. */
   public static List<String> shuffled(List<PlannedNode> members, RandomGenerator random) {
     List<String> names = new ArrayList<>(members.stream().map(PlannedNode::name).toList());
     Collections.shuffle(names, Random.from(random));

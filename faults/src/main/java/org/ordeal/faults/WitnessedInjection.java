@@ -20,19 +20,19 @@ public abstract class WitnessedInjection implements Injection {
   /** Takes down what is seen of it. */
   protected final EvidenceLog log;
 
-  /** The order that it carries out, as {@link Fault#resolve} returns it. */
-  protected final InjectionRequest order;
+  /** The request that it carries out, as {@link Fault#resolve} returns it. */
+  protected final InjectionRequest request;
 
   private volatile long startNanos;
   private volatile boolean tookEffect;
   private volatile boolean healed;
 
   /** Active from now on, as long as {@link #began} is not called. */
-  protected WitnessedInjection(FaultEnvironment environment, InjectionRequest order) {
+  protected WitnessedInjection(FaultEnvironment environment, InjectionRequest request) {
     this.environment = environment;
-    this.hit = order.nodes().stream().<TargetNode>map(environment::target).toList();
+    this.hit = request.nodes().stream().<TargetNode>map(environment::target).toList();
     this.log = new EvidenceLog(environment);
-    this.order = order;
+    this.request = request;
     this.startNanos = environment.nanos();
   }
 
@@ -80,7 +80,7 @@ public abstract class WitnessedInjection implements Injection {
 
   @Override
   public final Map<String, Object> attributes() {
-    return order.attributes();
+    return request.attributes();
   }
 
   @Override

@@ -27,14 +27,14 @@ record AnomalyMoment(long nanos, String event) {
   static Optional<AnomalyMoment> first(Results results) {
     List<Anomaly> all =
         results.checks().values().stream().flatMap(check -> check.anomalies().stream()).toList();
-    List<Anomaly> broken =
+    List<Anomaly> violations =
         all.stream()
             .filter(
                 one ->
                     results.failures().stream()
                         .anyMatch(failure -> failure.anomalies().containsKey(one.kind())))
             .toList();
-    return first(broken.isEmpty() ? all : broken, results.faults());
+    return first(violations.isEmpty() ? all : violations, results.faults());
   }
 
   static Optional<AnomalyMoment> first(List<Anomaly> anomalies, List<FaultRecord> faults) {

@@ -104,10 +104,10 @@ public record Headline(String what, String who) {
     MessageCounts messages = results.messages();
     long all = messages.acknowledged();
     if (messages.lost() > 0) {
-      return of(AnomalyKind.LOST, messages.lost(), all).permitted();
+      return of(AnomalyKind.LOST, messages.lost(), all).asWaived();
     }
     if (messages.unreadable() > 0) {
-      return of(AnomalyKind.UNREADABLE, messages.unreadable(), all).permitted();
+      return of(AnomalyKind.UNREADABLE, messages.unreadable(), all).asWaived();
     }
     if (results.followerOnly() > 0) {
       return onSlavesOnly(results);
@@ -120,7 +120,7 @@ public record Headline(String what, String who) {
                     .map(kind -> of(kind, count.count(), all))
                     .stream())
         .findFirst()
-        .map(Headline::permitted)
+        .map(Headline::asWaived)
         .orElse(
             new Headline(
                 all > 0 && messages.served() == all
@@ -138,7 +138,7 @@ public record Headline(String what, String who) {
         "Only a slave has them, so consumers of the master never get them.");
   }
 
-  private Headline permitted() {
+  private Headline asWaived() {
     return new Headline(what + ", as these settings permit", who);
   }
 

@@ -91,7 +91,7 @@ public record MatrixReport(
     }
 
     /** Returns the guarantee in words. */
-    public String words() {
+    public String describe() {
       return text;
     }
   }
@@ -128,7 +128,7 @@ public record MatrixReport(
     }
 
     /** Returns the outcome in words. */
-    public String words() {
+    public String describe() {
       return text;
     }
   }
@@ -149,7 +149,7 @@ public record MatrixReport(
    * @param note one sentence, or empty
    * @param reports paths of the runs' reports, relative to the matrix page
    * @param cost what the configuration costs under this fault; null where nothing was measured
-   * @param remarks a few words each, for the grid: further harm, and the ids of findings
+   * @param remarks a few words each, for the grid: further harm, and the ids of defects
    */
   public record Cell(
       @JsonProperty("promise") CellGuarantee guarantee,

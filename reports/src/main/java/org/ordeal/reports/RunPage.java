@@ -19,6 +19,7 @@ import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Operation;
 import org.ordeal.history.Results.DefectMatch;
 import org.ordeal.history.Verdict;
+import org.ordeal.reports.LogExcerpt.LogLine;
 import org.ordeal.reports.html.Figures;
 import org.ordeal.reports.timeline.HistorySummary;
 
@@ -52,7 +53,7 @@ record RunPage(RunFiles run, HistorySummary history) {
   record Logs(Instant start, AnomalyMoment moment, LogExcerpt excerpt) {
 
     /** Returns the time of a line in the run. */
-    public String when(LogExcerpt.LogLine line) {
+    public String when(LogLine line) {
       long nanos = Duration.between(start, line.time()).toNanos();
       return line.wholeSecond()
           ? String.format(Locale.ROOT, "%.1f\u2013%.1f s", nanos / 1e9, nanos / 1e9 + 1)
@@ -94,9 +95,11 @@ record RunPage(RunFiles run, HistorySummary history) {
 
   public VerdictReason reason() {
     String reason = run.results().reason();
-    int message = reason.lastIndexOf(". ", MAX_REASON);
+    int sentenceEnd = reason.lastIndexOf(". ", MAX_REASON);
     int end =
-        reason.length() <= MAX_REASON ? reason.length() : message > 0 ? message + 1 : MAX_REASON;
+        reason.length() <= MAX_REASON
+            ? reason.length()
+            : sentenceEnd > 0 ? sentenceEnd + 1 : MAX_REASON;
     return new VerdictReason(reason.substring(0, end), reason.substring(end).strip());
   }
 
@@ -119,14 +122,14 @@ record RunPage(RunFiles run, HistorySummary history) {
    * Returns the examples of anomalies: first those that violated a guarantee, and the worst first.
    */
   public List<AnomalyStory> stories() {
-    Set<String> broken = run.results().broken();
+    Set<String> violated = run.results().violations();
     List<AnomalyStory> stories = new ArrayList<>();
     new TreeMap<>(run.results().checks())
         .values().stream()
             .flatMap(check -> check.anomalies().stream().limit(MAX_ANOMALIES))
             .distinct()
             .sorted(
-                Comparator.comparing((Anomaly one) -> !broken.contains(one.kind().id()))
+                Comparator.comparing((Anomaly one) -> !violated.contains(one.kind().id()))
                     .thenComparing(Anomaly::kind))
             .forEach(
                 one ->

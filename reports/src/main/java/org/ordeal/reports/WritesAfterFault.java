@@ -16,9 +16,9 @@ import org.ordeal.reports.html.Figures;
  *
  * @param resumed false if the cluster took no write until the load ended
  * @param nanos time in which no queue took writes; 0 if writes went on
- * @param words such as "writes resumed after 9.1 s"; empty where the run measured no writes
+ * @param description such as "writes resumed after 9.1 s"; empty where the run measured no writes
  */
-public record WritesAfterFault(FaultRecord fault, boolean resumed, long nanos, String words) {
+public record WritesAfterFault(FaultRecord fault, boolean resumed, long nanos, String description) {
 
   private static final long SECOND = 1_000_000_000L;
 
@@ -49,28 +49,28 @@ public record WritesAfterFault(FaultRecord fault, boolean resumed, long nanos, S
     long effect = fault.effectNanos();
     Window whole = longest(outages.stream().filter(one -> one.key().equals("*")), effect, until);
     long nanos = whole.nanos();
-    String words;
+    String description;
     if (whole.unended()) {
-      words = "writes did not resume in the remaining " + time(nanos) + " of the load";
+      description = "writes did not resume in the remaining " + time(nanos) + " of the load";
     } else if (nanos == 0) {
-      words = outages.isEmpty() ? "" : "writes went on";
+      description = outages.isEmpty() ? "" : "writes went on";
     } else if (whole.fromNanos() - effect > SECOND) {
-      words =
+      description =
           "writes went on for %s, then stopped for %s"
               .formatted(time(whole.fromNanos() - effect), time(nanos));
     } else {
       nanos = whole.toNanos() - effect;
-      words = "writes resumed after " + time(nanos);
+      description = "writes resumed after " + time(nanos);
     }
     // A single queue is written less often, so its windows are always a little longer.
     Window queue = longest(outages.stream(), effect, until);
     if (queue.nanos() > nanos + 2 * SECOND) {
-      words +=
+      description +=
           queue.unended()
               ? ", but some queues took no more writes"
               : ", but some queues took none for " + time(queue.nanos());
     }
-    return new WritesAfterFault(fault, !whole.unended(), nanos, words);
+    return new WritesAfterFault(fault, !whole.unended(), nanos, description);
   }
 
   /** Returns the longest window that begins before one time, without its part before another. */

@@ -11,6 +11,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.MessageCounts;
 import org.ordeal.history.Obligations;
+import org.ordeal.history.Obligations.ObligationState;
 import org.ordeal.history.Results;
 import org.ordeal.history.Results.Failure;
 import org.ordeal.history.Verdict;
@@ -51,8 +52,7 @@ final class HeadlineTest {
     Obligations waived =
         new Obligations(
             List.of(
-                new Obligations.Count(
-                    Obligations.Category.SEND, Obligations.ObligationState.WAIVED, "", 5)));
+                new Obligations.Count(Obligations.Category.SEND, ObligationState.WAIVED, "", 5)));
     Failure failure = new Failure("", Map.of(AnomalyKind.DIVERGENCE, 1L));
     assertThat(Headline.all(results(Verdict.FAIL, Map.of("lost", 5L), waived, failure)))
         .extracting(Headline::what)
@@ -69,7 +69,7 @@ final class HeadlineTest {
     var waived =
         new Obligations.Count(
             Obligations.Category.OFFSET_COMMIT,
-            Obligations.ObligationState.WAIVED,
+            ObligationState.WAIVED,
             "group-offset-regression",
             2);
     assertThat(pass(Map.of(), new Obligations(List.of(waived))))

@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.ordeal.reports.LogExcerpt.LogLine;
 
 final class LogExcerptTest {
   private static final Instant MOMENT = Instant.parse("2026-01-01T23:00:10.500Z");
@@ -35,7 +36,7 @@ final class LogExcerptTest {
         "2026-01-02 07:00:11 c",
         "2026-01-02 07:00:12 late");
     assertThat(LogExcerpt.read(run, MOMENT).lines())
-        .extracting(LogExcerpt.LogLine::text)
+        .extracting(LogLine::text)
         .containsExactly("a", "b", "c", "d");
   }
 
@@ -50,7 +51,7 @@ final class LogExcerptTest {
     LogExcerpt excerpt = LogExcerpt.read(run, MOMENT);
     assertThat(excerpt.lines())
         .hasSize(LogExcerpt.MAX_LINES)
-        .extracting(LogExcerpt.LogLine::text)
+        .extracting(LogLine::text)
         .contains("ERROR disk", "try 2")
         .doesNotContain("try 3");
     assertThat(excerpt.omitted()).isEqualTo(1_004L - LogExcerpt.MAX_LINES);

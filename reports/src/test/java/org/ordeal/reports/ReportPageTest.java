@@ -21,6 +21,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.ordeal.history.Results.DefectMatch;
 import org.ordeal.history.Verdict;
+import org.ordeal.reports.MatrixReport.CellGuarantee;
+import org.ordeal.reports.MatrixReport.CellStatus;
 import org.ordeal.reports.html.Templates;
 
 @Timeout(300)
@@ -233,8 +235,8 @@ final class ReportPageTest {
   void shouldTellOnlyALatencyThatWasMeasured(double latencyMillis, boolean told) throws Exception {
     MatrixReport.Cell cell =
         new MatrixReport.Cell(
-            MatrixReport.CellGuarantee.KEEPS,
-            MatrixReport.CellStatus.HELD,
+            CellGuarantee.KEEPS,
+            CellStatus.HELD,
             1,
             0,
             9,

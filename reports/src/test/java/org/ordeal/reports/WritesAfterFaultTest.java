@@ -37,7 +37,7 @@ final class WritesAfterFaultTest {
                 List.of(kill(10_000), kill(30_000)),
                 List.of(new Unavailability(key, 0, 0, List.of(window))))
             .getFirst();
-    assertThat(after.words()).isEqualTo(text);
+    assertThat(after.description()).isEqualTo(text);
     assertThat(after.resumed()).isEqualTo(!unended);
   }
 

@@ -30,6 +30,7 @@ import org.ordeal.workloads.control.Request;
 import org.ordeal.workloads.features.CommittingConsumer;
 import org.ordeal.workloads.features.LockRivals;
 import org.ordeal.workloads.features.MetadataChurn;
+import org.ordeal.workloads.features.MetadataChurn.NameKind;
 import org.ordeal.workloads.recorder.RecordedProcess;
 
 /** The part of an {@link ApplicationWorkload} that runs in a client node. */
@@ -62,7 +63,7 @@ final class ApplicationProgram implements ClientProgram {
   private final CommittingConsumer committing;
   private @Nullable ClientLibrary library;
   private @Nullable Consumers consumers;
-  private volatile long drawnNanos = System.nanoTime();
+  private volatile long generatedNanos = System.nanoTime();
 
   ApplicationProgram(
       ClientEnvironment environment, Set<Feature> features, ClientLibrary.Factory factory) {
@@ -102,8 +103,8 @@ final class ApplicationProgram implements ClientProgram {
               library,
               new Groups(environment, load.layout(), features),
               load.seed(),
-              new LoadOptions(load.options()).whole(QueueTraffic.CLIENT_INDEX, 0) == 0,
-              () -> System.nanoTime() - drawnNanos < TimeUnit.SECONDS.toNanos(1));
+              new LoadOptions(load.options()).integer(QueueTraffic.CLIENT_INDEX, 0) == 0,
+              () -> System.nanoTime() - generatedNanos < TimeUnit.SECONDS.toNanos(1));
     }
     return new Everything(load, random, library);
   }
@@ -162,7 +163,7 @@ final class ApplicationProgram implements ClientProgram {
 
     @Override
     public LaneStep next() {
-      drawnNanos = System.nanoTime();
+      generatedNanos = System.nanoTime();
       Feature feature = lots.get(random.nextInt(lots.size()));
       if (feature == Feature.CHURN) {
         int group = random.nextInt(groups.size());
@@ -209,10 +210,7 @@ final class ApplicationProgram implements ClientProgram {
         names.delete(process, group, oldest);
       } else {
         String created =
-            names.create(
-                process,
-                group,
-                kind % 2 == 0 ? MetadataChurn.NameKind.TOPIC : MetadataChurn.NameKind.GROUP);
+            names.create(process, group, kind % 2 == 0 ? NameKind.TOPIC : NameKind.GROUP);
         if (created != null) {
           kept.add(created);
         }
@@ -231,7 +229,7 @@ final class ApplicationProgram implements ClientProgram {
         ofOffsets.keySet().removeIf(name -> MessageType.of(name) != MessageType.NORMAL);
         readers.putAll(ofOffsets);
       }
-      if (features.contains(Feature.PUSH) && options.whole(CLIENT_INDEX, 0) == 0) {
+      if (features.contains(Feature.PUSH) && options.integer(CLIENT_INDEX, 0) == 0) {
         readers.put(
             "followers", QueueFollower.ofFollowers(environment, operations, queues.getFirst()));
       }

@@ -18,7 +18,7 @@ public record LoadOptions(Map<String, Object> options) {
    *
    * @throws IllegalArgumentException if the option is something else
    */
-  public int whole(String name, int otherwise) {
+  public int integer(String name, int otherwise) {
     Object value = options.getOrDefault(name, otherwise);
     if (value instanceof Number number && number.doubleValue() == number.intValue()) {
       return number.intValue();

@@ -6,6 +6,7 @@ import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.random.RandomGenerator;
 import org.ordeal.workloads.client.ClientEnvironment;
 import org.ordeal.workloads.client.ClientProgram;
+import org.ordeal.workloads.client.ClientProgram.LaneStep;
 import org.ordeal.workloads.client.Operations;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Request;
@@ -59,7 +60,7 @@ public final class LogWorkload extends DescribedWorkload {
     }
 
     @Override
-    public ClientProgram.LaneStep next() {
+    public LaneStep next() {
       int lane = random.nextInt(queues.size());
       Layout.Queue queue = queues.get(lane);
       double kind = random.nextDouble();
@@ -73,7 +74,7 @@ public final class LogWorkload extends DescribedWorkload {
             lane,
             (process, old) -> operations.read(process, queue, offset(lane, atTheEnd, where), old));
       }
-      return new ClientProgram.LaneStep(
+      return new LaneStep(
           lane,
           process -> {
             Long offset = operations.send(process, queue);
@@ -88,9 +89,9 @@ public final class LogWorkload extends DescribedWorkload {
     }
 
     /** One request for a queue at a time goes the old way: one in vain holds up no others. */
-    private ClientProgram.LaneStep routed(int lane, RoutedStep step) {
+    private LaneStep routed(int lane, RoutedStep step) {
       boolean wanted = random.nextDouble() < OLD_ROUTES;
-      return new ClientProgram.LaneStep(
+      return new LaneStep(
           lane,
           process -> {
             boolean oldRoute = wanted && oldRouteInUse.get(lane).compareAndSet(false, true);

@@ -9,7 +9,7 @@ import java.util.SplittableRandom;
 import org.ordeal.history.LogOperations;
 import org.ordeal.workloads.client.ClientConfig;
 import org.ordeal.workloads.client.ClientNode;
-import org.ordeal.workloads.client.ClientProgram;
+import org.ordeal.workloads.client.ClientProgram.LaneStep;
 import org.ordeal.workloads.client.ClusterAccess;
 import org.ordeal.workloads.client.Operations;
 import org.ordeal.workloads.client.Sender;
@@ -112,9 +112,9 @@ public final class MarkedSends extends QueueTraffic {
   }
 
   @Override
-  public ClientProgram.LaneStep next() {
+  public LaneStep next() {
     int lane = random.nextInt(queues.size());
-    return new ClientProgram.LaneStep(lane, process -> send(process, queues.get(lane)));
+    return new LaneStep(lane, process -> send(process, queues.get(lane)));
   }
 
   private void send(RecordedProcess process, Layout.Queue queue) {

@@ -59,13 +59,13 @@ public abstract class QueueTraffic implements ClientProgram.Traffic {
 
   /** Returns the lengths of the load's messages. */
   protected final MessageSizes sizes() {
-    int fixed = options.whole(BODY_BYTES, 0);
+    int fixed = options.integer(BODY_BYTES, 0);
     return fixed > 0
         ? MessageSizes.exactly(fixed)
         : new MessageSizes(
             1,
-            options.whole(MAX_BODY_BYTES, CAUTIOUS_BODY_BYTES),
-            load.ratePerSecond() * options.whole(CLIENT_COUNT, 1),
+            options.integer(MAX_BODY_BYTES, CAUTIOUS_BODY_BYTES),
+            load.ratePerSecond() * options.integer(CLIENT_COUNT, 1),
             load.seed());
   }
 
@@ -76,8 +76,8 @@ public abstract class QueueTraffic implements ClientProgram.Traffic {
    */
   protected final Map<String, ClientProgram.Background> oneReaderPerQueue(
       String name, java.util.function.Function<Layout.Queue, ClientProgram.Background> reader) {
-    int index = options.whole(CLIENT_INDEX, 0);
-    int count = options.whole(CLIENT_COUNT, 1);
+    int index = options.integer(CLIENT_INDEX, 0);
+    int count = options.integer(CLIENT_COUNT, 1);
     Map<String, ClientProgram.Background> readers = new HashMap<>();
     for (int i = 0; i < queues.size(); i++) {
       if (i % count == index % count) {

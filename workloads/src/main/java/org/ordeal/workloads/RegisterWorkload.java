@@ -11,6 +11,7 @@ import org.apache.rocketmq.remoting.exception.RemotingException;
 import org.ordeal.workloads.client.BrokerWire;
 import org.ordeal.workloads.client.ClientEnvironment;
 import org.ordeal.workloads.client.ClientProgram;
+import org.ordeal.workloads.client.ClientProgram.LaneStep;
 import org.ordeal.workloads.client.MasterRoute;
 import org.ordeal.workloads.client.MasterRoute.MasterCall;
 import org.ordeal.workloads.client.MasterRoute.OnFailure;
@@ -92,15 +93,15 @@ public final class RegisterWorkload extends DescribedWorkload {
     }
 
     @Override
-    public ClientProgram.LaneStep next() {
+    public LaneStep next() {
       int lane = random.nextInt(queues.size());
       Layout.Queue queue = queues.get(lane);
       boolean oldRoute = random.nextDouble() < OLD_ROUTES;
       if (random.nextDouble() < READS) {
-        return new ClientProgram.LaneStep(lane, process -> read(process, queue, oldRoute));
+        return new LaneStep(lane, process -> read(process, queue, oldRoute));
       }
       boolean repeat = random.nextDouble() < REPEATS;
-      return new ClientProgram.LaneStep(
+      return new LaneStep(
           lane,
           process -> {
             long before = last.get(lane);

@@ -4,6 +4,7 @@ import java.util.Map;
 import java.util.random.RandomGenerator;
 import org.ordeal.workloads.client.ClientEnvironment;
 import org.ordeal.workloads.client.ClientProgram;
+import org.ordeal.workloads.client.ClientProgram.LaneStep;
 import org.ordeal.workloads.client.Operations;
 import org.ordeal.workloads.client.QueueFollower;
 import org.ordeal.workloads.control.Request;
@@ -24,9 +25,9 @@ class SendTraffic extends QueueTraffic {
   }
 
   @Override
-  public ClientProgram.LaneStep next() {
+  public LaneStep next() {
     int lane = random.nextInt(queues.size());
-    return new ClientProgram.LaneStep(lane, process -> operations.send(process, queues.get(lane)));
+    return new LaneStep(lane, process -> operations.send(process, queues.get(lane)));
   }
 
   @Override

@@ -20,7 +20,7 @@ public sealed interface Corruption {
    * Flips bits of the platter. Unsynced pages above them stay as they are.
    *
    * @param path which files
-   * @param offset byte to damage, or null to draw bytes from the seed, among those that hold data
+   * @param offset byte to damage, or null to choose bytes from the seed, among those that hold data
    * @param bits how many bits, each in a byte of its own; 1 to 4096
    * @param seed decides which
    */

@@ -36,7 +36,7 @@ public interface DiskControl extends AutoCloseable {
   /** One disk. */
   DiskInfo disk(String disk) throws DiskException;
 
-  /** Activates a fault; it is when this returns. */
+  /** Activates a fault; it is active when this returns. */
   DiskToxic addToxic(String disk, DiskToxic toxic) throws DiskException;
 
   /** Removes a fault. Operations that it holds back go on. */

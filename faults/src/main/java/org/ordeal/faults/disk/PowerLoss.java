@@ -11,7 +11,7 @@ import java.util.List;
  * @param torn probability, 0 to 1, with which such a page is torn: only a part of its 512-byte
  *     sectors arrived
  * @param keepMetadata share of unsynced metadata that has been committed all the same: with
- *     probability {@code keepMetadata} a part drawn from the seed (a prefix of the journal on an
+ *     probability {@code keepMetadata} a part chosen from the seed (a prefix of the journal on an
  *     ext4-like disk, some directories on a strict one)
  * @param seed decides which; the same seed over the same unsynced state keeps the same part
  */

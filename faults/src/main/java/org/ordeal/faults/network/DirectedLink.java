@@ -51,9 +51,9 @@ record DirectedLink(String from, String to) {
     }
     Map<Set<String>, List<String>> sides = new LinkedHashMap<>();
     deaf.forEach((from, to) -> sides.computeIfAbsent(to, _ -> new ArrayList<>()).add(from));
-    StringJoiner words = new StringJoiner(" and ", mutual ? "separated " : "dropped all that ", "");
+    StringJoiner text = new StringJoiner(" and ", mutual ? "separated " : "dropped all that ", "");
     String verb = mutual ? " from " : " sent to ";
-    sides.forEach((to, from) -> words.add(String.join(", ", from) + verb + String.join(", ", to)));
-    return words.toString();
+    sides.forEach((to, from) -> text.add(String.join(", ", from) + verb + String.join(", ", to)));
+    return text.toString();
   }
 }

@@ -4,7 +4,7 @@ import eu.rekawek.toxiproxy.model.ToxicDirection;
 import eu.rekawek.toxiproxy.model.ToxicList;
 import java.io.IOException;
 import java.time.Duration;
-import org.ordeal.faults.NetworkLink;
+import org.ordeal.faults.NetworkLink.ProbeResult;
 
 /** Effect of a fault on one stream of a link, and the probe that shows it. */
 interface Effect {
@@ -27,11 +27,10 @@ interface Effect {
    * @param before the same probe before the fault
    * @param during the probe
    */
-  ProbeVerdict judge(int streams, NetworkLink.ProbeResult before, NetworkLink.ProbeResult during);
+  ProbeVerdict judge(int streams, ProbeResult before, ProbeResult during);
 
   /** Judges a probe that must take some time; a node that was as slow before proves nothing. */
-  private static ProbeVerdict slowed(
-      double minMillis, NetworkLink.ProbeResult before, NetworkLink.ProbeResult during) {
+  private static ProbeVerdict slowed(double minMillis, ProbeResult before, ProbeResult during) {
     if (during.millis() < minMillis) {
       return ProbeVerdict.CONTRADICTED;
     }
@@ -66,8 +65,7 @@ interface Effect {
     }
 
     @Override
-    public ProbeVerdict judge(
-        int streams, NetworkLink.ProbeResult before, NetworkLink.ProbeResult during) {
+    public ProbeVerdict judge(int streams, ProbeResult before, ProbeResult during) {
       return switch (during.outcome()) {
         case ANSWERED -> ProbeVerdict.CONTRADICTED;
         case SILENT -> ProbeVerdict.SHOWN;
@@ -95,8 +93,7 @@ interface Effect {
     }
 
     @Override
-    public ProbeVerdict judge(
-        int streams, NetworkLink.ProbeResult before, NetworkLink.ProbeResult during) {
+    public ProbeVerdict judge(int streams, ProbeResult before, ProbeResult during) {
       if (!during.answered()) {
         return ProbeVerdict.OPEN;
       }
@@ -130,8 +127,7 @@ interface Effect {
     }
 
     @Override
-    public ProbeVerdict judge(
-        int streams, NetworkLink.ProbeResult before, NetworkLink.ProbeResult during) {
+    public ProbeVerdict judge(int streams, ProbeResult before, ProbeResult during) {
       if (!during.answered()) {
         return ProbeVerdict.OPEN;
       }
@@ -159,8 +155,7 @@ interface Effect {
     }
 
     @Override
-    public ProbeVerdict judge(
-        int streams, NetworkLink.ProbeResult before, NetworkLink.ProbeResult during) {
+    public ProbeVerdict judge(int streams, ProbeResult before, ProbeResult during) {
       return switch (during.outcome()) {
         case RESET, CLOSED -> ProbeVerdict.SHOWN;
         // With a delay, a quick answer is back before the reset.

@@ -16,10 +16,13 @@ import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.InjectionRequest;
 import org.ordeal.faults.NetworkLink;
+import org.ordeal.faults.NetworkLink.LinkTraffic;
+import org.ordeal.faults.NetworkLink.ProbeResult;
 import org.ordeal.faults.NodeActions;
 import org.ordeal.faults.NodeState;
 import org.ordeal.faults.NotRecoveredException;
 import org.ordeal.faults.WitnessedInjection;
+import org.ordeal.faults.network.Effect.ProbeVerdict;
 import org.ordeal.history.FaultRecord.Fact;
 
 /** One effect on some streams of some links. */
@@ -32,17 +35,17 @@ final class LinkInjection extends WitnessedInjection {
   private final Effect effect;
   private final Map<NetworkLink, Set<ToxicDirection>> streams;
 
-  private final Map<NetworkLink, NetworkLink.ProbeResult> before = new LinkedHashMap<>();
+  private final Map<NetworkLink, ProbeResult> before = new LinkedHashMap<>();
   private final Set<String> shown = new TreeSet<>();
   private final Set<String> contradicted = new TreeSet<>();
   private boolean removed;
 
   private LinkInjection(
       FaultEnvironment environment,
-      InjectionRequest order,
+      InjectionRequest request,
       Effect effect,
       Map<NetworkLink, Set<ToxicDirection>> streams) {
-    super(environment, order);
+    super(environment, request);
 
     this.effect = effect;
     this.streams = streams;
@@ -50,7 +53,7 @@ final class LinkInjection extends WitnessedInjection {
 
   /** Puts an effect on every stream that carries what is said on some ways. */
   static LinkInjection onWays(
-      FaultEnvironment environment, InjectionRequest order, Effect effect, Set<DirectedLink> ways)
+      FaultEnvironment environment, InjectionRequest request, Effect effect, Set<DirectedLink> ways)
       throws FaultException, InterruptedException {
     Map<NetworkLink, Set<ToxicDirection>> streams = new LinkedHashMap<>();
     for (DirectedLink way : ways) {
@@ -68,9 +71,9 @@ final class LinkInjection extends WitnessedInjection {
     if (streams.isEmpty()) {
       throw new FaultException(
           "There is no link between the nodes that the fault should separate: %s."
-              .formatted(String.join(", ", order.nodes())));
+              .formatted(String.join(", ", request.nodes())));
     }
-    LinkInjection injection = new LinkInjection(environment, order, effect, streams);
+    LinkInjection injection = new LinkInjection(environment, request, effect, streams);
     injection.apply();
     return injection;
   }
@@ -105,20 +108,19 @@ final class LinkInjection extends WitnessedInjection {
   private void look(String when) throws FaultException, InterruptedException {
     Map<NetworkLink, Long> swallowed = new LinkedHashMap<>();
     streams.keySet().forEach(link -> swallowed.put(link, swallowed(link)));
-    Map<NetworkLink, NetworkLink.ProbeResult> during =
-        probe(effect.payloadBytes(), effect.timeout());
+    Map<NetworkLink, ProbeResult> during = probe(effect.payloadBytes(), effect.timeout());
     Observations seen = new Observations();
-    for (Map.Entry<NetworkLink, NetworkLink.ProbeResult> entry : during.entrySet()) {
+    for (Map.Entry<NetworkLink, ProbeResult> entry : during.entrySet()) {
       NetworkLink link = entry.getKey();
-      NetworkLink.ProbeResult probe = entry.getValue();
+      ProbeResult probe = entry.getValue();
       boolean alive = environment.target(link.to()).state() == NodeState.RUNNING;
-      Effect.ProbeVerdict judgement =
+      ProbeVerdict judgement =
           alive
               ? effect.judge(
                   streams.getOrDefault(link, Set.of()).size(),
                   before.getOrDefault(link, probe),
                   probe)
-              : Effect.ProbeVerdict.OPEN;
+              : ProbeVerdict.OPEN;
       long more = swallowed(link) - swallowed.getOrDefault(link, 0L);
       switch (judgement) {
         case SHOWN -> shown.add(link.label());
@@ -151,7 +153,7 @@ final class LinkInjection extends WitnessedInjection {
     }
 
     void write(String when) {
-      byPair.forEach((pair, words) -> log.add(pair, when + ": " + String.join(", ", words)));
+      byPair.forEach((pair, texts) -> log.add(pair, when + ": " + String.join(", ", texts)));
     }
   }
 
@@ -173,7 +175,7 @@ final class LinkInjection extends WitnessedInjection {
           // Asked for first: one that was never added, or is gone already, must not hinder the
           // rest.
           for (Toxic toxic : link.proxy().toxics().getAll()) {
-            if (toxic.getName().startsWith(order.id() + SEPARATOR)) {
+            if (toxic.getName().startsWith(request.id() + SEPARATOR)) {
               toxic.remove();
             }
           }
@@ -185,7 +187,7 @@ final class LinkInjection extends WitnessedInjection {
     Observations settled = new Observations();
     for (NetworkLink link : streams.keySet()) {
       List<String> toxics = toxicsOn(link);
-      if (toxics.stream().anyMatch(name -> name.startsWith(order.id() + SEPARATOR))) {
+      if (toxics.stream().anyMatch(name -> name.startsWith(request.id() + SEPARATOR))) {
         throw new FaultException(
             "%s is not healed: its proxy still has the toxics %s."
                 .formatted(link.label(), String.join(", ", toxics)));
@@ -201,7 +203,7 @@ final class LinkInjection extends WitnessedInjection {
     settled.write("healed");
     long deadline = System.nanoTime() + HEALED_TIMEOUT.toNanos();
     while (!left.isEmpty()) {
-      Map<NetworkLink, NetworkLink.ProbeResult> after = probe(left, 0, BEFORE_TIMEOUT);
+      Map<NetworkLink, ProbeResult> after = probe(left, 0, BEFORE_TIMEOUT);
       boolean late = System.nanoTime() > deadline;
       Set<String> silent = new TreeSet<>();
       Observations seen = new Observations();
@@ -218,11 +220,7 @@ final class LinkInjection extends WitnessedInjection {
 
   /** Returns whether a link needs no further probe. */
   private boolean settled(
-      NetworkLink link,
-      NetworkLink.ProbeResult probe,
-      boolean late,
-      Set<String> silent,
-      Observations seen) {
+      NetworkLink link, ProbeResult probe, boolean late, Set<String> silent, Observations seen) {
     if (probe.answered()) {
       seen.add(link, describe(probe));
       return true;
@@ -238,8 +236,7 @@ final class LinkInjection extends WitnessedInjection {
     return late;
   }
 
-  private static final NetworkLink.ProbeResult NEVER =
-      new NetworkLink.ProbeResult(NetworkLink.ProbeResult.Outcome.NOT_PROBED, 0);
+  private static final ProbeResult NEVER = new ProbeResult(ProbeResult.Outcome.NOT_PROBED, 0);
 
   private static List<String> toxicsOn(NetworkLink link) throws FaultException {
     try {
@@ -250,18 +247,18 @@ final class LinkInjection extends WitnessedInjection {
     }
   }
 
-  private Map<NetworkLink, NetworkLink.ProbeResult> probe(int payloadBytes, Duration timeout)
+  private Map<NetworkLink, ProbeResult> probe(int payloadBytes, Duration timeout)
       throws FaultException, InterruptedException {
     return probe(List.copyOf(streams.keySet()), payloadBytes, timeout);
   }
 
-  private static Map<NetworkLink, NetworkLink.ProbeResult> probe(
+  private static Map<NetworkLink, ProbeResult> probe(
       List<NetworkLink> links, int payloadBytes, Duration timeout)
       throws FaultException, InterruptedException {
-    Map<NetworkLink, NetworkLink.ProbeResult> results = new ConcurrentHashMap<>();
+    Map<NetworkLink, ProbeResult> results = new ConcurrentHashMap<>();
     NodeActions.<NetworkLink>onEach(
         links, link -> results.put(link, link.probe(payloadBytes, timeout)));
-    Map<NetworkLink, NetworkLink.ProbeResult> inOrder = new LinkedHashMap<>();
+    Map<NetworkLink, ProbeResult> inOrder = new LinkedHashMap<>();
     links.forEach(link -> inOrder.put(link, results.get(link)));
     return inOrder;
   }
@@ -285,14 +282,14 @@ final class LinkInjection extends WitnessedInjection {
   }
 
   private static long swallowed(NetworkLink link) {
-    return link.traffic().map(NetworkLink.LinkTraffic::swallowed).orElse(0L);
+    return link.traffic().map(LinkTraffic::swallowed).orElse(0L);
   }
 
   private String toxicName(ToxicDirection stream) {
-    return order.id() + SEPARATOR + stream.name().toLowerCase(java.util.Locale.ROOT);
+    return request.id() + SEPARATOR + stream.name().toLowerCase(java.util.Locale.ROOT);
   }
 
-  private static String describe(NetworkLink.ProbeResult probe) {
+  private static String describe(ProbeResult probe) {
     return switch (probe.outcome()) {
       case ANSWERED -> "answered in %.1f ms".formatted(probe.millis());
       case SILENT -> "silent for %.0f ms".formatted(probe.millis());

@@ -31,9 +31,9 @@ abstract class NodeLinksFault extends DescribedFault {
   }
 
   @Override
-  public Injection inject(FaultEnvironment environment, InjectionRequest order)
+  public Injection inject(FaultEnvironment environment, InjectionRequest request)
       throws FaultException, InterruptedException {
-    InjectionRequest resolved = resolve(environment, order);
+    InjectionRequest resolved = resolve(environment, request);
     List<String> everybody =
         Selection.members(environment).stream().map(PlannedNode::name).toList();
     return LinkInjection.onWays(

@@ -29,12 +29,12 @@ import org.ordeal.history.NodeKind;
  * NameServers reach all of them still, which is when two leaders do most harm.
  *
  * <pre>
- *   one              a | b c            a drawn broker is separated from its group
+ *   one              a | b c            a random broker is separated from its group
  *   leader           L | b c            the same, with the leader of the moment
  *   halves           a | b c            every group in two parts as equal as can be
  *   bridge           a -- B -- c        two parts of every group that only one broker sees both of
  *   majorities-ring  a&lt;-b&lt;-c&lt;-a         each broker reaches a majority, and no two the same one
- *   one-way          a -/-&gt; b c         what a drawn broker says is lost, what it hears is not
+ *   one-way          a -/-&gt; b c         what a random broker says is lost, what it hears is not
  *   nameservers      brokers | ns       no broker and NameServer hear each other
  *   clients          c0 | brokers       a random client reaches no broker and no proxy
  *   proxy            p0 | brokers       a random proxy and the brokers cannot reach each other
@@ -128,11 +128,11 @@ public final class PartitionFault extends DescribedFault {
       }
       case HALVES, BRIDGE, MAJORITIES_RING -> {
         // All members in the order that makes the shape: each group's beginning is one part.
-        List<String> order = new ArrayList<>();
+        List<String> ordered = new ArrayList<>();
         for (List<PlannedNode> group : Selection.groups(members).values()) {
-          order.addAll(Selection.shuffled(group, random));
+          ordered.addAll(Selection.shuffled(group, random));
         }
-        yield order;
+        yield ordered;
       }
       default -> throw new IllegalArgumentException(Selection.unknown(target, options()));
     };
@@ -143,31 +143,31 @@ public final class PartitionFault extends DescribedFault {
   }
 
   @Override
-  public Injection inject(FaultEnvironment environment, InjectionRequest order)
+  public Injection inject(FaultEnvironment environment, InjectionRequest request)
       throws FaultException, InterruptedException {
-    Map<String, Object> attributes = complete(order.attributes());
+    Map<String, Object> attributes = complete(request.attributes());
     List<PlannedNode> members = Selection.members(environment);
-    Optional<String> refusal = refusal(members, order.target());
+    Optional<String> refusal = refusal(members, request.target());
     if (refusal.isPresent()) {
       throw new IllegalArgumentException(refusal.get());
     }
-    order.nodes().forEach(environment::target);
-    List<String> nodes = order.nodes();
+    request.nodes().forEach(environment::target);
+    List<String> nodes = request.nodes();
     if (nodes.isEmpty()) {
-      Random random = new Random(order.seed());
-      List<String> drawn = choose(members, order.target(), random);
-      nodes = drawn.isEmpty() ? List.of(Selection.leader(environment, random)) : drawn;
-      if (order.target() == FaultTarget.LEADER_SITE) {
+      Random random = new Random(request.seed());
+      List<String> chosen = choose(members, request.target(), random);
+      nodes = chosen.isEmpty() ? List.of(Selection.leader(environment, random)) : chosen;
+      if (request.target() == FaultTarget.LEADER_SITE) {
         nodes = siteOf(nodes.getFirst(), members, random);
       }
     }
-    Set<DirectedLink> ways = ways(members, order.target(), nodes);
+    Set<DirectedLink> ways = ways(members, request.target(), nodes);
     return LinkInjection.onWays(
-            environment, order.with(attributes, nodes), new Effect.Silence(), ways)
+            environment, request.with(attributes, nodes), new Effect.Silence(), ways)
         .cutting(DirectedLink.describe(ways));
   }
 
-  /** Draws the smaller site so that a broker is its first member. */
+  /** Chooses the smaller site so that a broker is its first member. */
   List<String> siteOf(String broker, List<PlannedNode> members, RandomGenerator random) {
     List<String> site = new ArrayList<>(choose(members, FaultTarget.SITES, random));
     for (List<PlannedNode> group : Selection.groups(members).values()) {

@@ -62,9 +62,9 @@ public final class ClockFault extends ProcessFault {
   }
 
   @Override
-  public Injection inject(FaultEnvironment environment, InjectionRequest order)
+  public Injection inject(FaultEnvironment environment, InjectionRequest request)
       throws FaultException, InterruptedException {
-    return new Shifting(environment, resolve(environment, order)).activated();
+    return new Shifting(environment, resolve(environment, request)).activated();
   }
 
   /** Beside what every attribute refuses, a clock that would stay right. */
@@ -81,8 +81,8 @@ public final class ClockFault extends ProcessFault {
   private static final class Shifting extends WitnessedInjection {
     private final Map<String, Long> before = new HashMap<>();
 
-    Shifting(FaultEnvironment environment, InjectionRequest order) {
-      super(environment, order);
+    Shifting(FaultEnvironment environment, InjectionRequest request) {
+      super(environment, request);
     }
 
     private static WallClock clock(TargetNode node) throws FaultException {
@@ -95,7 +95,7 @@ public final class ClockFault extends ProcessFault {
     protected void activate() throws FaultException {
       long offset = Attribute.longValue(attributes(), OFFSET);
       long drift = Attribute.longValue(attributes(), DRIFT);
-      environment.holds().holdAlone(nodes(), SHIFTED, order.id());
+      environment.holds().holdAlone(nodes(), SHIFTED, request.id());
       began();
       try {
         for (TargetNode node : hit) {
@@ -119,7 +119,7 @@ public final class ClockFault extends ProcessFault {
     }
 
     private void release() {
-      nodes().forEach(node -> environment.holds().release(node, SHIFTED, order.id()));
+      nodes().forEach(node -> environment.holds().release(node, SHIFTED, request.id()));
     }
 
     @Override

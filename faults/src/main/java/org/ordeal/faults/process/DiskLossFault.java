@@ -35,9 +35,9 @@ public final class DiskLossFault extends ProcessFault {
   }
 
   @Override
-  public Injection inject(FaultEnvironment environment, InjectionRequest order)
+  public Injection inject(FaultEnvironment environment, InjectionRequest request)
       throws FaultException, InterruptedException {
-    return new KillFault.Killing(environment, resolve(environment, order)) {
+    return new KillFault.Killing(environment, resolve(environment, request)) {
 
       // The fault shows only if every node had something to lose.
       @Override

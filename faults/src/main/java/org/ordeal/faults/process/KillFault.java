@@ -49,16 +49,16 @@ public final class KillFault extends ProcessFault {
   }
 
   @Override
-  public Injection inject(FaultEnvironment environment, InjectionRequest order)
+  public Injection inject(FaultEnvironment environment, InjectionRequest request)
       throws FaultException, InterruptedException {
-    return new Killing(environment, resolve(environment, order)).activated();
+    return new Killing(environment, resolve(environment, request)).activated();
   }
 
   /** Nodes that are down until they are let go. */
   static class Killing extends NodeCrash {
 
-    Killing(FaultEnvironment environment, InjectionRequest order) {
-      super(environment, order, "every port");
+    Killing(FaultEnvironment environment, InjectionRequest request) {
+      super(environment, request, "every port");
     }
 
     @Override

@@ -47,9 +47,9 @@ public final class MembershipFault extends GroupFault {
   }
 
   @Override
-  public Injection inject(FaultEnvironment environment, InjectionRequest order)
+  public Injection inject(FaultEnvironment environment, InjectionRequest request)
       throws FaultException, InterruptedException {
-    return new MemberRemoval(environment, resolve(environment, order)).activated();
+    return new MemberRemoval(environment, resolve(environment, request)).activated();
   }
 
   private final class MemberRemoval extends WitnessedInjection {
@@ -57,8 +57,8 @@ public final class MembershipFault extends GroupFault {
     private String address = "";
     private boolean added;
 
-    MemberRemoval(FaultEnvironment environment, InjectionRequest order) {
-      super(environment, order);
+    MemberRemoval(FaultEnvironment environment, InjectionRequest request) {
+      super(environment, request);
       this.member = hit.getFirst().member();
     }
 

@@ -34,16 +34,18 @@ public final class NewAddressFault extends ProcessFault {
         .toList();
   }
 
-  /** A JVM remembers an address for 30 s, so a second move would hit a group that is not whole. */
+  /**
+   * A JVM remembers an address for 30 s, so a second move would hit a group that is not healthy.
+   */
   @Override
   public boolean once() {
     return true;
   }
 
   @Override
-  public Injection inject(FaultEnvironment environment, InjectionRequest order)
+  public Injection inject(FaultEnvironment environment, InjectionRequest request)
       throws FaultException, InterruptedException {
-    return new KillFault.Killing(environment, resolve(environment, order)) {
+    return new KillFault.Killing(environment, resolve(environment, request)) {
 
       @Override
       protected boolean crash() throws FaultException, DiskException, InterruptedException {

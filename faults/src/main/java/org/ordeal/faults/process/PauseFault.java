@@ -29,15 +29,15 @@ public final class PauseFault extends ProcessFault {
   }
 
   @Override
-  public Injection inject(FaultEnvironment environment, InjectionRequest order)
+  public Injection inject(FaultEnvironment environment, InjectionRequest request)
       throws FaultException, InterruptedException {
-    return new Pausing(environment, resolve(environment, order)).activated();
+    return new Pausing(environment, resolve(environment, request)).activated();
   }
 
   private static final class Pausing extends WitnessedInjection {
 
-    Pausing(FaultEnvironment environment, InjectionRequest order) {
-      super(environment, order);
+    Pausing(FaultEnvironment environment, InjectionRequest request) {
+      super(environment, request);
     }
 
     @Override
@@ -46,14 +46,14 @@ public final class PauseFault extends ProcessFault {
       for (TargetNode node : hit) {
         log.add(node.name(), "before: " + node.stateEvidence());
         anyRan |= node.state() == NodeState.RUNNING;
-        environment.holds().hold(node.name(), PAUSED, order.id());
+        environment.holds().hold(node.name(), PAUSED, request.id());
       }
       began();
       try {
         NodeActions.onEach(hit, TargetNode::pause);
       } catch (FaultException | InterruptedException e) {
         for (TargetNode node : hit) {
-          if (environment.holds().release(node.name(), PAUSED, order.id())) {
+          if (environment.holds().release(node.name(), PAUSED, request.id())) {
             node.resume();
           }
         }
@@ -76,7 +76,7 @@ public final class PauseFault extends ProcessFault {
           // Somebody else let it go on: nobody knows for how long it really stood still.
           tookEffect(false);
         }
-        if (!environment.holds().release(node.name(), PAUSED, order.id())) {
+        if (!environment.holds().release(node.name(), PAUSED, request.id())) {
           log.add(node.name(), "stays frozen: another fault holds it there");
         } else if (node.state() != NodeState.GONE) {
           mine.add(node);

@@ -8,6 +8,7 @@ import org.ordeal.faults.FaultException;
 import org.ordeal.faults.Injection;
 import org.ordeal.faults.InjectionRequest;
 import org.ordeal.faults.NodeActions;
+import org.ordeal.faults.NodeActions.NodeAction;
 import org.ordeal.faults.Selection;
 import org.ordeal.faults.TargetNode;
 import org.ordeal.faults.WitnessedInjection;
@@ -20,7 +21,7 @@ public final class RestartFault extends ProcessFault {
 
   private static final int EXIT_AFTER_SIGKILL = 137;
 
-  private final NodeActions.NodeAction<TargetNode> stop;
+  private final NodeAction<TargetNode> stop;
 
   /** Makes the fault that kills a node which outlasts the usual grace period. */
   public RestartFault() {
@@ -40,7 +41,7 @@ public final class RestartFault extends ProcessFault {
         });
   }
 
-  private RestartFault(NodeActions.NodeAction<TargetNode> stop) {
+  private RestartFault(NodeAction<TargetNode> stop) {
     super(
         "restart",
         "stops nodes with SIGTERM, all at the same time, and starts them again",
@@ -54,19 +55,19 @@ public final class RestartFault extends ProcessFault {
   }
 
   @Override
-  public Injection inject(FaultEnvironment environment, InjectionRequest order)
+  public Injection inject(FaultEnvironment environment, InjectionRequest request)
       throws FaultException, InterruptedException {
-    Restarting restarting = new Restarting(environment, resolve(environment, order));
+    Restarting restarting = new Restarting(environment, resolve(environment, request));
     restarting.stop = stop;
     return restarting.apply(false);
   }
 
   /** Waves of nodes that are restarted one wave after the other. */
   static class Restarting extends WitnessedInjection {
-    private NodeActions.NodeAction<TargetNode> stop = TargetNode::stop;
+    private NodeAction<TargetNode> stop = TargetNode::stop;
 
-    Restarting(FaultEnvironment environment, InjectionRequest order) {
-      super(environment, order);
+    Restarting(FaultEnvironment environment, InjectionRequest request) {
+      super(environment, request);
     }
 
     final Injection apply(boolean inTurn) throws FaultException, InterruptedException {
@@ -107,7 +108,7 @@ public final class RestartFault extends ProcessFault {
     /** Does more to a node between its end and its new start. */
     protected void whileDown(TargetNode node) throws FaultException {}
 
-    /** A group that is being restarted in turn must be whole before the next node is stopped. */
+    /** A group that is being restarted in turn must be healthy before the next node is stopped. */
     private void awaitLeaders(List<? extends TargetNode> wave)
         throws FaultException, InterruptedException {
       List<String> groups = new ArrayList<>();

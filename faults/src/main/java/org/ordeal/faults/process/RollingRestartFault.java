@@ -37,8 +37,8 @@ public final class RollingRestartFault extends ProcessFault {
   }
 
   @Override
-  public Injection inject(FaultEnvironment environment, InjectionRequest order)
+  public Injection inject(FaultEnvironment environment, InjectionRequest request)
       throws FaultException, InterruptedException {
-    return new RestartFault.Restarting(environment, resolve(environment, order)).apply(true);
+    return new RestartFault.Restarting(environment, resolve(environment, request)).apply(true);
   }
 }

@@ -32,23 +32,23 @@ public final class ThrottleFault extends ProcessFault {
   }
 
   @Override
-  public Injection inject(FaultEnvironment environment, InjectionRequest order)
+  public Injection inject(FaultEnvironment environment, InjectionRequest request)
       throws FaultException, InterruptedException {
-    return new Throttling(environment, resolve(environment, order)).activated();
+    return new Throttling(environment, resolve(environment, request)).activated();
   }
 
   private static final class Throttling extends WitnessedInjection {
 
     private final Map<TargetNode, Throttle> throttles = new LinkedHashMap<>();
 
-    Throttling(FaultEnvironment environment, InjectionRequest order) {
-      super(environment, order);
+    Throttling(FaultEnvironment environment, InjectionRequest request) {
+      super(environment, request);
     }
 
     @Override
     protected void activate() throws FaultException, InterruptedException {
       double share = ((Number) attributes().getOrDefault(SHARE, 1)).doubleValue();
-      environment.holds().holdAlone(nodes(), THROTTLED, order.id());
+      environment.holds().holdAlone(nodes(), THROTTLED, request.id());
       began();
       try {
         for (TargetNode node : hit) {
@@ -68,7 +68,7 @@ public final class ThrottleFault extends ProcessFault {
     }
 
     private void release() {
-      nodes().forEach(node -> environment.holds().release(node, THROTTLED, order.id()));
+      nodes().forEach(node -> environment.holds().release(node, THROTTLED, request.id()));
     }
 
     /** A node that had nothing to do was not held back: then nothing shows that it would be. */

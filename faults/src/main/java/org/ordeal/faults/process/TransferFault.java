@@ -48,17 +48,17 @@ public final class TransferFault extends GroupFault {
   }
 
   @Override
-  public Injection inject(FaultEnvironment environment, InjectionRequest order)
+  public Injection inject(FaultEnvironment environment, InjectionRequest request)
       throws FaultException, InterruptedException {
-    return new Transfer(environment, resolve(environment, order)).activated();
+    return new Transfer(environment, resolve(environment, request)).activated();
   }
 
   private static final class Transfer extends WitnessedInjection {
 
     private volatile List<String> formerLeader = List.of();
 
-    Transfer(FaultEnvironment environment, InjectionRequest order) {
-      super(environment, order);
+    Transfer(FaultEnvironment environment, InjectionRequest request) {
+      super(environment, request);
     }
 
     @Override
@@ -72,16 +72,16 @@ public final class TransferFault extends GroupFault {
         log.add(successor.name(), "leads already: no transfer is needed");
       } else {
         long stallMillis = Attribute.longValue(attributes(), STALL);
-        boolean tried = stallMillis > 0 && expectFailure(leader, successor, stallMillis);
+        boolean tried = stallMillis > 0 && tryFailingTransfer(leader, successor, stallMillis);
         tookEffect(
             handOver(successor) || (tried && leaderOf(environment, successor).equals(successor)));
       }
     }
 
     /** The group must have a leader again while the successor is still frozen. */
-    private boolean expectFailure(PlannedNode leader, PlannedNode successor, long millis)
+    private boolean tryFailingTransfer(PlannedNode leader, PlannedNode successor, long millis)
         throws FaultException, InterruptedException {
-      Injection frozen = new PauseFault().inject(environment, order.with(Map.of(), nodes()));
+      Injection frozen = new PauseFault().inject(environment, request.with(Map.of(), nodes()));
       try {
         long end = environment.nanos() + millis * 1_000_000;
         try {

@@ -76,9 +76,9 @@ public final class UpgradeFault extends ProcessFault {
   }
 
   @Override
-  public Injection inject(FaultEnvironment environment, InjectionRequest order)
+  public Injection inject(FaultEnvironment environment, InjectionRequest request)
       throws FaultException, InterruptedException {
-    return new Upgrading(environment, resolve(environment, order)).activated();
+    return new Upgrading(environment, resolve(environment, request)).activated();
   }
 
   private static final class Upgrading extends RestartFault.Restarting {
@@ -89,8 +89,8 @@ public final class UpgradeFault extends ProcessFault {
     private boolean back;
     private volatile long completeNanos;
 
-    Upgrading(FaultEnvironment environment, InjectionRequest order) {
-      super(environment, order);
+    Upgrading(FaultEnvironment environment, InjectionRequest request) {
+      super(environment, request);
     }
 
     @Override

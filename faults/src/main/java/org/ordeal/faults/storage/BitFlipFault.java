@@ -4,6 +4,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.faults.Attribute;
 import org.ordeal.faults.disk.Corruption;
+import org.ordeal.faults.disk.Corruption.BitFlip;
 import org.ordeal.history.FaultTraits;
 import org.ordeal.history.FaultTraits.Trait;
 
@@ -22,7 +23,7 @@ public final class BitFlipFault extends DamageFault {
 
   @Override
   Corruption corruption(Map<String, Object> attributes, @Nullable String prepared, long seed) {
-    return new Corruption.BitFlip(
+    return new BitFlip(
         word(attributes, PATH.name()), null, (int) Attribute.longValue(attributes, "bits"), seed);
   }
 }

@@ -63,13 +63,13 @@ public final class CrashTrigger {
       List.of(OPERATION, FILES, NTH, MOMENT, DURING, WAIT);
 
   private final FaultEnvironment environment;
-  private final InjectionRequest order;
+  private final InjectionRequest request;
   private final Map<String, Object> attributes;
 
-  CrashTrigger(FaultEnvironment environment, InjectionRequest order) {
+  CrashTrigger(FaultEnvironment environment, InjectionRequest request) {
     this.environment = environment;
-    this.order = order;
-    this.attributes = order.attributes();
+    this.request = request;
+    this.attributes = request.attributes();
   }
 
   /** Returns whether the attributes of a fault name an operation. */
@@ -99,17 +99,17 @@ public final class CrashTrigger {
     return START.equals(attributes.get(DURING.name()));
   }
 
-  /** Sets the trap on the disks of the order's nodes. */
+  /** Sets the trap on the disks of the request's nodes. */
   HeldDisks set() throws FaultException, DiskException {
     DiskToxic trap =
-        new DiskToxic("trap-" + order.id(), DiskToxic.DISK_TRAP, "upstream", 1, Map.of())
+        new DiskToxic("trap-" + request.id(), DiskToxic.DISK_TRAP, "upstream", 1, Map.of())
             .onOperations(word(OPERATION))
             .with("count", Attribute.longValue(attributes, NTH.name()))
             .with("after", word(MOMENT).equals("after"));
     if (!word(FILES).equals(ANY)) {
       trap = trap.onPath(glob());
     }
-    return HeldDisks.on(DiskFault.disks(environment), order.nodes(), trap);
+    return HeldDisks.on(DiskFault.disks(environment), request.nodes(), trap);
   }
 
   private String glob() throws FaultException {
@@ -136,7 +136,7 @@ public final class CrashTrigger {
     while (!over) {
       environment.sleep(POLL);
       over = environment.nanos() > deadline || (duringStart() && allServe());
-      for (String node : order.nodes()) {
+      for (String node : request.nodes()) {
         Optional<HitSample> held =
             traps.evidence(node).samples().stream()
                 .filter(one -> one.outcome().equals(HitSample.TRAPPED))
@@ -148,12 +148,12 @@ public final class CrashTrigger {
         }
       }
     }
-    order.nodes().forEach(node -> log.add(node, what + " did not come"));
+    request.nodes().forEach(node -> log.add(node, what + " did not come"));
     return false;
   }
 
   private boolean allServe() throws InterruptedException {
-    for (String node : order.nodes()) {
+    for (String node : request.nodes()) {
       if (!environment.target(node).awaitServing(POLL)) {
         return false;
       }

@@ -15,6 +15,7 @@ import org.ordeal.faults.TargetNode;
 import org.ordeal.faults.WitnessedInjection;
 import org.ordeal.faults.disk.Corruption;
 import org.ordeal.faults.disk.CorruptionReport;
+import org.ordeal.faults.disk.CorruptionReport.DamagedRange;
 import org.ordeal.faults.disk.DiskControl;
 import org.ordeal.faults.disk.DiskException;
 import org.ordeal.history.FaultTraits;
@@ -60,9 +61,9 @@ abstract class DamageFault extends DiskFault {
       Map<String, Object> attributes, @Nullable String prepared, long seed);
 
   @Override
-  public Injection inject(FaultEnvironment environment, InjectionRequest order)
+  public Injection inject(FaultEnvironment environment, InjectionRequest request)
       throws FaultException, InterruptedException {
-    return new Damaged(environment, resolve(environment, order)).activated();
+    return new Damaged(environment, resolve(environment, request)).activated();
   }
 
   static String word(Map<String, Object> attributes, String name) {
@@ -76,10 +77,10 @@ abstract class DamageFault extends DiskFault {
     private final Map<String, Map<String, Long>> places = new ConcurrentHashMap<>();
     private boolean damaged;
 
-    Damaged(FaultEnvironment environment, InjectionRequest order) throws FaultException {
-      super(environment, order);
+    Damaged(FaultEnvironment environment, InjectionRequest request) throws FaultException {
+      super(environment, request);
       this.disks = disks(environment);
-      this.outage = new Downtime(environment, order.id(), hit, log);
+      this.outage = new Downtime(environment, request.id(), hit, log);
     }
 
     @Override
@@ -104,16 +105,14 @@ abstract class DamageFault extends DiskFault {
           disks.sync(node.name());
           CorruptionReport report =
               disks.corrupt(
-                  node.name(), corruption(attributes(), prepared.get(node.name()), order.seed()));
+                  node.name(), corruption(attributes(), prepared.get(node.name()), request.seed()));
           all &= !report.damages().isEmpty();
           places.put(
               node.name(),
               report.damages().stream()
                   .collect(
                       Collectors.toUnmodifiableMap(
-                          CorruptionReport.DamagedRange::path,
-                          CorruptionReport.DamagedRange::offset,
-                          Math::min)));
+                          DamagedRange::path, DamagedRange::offset, Math::min)));
           log.add(node.name(), message(report.damages()));
         }
         damaged = true;
@@ -129,7 +128,7 @@ abstract class DamageFault extends DiskFault {
       return Map.copyOf(places);
     }
 
-    private String message(List<CorruptionReport.DamagedRange> damages) {
+    private String message(List<DamagedRange> damages) {
       if (damages.isEmpty()) {
         return "nothing was damaged: no durable file with data matches "
             + attributes().get(PATH.name());

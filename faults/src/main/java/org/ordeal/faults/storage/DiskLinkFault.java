@@ -60,9 +60,9 @@ public final class DiskLinkFault extends DiskFault {
   }
 
   @Override
-  public Injection inject(FaultEnvironment environment, InjectionRequest order)
+  public Injection inject(FaultEnvironment environment, InjectionRequest request)
       throws FaultException, InterruptedException {
-    return new DiskLinkInjection(environment, resolve(environment, order)).activated();
+    return new DiskLinkInjection(environment, resolve(environment, request)).activated();
   }
 
   private static final class DiskLinkInjection extends WitnessedInjection {
@@ -80,17 +80,18 @@ public final class DiskLinkFault extends DiskFault {
     private final Set<String> struck = new HashSet<>();
     private boolean wentDown = true;
 
-    DiskLinkInjection(FaultEnvironment environment, InjectionRequest order) throws FaultException {
-      super(environment, order);
-      this.prefix = order.id() + "-";
+    DiskLinkInjection(FaultEnvironment environment, InjectionRequest request)
+        throws FaultException {
+      super(environment, request);
+      this.prefix = request.id() + "-";
       this.toxic = LinkToxic.of(attributes());
       this.disks = disks(environment);
       this.replacement =
           new Replacement(
               toxic.breaks() ? Replacement.After.of(attributes()) : Replacement.After.NOTHING,
-              new Downtime(environment, order.id(), hit, log),
+              new Downtime(environment, request.id(), hit, log),
               disks,
-              order);
+              request);
     }
 
     @Override

@@ -46,18 +46,18 @@ public final class DiskNearlyFullFault extends DiskFault {
   }
 
   @Override
-  public Injection inject(FaultEnvironment environment, InjectionRequest order)
+  public Injection inject(FaultEnvironment environment, InjectionRequest request)
       throws FaultException, InterruptedException {
-    return new Filling(environment, resolve(environment, order)).activated();
+    return new Filling(environment, resolve(environment, request)).activated();
   }
 
   private static final class Filling extends WitnessedInjection {
     private final String node = hit.getFirst().name();
-    private final DiskToxic toxic = DiskToxic.full("nearly-full-" + order.id(), FREE_BYTES);
+    private final DiskToxic toxic = DiskToxic.full("nearly-full-" + request.id(), FREE_BYTES);
     private volatile long refusingNanos;
 
-    Filling(FaultEnvironment environment, InjectionRequest order) {
-      super(environment, order);
+    Filling(FaultEnvironment environment, InjectionRequest request) {
+      super(environment, request);
     }
 
     @Override

@@ -20,9 +20,9 @@ public abstract class NodeCrash extends WitnessedInjection {
   /**
    * @param onWhat completes the sentence "serves again on ..."
    */
-  protected NodeCrash(FaultEnvironment environment, InjectionRequest order, String onWhat) {
-    super(environment, order);
-    this.outage = new Downtime(environment, order.id(), hit, log);
+  protected NodeCrash(FaultEnvironment environment, InjectionRequest request, String onWhat) {
+    super(environment, request);
+    this.outage = new Downtime(environment, request.id(), hit, log);
     this.onWhat = onWhat;
     this.orderedNanos = environment.nanos();
   }
@@ -59,7 +59,7 @@ public abstract class NodeCrash extends WitnessedInjection {
   }
 
   private boolean crashAtOperation() throws FaultException, DiskException, InterruptedException {
-    CrashTrigger trigger = new CrashTrigger(environment, order);
+    CrashTrigger trigger = new CrashTrigger(environment, request);
     if (trigger.duringStart()) {
       crashNow();
     }

@@ -135,9 +135,9 @@ public final class PowerLossFault extends DiskFault {
   }
 
   @Override
-  public Injection inject(FaultEnvironment environment, InjectionRequest order)
+  public Injection inject(FaultEnvironment environment, InjectionRequest request)
       throws FaultException, InterruptedException {
-    return new Cut(environment, resolve(environment, order)).activated();
+    return new Cut(environment, resolve(environment, request)).activated();
   }
 
   private static double fraction(Map<String, Object> attributes, String name) {
@@ -146,17 +146,17 @@ public final class PowerLossFault extends DiskFault {
 
   private static final class Cut extends NodeCrash {
 
-    Cut(FaultEnvironment environment, InjectionRequest order) {
-      super(environment, order, "what its disk kept");
+    Cut(FaultEnvironment environment, InjectionRequest request) {
+      super(environment, request, "what its disk kept");
     }
 
     @Override
     protected boolean crash() throws FaultException, DiskException, InterruptedException {
       double keep = fraction(attributes(), "keep");
       PowerLoss spec =
-          new PowerLoss(nodes(), keep, fraction(attributes(), "torn"), keep, order.seed());
+          new PowerLoss(nodes(), keep, fraction(attributes(), "torn"), keep, request.seed());
       DiskControl disks = disks(environment);
-      DiskToxic hang = DiskToxic.hang("held-syncs-" + order.id()).onOperations("fsync");
+      DiskToxic hang = DiskToxic.hang("held-syncs-" + request.id()).onOperations("fsync");
       try (HeldDisks syncs = HeldDisks.on(disks, nodes(), hang)) {
         TimeUnit.MILLISECONDS.sleep(Attribute.longValue(attributes(), LAST_SYNC));
         boolean gone = outage.kill();

@@ -57,13 +57,13 @@ final class Replacement {
 
   /**
    * @param outage of the nodes that are hit
-   * @param order gives their names, and the seed of the cut
+   * @param request gives their names, and the seed of the cut
    */
-  Replacement(After after, Downtime outage, DiskControl disks, InjectionRequest order) {
+  Replacement(After after, Downtime outage, DiskControl disks, InjectionRequest request) {
     this.after = after;
     this.outage = outage;
     this.disks = disks;
-    this.cut = new PowerLoss(order.nodes(), 0, 0, 0, order.seed());
+    this.cut = new PowerLoss(request.nodes(), 0, 0, 0, request.seed());
   }
 
   /**

@@ -3,6 +3,7 @@ package org.ordeal.faults.storage;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.faults.disk.Corruption;
+import org.ordeal.faults.disk.Corruption.StaleRestore;
 import org.ordeal.faults.disk.DiskControl;
 import org.ordeal.faults.disk.DiskException;
 import org.ordeal.history.FaultTraits;
@@ -28,7 +29,6 @@ public final class StaleRestoreFault extends DamageFault {
 
   @Override
   Corruption corruption(Map<String, Object> attributes, @Nullable String prepared, long seed) {
-    return new Corruption.StaleRestore(
-        java.util.Objects.requireNonNull(prepared, "a snapshot was taken"));
+    return new StaleRestore(java.util.Objects.requireNonNull(prepared, "a snapshot was taken"));
   }
 }

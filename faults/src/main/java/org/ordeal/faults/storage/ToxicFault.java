@@ -68,16 +68,16 @@ abstract class ToxicFault extends DiskFault {
   }
 
   @Override
-  public Injection inject(FaultEnvironment environment, InjectionRequest order)
+  public Injection inject(FaultEnvironment environment, InjectionRequest request)
       throws FaultException, InterruptedException {
-    return new ToxicInjection(environment, resolve(environment, order)).activated();
+    return new ToxicInjection(environment, resolve(environment, request)).activated();
   }
 
   private final class ToxicInjection extends WitnessedInjection {
     private static final long LOOK_MILLIS = 10;
     private static final Duration ELECTION = Duration.ofSeconds(3);
     private final DiskControl disks;
-    private final Downtime outage = new Downtime(environment, order.id(), hit, log);
+    private final Downtime outage = new Downtime(environment, request.id(), hit, log);
     private final Replacement replacement;
     private final List<String> poisoned = new ArrayList<>();
     private final DiskToxic toxic;
@@ -85,13 +85,13 @@ abstract class ToxicFault extends DiskFault {
     private final Set<String> globUnmatched = new HashSet<>();
     private boolean wentDown = true;
 
-    ToxicInjection(FaultEnvironment environment, InjectionRequest order) throws FaultException {
-      super(environment, order);
+    ToxicInjection(FaultEnvironment environment, InjectionRequest request) throws FaultException {
+      super(environment, request);
       this.disks = disks(environment);
-      DiskToxic everywhere = toxic(name() + "-" + order.id(), attributes());
+      DiskToxic everywhere = toxic(name() + "-" + request.id(), attributes());
       String path = String.valueOf(attributes().get(PATH.name()));
       this.toxic = path.equals("**") ? everywhere : everywhere.onPath(path);
-      this.replacement = new Replacement(after(attributes()), outage, disks, order);
+      this.replacement = new Replacement(after(attributes()), outage, disks, request);
     }
 
     @Override

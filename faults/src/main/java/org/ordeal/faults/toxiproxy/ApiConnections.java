@@ -17,6 +17,7 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import org.ordeal.faults.toxiproxy.ToxiproxyApi.ApiRequest;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -74,11 +75,11 @@ final class ApiConnections extends ChannelInitializer<Channel> {
         EventLoops.close(context.channel());
         return;
       }
-      var asked = new ToxiproxyApi.ApiRequest(request.method().name(), path, userAgent, body);
+      var asked = new ApiRequest(request.method().name(), path, userAgent, body);
       worker.execute(() -> reply(context, answer(asked)));
     }
 
-    private FullHttpResponse answer(ToxiproxyApi.ApiRequest asked) {
+    private FullHttpResponse answer(ApiRequest asked) {
       try {
         return api.handle(asked);
       } catch (RuntimeException e) {

@@ -21,6 +21,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.faults.toxiproxy.RequestBodies.ProxyInput;
 import org.ordeal.faults.toxiproxy.link.ByteCounters;
 import org.ordeal.faults.toxiproxy.link.Direction;
 import org.ordeal.faults.toxiproxy.link.ProxyStatistics;
@@ -50,7 +51,7 @@ final class Proxy {
    */
   private final AtomicLong era = new AtomicLong();
 
-  Proxy(RequestBodies.ProxyInput input, EventLoops transport, boolean loopbackOnly) {
+  Proxy(ProxyInput input, EventLoops transport, boolean loopbackOnly) {
     this.name = input.name();
     this.listen = input.listen();
     this.upstream = input.upstream();
@@ -79,12 +80,12 @@ final class Proxy {
   }
 
   /** Returns this proxy as a request would describe it: the defaults of an update. */
-  RequestBodies.ProxyInput current() {
-    return new RequestBodies.ProxyInput(name, listen, upstream, enabled());
+  ProxyInput current() {
+    return new ProxyInput(name, listen, upstream, enabled());
   }
 
   /** Changes addresses (which closes all connections) and whether it is enabled. */
-  synchronized void update(RequestBodies.ProxyInput input) throws ApiException {
+  synchronized void update(ProxyInput input) throws ApiException {
     if (differs(input)) {
       stop();
       listen = input.listen();
@@ -98,7 +99,7 @@ final class Proxy {
   }
 
   /** Returns whether a description names other addresses than this proxy has. */
-  boolean differs(RequestBodies.ProxyInput input) throws ApiException {
+  boolean differs(ProxyInput input) throws ApiException {
     return !listen.equals(HostAndPort.parse(input.listen()).resolved())
         || !upstream.equals(input.upstream());
   }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.ordeal.faults.toxiproxy.RequestBodies.ProxyInput;
 
 /** All proxies of one server by name. Thread-safe; calls wait for the network. */
 final class ProxyCollection {
@@ -31,7 +32,7 @@ final class ProxyCollection {
     return proxy;
   }
 
-  synchronized Proxy create(RequestBodies.ProxyInput input) throws ApiException {
+  synchronized Proxy create(ProxyInput input) throws ApiException {
     if (proxies.containsKey(input.name())) {
       throw new ApiException(409, "proxy already exists");
     }
@@ -39,7 +40,7 @@ final class ProxyCollection {
   }
 
   /** Adds a proxy, or puts it in the place of one that has its name but other addresses. */
-  synchronized Proxy createOrReplace(RequestBodies.ProxyInput input) throws ApiException {
+  synchronized Proxy createOrReplace(ProxyInput input) throws ApiException {
     Proxy existing = proxies.get(input.name());
     if (existing != null) {
       if (!existing.differs(input)) {
@@ -50,7 +51,7 @@ final class ProxyCollection {
     return place(input);
   }
 
-  private Proxy place(RequestBodies.ProxyInput input) throws ApiException {
+  private Proxy place(ProxyInput input) throws ApiException {
     Proxy proxy = new Proxy(input, transport, loopbackOnly);
     if (input.enabled()) {
       proxy.start();

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
-import org.ordeal.faults.toxiproxy.link.Toxic;
+import org.ordeal.faults.toxiproxy.link.Toxic.ToxicSettings;
 import org.ordeal.faults.toxiproxy.link.ToxicType;
 
 /**
@@ -73,7 +73,7 @@ final class RequestBodies {
   }
 
   /** Reads the settings of a toxic: what the body does not name stays as it is. */
-  static Toxic.ToxicSettings settings(JsonNode body, ToxicType type, Toxic.ToxicSettings current)
+  static ToxicSettings settings(JsonNode body, ToxicType type, ToxicSettings current)
       throws ApiException {
     JsonNode given = field(body, "attributes", JsonNode::isObject);
     long[] attributes = current.attributes().clone();
@@ -84,7 +84,7 @@ final class RequestBodies {
     }
     JsonNode toxicity =
         field(body, "toxicity", value -> value.isNumber() && Float.isFinite(value.floatValue()));
-    return new Toxic.ToxicSettings((float) toxicity.asDouble(current.toxicity()), attributes);
+    return new ToxicSettings((float) toxicity.asDouble(current.toxicity()), attributes);
   }
 
   /** Returns a field that is a string. */

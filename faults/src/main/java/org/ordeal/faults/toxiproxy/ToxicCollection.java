@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.ordeal.faults.toxiproxy.link.Direction;
 import org.ordeal.faults.toxiproxy.link.Toxic;
+import org.ordeal.faults.toxiproxy.link.Toxic.ToxicSettings;
 import org.ordeal.faults.toxiproxy.link.ToxicType;
 
 /**
@@ -55,7 +56,7 @@ final class ToxicCollection {
     if (find(name).isPresent()) {
       throw new ApiException(409, "toxic already exists");
     }
-    Toxic.ToxicSettings defaults = new Toxic.ToxicSettings(1, new long[type.attributes().size()]);
+    ToxicSettings defaults = new ToxicSettings(1, new long[type.attributes().size()]);
     Toxic toxic =
         new Toxic(name, type, stream, direction, RequestBodies.settings(body, type, defaults));
     toxics.add(toxic);

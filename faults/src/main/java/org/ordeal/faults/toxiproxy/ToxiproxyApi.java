@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.ordeal.faults.toxiproxy.RequestBodies.ProxyInput;
 import org.ordeal.faults.toxiproxy.link.Toxic;
 
 /**
@@ -177,7 +178,7 @@ record ToxiproxyApi(ProxyCollection proxies) {
     ArrayNode done = JsonNodeFactory.instance.arrayNode();
     ObjectNode answer = object();
     try {
-      for (RequestBodies.ProxyInput input : RequestBodies.populate(RequestBodies.parse(body))) {
+      for (ProxyInput input : RequestBodies.populate(RequestBodies.parse(body))) {
         done.add(proxies.createOrReplace(input).json());
       }
     } catch (ApiException e) {

@@ -33,11 +33,14 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.ordeal.faults.disk.Corruption.BitFlip;
+import org.ordeal.faults.disk.Corruption.StaleRestore;
 import org.ordeal.faults.disk.crash.CrashPoint;
-import org.ordeal.faults.disk.crash.DiskEvent;
+import org.ordeal.faults.disk.crash.DiskEvent.EventType;
 import org.ordeal.faults.disk.crash.DiskRecord;
 import org.ordeal.faults.disk.daemon.DiskDaemon;
 import org.ordeal.faults.disk.daemon.StaleMounts;
+import org.ordeal.faults.disk.daemon.StaleMounts.StaleMount;
 
 /** Fault disks on real mounts, served by a daemon of their own. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -133,8 +136,8 @@ class FaultDiskIT {
     DiskRecord record = DiskRecord.read(file);
     int stores = -1;
     for (int at = 1; at <= record.events().size(); at++) {
-      DiskEvent.EventType kind = record.events().get(at - 1).kind();
-      if (kind == DiskEvent.EventType.MARK || kind == DiskEvent.EventType.SYNC) {
+      EventType kind = record.events().get(at - 1).kind();
+      if (kind == EventType.MARK || kind == EventType.SYNC) {
         assertThat(record.at(at).writes()).filteredOn(w -> w.page() == 1).hasSize(++stores);
       }
     }
@@ -567,14 +570,13 @@ class FaultDiskIT {
     Path file = mount.resolve("f");
     write(file, "a".repeat(10_000), true);
     String snapshot = control.snapshot(options.name(), "f");
-    CorruptionReport flips =
-        control.corrupt(options.name(), new Corruption.BitFlip("f", null, 1, 42));
+    CorruptionReport flips = control.corrupt(options.name(), new BitFlip("f", null, 1, 42));
     assertThat(flips.damages()).hasSize(1);
     int at = (int) flips.damages().getFirst().offset();
     assertThat(Files.readAllBytes(file)[at]).isNotEqualTo((byte) 'a');
     control.corrupt(options.name(), new Corruption.Truncate("f", 4_000, false));
     assertThat(Files.size(file)).isEqualTo(6_000);
-    control.corrupt(options.name(), new Corruption.StaleRestore(snapshot));
+    control.corrupt(options.name(), new StaleRestore(snapshot));
     assertThat(Files.readString(file)).isEqualTo("a".repeat(10_000));
     assertThat(
             control.corrupt(options.name(), new Corruption.Truncate("absent", 1, false)).damages())
@@ -652,7 +654,7 @@ class FaultDiskIT {
     assertThat(other.process().destroyForcibly()).isTrue();
     await().until(() -> !other.process().isAlive());
     assertThat(StaleMounts.list()).anyMatch(mount -> mount.daemon() == pid);
-    assertThat(StaleMounts.removeStale().stream().map(StaleMounts.StaleMount::message).toList())
+    assertThat(StaleMounts.removeStale().stream().map(StaleMount::message).toList())
         .anyMatch(message -> message.contains("left"));
     assertThat(StaleMounts.list()).noneMatch(mount -> mount.daemon() == pid);
     other.close();

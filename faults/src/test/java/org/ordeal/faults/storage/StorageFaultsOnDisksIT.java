@@ -588,9 +588,9 @@ class StorageFaultsOnDisksIT {
   @CsvSource({"n0 n1 n2, n0 n1, true", "n0 n1 n2, n0, false", "n0 n2, n0, false"})
   void shouldWaiveAnIdleDiskOnlyIfAMajorityOfItsGroupWasHit(
       String nodes, String writers, boolean tookEffect) throws Exception {
-    InjectionRequest order =
+    InjectionRequest request =
         new InjectionRequest("f1", FaultTarget.ALL, List.of(nodes.split(" ")), Map.of(), 42);
-    Injection error = new DiskErrorFault().inject(world, order);
+    Injection error = new DiskErrorFault().inject(world, request);
     for (String node : writers.split(" ")) {
       assertThatThrownBy(() -> write(world.of(node).resolve(LOG), filled('b', PAGE), true))
           .isInstanceOf(IOException.class);

@@ -17,10 +17,11 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.campaigns.Job.OnCluster;
 import org.ordeal.history.Results;
 import org.ordeal.history.Schedule;
 import org.ordeal.history.Verdict;
-import org.ordeal.model.run.RunInfo;
+import org.ordeal.model.run.RunInfo.JobLink;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.runner.plan.RunPlan;
 import org.ordeal.runner.plan.Timetable;
@@ -223,8 +224,8 @@ public final class Campaign<R> {
   }
 
   private boolean shareCluster(Job<R> first, Job<R> other) {
-    if (!(first.body() instanceof Job.OnCluster<R> one
-        && other.body() instanceof Job.OnCluster<R> two
+    if (!(first.body() instanceof OnCluster<R> one
+        && other.body() instanceof OnCluster<R> two
         && one.invocation().equals(two.invocation())
         && one.spec()
             .equals(
@@ -249,7 +250,7 @@ public final class Campaign<R> {
     if (batch.getFirst().body() instanceof Job.Interruptible<R> work) {
       return List.of(work.run());
     }
-    List<Job.OnCluster<R>> runs = batch.stream().map(job -> (Job.OnCluster<R>) job.body()).toList();
+    List<OnCluster<R>> runs = batch.stream().map(job -> (OnCluster<R>) job.body()).toList();
     List<RunPlan> plans = runs.stream().map(run -> Testbed.plan(run.spec())).toList();
     RunPlan first = plans.getFirst();
     Invocation invocation = runs.getFirst().invocation();
@@ -278,8 +279,7 @@ public final class Campaign<R> {
     RunOutcome worst = null;
     RunPlan next = plan;
     while (true) {
-      RunOutcome run =
-          testbed.execute(next, invocation.forJob(new RunInfo.JobLink(digest, worst != null)));
+      RunOutcome run = testbed.execute(next, invocation.forJob(new JobLink(digest, worst != null)));
       Verdict verdict = run.results().verdict();
       worst = worst == null || verdict.compareTo(worst.results().verdict()) > 0 ? run : worst;
       int begun = testbed.roundsBegun(run);

@@ -14,6 +14,7 @@ import org.ordeal.cluster.Systems;
 import org.ordeal.cluster.systems.Digests;
 import org.ordeal.faults.FaultRequirement;
 import org.ordeal.history.Note;
+import org.ordeal.history.Note.NoteKind;
 import org.ordeal.history.Results;
 import org.ordeal.model.configuration.UntestedFeature;
 import org.ordeal.model.failure.EnvironmentException;
@@ -67,7 +68,7 @@ public class Testbed {
   /** Returns a note for each feature that settings switch on and no workload tests. */
   public static List<Note> untestedFeatures(Map<String, String> settings) {
     return UntestedFeature.notes(settings).stream()
-        .map(message -> new Note(Note.NoteKind.SETTING, message))
+        .map(message -> new Note(NoteKind.SETTING, message))
         .toList();
   }
 

@@ -28,7 +28,7 @@ import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.FaultRequest;
-import org.ordeal.model.run.RunInfo;
+import org.ordeal.model.run.RunInfo.JobLink;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.runner.plan.RunPlan;
@@ -151,8 +151,7 @@ class CampaignTest {
     assertThat(campaign(FAIL, PASS).run(List.of(job))).containsExactly(FAIL);
     assertThat(invocations)
         .extracting(Invocation::job)
-        .containsExactly(
-            new RunInfo.JobLink(job.digest(), false), new RunInfo.JobLink(job.digest(), true));
+        .containsExactly(new JobLink(job.digest(), false), new JobLink(job.digest(), true));
   }
 
   @Test

@@ -32,6 +32,8 @@ import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.FaultRequest;
 import org.ordeal.model.run.LoadShape;
 import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.run.RunSpec.FaultSpec;
+import org.ordeal.model.run.RunSpec.LoadSpec;
 import org.ordeal.model.store.Documents;
 import org.ordeal.model.store.SpecFile;
 import org.ordeal.runner.plan.RunPlan;
@@ -73,7 +75,7 @@ class SpecFileTest {
                 0,
                 "process",
                 any(Map.of(), Map.of("maxMessageSize", "65536"))),
-            new RunSpec.LoadSpec(
+            new LoadSpec(
                 workload,
                 Duration.ofMillis(random.nextInt(40_000, 90_000)),
                 maybe(random.nextInt(1, 500)),
@@ -84,7 +86,7 @@ class SpecFileTest {
                     maybe(4096),
                     workload.equals("application") ? maybe(any("pop,timers", "-churn")) : null),
                 random.nextBoolean()),
-            new RunSpec.FaultSpec(
+            new FaultSpec(
                 FaultRequest.parse(
                     any(
                         List.of("mixed"),
@@ -102,7 +104,7 @@ class SpecFileTest {
       case 2 -> Timetable.join(Collections.nCopies(2, Testbed.plan(spec).schedule())).in(spec);
       case 3 ->
           spec.withFaults(
-              RunSpec.FaultSpec.of(
+              FaultSpec.of(
                   ScheduleFile.builtIn("events/kill"), Duration.ofSeconds(9), RunSpec.Pace.EAGER));
       case 4 -> spec.withFaults(List.of(), spec.load().time());
       default -> spec;

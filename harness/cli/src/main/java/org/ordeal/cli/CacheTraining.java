@@ -15,6 +15,7 @@ import java.util.Objects;
 import org.ordeal.faults.toxiproxy.EmbeddedToxiproxy;
 import org.ordeal.history.NodeKind;
 import org.ordeal.live.manual.ClusterFile;
+import org.ordeal.live.manual.ClusterFile.NodeEntry;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.store.FileTree;
 import org.ordeal.workloads.Workloads;
@@ -79,8 +80,7 @@ public final class CacheTraining {
     Main.execute(out, out, "--version");
     ProcessHandle self = ProcessHandle.current();
     long started = self.info().startInstant().orElse(Instant.EPOCH).toEpochMilli();
-    ClusterFile.NodeEntry broker =
-        new ClusterFile.NodeEntry("n0", NodeKind.BROKER.name(), "g0", LOOPBACK + ":0", 0, "");
+    NodeEntry broker = new NodeEntry("n0", NodeKind.BROKER.name(), "g0", LOOPBACK + ":0", 0, "");
     new ClusterFile("reference", Topology.SINGLE, self.pid(), started, "", "", "", List.of(broker))
         .write(directory);
     Main.execute(out, out, "cluster", "status", "--dir", directory.toString());

@@ -30,14 +30,14 @@ final class DoctorCommand extends Subcommand {
     PrintWriter err = err();
     ProcessRuntime.sweep(json ? err::println : out::println);
     ContainerRuntime.sweep(json ? err::println : out::println);
-    List<Doctor.Diagnosis> findings = new ArrayList<>(Doctor.examine());
-    findings.addAll(ContainerDoctor.examine());
-    boolean fit = findings.stream().noneMatch(Doctor.Diagnosis::hinders);
+    List<Doctor.Diagnosis> diagnoses = new ArrayList<>(Doctor.examine());
+    diagnoses.addAll(ContainerDoctor.examine());
+    boolean fit = diagnoses.stream().noneMatch(Doctor.Diagnosis::hinders);
     if (json) {
-      out.println(Documents.text(Map.of("fit", fit, "findings", findings)));
+      out.println(Documents.text(Map.of("fit", fit, "findings", diagnoses)));
       return (fit ? ExitCode.PASS : ExitCode.ENVIRONMENT).number();
     }
-    for (Doctor.Diagnosis diagnosis : findings) {
+    for (Doctor.Diagnosis diagnosis : diagnoses) {
       out.printf(
           "%-8s %-18s %s%n", diagnosis.state().label(), diagnosis.subject(), diagnosis.message());
     }

@@ -9,6 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.ordeal.campaigns.matrix.MatrixDirectory;
+import org.ordeal.campaigns.matrix.MatrixDirectory.DirectoryLock;
 
 class MatrixMergeIT {
 
@@ -21,7 +22,7 @@ class MatrixMergeIT {
     CommandRun.of("matrix", "--topology=controller", "--faults=kill", "--dir=" + shard);
     Path whole = store.resolve("whole");
     String[] merge = {"matrix", "--merge", shard.toString(), "--dir", whole.toString()};
-    try (MatrixDirectory.DirectoryLock _ = new MatrixDirectory(whole).hold()) {
+    try (DirectoryLock _ = new MatrixDirectory(whole).hold()) {
       assertThat(inAnotherProcess(merge)).isEqualTo(64);
       assertThat(store.resolve("console")).content().contains("is at work in " + whole);
       assertThat(whole.resolve("plan.json")).doesNotExist();

@@ -50,5 +50,5 @@ public interface ClusterNode extends TargetNode {
   }
 
   /** Returns the last log lines, oldest first: standard error before the log files. */
-  List<String> lastLogLines(int atMost);
+  List<String> lastLogLines(int maxLines);
 }

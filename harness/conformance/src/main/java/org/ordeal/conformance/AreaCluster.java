@@ -232,7 +232,7 @@ final class AreaCluster implements Brokers {
       case ALL -> throw new IllegalArgumentException("It stands for other ways.");
       case FAIL_OVER -> failOver(new KillFault());
       case PAUSE -> failOver(new PauseFault());
-      case FAILED_HAND_OVER -> failedTransfer(next);
+      case FAILED_TRANSFER -> failedTransfer(next);
       case STOP -> {
         hit(CLEAN_RESTART, nameServers);
         hit(CLEAN_RESTART, members);
@@ -249,7 +249,7 @@ final class AreaCluster implements Brokers {
         during(new KillFault(), followers, this::flood);
         lead(members.getFirst());
       }
-      case HAND_OVER -> {
+      case TRANSFER -> {
         lead(next.getFirst());
         hit(CLEAN_RESTART, List.of(members.getLast()));
       }

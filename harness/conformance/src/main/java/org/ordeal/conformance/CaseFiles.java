@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.conformance.Brokers.SharedStep;
 import org.ordeal.model.store.Documents;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
@@ -73,7 +74,7 @@ public final class CaseFiles {
       List<Restart> restarts) {
 
     boolean expires() {
-      return cases().stream().anyMatch(each -> each.events().contains(Brokers.SharedStep.EXPIRE));
+      return cases().stream().anyMatch(each -> each.events().contains(SharedStep.EXPIRE));
     }
 
     /** Returns the cases of all entries. */

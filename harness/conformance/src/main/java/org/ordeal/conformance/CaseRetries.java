@@ -127,7 +127,7 @@ final class CaseRetries {
     if (different.isEmpty()) {
       return Optional.of(others.getFirst());
     }
-    if (different.getFirst().transcript().conformanceCase().drawn()) {
+    if (different.getFirst().transcript().conformanceCase().generated()) {
       return Optional.of(different.getFirst());
     }
     if (different.size() == ENOUGH) {

@@ -20,9 +20,13 @@ import java.util.regex.Pattern;
 import org.ordeal.cluster.wire.WireAnswer;
 import org.ordeal.cluster.wire.WireConnection;
 import org.ordeal.cluster.wire.WireFormat;
+import org.ordeal.conformance.Brokers.SharedStep;
 import org.ordeal.conformance.RequestTemplates.BodyKind;
 import org.ordeal.conformance.RequestTemplates.Receiver;
 import org.ordeal.conformance.RequestTemplates.Template;
+import org.ordeal.conformance.RequestWriter.WireRequest;
+import org.ordeal.conformance.Step.AnswerTiming;
+import org.ordeal.conformance.Transcript.StepResult;
 import org.ordeal.faults.FaultException;
 
 /**
@@ -40,7 +44,7 @@ import org.ordeal.faults.FaultException;
  *       NameServer
  *   <li>{@code frame}: any bytes in place of a request
  *   <li>{@code mqadmin}: a command line of Apache's tool
- *   <li>{@code restart}, {@code expire}: a {@link Brokers.SharedStep}, which closes all connections
+ *   <li>{@code restart}, {@code expire}: a {@link SharedStep}, which closes all connections
  *   <li>{@code race}: repeats the steps after it {@code for} some milliseconds, or until their
  *       answers change. They count {@code $round}; the first and the last round are compared
  *   <li>{@code sequence}: requests that are generated from a {@code seed}, see {@link SequenceRun}
@@ -100,8 +104,8 @@ final class CaseRun implements AutoCloseable {
 
   /** A request whose answer has not been taken yet. */
   private record OpenRequest(WireConnection connection, int opaque, BodyKind kind) {
-    Seen await(Duration maxWait) throws InterruptedException {
-      return new Seen(Observation.of(connection.answer(opaque, maxWait)), kind);
+    Seen await(Duration answerTimeout) throws InterruptedException {
+      return new Seen(Observation.of(connection.answer(opaque, answerTimeout)), kind);
     }
   }
 
@@ -126,7 +130,7 @@ final class CaseRun implements AutoCloseable {
   /**
    * A run of a case.
    *
-   * @param timeout timeout of every wait
+   * @param timeout limit on every wait
    */
   CaseRun(
       ConformanceCase conformanceCase,
@@ -145,11 +149,11 @@ final class CaseRun implements AutoCloseable {
 
   Transcript run() throws InterruptedException {
     long begun = System.nanoTime();
-    List<Transcript.StepResult> entries = new ArrayList<>();
+    List<StepResult> entries = new ArrayList<>();
     String problem = "";
     try {
       for (Step step : conformanceCase.given()) {
-        Transcript.StepResult entry = timed(step, entries.size(), begun);
+        StepResult entry = timed(step, entries.size(), begun);
         if (!entry.succeeded()) {
           problem =
               "The set-up failed: %s was answered %s."
@@ -169,7 +173,7 @@ final class CaseRun implements AutoCloseable {
         conformanceCase, names, entries, problem, (System.nanoTime() - begun) / 1e9);
   }
 
-  private void takeAll(List<Step> steps, List<Transcript.StepResult> entries)
+  private void takeAll(List<Step> steps, List<StepResult> entries)
       throws FaultException, IOException, InterruptedException {
     long first = System.nanoTime();
     for (int i = 0; i < steps.size(); i++) {
@@ -188,12 +192,12 @@ final class CaseRun implements AutoCloseable {
     }
   }
 
-  private void race(List<Step> steps, long millis, List<Transcript.StepResult> entries)
+  private void race(List<Step> steps, long millis, List<StepResult> entries)
       throws FaultException, IOException, InterruptedException {
     racing = true;
-    List<Transcript.StepResult> first = round(steps, 0);
+    List<StepResult> first = round(steps, 0);
     long deadline = System.nanoTime() + millis * 1_000_000;
-    List<Transcript.StepResult> last = first;
+    List<StepResult> last = first;
     for (int round = 1;
         System.nanoTime() < deadline && values(last).equals(values(first));
         round++) {
@@ -203,23 +207,23 @@ final class CaseRun implements AutoCloseable {
     entries.addAll(last);
   }
 
-  private List<Transcript.StepResult> round(List<Step> steps, int round)
+  private List<StepResult> round(List<Step> steps, int round)
       throws FaultException, IOException, InterruptedException {
-    List<Transcript.StepResult> entries = new ArrayList<>();
+    List<StepResult> entries = new ArrayList<>();
     names.set("round", Integer.toString(round));
     takeAll(steps, entries);
     return entries;
   }
 
-  private static List<Map<String, String>> values(List<Transcript.StepResult> entries) {
+  private static List<Map<String, String>> values(List<StepResult> entries) {
     return entries.stream().map(entry -> entry.values(UnaryOperator.identity())).toList();
   }
 
-  private Transcript.StepResult timed(Step step, int number, long firstStepNanos)
+  private StepResult timed(Step step, int number, long firstStepNanos)
       throws FaultException, IOException, InterruptedException {
     long begun = System.nanoTime();
-    Transcript.StepResult entry = take(step, number);
-    Step.AnswerTiming window = step.options().window();
+    StepResult entry = take(step, number);
+    AnswerTiming window = step.options().window();
     for (int i = 1; i < window.times() && entry.succeeded(); i++) {
       entry = take(step, number);
     }
@@ -237,14 +241,14 @@ final class CaseRun implements AutoCloseable {
         : entry;
   }
 
-  private Transcript.StepResult take(Step step, int number)
+  private StepResult take(Step step, int number)
       throws FaultException, IOException, InterruptedException {
     long deadline = System.nanoTime() + timeout.toNanos();
     while (true) {
       names.begin(number);
       Seen seen = once(step);
-      Transcript.StepResult entry =
-          new Transcript.StepResult(
+      StepResult entry =
+          new StepResult(
               step,
               seen.observation(),
               seen.kind(),
@@ -325,7 +329,7 @@ final class CaseRun implements AutoCloseable {
                   : List.of(text(arguments, "of")));
       case "restart", "expire" -> {
         close();
-        brokers.await(Brokers.SharedStep.of(step).orElseThrow());
+        brokers.await(SharedStep.of(step).orElseThrow());
         yield DONE;
       }
       case "sequence" -> {
@@ -367,7 +371,7 @@ final class CaseRun implements AutoCloseable {
       return askUnread(step, template);
     }
     int number = opaque.incrementAndGet();
-    RequestWriter.WireRequest request = writer.request(template, step.arguments(), number);
+    WireRequest request = writer.request(template, step.arguments(), number);
     WireConnection connection = connection(step, template.to());
     connection.send(request.frame());
     if (request.oneWay()) {

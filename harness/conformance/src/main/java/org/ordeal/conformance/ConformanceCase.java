@@ -2,6 +2,7 @@ package org.ordeal.conformance;
 
 import java.util.List;
 import java.util.stream.Stream;
+import org.ordeal.conformance.Brokers.SharedStep;
 
 /**
  * One case: what it shows, and the requests that show it.
@@ -26,13 +27,13 @@ public record ConformanceCase(
   }
 
   /** Returns whether its requests are generated, so that another try would not repeat them. */
-  boolean drawn() {
+  boolean generated() {
     return steps.stream().anyMatch(step -> step.call().equals("sequence"));
   }
 
-  List<Brokers.SharedStep> events() {
+  List<SharedStep> events() {
     return Stream.concat(given.stream(), steps.stream())
-        .flatMap(step -> Brokers.SharedStep.of(step).stream())
+        .flatMap(step -> SharedStep.of(step).stream())
         .toList();
   }
 

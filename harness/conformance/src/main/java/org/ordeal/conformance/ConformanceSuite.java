@@ -23,6 +23,7 @@ import org.ordeal.cluster.ClusterException;
 import org.ordeal.cluster.RunningCluster;
 import org.ordeal.cluster.Systems;
 import org.ordeal.conformance.CaseFiles.Area;
+import org.ordeal.conformance.CaseRetries.PassListener;
 import org.ordeal.model.configuration.SystemTraits.Lineage;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.UsageException;
@@ -106,7 +107,8 @@ public final class ConformanceSuite {
             .filter(area -> area.expires() ? knownStore : started || area.restarts().isEmpty())
             .filter(
                 area ->
-                    area.cases().stream().noneMatch(ConformanceCase::drawn) || isModelled(system))
+                    area.cases().stream().noneMatch(ConformanceCase::generated)
+                        || isModelled(system))
             .toList(),
         seed);
   }
@@ -182,14 +184,11 @@ public final class ConformanceSuite {
   /**
    * Runs some cases once.
    *
-   * @param timeout timeout of every wait
+   * @param timeout limit on every wait
    * @param progress takes what came back, in order of the cases
    */
   private void transcripts(
-      Target target,
-      List<ConformanceCase> cases,
-      Duration timeout,
-      CaseRetries.PassListener progress)
+      Target target, List<ConformanceCase> cases, Duration timeout, PassListener progress)
       throws InterruptedException {
     String pass =
         Integer.toString(

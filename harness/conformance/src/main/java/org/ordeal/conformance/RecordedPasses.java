@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.ordeal.conformance.CaseFiles.Area;
+import org.ordeal.conformance.Transcript.StepResult;
 import org.ordeal.reports.ConformanceReport.CaseStatus;
 
 /**
@@ -36,9 +37,8 @@ final class RecordedPasses {
   /** Adds one pass of a case. */
   void add(Transcript transcript) {
     String id = transcript.conformanceCase().id();
-    List<Transcript.StepResult> entries = transcript.entries();
-    var mistimed =
-        entries.stream().filter(Transcript.StepResult::mistimed).findFirst().orElse(null);
+    List<StepResult> entries = transcript.entries();
+    var mistimed = entries.stream().filter(StepResult::mistimed).findFirst().orElse(null);
     if (!transcript.problem().isEmpty()) {
       problems.add(id + ": " + transcript.problem());
     } else if (mistimed != null) {

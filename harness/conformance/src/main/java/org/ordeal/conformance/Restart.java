@@ -15,7 +15,7 @@ enum Restart {
   /** The broker and its NameServer are killed, and the broker is started first. */
   KILL("kill -9", 1),
   /** Two members lead in turn, and the third is restarted. */
-  HAND_OVER("a change of leader", 3),
+  TRANSFER("a change of leader", 3),
   /** The leader takes many writes while its followers are dead, steps down, and leads again. */
   OUTAGE("a time without a majority", 3),
   /** A member loses its store, gets the state from the leader, and then leads. */
@@ -27,7 +27,7 @@ enum Restart {
   /** The leader is frozen until the others have elected a leader. */
   PAUSE("a pause of the leader", 3),
   /** The leader transfers the leadership to a member that is frozen, and so has to go on itself. */
-  FAILED_HAND_OVER("a leadership transfer that fails", 3),
+  FAILED_TRANSFER("a leadership transfer that fails", 3),
   /** Syncs fail, and the members are rebooted. One healthy disk would hide an ignored error. */
   DISK_ERROR("failed syncs", 3),
   /** All disks are full for seconds, and nobody is restarted. */
@@ -45,8 +45,13 @@ enum Restart {
     this.brokers = brokers;
   }
 
+  /** Parses the spelling of case files, which call a transfer {@code hand-over}. */
   static Restart named(Object name) {
-    return valueOf(name.toString().toUpperCase(Locale.ROOT).replace('-', '_'));
+    return valueOf(
+        name.toString()
+            .replace("hand-over", "transfer")
+            .toUpperCase(Locale.ROOT)
+            .replace('-', '_'));
   }
 
   /**
@@ -67,10 +72,10 @@ enum Restart {
             DISK_ERROR,
             POWER_LOSS,
             PAUSE,
-            HAND_OVER,
+            TRANSFER,
             OUTAGE,
             FULL_DISKS,
-            FAILED_HAND_OVER)
+            FAILED_TRANSFER)
         .filter(way -> disks || !way.usesDisks())
         .toList();
   }

@@ -18,6 +18,7 @@ import java.util.concurrent.Future;
 import java.util.function.UnaryOperator;
 import org.ordeal.cluster.Systems;
 import org.ordeal.cluster.wire.WireConnection;
+import org.ordeal.conformance.Brokers.SharedStep;
 import org.ordeal.conformance.RequestTemplates.BodyKind;
 import org.ordeal.conformance.RequestTemplates.Receiver;
 import org.ordeal.conformance.RequestTemplates.Template;
@@ -82,7 +83,7 @@ final class SequenceRun implements Transport {
     try {
       WireConnection connection = connection(client, template.to());
       connection.send(new RequestWriter(names).request(template, arguments, number).frame());
-      return maxWait -> reply(connection.answer(number, maxWait), template.answer());
+      return answerTimeout -> reply(connection.answer(number, answerTimeout), template.answer());
     } catch (IOException unreachable) {
       return _ -> Optional.empty();
     }
@@ -91,8 +92,8 @@ final class SequenceRun implements Transport {
   @Override
   public Pending transactionCheck(String client) {
     WireConnection connection = Objects.requireNonNull(connections.get(client + Receiver.BROKER));
-    return maxWait ->
-        reply(connection.request(CHECK_TRANSACTION_STATE, maxWait), BodyKind.MESSAGES);
+    return answerTimeout ->
+        reply(connection.request(CHECK_TRANSACTION_STATE, answerTimeout), BodyKind.MESSAGES);
   }
 
   private static Optional<Response> reply(WireConnection.Incoming arrival, BodyKind kind) {
@@ -167,11 +168,11 @@ final class SequenceRun implements Transport {
   @Override
   public Future<?> restart() throws InterruptedException {
     if (restarts() > 1) {
-      return cluster.ask(Brokers.SharedStep.RESTART);
+      return cluster.ask(SharedStep.RESTART);
     }
     disconnectAll();
     try {
-      cluster.await(Brokers.SharedStep.RESTART);
+      cluster.await(SharedStep.RESTART);
       return CompletableFuture.completedFuture(true);
     } catch (FaultException e) {
       return CompletableFuture.failedFuture(e);

@@ -9,6 +9,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.ordeal.cluster.wire.WireAnswer;
 import org.ordeal.conformance.RequestTemplates.BodyKind;
+import org.ordeal.conformance.Transcript.StepResult;
 import org.ordeal.reports.ConformanceReport.CaseStatus;
 
 /** Verdicts on a case of two steps, by the codes of its answers. */
@@ -36,10 +37,10 @@ class AnswerComparisonTest {
   }
 
   private static CaseStatus judged(Map<String, String> chosen, int... codes) {
-    List<Transcript.StepResult> entries = new ArrayList<>();
+    List<StepResult> entries = new ArrayList<>();
     for (int code : codes) {
       entries.add(
-          new Transcript.StepResult(
+          new StepResult(
               Step.read("ask"),
               new Observation(
                   Observation.Reaction.ANSWERED,

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.ordeal.conformance.Brokers.SharedStep;
 
 /** The files of cases, without a broker: whatever they name is there. */
 class CaseFilesTest {
@@ -73,7 +74,7 @@ class CaseFilesTest {
   void shouldTakeTheSameEventsInAllCasesOfACluster() {
     for (String name : ConformanceSuite.areaNames()) {
       CaseFiles.Area area = CaseFiles.area(name);
-      List<Brokers.SharedStep> events =
+      List<SharedStep> events =
           area.restarts().isEmpty() ? List.of() : area.cases().getLast().events();
 
       assertThat(area.cases())

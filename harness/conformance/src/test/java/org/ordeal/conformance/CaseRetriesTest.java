@@ -12,7 +12,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.cluster.wire.WireAnswer;
+import org.ordeal.conformance.CaseRetries.CasePass;
 import org.ordeal.conformance.RequestTemplates.BodyKind;
+import org.ordeal.conformance.Transcript.StepResult;
 import org.ordeal.history.Verdict;
 import org.ordeal.reports.ConformanceReport;
 import org.ordeal.reports.ConformanceReport.Case;
@@ -65,7 +67,7 @@ class CaseRetriesTest {
         of,
         new PassNames(TARGET, "abcdef", 0),
         List.of(
-            new Transcript.StepResult(
+            new StepResult(
                 Step.read("ask"),
                 new Observation(Observation.Reaction.ANSWERED, answer),
                 BodyKind.NONE,
@@ -152,7 +154,7 @@ class CaseRetriesTest {
   void shouldFailFastOnlyAtACaseThatIsDifferent(String codes, String outcomes) throws Exception {
     var answers = codes.chars().map(Character::getNumericValue).iterator();
     List<String> results = new ArrayList<>();
-    CaseRetries.CasePass pass =
+    CasePass pass =
         (cases, _, progress) -> {
           for (ConformanceCase each : cases) {
             if (!progress.accept(transcript(each, answers.nextInt()))) {

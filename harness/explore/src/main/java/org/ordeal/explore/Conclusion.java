@@ -8,6 +8,7 @@ import org.ordeal.explore.results.FailureGroup;
 import org.ordeal.explore.results.FailureGroup.Confirmation;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Obligations;
+import org.ordeal.history.Obligations.ObligationState;
 import org.ordeal.history.Verdict;
 
 /** The verdict of an exploration, and its reason as a sentence. */
@@ -25,7 +26,7 @@ record Conclusion(Verdict verdict, String reason) {
    */
   static Conclusion of(Effort effort, List<FailureGroup> groups, List<String> inconclusive) {
     if (groups.stream()
-        .anyMatch(g -> g.fails() && g.finding().kind() == AnomalyKind.STORED_ELSEWHERE)) {
+        .anyMatch(g -> g.fails() && g.anomaly().kind() == AnomalyKind.STORED_ELSEWHERE)) {
       return new Conclusion(
           Verdict.UNKNOWN,
           "The broker keeps messages outside storePathRootDir, so the images are not its store.");
@@ -38,13 +39,13 @@ record Conclusion(Verdict verdict, String reason) {
     }
     List<String> open = new ArrayList<>(inconclusive);
     groups.stream()
-        .filter(group -> group.standing() == Confirmation.PROPOSED && !group.finding().waived())
+        .filter(group -> group.standing() == Confirmation.PROPOSED && !group.anomaly().waived())
         .forEach(group -> open.add("No process has tried this proposal: " + group.message()));
     long served =
         effort
             .obligations()
             .only(c -> c.kind() == Obligations.Category.SEND)
-            .count(Obligations.ObligationState.MET);
+            .count(ObligationState.SATISFIED);
     if (effort.images() < MIN_IMAGES || served < MIN_MESSAGES || effort.byProcess() == 0) {
       open.add(
           "Too little was recovered: %d images, %d starts of a process, %d messages served. Give more --time."
@@ -53,7 +54,7 @@ record Conclusion(Verdict verdict, String reason) {
     if (!open.isEmpty()) {
       return new Conclusion(Verdict.UNKNOWN, open.getFirst());
     }
-    boolean lost = groups.stream().anyMatch(group -> group.finding().waived());
+    boolean lost = groups.stream().anyMatch(group -> group.anomaly().waived());
     return new Conclusion(
         Verdict.PASS,
         String.format(

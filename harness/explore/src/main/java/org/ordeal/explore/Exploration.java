@@ -27,11 +27,13 @@ import org.ordeal.explore.check.ImageAnomaly;
 import org.ordeal.explore.check.ImageResult;
 import org.ordeal.explore.check.Inspection;
 import org.ordeal.explore.check.Ledger;
+import org.ordeal.explore.check.Ledger.LedgerEntry;
+import org.ordeal.explore.check.Ledger.RequestType;
 import org.ordeal.explore.check.Moment;
 import org.ordeal.explore.check.RecordedLoad;
 import org.ordeal.explore.recovery.BrokerProcess;
 import org.ordeal.explore.recovery.HelperJvm;
-import org.ordeal.explore.recovery.HelperMain;
+import org.ordeal.explore.recovery.HelperMain.HelperSetup;
 import org.ordeal.explore.results.ExplorationPage;
 import org.ordeal.explore.results.ExplorationResults;
 import org.ordeal.explore.results.ExplorationResults.Effort;
@@ -43,9 +45,11 @@ import org.ordeal.explore.search.Image;
 import org.ordeal.explore.search.ImageGenerator;
 import org.ordeal.explore.search.Recording;
 import org.ordeal.explore.search.Search;
+import org.ordeal.explore.search.Search.RecordedStart;
+import org.ordeal.explore.search.Search.RecoveryRecorder;
 import org.ordeal.faults.disk.FuseSupport;
 import org.ordeal.faults.disk.MetadataMode;
-import org.ordeal.faults.disk.crash.DiskEvent;
+import org.ordeal.faults.disk.crash.DiskEvent.EventType;
 import org.ordeal.faults.disk.crash.DiskRecord;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Obligations;
@@ -206,7 +210,7 @@ public final class Exploration {
       ledger = calibrated(ExplorationFixture.ledger(calls, record.events()), broker, fixture);
     }
     Documents.write(directory.resolve(LEDGER), ledger);
-    review(record, ledger);
+    assess(record, ledger);
     if (!inconclusive.isEmpty()) {
       return;
     }
@@ -214,8 +218,8 @@ public final class Exploration {
     BrokerProcess process = process(broker, ledger, fixture);
     process.kill();
     NodeProgram program = IsolatedMember.program(system, cluster, fixture.scratch());
-    HelperMain.HelperSetup setup =
-        new HelperMain.HelperSetup(
+    HelperSetup setup =
+        new HelperSetup(
             traits,
             program.classPath().stream().map(Path::toString).toList(),
             IsolatedMember.properties(program),
@@ -227,10 +231,10 @@ public final class Exploration {
         new HelperJvm(setup, program.jvmFlags(), fixture.scratch().resolve("helper"), log)) {
       int lanes = setup.lanes().orElse(0);
       boolean fast = lanes > 0 && works(helper, ImageGenerator.intact(load));
-      Search.RecoveryRecorder recorder =
+      RecoveryRecorder recorder =
           FuseSupport.probe().available()
               ? first -> fixture.recordRecovery(process, first)
-              : first -> new Search.RecordedStart(process.recover(first, first.moment()), null);
+              : first -> new RecordedStart(process.recover(first, first.moment()), null);
       progress.phase("explore");
       search = new Search(load, process, recorder, spec.time(), spec.seed(), progress);
       search.run(fast ? helper : null, lanes);
@@ -250,7 +254,7 @@ public final class Exploration {
     ImageResult intact = process(broker, ledger, fixture).inspect(Moment.END);
     Set<AnomalyKind> lacking =
         traits.lineage() == SystemTraits.Lineage.REFERENCE ? Set.of() : intact.lackingFeatures();
-    for (ImageAnomaly anomaly : intact.findings()) {
+    for (ImageAnomaly anomaly : intact.anomalies()) {
       if (!lacking.contains(anomaly.kind())) {
         inconclusive.add(
             "Even without a crash, %s. %s Try 'ordeal run' and 'ordeal conformance'."
@@ -262,10 +266,10 @@ public final class Exploration {
   }
 
   /** Adds the inconclusive reasons and notes about a record. */
-  private void review(DiskRecord record, Ledger ledger) {
-    List<Ledger.LedgerEntry> acknowledged = ledger.acknowledged(Ledger.NEVER);
+  private void assess(DiskRecord record, Ledger ledger) {
+    List<LedgerEntry> acknowledged = ledger.acknowledged(Ledger.NEVER);
     long sends =
-        acknowledged.stream().filter(e -> e.request().action() == Ledger.RequestType.SEND).count();
+        acknowledged.stream().filter(e -> e.request().action() == RequestType.SEND).count();
     progress.log(
         "%d requests acknowledged, %d events of the disk"
             .formatted(acknowledged.size(), record.events().size()));
@@ -274,8 +278,7 @@ public final class Exploration {
     } else if (sends < RecordedLoad.SENDS / 2) {
       inconclusive.add(
           "The broker acknowledged only %d of %d messages.".formatted(sends, RecordedLoad.SENDS));
-    } else if (record.events().stream()
-        .noneMatch(event -> event.kind() == DiskEvent.EventType.WRITE)) {
+    } else if (record.events().stream().noneMatch(event -> event.kind() == EventType.WRITE)) {
       inconclusive.add(
           "The broker wrote nothing below storePathRootDir, so there is no store to explore.");
     }
@@ -284,7 +287,7 @@ public final class Exploration {
         .map(ImageAnomaly::clause)
         .map("Not tested, since it is so even without a crash: %s."::formatted)
         .forEach(notes::add);
-    for (Ledger.RequestType action : Ledger.RequestType.values()) {
+    for (RequestType action : RequestType.values()) {
       if (acknowledged.stream().noneMatch(entry -> entry.request().action() == action)) {
         notes.add("Not tested, since the broker refused every such request: %s.".formatted(action));
       }
@@ -295,17 +298,17 @@ public final class Exploration {
    * Returns whether the helper gets on with this system: it must pass a store that lost nothing.
    */
   private boolean works(HelperJvm helper, Image intact) throws IOException, InterruptedException {
-    List<ImageAnomaly> findings = helper.recover(intact, intact.moment()).findings();
-    Optional<ImageAnomaly> broken =
-        findings.stream().filter(ImageAnomaly::breaksPlainMessages).findFirst();
-    broken.ifPresent(
+    List<ImageAnomaly> anomalies = helper.recover(intact, intact.moment()).anomalies();
+    Optional<ImageAnomaly> violation =
+        anomalies.stream().filter(ImageAnomaly::breaksPlainMessages).findFirst();
+    violation.ifPresent(
         anomaly -> {
           notes.add(
               "Every image went to a process, since in the helper JVM, with no write lost, %s. %s"
                   .formatted(anomaly.clause(), anomaly.example()));
           progress.log(notes.getLast());
         });
-    return broken.isEmpty();
+    return violation.isEmpty();
   }
 
   private ExplorationResults conclude() throws IOException {

@@ -23,12 +23,13 @@ import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.cluster.process.ProcessRuntime;
 import org.ordeal.explore.check.ImageResult;
 import org.ordeal.explore.check.Ledger;
+import org.ordeal.explore.check.Ledger.LedgerEntry;
 import org.ordeal.explore.check.RecordedLoad;
 import org.ordeal.explore.recovery.BrokerProcess;
-import org.ordeal.explore.recovery.Recoverer;
+import org.ordeal.explore.recovery.Recoverer.StoreFiles;
 import org.ordeal.explore.search.Image;
 import org.ordeal.explore.search.Recording;
-import org.ordeal.explore.search.Search;
+import org.ordeal.explore.search.Search.RecordedStart;
 import org.ordeal.faults.disk.DiskControl;
 import org.ordeal.faults.disk.DiskException;
 import org.ordeal.faults.disk.DiskOptions;
@@ -36,6 +37,7 @@ import org.ordeal.faults.disk.DiskToxic;
 import org.ordeal.faults.disk.MetadataMode;
 import org.ordeal.faults.disk.WriteBackPolicy;
 import org.ordeal.faults.disk.crash.DiskEvent;
+import org.ordeal.faults.disk.crash.DiskEvent.EventType;
 import org.ordeal.faults.disk.crash.DiskRecord;
 import org.ordeal.faults.disk.daemon.DiskDaemon;
 import org.ordeal.history.NodeKind;
@@ -132,7 +134,7 @@ final class ExplorationFixture implements AutoCloseable {
   }
 
   /** Mounts a disk with a store on it, begins its record, and returns the mount point. */
-  private Path mount(String disk, Recoverer.StoreFiles store, Path record) throws IOException {
+  private Path mount(String disk, StoreFiles store, Path record) throws IOException {
     Path backing = Files.createDirectories(scratch.resolve(disk + "-durable"));
     Path mountPoint = Files.createDirectories(directory.resolve("nodes/disks").resolve(disk));
     store.writeTo(backing);
@@ -193,11 +195,11 @@ final class ExplorationFixture implements AutoCloseable {
   static Ledger ledger(List<RecordedLoad.Call> calls, List<DiskEvent> events) {
     Map<String, Integer> marks = new HashMap<>();
     for (int event = 0; event < events.size(); event++) {
-      if (events.get(event).kind() == DiskEvent.EventType.MARK) {
+      if (events.get(event).kind() == EventType.MARK) {
         marks.put(events.get(event).detail(), event + 1);
       }
     }
-    List<Ledger.LedgerEntry> entries = new ArrayList<>();
+    List<LedgerEntry> entries = new ArrayList<>();
     for (RecordedLoad.Call call : calls) {
       int invoked = 0;
       while (invoked < events.size() && events.get(invoked).nanos() - call.invokedNanos() < 0) {
@@ -205,14 +207,13 @@ final class ExplorationFixture implements AutoCloseable {
       }
       int acknowledged = marks.getOrDefault(call.mark(), Ledger.NEVER);
       entries.add(
-          new Ledger.LedgerEntry(
-              call.request(), call.receipt(), invoked, acknowledged, call.millis()));
+          new LedgerEntry(call.request(), call.receipt(), invoked, acknowledged, call.millis()));
     }
     return new Ledger(entries, Set.of());
   }
 
   /** Records the start of the broker on an image. */
-  Search.RecordedStart recordRecovery(BrokerProcess process, Image first)
+  RecordedStart recordRecovery(BrokerProcess process, Image first)
       throws IOException, InterruptedException {
     String disk = "recovery-" + ++recoveries;
     Path file = scratch.resolve(disk + ".record");
@@ -226,7 +227,7 @@ final class ExplorationFixture implements AutoCloseable {
     Recording recording =
         outcome.passed() ? new Recording(DiskRecord.read(file), system.layout(), first) : null;
     Files.delete(file);
-    return new Search.RecordedStart(outcome, recording);
+    return new RecordedStart(outcome, recording);
   }
 
   @Override

@@ -13,6 +13,7 @@ import org.ordeal.explore.check.ImageAnomaly;
 import org.ordeal.explore.results.ExplorationPage;
 import org.ordeal.explore.results.ExplorationResults;
 import org.ordeal.explore.results.ExplorationResults.Effort;
+import org.ordeal.explore.results.ExplorationResults.ExploredBroker;
 import org.ordeal.explore.results.ExplorationSpec;
 import org.ordeal.explore.results.FailureGroup;
 import org.ordeal.explore.results.FailureGroup.Confirmation;
@@ -20,6 +21,7 @@ import org.ordeal.explore.results.Timeline;
 import org.ordeal.faults.disk.MetadataMode;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Obligations;
+import org.ordeal.history.Obligations.ObligationState;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.model.configuration.Configuration;
@@ -37,7 +39,7 @@ class ConclusionTest {
         new Obligations(
             List.of(
                 new Obligations.Count(
-                    Obligations.Category.SEND, Obligations.ObligationState.MET, "", served)));
+                    Obligations.Category.SEND, ObligationState.SATISFIED, "", served)));
     return new Effort(images, byProcess, 1000, List.of(), met);
   }
 
@@ -97,7 +99,7 @@ class ConclusionTest {
         new ExplorationResults(
             Verdict.FAIL,
             HOSTILE,
-            new ExplorationResults.ExploredBroker(spec, "d", "now"),
+            new ExploredBroker(spec, "d", "now"),
             ENOUGH,
             groups,
             List.of(),

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param explanations faults that explain occurrences of anomalies
  * @param occurrences when anomalies showed, where a waiver may depend on it
  * @param inconclusive why there may be more anomalies than it found, as a sentence; null where it
- *     judged everything. A failure that is waived is in doubt then, and no pass
+ *     judged everything. A failure that is waived is inconclusive then, and no pass
  * @param waived numbers of the anomalies that the judge has waived, by row of its table
  * @param statuses the obligations that it has ended; null for none. Not stored
  */
@@ -104,26 +104,26 @@ public record CheckResult(
     return kinds;
   }
 
-  /** Returns the same findings with another verdict and reason. */
+  /** Returns the same result with another verdict and reason. */
   public CheckResult with(Verdict other, String why) {
     return copy(other, why, inconclusive, waived, statuses);
   }
 
   /**
-   * Returns the same findings of a check that may not have found all of them.
+   * Returns the same result for a check that may not have found all anomalies.
    *
    * @param why as a sentence; null where it judged everything
    */
-  public CheckResult inconclusive(@Nullable String why) {
+  public CheckResult withInconclusive(@Nullable String why) {
     return copy(verdict, reason, why, waived, statuses);
   }
 
-  /** Returns the same findings with the obligations that the check has ended. */
-  public CheckResult status(@Nullable ObligationLog ended) {
+  /** Returns the same result with the obligations that the check has ended. */
+  public CheckResult withStatuses(@Nullable ObligationLog ended) {
     return copy(verdict, reason, inconclusive, waived, ended);
   }
 
-  /** Returns the same findings with the numbers of further rows of the table of waivers. */
+  /** Returns the same result with the numbers of further rows of the table of waivers. */
   public CheckResult withWaived(Map<String, Long> rows) {
     Map<String, Long> all = new HashMap<>(waived);
     all.putAll(rows);
@@ -134,7 +134,7 @@ public record CheckResult(
   private CheckResult copy(
       Verdict other,
       String why,
-      @Nullable String doubted,
+      @Nullable String whyInconclusive,
       Map<String, Long> rows,
       @Nullable ObligationLog ended) {
     return new CheckResult(
@@ -148,7 +148,7 @@ public record CheckResult(
         details,
         explanations,
         occurrences,
-        doubted,
+        whyInconclusive,
         rows,
         ended);
   }

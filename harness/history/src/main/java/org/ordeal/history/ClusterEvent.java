@@ -71,7 +71,7 @@ public sealed interface ClusterEvent {
   enum Stage {
     /** The injection has begun: the fault may act from now on. */
     BEGINNING,
-    IN_FORCE,
+    ACTIVE,
     /** The injection failed. */
     REFUSED,
     HEALING,
@@ -82,7 +82,7 @@ public sealed interface ClusterEvent {
     /** Returns its name for people, such as {@code in force}. */
     @JsonValue
     public String label() {
-      return name().toLowerCase(Locale.ROOT).replace('_', ' ');
+      return this == ACTIVE ? "in force" : name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
 
     /** Returns whether the fault has stopped acting. */

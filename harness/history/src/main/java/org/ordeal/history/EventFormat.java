@@ -16,6 +16,7 @@ import org.ordeal.history.ClusterEvent.FaultChanged;
 import org.ordeal.history.ClusterEvent.FaultInfo;
 import org.ordeal.history.ClusterEvent.ForeignEvent;
 import org.ordeal.history.ClusterEvent.LinksProbed;
+import org.ordeal.history.ClusterEvent.LoadCarried;
 import org.ordeal.history.ClusterEvent.LogRead;
 import org.ordeal.history.ClusterEvent.LogsUnread;
 import org.ordeal.history.ClusterEvent.MessagesAtRisk;
@@ -71,7 +72,7 @@ public record EventFormat(Operation operation, String source, long line) {
       type = recovery.recovered() ? INFO : FAIL;
       error = recovery.error();
       value.put("unrecovered", List.copyOf(recovery.unrecovered()));
-    } else if (event instanceof ClusterEvent.LoadCarried) {
+    } else if (event instanceof LoadCarried) {
       f = "load-carried";
     } else if (event instanceof NodeStarted start) {
       f = "start";
@@ -134,13 +135,13 @@ public record EventFormat(Operation operation, String source, long line) {
         "stage",
         switch (change.stage()) {
           case BEGINNING, REFUSED -> "inject";
-          case IN_FORCE -> "in force";
+          case ACTIVE -> "in force";
           case HEALING, NOT_HEALED -> "heal";
           case HEALED -> "healed";
         });
     return switch (change.stage()) {
       case BEGINNING, HEALING -> INVOKE;
-      case IN_FORCE, HEALED -> INFO;
+      case ACTIVE, HEALED -> INFO;
       case REFUSED, NOT_HEALED -> FAIL;
     };
   }
@@ -164,7 +165,7 @@ public record EventFormat(Operation operation, String source, long line) {
       case "logs-unread" ->
           new LogsUnread(Duration.ofMillis(required("window_ms", Number.class).longValue()));
       case "recovery" -> new RecoveryEnded(operation.type() == INFO, names("unrecovered"), error);
-      case "load-carried" -> new ClusterEvent.LoadCarried();
+      case "load-carried" -> new LoadCarried();
       // Jepsen's nemesis has a "start" too, without a node.
       case "start" -> node == null ? new ForeignEvent(operation) : new NodeStarted(node, error);
       case "restart-brokers" -> new BrokersRestarted(operation.type() != INVOKE);
@@ -213,7 +214,7 @@ public record EventFormat(Operation operation, String source, long line) {
     String stage = text("stage") + "/" + operation.type().label();
     return switch (stage) {
       case "inject/invoke" -> Stage.BEGINNING;
-      case "in force/info", "inject/info" -> Stage.IN_FORCE;
+      case "in force/info", "inject/info" -> Stage.ACTIVE;
       case "inject/fail" -> Stage.REFUSED;
       case "heal/invoke" -> Stage.HEALING;
       case "healed/info" -> Stage.HEALED;

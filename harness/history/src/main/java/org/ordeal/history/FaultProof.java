@@ -15,9 +15,9 @@ import org.ordeal.history.text.Labeled;
  *     of the cluster; 0 where the history tells no roles
  * @param leaderChanged whether another broker took the lead of a group under it
  * @param exposed the obligations that were opened just before or during the fault by the groups
- *     that it hit, and every broken or waived one that is attributed to it
+ *     that it hit, and every violated or waived one that is attributed to it
  * @param verdict {@code fail} if a guarantee was violated under this fault; {@code pass} if it was
- *     seen to act and enough of the exposed obligations were met; otherwise {@code unknown}
+ *     seen to act and enough of the exposed obligations were satisfied; otherwise {@code unknown}
  * @param message what happened and what held, for people
  */
 public record FaultProof(

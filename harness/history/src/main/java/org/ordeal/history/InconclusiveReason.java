@@ -24,12 +24,18 @@ public record InconclusiveReason(Kind kind, @JsonProperty("sentence") String mes
     /** A fault could not be lifted. */
     NOT_HEALED,
     /** The queues were not read to their end, for a reason of the harness. */
-    NOT_DRAINED,
+    INCOMPLETE_READ,
     /** The history lacks operations that the clients had counted. */
     INCOMPLETE_HISTORY,
     /** The fault disk cannot imitate what a real disk does here. */
     NOT_IMITATED,
     /** The harness or its machine failed. */
-    HARNESS
+    HARNESS;
+
+    /** Returns the spelling in stored runs. */
+    @Override
+    public String label() {
+      return this == INCOMPLETE_READ ? "not-drained" : Labeled.super.label();
+    }
   }
 }

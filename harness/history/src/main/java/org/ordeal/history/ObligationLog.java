@@ -32,29 +32,29 @@ public final class ObligationLog {
       @Nullable Explanation explanation) {
 
     /** The obligation was seen to hold. */
-    public static final ObligationStatus SATISFIED = of(ObligationState.MET, "");
+    public static final ObligationStatus SATISFIED = of(ObligationState.SATISFIED, "");
 
-    /** Returns an ending without an anomaly. */
+    /** Returns a status without an anomaly. */
     public static ObligationStatus of(ObligationState state, String reason) {
       return new ObligationStatus(state, reason, null, null);
     }
 
-    /** Returns the ending of an obligation of which nothing is known, for a reason in a clause. */
+    /** Returns the status of an obligation of which nothing is known, for a reason in a clause. */
     public static ObligationStatus untested(String reason) {
       return of(ObligationState.UNTESTED, reason);
     }
 
-    /** Returns the ending of an obligation that an anomaly breaks. */
+    /** Returns the status of an obligation that an anomaly breaks. */
     public static ObligationStatus violated(AnomalyKind anomaly) {
       return violated(anomaly, anomaly.id());
     }
 
     /** Returns the same with another reason, such as the class of a message. */
     public static ObligationStatus violated(AnomalyKind anomaly, String reason) {
-      return new ObligationStatus(ObligationState.BROKEN, reason, anomaly, null);
+      return new ObligationStatus(ObligationState.VIOLATED, reason, anomaly, null);
     }
 
-    /** Returns the worse of two endings, and this one if they are alike. */
+    /** Returns the worse of two statuses, and this one if they are alike. */
     public ObligationStatus or(ObligationStatus other) {
       return other.state.compareTo(state) > 0 ? other : this;
     }
@@ -68,7 +68,7 @@ public final class ObligationLog {
     this(acknowledgement -> Optional.empty());
   }
 
-  /** Ends obligations by a rule, which is given each acknowledgement that has no other ending. */
+  /** Ends obligations by a rule, which is given each acknowledgement that has no other status. */
   public ObligationLog(Function<Operation, Optional<ObligationStatus>> rule) {
     this.rule = rule;
   }
@@ -78,7 +78,7 @@ public final class ObligationLog {
     put(acknowledgement, of(acknowledgement).orElse(status).or(status));
   }
 
-  /** Adds an explanation to an obligation that the explained anomaly has broken. */
+  /** Adds an explanation to an obligation that the explained anomaly has violated. */
   public void explain(long acknowledgement, Explanation why) {
     of(acknowledgement)
         .filter(ended -> ended.anomaly == why.anomaly())
@@ -94,7 +94,7 @@ public final class ObligationLog {
         status;
   }
 
-  /** Returns the ending of an obligation; empty if this check has not looked at it. */
+  /** Returns the status of an obligation; empty if this check has not looked at it. */
   public Optional<ObligationStatus> of(Operation acknowledgement) {
     return of(acknowledgement.index()).or(() -> rule.apply(acknowledgement));
   }
@@ -105,7 +105,7 @@ public final class ObligationLog {
   }
 
   /** Returns a sentence if this check has left obligations untested. */
-  public Optional<String> inconclusive() {
+  public Optional<String> whyInconclusive() {
     var untested =
         pages.values().stream()
             .flatMap(Arrays::stream)

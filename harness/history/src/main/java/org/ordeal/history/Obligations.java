@@ -59,22 +59,32 @@ public record Obligations(@JsonValue List<Count> counts) {
   /** The end of an obligation, from best to worst. */
   public enum ObligationState implements Labeled {
     /** It was seen to hold. */
-    MET,
+    SATISFIED,
     /** It ended by the broker's own rule, or by a later request, before anybody looked. */
     EXPIRED,
     /** Nothing in the history shows whether it held. */
     UNTESTED,
-    /** It did not hold, and a named fact permits that. */
+    /** It did not hold, and a named fact waives that. */
     WAIVED,
-    /** It was seen not to hold, and nothing permits that. */
-    BROKEN
+    /** It was seen not to hold, and nothing waives that. */
+    VIOLATED;
+
+    /** Returns the spelling in stored results and in the output. */
+    @Override
+    public String label() {
+      return switch (this) {
+        case SATISFIED -> "met";
+        case VIOLATED -> "broken";
+        default -> Labeled.super.label();
+      };
+    }
   }
 
   /**
    * Obligations that ended alike.
    *
-   * @param reason the anomaly of those that are broken or waived, or why they are untested; may be
-   *     empty
+   * @param reason the anomaly of those that are violated or waived, or why they are untested; may
+   *     be empty
    */
   public record Count(Category kind, ObligationState state, String reason, long count) {
 
@@ -114,13 +124,13 @@ public record Obligations(@JsonValue List<Count> counts) {
     return only(count -> count.state == state).opened();
   }
 
-  /** Returns the obligations of a run without a verdict, in which none counts as broken. */
-  public Obligations inconclusive() {
+  /** Returns the obligations of a run without a verdict, in which none counts as violated. */
+  public Obligations withoutVerdict() {
     return new Obligations(
         counts.stream()
             .map(
                 one ->
-                    one.state == ObligationState.BROKEN
+                    one.state == ObligationState.VIOLATED
                         ? new Count(one.kind, ObligationState.UNTESTED, one.reason, one.count)
                         : one)
             .toList());

@@ -14,7 +14,7 @@ public interface OperationStream extends Iterator<Operation>, AutoCloseable {
 
   /**
    * After the last operation: a sentence that tells how the history was cut off in the midst of its
-   * last line, or empty where it was not. What was read before is sound.
+   * last line, or empty where it was not. What was read before is valid.
    */
   Optional<String> truncated();
 

@@ -60,7 +60,7 @@ public record Results(
    * unrecovered} where a node or group never came back. Anomalies that a fault waives are not among
    * them.
    */
-  public Set<String> broken() {
+  public Set<String> violations() {
     Set<String> names = new LinkedHashSet<>();
     failures.stream()
         .flatMap(failure -> failure.anomalies().keySet().stream())

@@ -16,7 +16,7 @@ import org.ordeal.history.text.Labeled;
  * Which faults are to be injected and when: {@code schedule.json} is the plan, {@code
  * executed.json} what was really done, in the same format, so that it can be replayed.
  *
- * @param seed the seed that everything left open was drawn from
+ * @param seed the seed that everything left open was generated from
  * @param durationMillis how long the load runs
  * @param faults in order of start
  */
@@ -59,7 +59,7 @@ public record Schedule(
           when == null
               || switch (when.event()) {
                 case LOAD_STARTED -> true;
-                case IN_FORCE, HEALED -> numbers.get(when.number()) >= 0;
+                case ACTIVE, HEALED -> numbers.get(when.number()) >= 0;
                 case LEADER_ELECTED -> firstLeftOut >= entry.atMillis();
               };
       if (when != null && when.event().ofEntry() && stays) {
@@ -168,15 +168,21 @@ public record Schedule(
     /** The load began. */
     LOAD_STARTED,
     /** The entry of that number is active. */
-    IN_FORCE,
+    ACTIVE,
     /** The entry of that number was healed, and its effect is over. */
     HEALED,
     /** A group elected a leader, for the time of that number since the load began. */
     LEADER_ELECTED;
 
+    /** Returns the spelling in schedule files. */
+    @Override
+    public String label() {
+      return this == ACTIVE ? "in-force" : Labeled.super.label();
+    }
+
     /** Returns whether the event belongs to an entry of the schedule. */
     public boolean ofEntry() {
-      return this == IN_FORCE || this == HEALED;
+      return this == ACTIVE || this == HEALED;
     }
   }
 
@@ -246,7 +252,7 @@ public record Schedule(
       String what =
           switch (event) {
             case LOAD_STARTED -> "The start of the load";
-            case IN_FORCE -> "The start of fault " + number;
+            case ACTIVE -> "The start of fault " + number;
             case HEALED -> "The healing of fault " + number;
             case LEADER_ELECTED ->
                 "Election %d of a leader%s".formatted(number, group == null ? "" : " of " + group);

@@ -20,7 +20,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.history.ClusterEvent.BrokersRestarted;
 import org.ordeal.history.ClusterEvent.FaultChanged;
 import org.ordeal.history.ClusterEvent.FaultInfo;
+import org.ordeal.history.ClusterEvent.ForeignEvent;
 import org.ordeal.history.ClusterEvent.LinksProbed;
+import org.ordeal.history.ClusterEvent.LoadCarried;
+import org.ordeal.history.ClusterEvent.LogRead;
+import org.ordeal.history.ClusterEvent.LogsUnread;
 import org.ordeal.history.ClusterEvent.MessagesAtRisk;
 import org.ordeal.history.ClusterEvent.MessagesExpired;
 import org.ordeal.history.ClusterEvent.NodeStarted;
@@ -55,15 +59,15 @@ class ClusterEventTest {
     return Stream.concat(
         Stream.of(Stage.values()).map(stage -> new FaultChanged(CUT, stage, null)),
         Stream.of(
-            new FaultChanged(CUT, Stage.IN_FORCE, null),
-            new ClusterEvent.LogRead(
+            new FaultChanged(CUT, Stage.ACTIVE, null),
+            new LogRead(
                 "n0",
                 true,
                 MessageSet.of(List.of("0.1", "0.2", "5ms-0.7", "probe")),
                 MessageSet.of(List.of("3.4-1of2")),
                 null),
-            new ClusterEvent.LogRead("n1", false, new MessageSet(), new MessageSet(), "It hangs."),
-            new ClusterEvent.LogsUnread(Duration.ofSeconds(11)),
+            new LogRead("n1", false, new MessageSet(), new MessageSet(), "It hangs."),
+            new LogsUnread(Duration.ofSeconds(11)),
             new RoleChanged("n0", "g0", BrokerRole.LEADER, OptionalLong.of(3)),
             new RoleChanged("n0", "g0", BrokerRole.DOWN, OptionalLong.empty()),
             new RolesUnknown("closed"),
@@ -74,7 +78,7 @@ class ClusterEventTest {
             new BrokersRestarted(false),
             new BrokersRestarted(true),
             new ThreadsDumped("n0"),
-            new ClusterEvent.LoadCarried(),
+            new LoadCarried(),
             new LinksProbed("n0,n1", Map.of("n0->n1", "ANSWERED")),
             new MessagesExpired(-5, "topic-g0"),
             new MessagesAtRisk(5, "")));
@@ -148,7 +152,7 @@ class ClusterEventTest {
                 "'type':'info','f':'start','value':null",
                 "'type':'info','f':'kill','value':['n1']"))
         .hasSize(2)
-        .hasOnlyElementsOfType(ClusterEvent.ForeignEvent.class);
+        .hasOnlyElementsOfType(ForeignEvent.class);
   }
 
   private List<ClusterEvent> read(String... events) throws IOException {

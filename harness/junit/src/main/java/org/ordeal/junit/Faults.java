@@ -56,7 +56,7 @@ public @interface Faults {
    */
   String recovery() default "";
 
-  /** Seed; 0 draws one, which the output tells. Property {@code ordeal.seed}. */
+  /** Seed; 0 generates one, which the output tells. Property {@code ordeal.seed}. */
   long seed() default 0;
 
   /** Guarantee to test for: {@code documented}, {@code keeps} or {@code none}. */

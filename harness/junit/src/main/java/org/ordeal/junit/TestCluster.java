@@ -54,7 +54,7 @@ public final class TestCluster implements AutoCloseable {
   private final Runnable stop;
 
   /** A fault, and when it was active: by the clock of this JVM, and by that of the cluster. */
-  private record InjectedFault(String words, long ownMillis, long clusterMillis) {
+  private record InjectedFault(String description, long ownMillis, long clusterMillis) {
 
     /** Returns whether a message came later, by a clock that no fault has shifted. */
     boolean precedes(JsonNode message) {
@@ -198,10 +198,10 @@ public final class TestCluster implements AutoCloseable {
       }
     }
     JsonNode done = command("inject", Map.of("fault", aims.toString() + settings));
-    String output = (fault + " " + String.join(" ", args)).strip();
+    String description = (fault + " " + String.join(" ", args)).strip();
     clocksShifted.compareAndSet(false, fault.equals("clock"));
     long clusterMillis = clocksShifted.get() ? Long.MAX_VALUE : done.path("millis").asLong();
-    faults.add(new InjectedFault(output, System.currentTimeMillis(), clusterMillis));
+    faults.add(new InjectedFault(description, System.currentTimeMillis(), clusterMillis));
   }
 
   /** Heals every fault, and waits until all nodes are back. */
@@ -313,7 +313,8 @@ public final class TestCluster implements AutoCloseable {
     }
     found.forEach(message -> matched.add(id(message)));
     if (!lost.isEmpty()) {
-      String after = faults.stream().map(InjectedFault::words).collect(Collectors.joining(", "));
+      String after =
+          faults.stream().map(InjectedFault::description).collect(Collectors.joining(", "));
       throw new AssertionError(
           "%,d of %,d acknowledged messages of the topic %s are lost%s: %s%s"
               .formatted(
@@ -332,7 +333,7 @@ public final class TestCluster implements AutoCloseable {
     if (last != null && found.stream().noneMatch(last::precedes)) {
       throw new AssertionError(
           "No message is lost, but nothing was stored in the topic %s during or after '%s', so the test does not show that your client gets through it. Call awaitLeader() and send more; a client asks for routes every 30 s, unless you call setPollNameServerInterval(1000). To check only the earlier messages, call assertSurvivedIds or assertSurvived."
-              .formatted(topic, last.words()));
+              .formatted(topic, last.description()));
     }
   }
 

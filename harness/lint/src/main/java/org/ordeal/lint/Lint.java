@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.ordeal.lint.deployment.BrokerPods;
 import org.ordeal.lint.deployment.ClusterSummary;
 import org.ordeal.lint.deployment.Clusters;
+import org.ordeal.lint.deployment.Clusters.ClusterFiles;
 import org.ordeal.lint.deployment.Deployment;
 import org.ordeal.lint.deployment.PropertyLines;
 import org.ordeal.lint.deployment.Release;
@@ -44,20 +45,20 @@ public final class Lint {
    *
    * @param files the names of its files; {@code MANIFEST#KEY} for one in a ConfigMap
    * @param sources the files on disk that contain these files or declare their pods
-   * @param findings by file in the given order, then by line
+   * @param issues by file in the given order, then by line
    * @param cluster a sentence on the cluster; empty where no file is a broker's
    * @param unread sentences on what could not be read; {@code cluster} has them too
    */
   public record LintReport(
       List<String> files,
       List<String> sources,
-      List<LintIssue> findings,
+      List<LintIssue> issues,
       Optional<String> cluster,
       List<String> unread) {
     public LintReport {
       files = List.copyOf(files);
       sources = List.copyOf(sources);
-      findings = List.copyOf(findings);
+      issues = List.copyOf(issues);
       unread = List.copyOf(unread);
     }
   }
@@ -74,7 +75,7 @@ public final class Lint {
     return Clusters.read(paths, release).stream().map(this::report).toList();
   }
 
-  private LintReport report(Clusters.ClusterFiles cluster) {
+  private LintReport report(ClusterFiles cluster) {
     List<PropertyLines> files = cluster.files();
     List<LintIssue> issues = new ArrayList<>();
     Rule.all(release).forEach(rule -> rule.check(files, issues::add));

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
+import org.ordeal.lint.Lint.LintReport;
 import org.ordeal.lint.deployment.Deployment;
 import org.ordeal.lint.rules.LintIssue;
 import org.ordeal.lint.rules.LintIssue.Severity;
@@ -47,7 +48,7 @@ abstract class ComposeFolder {
 
   void assertProblem(String problem) {
     List<LintIssue> problems =
-        report().findings().stream().filter(f -> f.severity() != Severity.NOTE).toList();
+        report().issues().stream().filter(f -> f.severity() != Severity.NOTE).toList();
     assertThat(problems).hasSize(problem.isEmpty() ? 0 : 1);
     assertThat(problems.toString()).contains(problem);
   }
@@ -60,7 +61,7 @@ abstract class ComposeFolder {
     return Deployment.read(List.of(directory), "");
   }
 
-  Lint.LintReport report() {
+  LintReport report() {
     return new Lint("").check(List.of(directory)).getFirst();
   }
 }

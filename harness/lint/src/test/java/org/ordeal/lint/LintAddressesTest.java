@@ -92,7 +92,7 @@ class LintAddressesTest {
   private List<String> problems() {
     return new Lint("")
         .check(List.of(directory)).stream()
-            .flatMap(report -> report.findings().stream())
+            .flatMap(report -> report.issues().stream())
             .filter(issue -> issue.severity() != Severity.NOTE)
             .map(LintIssue::text)
             .toList();

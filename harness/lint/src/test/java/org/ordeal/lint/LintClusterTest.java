@@ -215,7 +215,7 @@ class LintClusterTest {
     assertThat(new Lint("").check(List.of(directory)))
         .hasSize(2)
         .allSatisfy(
-            report -> assertThat(report.findings()).allMatch(f -> f.severity() == Severity.NOTE));
+            report -> assertThat(report.issues()).allMatch(f -> f.severity() == Severity.NOTE));
   }
 
   @Test
@@ -274,11 +274,11 @@ class LintClusterTest {
   }
 
   private static List<LintIssue> check(Path... files) {
-    return new Lint("").check(List.of(files)).getFirst().findings();
+    return new Lint("").check(List.of(files)).getFirst().issues();
   }
 
   private static List<LintIssue> check(String files) {
-    return new Lint("").check(paths(files)).getFirst().findings();
+    return new Lint("").check(paths(files)).getFirst().issues();
   }
 
   private static List<Path> paths(String files) {

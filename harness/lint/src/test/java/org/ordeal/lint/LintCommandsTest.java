@@ -9,6 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.ordeal.lint.Lint.LintReport;
 import org.ordeal.lint.deployment.Deployment;
 import org.ordeal.lint.deployment.FolderListing;
 
@@ -50,9 +51,7 @@ class LintCommandsTest extends ComposeFolder {
       throws IOException {
     Files.delete(directory.resolve("compose.yaml"));
     write("conf/" + file, FILE.replace("=a", "=" + name));
-    assertThat(new Lint("").check(List.of(directory)))
-        .flatMap(Lint.LintReport::files)
-        .hasSize(read);
+    assertThat(new Lint("").check(List.of(directory))).flatMap(LintReport::files).hasSize(read);
   }
 
   @Test
@@ -96,7 +95,7 @@ class LintCommandsTest extends ComposeFolder {
             #b
         """;
     write("compose.yaml", (COMPOSE + second).replace("#b", mode));
-    assertThat(report().findings()).filteredOn(f -> f.what().contains("clash")).hasSize(clashes);
+    assertThat(report().issues()).filteredOn(f -> f.what().contains("clash")).hasSize(clashes);
   }
 
   @ParameterizedTest
@@ -105,7 +104,7 @@ class LintCommandsTest extends ComposeFolder {
     Files.delete(directory.resolve("compose.yaml"));
     write("conf/broker.conf", FILE + key + "=true\n");
     write("conf/other.conf", FILE + "brokerRole=SLAVE\nbrokerId=1\n");
-    assertThat(report().findings())
+    assertThat(report().issues())
         .filteredOn(issue -> issue.what().contains("is not true here"))
         .singleElement()
         .matches(issue -> issue.key().equals(key) && issue.file().endsWith("other.conf"));
@@ -113,7 +112,7 @@ class LintCommandsTest extends ComposeFolder {
         .anyMatch(output -> output.startsWith("Only some brokers"));
 
     write("conf/other.conf", FILE + key + "=true\n");
-    assertThat(report().findings()).noneMatch(f -> f.what().contains("is not true here"));
+    assertThat(report().issues()).noneMatch(f -> f.what().contains("is not true here"));
     assertThat(deployment().assumptions())
         .noneMatch(output -> output.startsWith("Only some brokers"));
   }

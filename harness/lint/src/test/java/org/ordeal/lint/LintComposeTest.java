@@ -23,7 +23,7 @@ class LintComposeTest extends ComposeFolder {
   @Test
   void shouldFollowTheMountsOfAComposeFileThatIsNamedAlone() {
     List<Path> alone = List.of(directory.resolve("compose.yaml"));
-    assertThat(new Lint("").check(alone).getFirst().findings()).isEmpty();
+    assertThat(new Lint("").check(alone).getFirst().issues()).isEmpty();
     assertThat(Deployment.read(alone, "").flush()).isEqualTo(Flush.SYNC);
     assertThat(new Lint("").check(List.of(directory.resolve("compose.yaml"), directory)))
         .singleElement()
@@ -78,7 +78,7 @@ class LintComposeTest extends ComposeFolder {
   @Test
   void shouldOnlyNoteThatThereIsNoVolumeAtAll() throws IOException {
     write("compose.yaml", COMPOSE.replace("- store:/home/rocketmq/store", ""));
-    assertThat(report().findings()).extracting(LintIssue::severity).containsExactly(Severity.NOTE);
+    assertThat(report().issues()).extracting(LintIssue::severity).containsExactly(Severity.NOTE);
     assertThat(report().cluster().orElseThrow()).contains("when its container is replaced");
   }
 
@@ -203,9 +203,9 @@ class LintComposeTest extends ComposeFolder {
     write("conf/broker.conf", FILE + "storePathRootDir=/data\n" + line);
     write(
         "compose.yaml", COMPOSE.replace("5.3.2", version).replace("/home/rocketmq/store", "/data"));
-    assertThat(report().findings().stream().filter(f -> f.key().equals("storePathRootDir")))
+    assertThat(report().issues().stream().filter(f -> f.key().equals("storePathRootDir")))
         .hasSize(problems);
-    assertThat(new Lint(version).check(List.of(directory.resolve("conf"))).getFirst().findings())
+    assertThat(new Lint(version).check(List.of(directory.resolve("conf"))).getFirst().issues())
         .hasSize(problems / 2);
   }
 
@@ -217,7 +217,7 @@ class LintComposeTest extends ComposeFolder {
     assertThat(new Lint("").check(List.of(directory)))
         .hasSize(2)
         .allSatisfy(report -> assertThat(report.files()).hasSize(2))
-        .allSatisfy(report -> assertThat(report.findings()).isEmpty());
+        .allSatisfy(report -> assertThat(report.issues()).isEmpty());
   }
 
   @ParameterizedTest

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.ordeal.lint.Lint.LintReport;
 import org.ordeal.lint.deployment.Deployment;
 import org.ordeal.lint.rules.LintIssue;
 import org.ordeal.lint.rules.LintIssue.Severity;
@@ -236,10 +237,10 @@ class LintForeignFilesTest {
   void shouldExplainAWeakerGuarantee(String line, String remedy, String note) throws IOException {
     write("controller.conf", "controllerType=jRaft\njRaftServerId=c:9880  \n");
     write("a.conf", "brokerName=a\nbrokerId=0\n" + line);
-    assertThat(report("").findings()).anyMatch(issue -> issue.what().contains(note));
+    assertThat(report("").issues()).anyMatch(issue -> issue.what().contains(note));
 
     write("a.conf", "brokerName=a\nbrokerId=0\n" + line + "\n" + remedy);
-    assertThat(report("").findings())
+    assertThat(report("").issues())
         .noneMatch(issue -> issue.what().contains(note) || issue.what().contains("blanks"));
   }
 
@@ -264,8 +265,8 @@ class LintForeignFilesTest {
     return Deployment.read(List.of(directory), version);
   }
 
-  private Lint.LintReport report(String version) {
-    List<Lint.LintReport> reports = new Lint(version).check(List.of(directory));
+  private LintReport report(String version) {
+    List<LintReport> reports = new Lint(version).check(List.of(directory));
     assertThat(reports).hasSize(1);
     return reports.getFirst();
   }
@@ -275,6 +276,6 @@ class LintForeignFilesTest {
   }
 
   private List<LintIssue> problems(String version) {
-    return report(version).findings().stream().filter(f -> f.severity() != Severity.NOTE).toList();
+    return report(version).issues().stream().filter(f -> f.severity() != Severity.NOTE).toList();
   }
 }

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.ordeal.lint.Lint.LintReport;
 import org.ordeal.lint.deployment.Deployment;
 import org.ordeal.lint.rules.LintIssue;
 import org.ordeal.lint.rules.LintIssue.Severity;
@@ -54,7 +55,7 @@ class LintKubernetesTest {
             + pods("b", 1, "{name: FLUSH_DISK_TYPE, value: ASYNC_FLUSH}"));
 
     assertThat(deployment().flush()).isEqualTo(Flush.ASYNC);
-    assertThat(report().findings()).anyMatch(note -> note.what().contains("'ASYNC_FLUSH' in some"));
+    assertThat(report().issues()).anyMatch(note -> note.what().contains("'ASYNC_FLUSH' in some"));
   }
 
   @Test
@@ -159,12 +160,12 @@ class LintKubernetesTest {
   @Test
   void shouldTakeTheNameServersFromTheEnvironment() throws IOException {
     write("all.yaml", map("broker.conf", BASE) + pods("a", 1, ""));
-    assertThat(report().findings()).extracting(LintIssue::key).containsExactly("namesrvAddr");
+    assertThat(report().issues()).extracting(LintIssue::key).containsExactly("namesrvAddr");
 
     write(
         "all.yaml",
         map("broker.conf", BASE) + pods("a", 1, "{name: NAMESRV_ADDR, value: 'a:1;b:1'}"));
-    assertThat(report().findings()).isEmpty();
+    assertThat(report().issues()).isEmpty();
     assertThat(deployment().nameServers()).isEqualTo(2);
   }
 
@@ -302,8 +303,8 @@ class LintKubernetesTest {
     return Deployment.read(List.of(directory), "");
   }
 
-  private Lint.LintReport report() {
-    List<Lint.LintReport> reports = new Lint("").check(List.of(directory));
+  private LintReport report() {
+    List<LintReport> reports = new Lint("").check(List.of(directory));
     assertThat(reports).hasSize(1);
     return reports.getFirst();
   }
@@ -313,6 +314,6 @@ class LintKubernetesTest {
   }
 
   private List<LintIssue> problems() {
-    return report().findings().stream().filter(f -> f.severity() != Severity.NOTE).toList();
+    return report().issues().stream().filter(f -> f.severity() != Severity.NOTE).toList();
   }
 }

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.ordeal.lint.Lint.LintReport;
 import org.ordeal.lint.rules.LintIssue;
 
 /** The findings and the sentence on what a cluster keeps rest on one model. */
@@ -39,7 +40,7 @@ class LintPromiseTest {
     Files.writeString(directory.resolve("0.conf"), shared + "brokerRole=SYNC_MASTER\nbrokerId=0");
     Files.writeString(directory.resolve("1.conf"), shared + "brokerRole=SLAVE\nbrokerId=1");
 
-    Lint.LintReport report = new Lint(release).check(List.of(directory)).getFirst();
+    LintReport report = new Lint(release).check(List.of(directory)).getFirst();
 
     assertThat(ofRole(report))
         .hasSize(finding.isEmpty() ? 0 : 1)
@@ -66,13 +67,13 @@ class LintPromiseTest {
           GROUP + "enableControllerMode=true\nminInSyncReplicas=2\nallAckInSyncStateSet=" + allAck);
     }
 
-    Lint.LintReport report = new Lint(release).check(List.of(directory)).getFirst();
+    LintReport report = new Lint(release).check(List.of(directory)).getFirst();
 
     assertThat(report.cluster().orElseThrow().contains("the master is cut off")).isEqualTo(loses);
   }
 
-  private static List<String> ofRole(Lint.LintReport report) {
-    return report.findings().stream()
+  private static List<String> ofRole(LintReport report) {
+    return report.issues().stream()
         .filter(issue -> issue.key().equals("brokerRole"))
         .map(LintIssue::what)
         .toList();

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.ordeal.lint.Lint.LintReport;
 import org.ordeal.lint.rules.LintIssue;
 import org.ordeal.lint.rules.LintIssue.Severity;
 
@@ -108,7 +109,7 @@ class LintServicesTest {
     assertProblem(misspelt.replace("kind: Service", "kind: Unknown"), "");
     assertProblem(misspelt + "---\nresources: [all.yaml]\nnamePrefix: x\n", "");
     assertProblem(misspelt.replace("[sh, mqbroker,", "[sh, start.sh, mqbroker,"), "");
-    assertThat(report().findings()).extracting(LintIssue::key).containsExactly("namesrvAddr");
+    assertThat(report().issues()).extracting(LintIssue::key).containsExactly("namesrvAddr");
   }
 
   @Test
@@ -142,10 +143,10 @@ class LintServicesTest {
   void shouldNoteAVolumeThatHoldsTheStoreOnlyIfItIsAHome() throws IOException {
     String foreign = OBJECTS.replace("apache/", "somebody/");
     assertProblem(foreign, "");
-    assertThat(report().findings()).isEmpty();
+    assertThat(report().issues()).isEmpty();
 
     assertProblem(foreign.replace("/home/rocketmq/store", "/data"), "");
-    assertThat(report().findings()).singleElement().asString().contains("/data holds it only if");
+    assertThat(report().issues()).singleElement().asString().contains("/data holds it only if");
   }
 
   @Test
@@ -159,7 +160,7 @@ class LintServicesTest {
                 "\n        - sh\n        - -c\n        - |\n" + script.indent(10));
     assertProblem(objects, "flushDiskType");
     int line = objects.lines().map(String::strip).toList().indexOf("flushDiskType=SYNC") + 1;
-    assertThat(report().findings()).extracting(LintIssue::line).contains(line);
+    assertThat(report().issues()).extracting(LintIssue::line).contains(line);
   }
 
   @ParameterizedTest
@@ -187,12 +188,12 @@ class LintServicesTest {
   private void assertProblem(String objects, String problem) throws IOException {
     Files.writeString(directory.resolve("all.yaml"), objects);
     List<LintIssue> problems =
-        report().findings().stream().filter(f -> f.severity() != Severity.NOTE).toList();
+        report().issues().stream().filter(f -> f.severity() != Severity.NOTE).toList();
     assertThat(problems).hasSize(problem.isEmpty() ? 0 : 1);
     assertThat(problems.toString()).contains(problem);
   }
 
-  private Lint.LintReport report() {
+  private LintReport report() {
     return new Lint("").check(List.of(directory)).getFirst();
   }
 }

@@ -126,8 +126,8 @@ class LintTest {
   @Test
   void shouldKnowTheKeysOfTheVersionAtHand() throws IOException {
     Path file = Files.writeString(directory.resolve("c.conf"), "jRaftServerId=10.0.0.1:9880\n");
-    assertThat(new Lint("5.2.0").check(List.of(file)).getFirst().findings()).isEmpty();
-    assertThat(new Lint("5.1.0").check(List.of(file)).getFirst().findings())
+    assertThat(new Lint("5.2.0").check(List.of(file)).getFirst().issues()).isEmpty();
+    assertThat(new Lint("5.1.0").check(List.of(file)).getFirst().issues())
         .singleElement()
         .satisfies(f -> assertThat(f.what()).contains("known to RocketMQ 5.2.0 to 5.5.1 only"));
     assertThatThrownBy(() -> new Lint("latest")).isInstanceOf(UsageException.class);
@@ -146,7 +146,7 @@ class LintTest {
   void shouldClaimOfAKeyOnlyWhatTheTableKnows(String version, String line, String severity)
       throws IOException {
     List<LintIssue> issues =
-        findings(version, "brokerName=a\nbrokerId=0\n" + line, line.split("=")[0]);
+        issues(version, "brokerName=a\nbrokerId=0\n" + line, line.split("=")[0]);
     assertThat(issues.stream().map(issue -> issue.severity().name()).findAny().orElse(""))
         .isEqualTo(severity);
     assertThat(issues)
@@ -168,17 +168,17 @@ class LintTest {
       throws IOException {
     String file = "brokerName=a\nbrokerId=1\n%s\n%s\n".formatted(role, line);
     assertThat(
-            findings(version, file, "slaveReadEnable").stream()
+            issues(version, file, "slaveReadEnable").stream()
                 .map(issue -> issue.severity().name())
                 .findAny()
                 .orElse(""))
         .isEqualTo(severity);
   }
 
-  private List<LintIssue> findings(String version, String content, String key) throws IOException {
+  private List<LintIssue> issues(String version, String content, String key) throws IOException {
     Path file = Files.writeString(directory.resolve("broker.conf"), content);
     return new Lint(version)
-        .check(List.of(file)).getFirst().findings().stream()
+        .check(List.of(file)).getFirst().issues().stream()
             .filter(issue -> issue.key().equals(key))
             .toList();
   }
@@ -186,7 +186,7 @@ class LintTest {
   private List<LintIssue> errors(String version, String content) throws IOException {
     Path file = Files.writeString(directory.resolve("v.conf"), content);
     return new Lint(version)
-        .check(List.of(file)).getFirst().findings().stream()
+        .check(List.of(file)).getFirst().issues().stream()
             .filter(issue -> issue.severity() == Severity.ERROR)
             .toList();
   }
@@ -297,6 +297,6 @@ class LintTest {
       Files.writeString(path, content);
       paths.add(path);
     }
-    return new Lint("").check(paths).getFirst().findings();
+    return new Lint("").check(paths).getFirst().issues();
   }
 }

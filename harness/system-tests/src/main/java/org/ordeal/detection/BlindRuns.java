@@ -58,7 +58,7 @@ record BlindRuns(Path store, Testbed testbed) implements Benchmark.Steps {
       double seconds = (System.nanoTime() - begun) / 1e9;
       Set<String> found = new TreeSet<>();
       try (Stream<Path> files = Files.find(directory, 3, (f, _) -> f.endsWith("results.json"))) {
-        files.forEach(file -> found.addAll(Documents.read(file, Results.class).broken()));
+        files.forEach(file -> found.addAll(Documents.read(file, Results.class).violations()));
       }
       if (verdict == Verdict.FAIL && found.isEmpty()) {
         found.add(command(step).getFirst());

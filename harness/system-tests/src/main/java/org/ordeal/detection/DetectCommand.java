@@ -152,7 +152,7 @@ public final class DetectCommand extends Subcommand implements PluginCommand {
     List<DetectionOutcome> outcomes = scores.stream().map(Score::outcome).toList();
     if (outcomes.contains(DetectionOutcome.SURVIVED)
         || outcomes.contains(DetectionOutcome.FALSE_ALARM)) {
-      return ExitCode.BROKEN;
+      return ExitCode.VIOLATED;
     }
     return scores.size() == wanted && scores.stream().allMatch(Score::good)
         ? ExitCode.PASS

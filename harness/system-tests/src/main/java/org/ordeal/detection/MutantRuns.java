@@ -30,7 +30,7 @@ public record MutantRuns(Invocation invocation) implements Benchmark.Runs {
   }
 
   private static Trial trial(Subject subject, long seed, String build, JobOutcome outcome) {
-    Set<String> found = outcome.results().broken();
+    Set<String> found = outcome.results().violations();
     long reached = MutantSystem.reached(outcome.run().directory().path());
     boolean named = subject.anomalies().stream().anyMatch(found::contains);
     return new Trial(

@@ -1,5 +1,6 @@
 package org.ordeal.detection;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -10,7 +11,7 @@ import org.ordeal.model.run.RunSpec;
  *
  * @param id name, which is that of its file
  * @param summary what the broker does, as a sentence
- * @param promise the guarantee that this breaks; empty for a control
+ * @param guarantee the guarantee that this breaks; empty for a control
  * @param anomalies names of the anomalies that name the bug, {@code unrecovered} among them; empty
  *     for a control
  * @param from the real bugs that it is drawn from
@@ -20,14 +21,14 @@ import org.ordeal.model.run.RunSpec;
 public record Subject(
     String id,
     String summary,
-    String promise,
+    @JsonProperty("promise") String guarantee,
     List<String> anomalies,
     List<String> from,
     Code code,
     @Nullable RunSpec run) {
 
   public Subject {
-    promise = Objects.requireNonNullElse(promise, "");
+    guarantee = Objects.requireNonNullElse(guarantee, "");
     anomalies = List.copyOf(Objects.requireNonNullElse(anomalies, List.of()));
     from = List.copyOf(Objects.requireNonNullElse(from, List.of()));
     code = Objects.requireNonNullElse(code, new Code(List.of(), ""));

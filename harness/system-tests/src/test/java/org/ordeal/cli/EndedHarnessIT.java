@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.ordeal.faults.disk.FuseSupport;
 import org.ordeal.faults.disk.daemon.StaleMounts;
+import org.ordeal.faults.disk.daemon.StaleMounts.OwnMount;
 import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.store.RunDirectory;
@@ -182,7 +183,7 @@ class EndedHarnessIT {
   }
 
   /** The fault disks of this run, as the kernel knows them. */
-  private List<StaleMounts.OwnMount> mounts() {
+  private List<OwnMount> mounts() {
     return StaleMounts.list().stream()
         .filter(mount -> mount.mountPoint().startsWith(directory.toAbsolutePath()))
         .toList();

@@ -19,6 +19,7 @@ import org.ordeal.cluster.RunningCluster;
 import org.ordeal.cluster.Systems;
 import org.ordeal.cluster.systems.ReferenceProvider;
 import org.ordeal.cluster.wire.WireAnswer;
+import org.ordeal.conformance.Transcript.StepResult;
 import org.ordeal.reports.ConformanceReport.CaseStatus;
 import org.ordeal.reports.ConformanceReport.Difference;
 
@@ -209,12 +210,12 @@ class ConformanceSuiteChaosIT {
 
   private static Transcript with(
       Transcript transcript, String call, UnaryOperator<WireAnswer> change) {
-    List<Transcript.StepResult> entries =
+    List<StepResult> entries =
         transcript.entries().stream()
             .map(
                 entry ->
                     entry.step().call().equals(call)
-                        ? new Transcript.StepResult(
+                        ? new StepResult(
                             entry.step(),
                             new Observation(
                                 entry.observation().outcome(),

@@ -23,6 +23,7 @@ import org.ordeal.history.HistoryFormatException;
 import org.ordeal.history.InconclusiveReason;
 import org.ordeal.history.MessageCounts;
 import org.ordeal.history.Obligations;
+import org.ordeal.history.Obligations.ObligationState;
 import org.ordeal.history.Results;
 import org.ordeal.history.Results.Unavailability;
 import org.ordeal.history.Verdict;
@@ -84,7 +85,7 @@ public final class Judge {
   private static RunEvidence unfinished() {
     String why = "The run has no evidence.json: it ended before its queues were read.";
     return RunEvidence.of(
-        List.of(), List.of(new InconclusiveReason(InconclusiveReason.Kind.NOT_DRAINED, why)));
+        List.of(), List.of(new InconclusiveReason(InconclusiveReason.Kind.INCOMPLETE_READ, why)));
   }
 
   /**
@@ -180,7 +181,7 @@ public final class Judge {
     Map<String, CheckResult> found =
         new TreeMap<>(
             liveness.isEmpty() && !evidence.inconclusive().isEmpty() ? Map.of() : checking.get());
-    long minSamples = info.criteria().floor();
+    long minSamples = info.criteria().minSamples();
     Proofs proofs = new Proofs(evidence.faults(), timeline, minSamples, info.topology().elects());
     Waivers waivers =
         Waivers.of(info, evidence.faults()).in(timeline.roles().groups(), proofs.sparedLeaders());
@@ -216,17 +217,18 @@ public final class Judge {
         .or(() -> Optional.of(liveness.passed()).filter(_ -> !ofLiveness.counts().isEmpty()))
         .ifPresent(one -> found.put(one.check(), one.withWaived(ofLiveness.counts())));
     // Each inconclusive reason would cause the later ones too.
-    // Behind an endpoint, nobody knows when no fault was active; that audit has its own floor.
+    // Behind an endpoint, nobody knows when no fault was active; that audit has its own minimum.
     boolean unseen = info.audit() != null && info.audit().throughEndpoint();
     if (inconclusive.isEmpty() && !unseen) {
-      inconclusive.addAll(liveness.inconclusive(minSamples, checks.names().contains(CONSUMPTION)));
+      inconclusive.addAll(
+          liveness.inconclusiveReasons(minSamples, checks.names().contains(CONSUMPTION)));
     }
     inconclusive.addAll(stalls);
     List<InconclusiveReason> ofFaults = List.of();
     if (inconclusive.isEmpty()
         && found.values().stream().noneMatch(one -> one.verdict() == Verdict.UNKNOWN)) {
       accounts
-          .inconclusive(minSamples)
+          .whyInconclusive(minSamples)
           .or(
               () ->
                   info.audit() == null
@@ -234,7 +236,7 @@ public final class Judge {
                       : Optional.empty())
           .ifPresent(inconclusive::add);
       unexercised(found).ifPresent(inconclusive::add);
-      ofFaults = inconclusive.isEmpty() ? proofs.inconclusive() : ofFaults;
+      ofFaults = inconclusive.isEmpty() ? proofs.inconclusiveReasons() : ofFaults;
       inconclusive.addAll(ofFaults);
     }
     if (!found.isEmpty() || !inconclusive.isEmpty()) {
@@ -274,8 +276,8 @@ public final class Judge {
       List<FaultProof> proven,
       List<Unavailability> unavailability) {
     List<String> descriptions = new ArrayList<>(List.of(judgement.reason()));
-    // A permitted loss is the news.
-    descriptions.add(obligations.count(Obligations.ObligationState.WAIVED) > 0 ? 1 : 0, summary);
+    // A waived loss is the news.
+    descriptions.add(obligations.count(ObligationState.WAIVED) > 0 ? 1 : 0, summary);
     if (info.spec().cluster().proxies() > 0) {
       descriptions.add("The load used Apache's gRPC client, through Apache's proxy.");
     }
@@ -292,7 +294,7 @@ public final class Judge {
             judgement.verdict().exitCode(),
             String.join(" ", descriptions),
             messages,
-            judgement.verdict() == Verdict.FAIL ? obligations : obligations.inconclusive(),
+            judgement.verdict() == Verdict.FAIL ? obligations : obligations.withoutVerdict(),
             proven,
             unrecovered,
             unavailability,

@@ -19,16 +19,17 @@ import org.ordeal.verdict.evidence.Accounts;
 import org.ordeal.verdict.evidence.Causes;
 import org.ordeal.verdict.evidence.DiskFacts;
 import org.ordeal.verdict.guarantee.Ruling;
+import org.ordeal.verdict.guarantee.Ruling.RulingKind;
 import org.ordeal.verdict.guarantee.Waivers;
 
 /**
  * The verdict of a run, with its reasons.
  *
  * <p>A failure outweighs an inconclusive reason, which outweighs a pass, unless a fault disk did
- * what no local disk does: then there is no verdict. Two things soften that. A check whose findings
- * all have a waiver passes, and says so. Where the final read did not reach the end for a reason of
- * the harness, what was not read is not lost: a check that found nothing but missing messages is in
- * doubt.
+ * what no local disk does: then there is no verdict. Two things soften that. A check whose
+ * anomalies all have a waiver passes, and says so. Where the final read did not reach the end for a
+ * reason of the harness, what was not read is not lost: a check that found nothing but missing
+ * messages is inconclusive.
  *
  * @param reason why, in a sentence or a few
  * @param checks the checks, with the verdicts that they have in the light of the guarantee
@@ -55,7 +56,8 @@ public record Judgement(
           AnomalyKind.NEVER_ASKED);
 
   private static final Set<InconclusiveReason.Kind> NOT_READ =
-      EnumSet.of(InconclusiveReason.Kind.NOT_DRAINED, InconclusiveReason.Kind.INCOMPLETE_HISTORY);
+      EnumSet.of(
+          InconclusiveReason.Kind.INCOMPLETE_READ, InconclusiveReason.Kind.INCOMPLETE_HISTORY);
 
   public Judgement {
     checks = Map.copyOf(checks);
@@ -69,7 +71,7 @@ public record Judgement(
   /**
    * Weighs what a run has shown.
    *
-   * @param waivers findings that violate no guarantee
+   * @param waivers anomalies that violate no guarantee
    * @param results of the checks that must hold, by name
    * @param unrecovered nodes and groups that never came back
    * @param violations obligations that did not hold
@@ -86,7 +88,7 @@ public record Judgement(
     List<CheckResult> waived = new ArrayList<>();
     Set<String> reasons = new LinkedHashSet<>();
     Set<String> facts = new LinkedHashSet<>();
-    // The harness's own inconclusive reasons come first: the inconclusive reasons of checks are
+    // The harness's own inconclusive reasons come first: those of checks are
     // often their consequence.
     List<InconclusiveReason> inconclusive = new ArrayList<>(ofHarness);
     boolean read =
@@ -101,11 +103,11 @@ public record Judgement(
         if (!read
             && CAUSED_BY_INCOMPLETE_READ.containsAll(unwaived(result, waivers).violations())) {
           judged = unread(result);
-        } else if (ruling.state() == Ruling.RulingKind.UNDECIDED) {
+        } else if (ruling.state() == RulingKind.UNDECIDED) {
           judged =
               result.with(Verdict.UNKNOWN, "%s (%s)".formatted(ruling.fact(), result.reason()));
-        } else if (ruling.state() == Ruling.RulingKind.WAIVED) {
-          judged = permitted(result, ruling.fact());
+        } else if (ruling.state() == RulingKind.WAIVED) {
+          judged = asWaived(result, ruling.fact());
           waived.add(result);
           reasons.add(ruling.fact());
         } else {
@@ -119,9 +121,9 @@ public record Judgement(
         inconclusive.add(
             new InconclusiveReason(
                 InconclusiveReason.Kind.UNDECIDED_CHECK,
-                name + ": " + Causes.message(judged.reason())));
+                name + ": " + Causes.asSentence(judged.reason())));
       }
-      checks.put(name, judged.status(null));
+      checks.put(name, judged.withStatuses(null));
     }
     List<FaultRecord> faults = waivers.faults();
     faults.stream()
@@ -132,14 +134,15 @@ public record Judgement(
           new InconclusiveReason(InconclusiveReason.Kind.UNDECIDED_CHECK, "No check was run."));
     }
     Causes causes = new Causes(faults, violations);
-    // Findings about messages come first: an unrecovered node may be their consequence.
+    // Anomalies about messages come first: an unrecovered node may be their consequence.
     List<Failure> failures = new ArrayList<>(causes.of(failed));
     failures.addAll(causes.ofUnrecovered(unrecovered));
     if (failures.isEmpty()) {
       // No cause was described, but it is still a failure.
-      failed.forEach(check -> failures.add(new Failure(Causes.message(check.reason()), Map.of())));
+      failed.forEach(
+          check -> failures.add(new Failure(Causes.asSentence(check.reason()), Map.of())));
     }
-    List<InconclusiveReason> unlikeReality = DiskFacts.inconclusive(faults);
+    List<InconclusiveReason> unlikeReality = DiskFacts.inconclusiveReasons(faults);
     inconclusive.addAll(unlikeReality);
     if (!failures.isEmpty() && unlikeReality.isEmpty()) {
       String reason = (messages(failures) + " " + String.join(" ", facts).strip()).strip();
@@ -147,7 +150,7 @@ public record Judgement(
     }
     if (inconclusive.isEmpty()
         && violations.stream()
-            .anyMatch(violation -> violation.count().state() == ObligationState.BROKEN)) {
+            .anyMatch(violation -> violation.count().state() == ObligationState.VIOLATED)) {
       inconclusive.add(
           new InconclusiveReason(
               InconclusiveReason.Kind.UNDECIDED_CHECK,
@@ -197,10 +200,10 @@ public record Judgement(
         .toList();
   }
 
-  /** Leaves out what is permitted beside a failure. Missing messages are reported together. */
+  /** Leaves out what is waived beside a failure. Missing messages are reported together. */
   private static CheckResult unwaived(CheckResult result, Waivers waivers) {
     Set<AnomalyKind> wrong = result.violations();
-    wrong.removeIf(kind -> waivers.rule(result, Set.of(kind)).state() == Ruling.RulingKind.WAIVED);
+    wrong.removeIf(kind -> waivers.rule(result, Set.of(kind)).state() == RulingKind.WAIVED);
     boolean ofOneLoss =
         result.count(AnomalyKind.LOST) + result.count(AnomalyKind.UNREADABLE) > 0
             && wrong.stream().anyMatch(CAUSED_BY_INCOMPLETE_READ::contains);
@@ -218,13 +221,13 @@ public record Judgement(
             .formatted(result.reason()));
   }
 
-  /** Marks the findings as permitted; an incomplete check may have missed further findings. */
-  private static CheckResult permitted(CheckResult result, String waiver) {
-    String found = "%s This is waived: %s".formatted(Causes.message(result.reason()), waiver);
+  /** Marks the anomalies as waived; an incomplete check may have missed further anomalies. */
+  private static CheckResult asWaived(CheckResult result, String waiver) {
+    String found = "%s This is waived: %s".formatted(Causes.asSentence(result.reason()), waiver);
     String why = result.inconclusive();
     return why == null
         ? result.with(Verdict.PASS, found)
-        : result.with(Verdict.UNKNOWN, "%s (%s)".formatted(Causes.message(why), found));
+        : result.with(Verdict.UNKNOWN, "%s (%s)".formatted(Causes.asSentence(why), found));
   }
 
   private static InconclusiveReason withoutEvidence(FaultRecord fault) {

@@ -10,7 +10,11 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.ordeal.history.ClusterEvent;
+import org.ordeal.history.ClusterEvent.BrokersRestarted;
+import org.ordeal.history.ClusterEvent.FaultChanged;
+import org.ordeal.history.ClusterEvent.LogRead;
+import org.ordeal.history.ClusterEvent.MessagesExpired;
+import org.ordeal.history.ClusterEvent.RoleChanged;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
@@ -66,12 +70,12 @@ final class RoundRange {
     this.whole = whole;
     this.afterNanos = afterNanos;
     this.round = round;
-    untilNanos = Objects.requireNonNullElse(round.reviewedNanos(), Long.MAX_VALUE);
+    untilNanos = Objects.requireNonNullElse(round.roundReadNanos(), Long.MAX_VALUE);
     History range = whole.range(afterNanos, untilNanos);
     readAt = range.only(this::closes).positions().findFirst().orElse(Integer.MAX_VALUE);
     int restartAt =
         range.events().stream()
-            .filter(op -> op.event() instanceof ClusterEvent.BrokersRestarted)
+            .filter(op -> op.event() instanceof BrokersRestarted)
             .mapToInt(Op::invokedAt)
             .min()
             .orElse(Integer.MAX_VALUE);
@@ -105,7 +109,7 @@ final class RoundRange {
 
   /** Returns whether an operation is part of a per-round read that ends this round. */
   private boolean closes(Op op) {
-    return round.reviewedNanos() != null && op.isRoundRead();
+    return round.roundReadNanos() != null && op.isRoundRead();
   }
 
   /** Returns the same, but also for the final read, which ends the last round. */
@@ -131,8 +135,8 @@ final class RoundRange {
     List<Op> inherited = new ArrayList<>();
     for (NemesisOp op : whole.range(Long.MIN_VALUE, afterNanos).events()) {
       switch (op.event()) {
-        case ClusterEvent.RoleChanged change -> roles.put(change.node(), op);
-        case ClusterEvent.LogRead _, ClusterEvent.MessagesExpired _ -> inherited.add(op);
+        case RoleChanged change -> roles.put(change.node(), op);
+        case LogRead _, MessagesExpired _ -> inherited.add(op);
         default -> {}
       }
     }
@@ -151,9 +155,8 @@ final class RoundRange {
   }
 
   private Operation adapted(Op op, Operation line) {
-    if (op instanceof NemesisOp(_, ClusterEvent.FaultChanged(var fault, var stage, var error))) {
-      return new ClusterEvent.FaultChanged(
-              fault.numbered(fault.number() - round.firstFault()), stage, error)
+    if (op instanceof NemesisOp(_, FaultChanged(var fault, var stage, var error))) {
+      return new FaultChanged(fault.numbered(fault.number() - round.firstFault()), stage, error)
           .at(line.index(), line.time());
     }
     if (op instanceof PollOp poll && line.type() == OperationType.OK) {
@@ -175,7 +178,7 @@ final class RoundRange {
             .filter(one -> one.inFiles() || whole.survived(one))
             .map(IndexedMessage::recorded)
             .toList();
-    if (found.isEmpty() || round.reviewedNanos() == null) {
+    if (found.isEmpty() || round.roundReadNanos() == null) {
       return Stream.empty();
     }
     Operation last = lines.lastEntry().getValue();

@@ -33,7 +33,7 @@ import org.ordeal.model.run.RunInfo;
 /**
  * The verdicts of the rounds of a series. The {@link Judge} judges the messages of each round as a
  * run of its own, under its own guarantee, so that no fault waives what another has lost. What only
- * the whole history shows, such as the findings of other checks, goes to the round of the fault
+ * the whole history shows, such as the anomalies of other checks, goes to the round of the fault
  * that the judge of the whole history names. Immutable.
  */
 public record Rounds(
@@ -57,7 +57,7 @@ public record Rounds(
   History withoutRoundReads() {
     long last =
         evidence.rounds().stream()
-            .map(RunEvidence.Round::reviewedNanos)
+            .map(RunEvidence.Round::roundReadNanos)
             .filter(Objects::nonNull)
             .reduce(-1L, Math::max);
     return history.only(op -> op.startNanos() > last || !op.isRoundRead());
@@ -79,8 +79,9 @@ public record Rounds(
     if (names.stream().allMatch(ONLY_MEASURES::equals)) {
       return judged;
     }
-    // Where these checks see only a part of what was acknowledged, the whole history has the floor.
-    long minSamples = names.equals(info.criteria().checks()) ? info.criteria().floor() : 1;
+    // Where these checks see only a part of what was acknowledged, minSamples applies to the whole
+    // history.
+    long minSamples = names.equals(info.criteria().checks()) ? info.criteria().minSamples() : 1;
     History logs = history.withoutHeld();
     Map<String, NavigableMap<Long, IndexedMessage>> served = new HashMap<>();
     long after = Long.MIN_VALUE;
@@ -99,7 +100,7 @@ public record Rounds(
   }
 
   private RunEvidence evidence(RunEvidence.Round round) {
-    boolean last = round.reviewedNanos() == null;
+    boolean last = round.roundReadNanos() == null;
     return new RunEvidence(
         round.of(evidence.faults()),
         last
@@ -109,7 +110,7 @@ public record Rounds(
         0,
         evidence.proofs(),
         evidence.inconclusive().stream()
-            .filter(why -> last || SHARED.contains(why.kind()))
+            .filter(cause -> last || SHARED.contains(cause.kind()))
             .toList(),
         List.of());
   }
@@ -123,10 +124,10 @@ public record Rounds(
     List<Results> alone = alone(0, budget);
     boolean unaccounted = !alone.isEmpty() && gone(List.of(whole)) > gone(alone);
     Set<String> seen = new HashSet<>();
-    alone.forEach(round -> seen.addAll(round.broken()));
+    alone.forEach(round -> seen.addAll(round.violations()));
     boolean lateFailure =
         whole.verdict() == Verdict.FAIL
-            && (seen.isEmpty() || unaccounted || !seen.containsAll(whole.broken()));
+            && (seen.isEmpty() || unaccounted || !seen.containsAll(whole.violations()));
     boolean named = whole.proven().stream().anyMatch(proof -> proof.verdict() == Verdict.FAIL);
     boolean covered = OF_A_ROUND.containsAll(info.criteria().checks()) && !alone.isEmpty();
     // A per-round read reads only what is new. A cluster that stays down cannot be read, and has
@@ -134,7 +135,7 @@ public record Rounds(
     boolean notReadToEnd =
         whole.unrecovered().isEmpty()
             && whole.inconclusive().stream()
-                .anyMatch(why -> why.kind() == InconclusiveReason.Kind.NOT_DRAINED);
+                .anyMatch(cause -> cause.kind() == InconclusiveReason.Kind.INCOMPLETE_READ);
     List<Results> rounds = new ArrayList<>();
     for (RunEvidence.Round round : evidence.rounds()) {
       Results own = alone.isEmpty() ? null : alone.get(rounds.size());
@@ -240,7 +241,7 @@ public record Rounds(
       Results round = rounds.get(i);
       // A gate accepts a known failure, so one failure must not hide another.
       boolean told =
-          whole.broken().containsAll(round.broken())
+          whole.violations().containsAll(round.violations())
               && !whole.proven().isEmpty()
               && evidence.rounds().get(i).of(whole.proven()).stream()
                   .anyMatch(proof -> proof.verdict() == Verdict.FAIL);
@@ -248,7 +249,7 @@ public record Rounds(
         round.failures().forEach(one -> failures.merge(identity(one, round), one, Rounds::either));
       }
       round.inconclusive().stream()
-          .filter(why -> !why.message().equals(whole.reason()))
+          .filter(cause -> !cause.message().equals(whole.reason()))
           .forEach(inconclusive::add);
       worst = round.verdict().compareTo(worst.verdict()) > 0 ? round : worst;
     }

@@ -127,13 +127,13 @@ class JudgementTest {
   @Test
   void shouldNotCallLostWhatWasNotRead() {
     InconclusiveReason unread =
-        new InconclusiveReason(InconclusiveReason.Kind.NOT_DRAINED, "The drain broke off.");
+        new InconclusiveReason(InconclusiveReason.Kind.INCOMPLETE_READ, "The drain broke off.");
     Judgement judgement = judgement(KEEPS, Map.of("lost", 3L), Map.of(), List.of(unread));
     assertThat(judgement.verdict()).isEqualTo(Verdict.UNKNOWN);
     assertThat(judgement.inconclusive())
         .extracting(InconclusiveReason::kind)
         .containsExactly(
-            InconclusiveReason.Kind.NOT_DRAINED, InconclusiveReason.Kind.UNDECIDED_CHECK);
+            InconclusiveReason.Kind.INCOMPLETE_READ, InconclusiveReason.Kind.UNDECIDED_CHECK);
     assertThat(judgement(KEEPS, Map.of("duplicate", 3L), Map.of(), List.of(unread)).verdict())
         .isEqualTo(Verdict.FAIL);
   }
@@ -165,7 +165,7 @@ class JudgementTest {
     Map<String, Long> repeats = Map.of("redelivered", 9L);
     Map<String, Long> counts = Map.of("redelivered", 9L, "never-delivered", 2L);
     List<InconclusiveReason> unread =
-        List.of(new InconclusiveReason(InconclusiveReason.Kind.NOT_DRAINED, "Not read."));
+        List.of(new InconclusiveReason(InconclusiveReason.Kind.INCOMPLETE_READ, "Not read."));
 
     assertThat(judgement(MAY, counts, repeats).failures()).hasSize(1);
     assertThat(judgement(MAY, counts, repeats, unread).verdict()).isEqualTo(Verdict.UNKNOWN);

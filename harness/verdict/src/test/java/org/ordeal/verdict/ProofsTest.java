@@ -20,7 +20,11 @@ import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.HistoryChecks;
 import org.ordeal.history.Anomaly;
 import org.ordeal.history.BrokerRole;
-import org.ordeal.history.ClusterEvent;
+import org.ordeal.history.ClusterEvent.FaultChanged;
+import org.ordeal.history.ClusterEvent.FaultInfo;
+import org.ordeal.history.ClusterEvent.NodeStarted;
+import org.ordeal.history.ClusterEvent.RecoveryEnded;
+import org.ordeal.history.ClusterEvent.RoleChanged;
 import org.ordeal.history.ClusterEvent.Stage;
 import org.ordeal.history.FaultProof;
 import org.ordeal.history.FaultRecord;
@@ -168,7 +172,7 @@ class ProofsTest {
     sends(_ -> true).stored.removeLast();
     Results results = readToEnd().judge();
 
-    assertThat(results.obligations().count(ObligationState.BROKEN))
+    assertThat(results.obligations().count(ObligationState.VIOLATED))
         .isEqualTo(results.messages().lost())
         .isOne();
     assertThat(verdicts(results).getFirst()).isNotEqualTo(Verdict.FAIL);
@@ -191,7 +195,7 @@ class ProofsTest {
     finalRead("n1", 490, LogOperations.ENDS_SHORT + "n1 ends the queue at offset 490.");
     Results results = judge();
 
-    assertThat(results.broken()).containsExactly("divergence");
+    assertThat(results.violations()).containsExactly("divergence");
     assertThat(results.reason()).contains("n1 is up, and serves other messages");
     assertThat(results.checks().values())
         .flatMap(check -> check.anomalies())
@@ -202,9 +206,9 @@ class ProofsTest {
 
   @Test
   void shouldFailABrokerThatEndedByItself() throws IOException {
-    history.add(new ClusterEvent.NodeStarted("n0", null).at(0, 25_000 * MILLI));
+    history.add(new NodeStarted("n0", null).at(0, 25_000 * MILLI));
     Results results = sends(_ -> true).readToEnd().judge();
-    assertThat(results.broken()).containsExactly("not-serving");
+    assertThat(results.violations()).containsExactly("not-serving");
     assertThat(results.checks().values())
         .flatMap(check -> check.anomalies())
         .map(Anomaly::details)
@@ -214,31 +218,31 @@ class ProofsTest {
   @Test
   void shouldNotLetAChangeOfLeaderWaiveAnExit() throws IOException {
     fault(FaultTraits.of(Trait.DEPOSES_LEADER), 5_000, 6_000);
-    history.add(new ClusterEvent.NodeStarted("n0", null).at(0, 25_000 * MILLI));
-    assertThat(sends(_ -> true).readToEnd().judge().broken()).containsExactly("not-serving");
+    history.add(new NodeStarted("n0", null).at(0, 25_000 * MILLI));
+    assertThat(sends(_ -> true).readToEnd().judge().violations()).containsExactly("not-serving");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"FAILS_SYNCS", "FAILS_READS"})
   void shouldLetABrokerStopWhoseDiskFails(Trait failing) throws IOException {
     fault(FaultTraits.of(failing), 5_000, 6_000);
-    history.add(new ClusterEvent.NodeStarted("n0", null).at(0, 25_000 * MILLI));
+    history.add(new NodeStarted("n0", null).at(0, 25_000 * MILLI));
     assertThat(sends(_ -> true).readToEnd().judge().verdict()).isEqualTo(Verdict.PASS);
   }
 
   @Test
   void shouldNotLetAFailingDiskWaiveAnEarlierExit() throws IOException {
-    history.add(new ClusterEvent.NodeStarted("n0", null).at(0, 3_000 * MILLI));
+    history.add(new NodeStarted("n0", null).at(0, 3_000 * MILLI));
     fault(FaultTraits.of(Trait.FAILS_SYNCS), 5_000, 6_000);
-    assertThat(sends(_ -> true).readToEnd().judge().broken()).containsExactly("not-serving");
+    assertThat(sends(_ -> true).readToEnd().judge().violations()).containsExactly("not-serving");
   }
 
   @Test
   void shouldNotLetAFullDiskWaiveAnExitAfterTheRecovery() throws IOException {
     fault(FaultTraits.of(Trait.FILLS_DISK), 5_000, 6_000);
-    history.add(new ClusterEvent.RecoveryEnded(true, List.of(), null).at(0, 7_000 * MILLI));
-    history.add(new ClusterEvent.NodeStarted("n0", null).at(0, 25_000 * MILLI));
-    assertThat(sends(_ -> true).readToEnd().judge().broken()).containsExactly("not-serving");
+    history.add(new RecoveryEnded(true, List.of(), null).at(0, 7_000 * MILLI));
+    history.add(new NodeStarted("n0", null).at(0, 25_000 * MILLI));
+    assertThat(sends(_ -> true).readToEnd().judge().violations()).containsExactly("not-serving");
   }
 
   @ParameterizedTest
@@ -246,7 +250,7 @@ class ProofsTest {
   void shouldGiveClientsSomeSecondsToLearnOfARecovery(int learned, Verdict verdict)
       throws IOException {
     fault(KILL, 5_000, 6_000);
-    history.add(new ClusterEvent.RecoveryEnded(true, List.of(), null).at(0, 6_100 * MILLI));
+    history.add(new RecoveryEnded(true, List.of(), null).at(0, 6_100 * MILLI));
     for (int millis = 6_201; millis < 9_000; millis += 4) {
       done(millis, "send", "n0", "r" + millis, "r" + millis, "no route");
     }
@@ -270,8 +274,7 @@ class ProofsTest {
   }
 
   private void role(long millis, String node, BrokerRole role) {
-    history.add(
-        new ClusterEvent.RoleChanged(node, "g0", role, OptionalLong.empty()).at(0, millis * MILLI));
+    history.add(new RoleChanged(node, "g0", role, OptionalLong.empty()).at(0, millis * MILLI));
   }
 
   private void fault(FaultTraits traits, long from, long to) {
@@ -281,10 +284,9 @@ class ProofsTest {
   private void fault(FaultTraits traits, String node, long from, long to) {
     List<String> nodes = List.of(node);
     var fault =
-        new ClusterEvent.FaultInfo(
-            "f", faults.size(), traits, FaultTarget.LEADER, nodes, Map.of(), null);
-    history.add(new ClusterEvent.FaultChanged(fault, Stage.BEGINNING, null).at(0, from * MILLI));
-    history.add(new ClusterEvent.FaultChanged(fault, Stage.HEALED, null).at(0, to * MILLI));
+        new FaultInfo("f", faults.size(), traits, FaultTarget.LEADER, nodes, Map.of(), null);
+    history.add(new FaultChanged(fault, Stage.BEGINNING, null).at(0, from * MILLI));
+    history.add(new FaultChanged(fault, Stage.HEALED, null).at(0, to * MILLI));
     faults.add(
         new FaultRecord(
             "f",

@@ -23,7 +23,12 @@ import org.ordeal.checks.CheckBudget;
 import org.ordeal.history.BrokerRole;
 import org.ordeal.history.ClusterEvent;
 import org.ordeal.history.ClusterEvent.FaultChanged;
+import org.ordeal.history.ClusterEvent.FaultInfo;
 import org.ordeal.history.ClusterEvent.LogRead;
+import org.ordeal.history.ClusterEvent.LogsUnread;
+import org.ordeal.history.ClusterEvent.RecoveryEnded;
+import org.ordeal.history.ClusterEvent.RoleChanged;
+import org.ordeal.history.ClusterEvent.RolesUnknown;
 import org.ordeal.history.ClusterEvent.Stage;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultTarget;
@@ -95,7 +100,7 @@ class WaiversTest {
   @CsvSource({"89, PASS", "60, UNKNOWN"})
   void shouldNotBelieveAReaderThatOverlooksMessages(int seen, Verdict verdict) throws IOException {
     begin("single", "async", 1, "");
-    ClusterEvent.FaultInfo cut = inject("power-loss", List.of("n0"));
+    FaultInfo cut = inject("power-loss", List.of("n0"));
     add(new LogRead("n0", true, messages(0, seen), new MessageSet(), null));
     heal(cut);
 
@@ -105,7 +110,7 @@ class WaiversTest {
   @Test
   void shouldNotWaiveWhatWasSentAfterTheCut() throws IOException {
     begin("single", "async", 1, "");
-    ClusterEvent.FaultInfo cut = inject("power-loss", List.of("n0"));
+    FaultInfo cut = inject("power-loss", List.of("n0"));
     read("n0", true, 100);
     send(5);
     heal(cut);
@@ -125,7 +130,7 @@ class WaiversTest {
   void shouldWaiveWhatTheNewMasterLackedAndNoMore(
       String fault, String settings, int had, int served, Verdict verdict) throws IOException {
     begin("controller", "sync", 3, settings.isEmpty() ? "" : HARDENED);
-    ClusterEvent.FaultInfo failOver = inject(fault, List.of("n0"));
+    FaultInfo failOver = inject(fault, List.of("n0"));
     elect("n1");
     read("n1", false, had);
     read("n2", false, 10); // it lags, and was not elected
@@ -139,7 +144,7 @@ class WaiversTest {
   void shouldWaiveWhatTheDeposedMasterAloneWentOnAcknowledging(String node, Verdict verdict)
       throws IOException {
     begin("controller", "sync", 3, "");
-    ClusterEvent.FaultInfo partition = inject("partition", List.of("n0"));
+    FaultInfo partition = inject("partition", List.of("n0"));
     role("n1", BrokerRole.LEADER);
     read("n1", false, 100);
     leader = node;
@@ -154,7 +159,7 @@ class WaiversTest {
   @Test
   void shouldNotTakeTheClaimOfAThawedMasterForAFailOver() throws IOException {
     begin("controller", "sync", 3, "");
-    ClusterEvent.FaultInfo pause = inject("pause", List.of("n0"));
+    FaultInfo pause = inject("pause", List.of("n0"));
     elect("n1");
     read("n1", false, 100);
     send(5);
@@ -223,7 +228,7 @@ class WaiversTest {
     send(500);
     takeDown("power-loss", Map.of("n1", 550));
     if (blind) {
-      add(new ClusterEvent.RolesUnknown("No answer."));
+      add(new RolesUnknown("No answer."));
     }
 
     judge(550, verdict);
@@ -244,7 +249,7 @@ class WaiversTest {
   @CsvSource({"90, PASS, an assumption", "50, FAIL, No fault explains it"})
   void shouldAssumeAShortWindowWhereNobodyCanReadTheLogs(int served, Verdict verdict, String why)
       throws IOException {
-    add(new ClusterEvent.LogsUnread(Duration.ofSeconds(2)));
+    add(new LogsUnread(Duration.ofSeconds(2)));
     begin("single", "async", 1, "");
     new RunDirectory(directory)
         .write(SampleRuns.audit(new Guarantee(false, "It may."), "durability"));
@@ -284,7 +289,7 @@ class WaiversTest {
     role("n4", BrokerRole.FOLLOWER);
     begin("controller", "sync", 3, "");
     read("n0", false, 100);
-    ClusterEvent.FaultInfo kill = inject("kill", List.of(hit));
+    FaultInfo kill = inject("kill", List.of(hit));
     role(hit, BrokerRole.DOWN);
     role(next, BrokerRole.LEADER);
     leader = hit.equals("n0") ? next : leader;
@@ -335,29 +340,27 @@ class WaiversTest {
 
   /** Injects and heals a fault that leaves so many messages on each node; -1 is not measured. */
   private void takeDown(String name, Map<String, Integer> kept) {
-    ClusterEvent.FaultInfo fault = inject(name, kept.keySet().stream().sorted().toList());
+    FaultInfo fault = inject(name, kept.keySet().stream().sorted().toList());
     fault.nodes().forEach(node -> read(node, true, kept.getOrDefault(node, -1)));
     heal(fault);
   }
 
-  private ClusterEvent.FaultInfo inject(String name, List<String> hit) {
+  private FaultInfo inject(String name, List<String> hit) {
     var traits = SampleFaults.traits(name, Map.of());
-    var fault =
-        new ClusterEvent.FaultInfo(
-            name, faults.size(), traits, FaultTarget.ONE, hit, Map.of(), null);
+    var fault = new FaultInfo(name, faults.size(), traits, FaultTarget.ONE, hit, Map.of(), null);
     add(new FaultChanged(fault, Stage.BEGINNING, null));
-    add(new FaultChanged(fault, Stage.IN_FORCE, null));
+    add(new FaultChanged(fault, Stage.ACTIVE, null));
     long end = nanos + 1_000_000_000;
     faults.add(
         new FaultRecord(name, traits, FaultTarget.ONE, hit, Map.of(), nanos, end, true, seen));
     return fault;
   }
 
-  private void heal(ClusterEvent.FaultInfo fault) {
+  private void heal(FaultInfo fault) {
     nanos += 1_000_000_000;
     add(new FaultChanged(fault, Stage.HEALING, null));
     add(new FaultChanged(fault, Stage.HEALED, null));
-    add(new ClusterEvent.RecoveryEnded(true, List.of(), null));
+    add(new RecoveryEnded(true, List.of(), null));
   }
 
   private void read(String node, boolean afterLoss, int held) {
@@ -380,7 +383,7 @@ class WaiversTest {
 
   private void role(String node, BrokerRole role) {
     String group = node.compareTo("n3") < 0 ? "g0" : "g1";
-    add(new ClusterEvent.RoleChanged(node, group, role, OptionalLong.empty()));
+    add(new RoleChanged(node, group, role, OptionalLong.empty()));
   }
 
   private void add(ClusterEvent event) {

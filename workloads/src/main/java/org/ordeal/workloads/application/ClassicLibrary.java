@@ -39,6 +39,8 @@ import org.apache.rocketmq.remoting.protocol.header.PopMessageRequestHeader;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.messaging.MessageType;
 import org.ordeal.history.messaging.Subscription;
+import org.ordeal.history.messaging.Subscription.ConsumerKind;
+import org.ordeal.workloads.application.OrderedPops.PopSource;
 import org.ordeal.workloads.client.ClientEnvironment;
 import org.ordeal.workloads.client.Outcomes;
 import org.ordeal.workloads.client.SendOutcome;
@@ -143,8 +145,8 @@ public final class ClassicLibrary implements ClientLibrary {
   @Override
   public AutoCloseable join(Subscription subscription, String client, Predicate<Received> listener)
       throws MQClientException {
-    if (subscription.kind() == Subscription.ConsumerKind.ORDERLY_POP) {
-      List<OrderedPops.PopSource> sources = new ArrayList<>();
+    if (subscription.kind() == ConsumerKind.ORDERLY_POP) {
+      List<PopSource> sources = new ArrayList<>();
       for (String topic : subscription.topics()) {
         for (String brokers : load.layout().groups()) {
           sources.add((attempt, millis) -> pop(subscription, topic, brokers, millis, attempt));
@@ -167,8 +169,8 @@ public final class ClassicLibrary implements ClientLibrary {
                     message.getBrokerName(),
                     message.getProperty(MessageConst.PROPERTY_RETRY_TOPIC) == null
                         && message.getProperty(MessageConst.PROPERTY_POP_CK) == null
-                        && subscription.kind() != Subscription.ConsumerKind.PUSH_POP));
-    if (subscription.kind() == Subscription.ConsumerKind.LITE_PULL) {
+                        && subscription.kind() != ConsumerKind.PUSH_POP));
+    if (subscription.kind() == ConsumerKind.LITE_PULL) {
       DefaultLitePullConsumer consumer = new DefaultLitePullConsumer(subscription.group());
       configure(consumer, client);
       consumer.setConsumeFromWhere(from);
@@ -202,7 +204,7 @@ public final class ClassicLibrary implements ClientLibrary {
     DefaultMQPushConsumer consumer = new DefaultMQPushConsumer(subscription.group());
     configure(consumer, client);
     consumer.setConsumeFromWhere(from);
-    consumer.setClientRebalance(subscription.kind() != Subscription.ConsumerKind.PUSH_POP);
+    consumer.setClientRebalance(subscription.kind() != ConsumerKind.PUSH_POP);
     consumer.setPopInvisibleTime(10_000);
     consumer.setSuspendCurrentQueueTimeMillis(100);
     if (subscription.retries() != Subscription.ENDLESS) {
@@ -211,7 +213,7 @@ public final class ClassicLibrary implements ClientLibrary {
     for (String topic : subscription.topics()) {
       consumer.subscribe(topic, selector);
     }
-    if (subscription.kind() == Subscription.ConsumerKind.ORDERLY) {
+    if (subscription.kind() == ConsumerKind.ORDERLY) {
       consumer.registerMessageListener(
           (MessageListenerOrderly)
               (messages, _) ->

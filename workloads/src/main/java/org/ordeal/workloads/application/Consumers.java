@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.history.messaging.DeliveryOperations;
 import org.ordeal.history.messaging.Feature;
 import org.ordeal.history.messaging.Subscription;
+import org.ordeal.history.messaging.Subscription.ConsumerKind;
 import org.ordeal.history.messaging.Subscription.Filter;
 import org.ordeal.workloads.application.ClientLibrary.Popped;
 import org.ordeal.workloads.application.ClientLibrary.Received;
@@ -189,18 +190,15 @@ public final class Consumers implements AutoCloseable {
         Objects.requireNonNullElseGet(idle.poll(), environment.recorder()::newProcess);
     List<Object> held = List.of(message.offset(), message.value());
     process.invoke(DeliveryOperations.CONSUME, subscription.key(message.place()), null, held);
-    int outcome =
-        Filter.generate(
-            seed + message.value(),
-            3,
-            subscription.kind() == Subscription.ConsumerKind.ORDERLY_POP ? 8 : 30);
+    int choice =
+        Filter.hash(
+            seed + message.value(), 3, subscription.kind() == ConsumerKind.ORDERLY_POP ? 8 : 30);
     if (subscription.kind().isOrderly()) {
       // A queue that changes its owner too early is then in two hands for long enough to be seen.
-      LockSupport.parkNanos(Duration.ofMillis(outcome == 2 ? 200 : 1).toNanos());
+      LockSupport.parkNanos(Duration.ofMillis(choice == 2 ? 200 : 1).toNanos());
     }
-    boolean poison = outcome == 0 && subscription.retries() != Subscription.ENDLESS;
-    boolean fails =
-        poison || (outcome == 1 && message.retries() == 0 && groups.fails(subscription));
+    boolean poison = choice == 0 && subscription.retries() != Subscription.ENDLESS;
+    boolean fails = poison || (choice == 1 && message.retries() == 0 && groups.fails(subscription));
     if (fails) {
       process.fail(null, held, "given back");
     } else {
@@ -242,17 +240,15 @@ public final class Consumers implements AutoCloseable {
   private void finish(
       RecordedProcess process, String key, Popped popped, Received message, long longer)
       throws Exception {
-    int outcome =
-        message.retries() > 1
-            ? -1
-            : Filter.generate(seed + message.value(), 4 + message.retries(), 12);
-    if ((outcome == 0 || outcome == 2) && groups.features().contains(Feature.INVISIBLE_TIME)) {
+    int choice =
+        message.retries() > 1 ? -1 : Filter.hash(seed + message.value(), 4 + message.retries(), 12);
+    if ((choice == 0 || choice == 2) && groups.features().contains(Feature.INVISIBLE_TIME)) {
       List<Object> asked = List.of(message.value(), longer);
       process.invoke(DeliveryOperations.HIDE, key, popped.node(), asked);
       popped.hide(longer);
       process.ok(popped.node(), asked);
     }
-    if (outcome != 0 && outcome != 1) {
+    if (choice != 0 && choice != 1) {
       process.invoke(DeliveryOperations.ACKNOWLEDGE, key, popped.node(), message.value());
       popped.acknowledge();
       process.ok(popped.node(), message.value());

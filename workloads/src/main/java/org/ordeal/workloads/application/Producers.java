@@ -126,11 +126,11 @@ public final class Producers {
   public static Function<Received, LocalDecision> checker(Recorder recorder, List<String> topics) {
     RecordedProcess process = recorder.newProcess();
     return half -> {
-      String fate = half.value().replace(LATER, "");
+      String intent = half.value().replace(LATER, "");
       LocalDecision decision =
-          fate.startsWith(DeliveryOperations.COMMIT)
+          intent.startsWith(DeliveryOperations.COMMIT)
               ? LocalDecision.COMMIT
-              : fate.startsWith(DeliveryOperations.ROLLBACK)
+              : intent.startsWith(DeliveryOperations.ROLLBACK)
                   ? LocalDecision.ROLLBACK
                   : LocalDecision.UNKNOWN;
       List<Object> told = List.of(half.value(), word(decision));

@@ -5,6 +5,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.rocketmq.client.exception.MQBrokerException;
 import org.apache.rocketmq.remoting.exception.RemotingException;
+import org.ordeal.workloads.client.QueueReader.PullSource;
 
 /**
  * Pulls from one queue of one node, and takes an offset that never answers for one without a
@@ -13,19 +14,19 @@ import org.apache.rocketmq.remoting.exception.RemotingException;
  * <p>An offset is dead if two pulls of it alone fail, and after each the node answers a pull beyond
  * the end of the same queue. A queue with more than a few is not readable. Thread-safe.
  */
-final class DeadOffsets implements QueueReader.PullSource {
+final class DeadOffsets implements PullSource {
 
-  private static final int MAX = 3;
+  private static final int MAX_DEAD = 3;
   private static final int TRIES = 2;
   private static final long BEYOND_ANY_END = 1L << 40;
 
-  private final QueueReader.PullSource node;
+  private final PullSource node;
   private final Set<Long> dead = ConcurrentHashMap.newKeySet();
 
   /** Offsets in front of this one are pulled one by one, since a batch of them has failed. */
   private volatile long singlyUntil;
 
-  DeadOffsets(QueueReader.PullSource node) {
+  DeadOffsets(PullSource node) {
     this.node = node;
   }
 
@@ -43,7 +44,7 @@ final class DeadOffsets implements QueueReader.PullSource {
         return node.pull(offset, asked);
       } catch (RemotingException | MQBrokerException failed) {
         node.pull(BEYOND_ANY_END, 1);
-        if (dead.size() >= MAX) {
+        if (dead.size() >= MAX_DEAD) {
           throw failed;
         } else if (asked > 1) {
           singlyUntil = offset + asked;

@@ -75,11 +75,11 @@ final class EndWatch {
             .allMatch(
                 node ->
                     node.getValue().keySet().stream()
-                        .allMatch(queue -> inconclusive(node.getKey(), queue) == null));
+                        .allMatch(queue -> uncertainEnd(node.getKey(), queue) == null));
   }
 
   /** Returns the reason not to trust a node's end of a queue; null where it is trusted. */
-  @Nullable UncertainEnd inconclusive(String node, String queue) {
+  @Nullable UncertainEnd uncertainEnd(String node, String queue) {
     StableEnds own = held.getOrDefault(node, Map.of()).get(queue);
     if (own == null) {
       return new UncertainEnd(

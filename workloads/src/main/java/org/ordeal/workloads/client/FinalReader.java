@@ -16,6 +16,7 @@ import org.apache.rocketmq.common.message.MessageExt;
 import org.apache.rocketmq.remoting.exception.RemotingException;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.LogOperations;
+import org.ordeal.workloads.client.EndWatch.UncertainEnd;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Reply;
 import org.ordeal.workloads.control.Request;
@@ -69,7 +70,7 @@ final class FinalReader {
 
   /** Reasons why nothing counts as missing on a node's word. */
   private interface UncertainEnds {
-    EndWatch.@Nullable UncertainEnd of(String node, String queue);
+    @Nullable UncertainEnd of(String node, String queue);
   }
 
   /** Reads all groups to their ends, in parallel. */
@@ -77,13 +78,12 @@ final class FinalReader {
     Map<String, List<ServingNode>> groups =
         request.nodes().stream()
             .collect(Collectors.groupingBy(ServingNode::group, TreeMap::new, Collectors.toList()));
-    Map<String, Reply.NodeRead> readToEnd = new ConcurrentHashMap<>();
+    Map<String, Reply.NodeRead> reads = new ConcurrentHashMap<>();
     inParallel(
-        groups.entrySet(),
-        group -> readGroup(request, group.getKey(), group.getValue(), readToEnd));
+        groups.entrySet(), group -> readGroup(request, group.getKey(), group.getValue(), reads));
     return new Reply.ReadResult(
         request.nodes().stream()
-            .map(node -> readToEnd.getOrDefault(node.node(), aborted(node, 0, INTERRUPTED)))
+            .map(node -> reads.getOrDefault(node.node(), aborted(node, 0, INTERRUPTED)))
             .toList());
   }
 
@@ -91,22 +91,21 @@ final class FinalReader {
       Request.FinalRead request,
       String group,
       List<ServingNode> nodes,
-      Map<String, Reply.NodeRead> readToEnd) {
+      Map<String, Reply.NodeRead> reads) {
     List<Layout.Queue> queues =
         request.layout().queues().stream().filter(queue -> queue.group().equals(group)).toList();
     long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(request.timeoutMillis());
     try {
-      UncertainEnds inconclusive = awaitStableEnds(group, queues, nodes, deadline);
+      UncertainEnds uncertainEnds = awaitStableEnds(group, queues, nodes, deadline);
       if (marks != null) {
         marks.begin(wire, queues, nodes);
       }
       inParallel(
-          nodes,
-          node -> readToEnd.put(node.node(), readNode(node, queues, inconclusive, deadline)));
+          nodes, node -> reads.put(node.node(), readNode(node, queues, uncertainEnds, deadline)));
     } catch (InterruptedException | RuntimeException | Error e) {
       log.error("The final read of group {} failed", group, e);
       String reason = "The final read of group %s failed: %s".formatted(group, Outcomes.text(e));
-      nodes.forEach(node -> readToEnd.putIfAbsent(node.node(), aborted(node, 0, reason)));
+      nodes.forEach(node -> reads.putIfAbsent(node.node(), aborted(node, 0, reason)));
     }
   }
 
@@ -122,7 +121,7 @@ final class FinalReader {
     Reply.Probed probed = topics.probe(List.of(group), java.time.Duration.ofNanos(left));
     String refused = probed.refused().get(group);
     if (refused != null) {
-      return (node, queue) -> new EndWatch.UncertainEnd(refused, false);
+      return (node, queue) -> new UncertainEnd(refused, false);
     }
     EndWatch watch = new EndWatch();
     while (true) {
@@ -141,7 +140,7 @@ final class FinalReader {
       long now = System.nanoTime();
       watch.look(now, told, silent);
       if (watch.settled() || now > deadline) {
-        return watch::inconclusive;
+        return watch::uncertainEnd;
       }
       Thread.sleep(LOOK_MILLIS);
     }
@@ -177,16 +176,16 @@ final class FinalReader {
   }
 
   private Reply.NodeRead readNode(
-      ServingNode node, List<Layout.Queue> queues, UncertainEnds inconclusive, long deadline) {
+      ServingNode node, List<Layout.Queue> queues, UncertainEnds uncertainEnds, long deadline) {
     RecordedProcess process = recorder.newProcess();
     long messages = 0;
     String reason = null;
     try {
       for (Layout.Queue queue : queues) {
-        EndWatch.UncertainEnd why = inconclusive.of(node.node(), queue.key());
-        reason = reason == null && why != null ? why.reason() : reason;
+        UncertainEnd uncertain = uncertainEnds.of(node.node(), queue.key());
+        reason = reason == null && uncertain != null ? uncertain.reason() : reason;
         try {
-          messages += readQueue(process, node, queue, why, deadline);
+          messages += readQueue(process, node, queue, uncertain, deadline);
         } catch (RemotingException | MQBrokerException e) {
           log.warn("The final read of {} from {} ended early", queue, node, e);
           reason = "%s could not be read: %s".formatted(node.node(), Outcomes.text(e));
@@ -215,14 +214,15 @@ final class FinalReader {
   /**
    * Reads one queue of one node.
    *
-   * @param why why the queue's end is not to be trusted; it is read all the same, but its {@code
-   *     drain-end} is a {@code fail}, so that nothing is held to be missing on its word alone
+   * @param uncertain why the queue's end is not to be trusted; it is read all the same, but its
+   *     {@code drain-end} is a {@code fail}, so that nothing is held to be missing on its word
+   *     alone
    */
   private long readQueue(
       RecordedProcess process,
       ServingNode node,
       Layout.Queue queue,
-      EndWatch.@Nullable UncertainEnd why,
+      @Nullable UncertainEnd uncertain,
       long deadline)
       throws RemotingException, MQBrokerException, InterruptedException {
     QueueReader reader =
@@ -273,10 +273,11 @@ final class FinalReader {
                 retrying(deadline, () -> wire.minOffset(node.address(), queue, REQUEST_MILLIS)));
         List<Object> read = List.of(first, Math.max(first, served));
         process.invoke(endName, queue.key(), node.node(), List.of(first, named));
-        if (why == null) {
+        if (uncertain == null) {
           process.ok(node.node(), read);
         } else {
-          String error = (why.endsShort() ? LogOperations.ENDS_SHORT : "") + why.reason();
+          String error =
+              (uncertain.endsShort() ? LogOperations.ENDS_SHORT : "") + uncertain.reason();
           process.fail(node.node(), read, error);
         }
         return messages;

@@ -10,6 +10,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.workloads.client.ClientProgram.LaneStep;
+import org.ordeal.workloads.client.ClientProgram.LoadStep;
 import org.ordeal.workloads.control.Reply;
 import org.ordeal.workloads.control.Request;
 import org.ordeal.workloads.control.RunningLoad;
@@ -39,7 +41,7 @@ public final class LoadGenerator implements RunningLoad {
 
   private static final Logger log = LoggerFactory.getLogger(LoadGenerator.class);
 
-  private record Due(ClientProgram.LoadStep step, long atNanos) {}
+  private record Due(LoadStep step, long atNanos) {}
 
   /** Wakes a process that waits for an operation, at the end of the load. */
   private static final Due END = new Due(_ -> {}, 0);
@@ -142,9 +144,9 @@ public final class LoadGenerator implements RunningLoad {
       for (long left; !stopped && (left = due - recorder.now()) > 0; ) {
         LockSupport.parkNanos(left);
       }
-      ClientProgram.LaneStep draw = traffic.next();
+      LaneStep next = traffic.next();
       if (!stopped) {
-        lanes.get(draw.lane()).add(new Due(draw.step(), due));
+        lanes.get(next.lane()).add(new Due(next.step(), due));
       }
     }
     pacing = false;
@@ -155,13 +157,13 @@ public final class LoadGenerator implements RunningLoad {
     long end = recorder.now() + TimeUnit.MILLISECONDS.toNanos(load.durationMillis());
     try {
       while (!stopped && recorder.now() < end && remaining-- > 0) {
-        ClientProgram.LaneStep draw = traffic.next();
+        LaneStep next = traffic.next();
         boolean taken = false;
         while (!stopped && !taken) {
           taken =
               lanes
-                  .get(draw.lane())
-                  .offer(new Due(draw.step(), recorder.now()), 100, TimeUnit.MILLISECONDS);
+                  .get(next.lane())
+                  .offer(new Due(next.step(), recorder.now()), 100, TimeUnit.MILLISECONDS);
         }
       }
     } catch (InterruptedException e) {
@@ -197,7 +199,7 @@ public final class LoadGenerator implements RunningLoad {
   }
 
   /** Runs a step; returns whether to go on. An operation left open has an unknown outcome. */
-  static boolean attempt(ClientProgram.LoadStep step, RecordedProcess process) {
+  static boolean attempt(LoadStep step, RecordedProcess process) {
     boolean goOn = true;
     String failure = "the step returned without an outcome";
     try {

@@ -40,10 +40,10 @@ public final class MessageBody {
     // The algorithm of Random is part of its specification: any JVM generates the same bytes.
     Random random = new Random(crc(head));
     boolean compressible = random.nextBoolean();
-    byte[] drawn = new byte[length - head.length];
-    random.nextBytes(drawn);
-    for (int i = 0; i < drawn.length; i++) {
-      body[head.length + i] = compressible ? (byte) ('a' + (drawn[i / RUN] & 0xf)) : drawn[i];
+    byte[] filler = new byte[length - head.length];
+    random.nextBytes(filler);
+    for (int i = 0; i < filler.length; i++) {
+      body[head.length + i] = compressible ? (byte) ('a' + (filler[i / RUN] & 0xf)) : filler[i];
     }
     return body;
   }

@@ -11,6 +11,7 @@ import org.apache.rocketmq.remoting.exception.RemotingException;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.LogOperations;
+import org.ordeal.workloads.client.BrokerWire.QueueEnd;
 import org.ordeal.workloads.client.MasterRoute.MasterCall;
 import org.ordeal.workloads.client.MasterRoute.OnFailure;
 import org.ordeal.workloads.client.MasterRoute.UnusableAnswer;
@@ -139,7 +140,7 @@ public final class Operations {
     MasterRoute route = MasterRoute.of(environment, queue.group(), oldRoute, timeoutMillis);
     MasterCall ask =
         master -> {
-          BrokerWire.QueueEnd end = environment.wire().end(master, queue, route.timeoutMillis());
+          QueueEnd end = environment.wire().end(master, queue, route.timeoutMillis());
           if (vouches(master, end.linearizable(), route.timeoutMillis())) {
             return end.offset();
           }
@@ -205,14 +206,16 @@ public final class Operations {
       Layout.Queue queue,
       long offset,
       String address,
-      long atMostMillis,
+      long pullTimeoutMillis,
       String note)
       throws InterruptedException {
     String node = ClientEnvironment.nodeAt(address);
     process.invoke(LogOperations.POLL, queue.key(), node, offset);
     try {
       BrokerWire.Pulled pulled =
-          environment.wire().pull(address, queue, offset, BrokerWire.PULL_MESSAGES, atMostMillis);
+          environment
+              .wire()
+              .pull(address, queue, offset, BrokerWire.PULL_MESSAGES, pullTimeoutMillis);
       List<Object> pairs = FinalReader.pairs(pulled.messages(), queue);
       // A new reader begins behind what has expired. A later jump could hide messages.
       long next =

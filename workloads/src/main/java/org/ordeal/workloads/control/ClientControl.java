@@ -19,6 +19,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.workloads.control.ControlCodec.NumberedReply;
+import org.ordeal.workloads.control.ControlCodec.NumberedRequest;
 
 /**
  * The harness's end of the control connection of one client node.
@@ -126,7 +128,7 @@ public final class ClientControl implements AutoCloseable {
       if (gone != null) {
         throw gone;
       }
-      wire.send(new ControlCodec.NumberedRequest(id, request), out);
+      wire.send(new NumberedRequest(id, request), out);
     } catch (IOException e) {
       open.remove(id);
       answer.completeExceptionally(e);
@@ -141,7 +143,7 @@ public final class ClientControl implements AutoCloseable {
             new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8))) {
       String line;
       while ((line = in.readLine()) != null) {
-        ControlCodec.NumberedReply reply = wire.readReply(line);
+        NumberedReply reply = wire.readReply(line);
         CompletableFuture<Reply> answer = open.remove(reply.id());
         if (answer != null) {
           answer.complete(reply.reply());

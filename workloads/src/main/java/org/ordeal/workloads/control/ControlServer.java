@@ -9,6 +9,8 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Function;
+import org.ordeal.workloads.control.ControlCodec.NumberedReply;
+import org.ordeal.workloads.control.ControlCodec.NumberedRequest;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -78,7 +80,7 @@ public final class ControlServer implements AutoCloseable {
       socket.setTcpNoDelay(true);
       String line;
       while ((line = in.readLine()) != null) {
-        ControlCodec.NumberedRequest request = wire.readRequest(line);
+        NumberedRequest request = wire.readRequest(line);
         Thread.ofVirtual().name("control-" + request.id()).start(() -> answer(request, out));
       }
     } catch (IOException | IllegalArgumentException e) {
@@ -86,7 +88,7 @@ public final class ControlServer implements AutoCloseable {
     }
   }
 
-  private void answer(ControlCodec.NumberedRequest request, Writer out) {
+  private void answer(NumberedRequest request, Writer out) {
     Reply reply;
     try {
       reply = handler.apply(request.request());
@@ -96,7 +98,7 @@ public final class ControlServer implements AutoCloseable {
       reply = new Reply.Failed("%s failed: %s".formatted(request.request(), e));
     }
     try {
-      wire.send(new ControlCodec.NumberedReply(request.id(), reply), out);
+      wire.send(new NumberedReply(request.id(), reply), out);
     } catch (IOException e) {
       log.info("The answer to request {} found no reader: {}", request.id(), e.getMessage());
     }

@@ -24,6 +24,8 @@ import org.ordeal.workloads.Workload;
 import org.ordeal.workloads.Workloads;
 import org.ordeal.workloads.control.ClientControl;
 import org.ordeal.workloads.control.ControlCodec;
+import org.ordeal.workloads.control.ControlCodec.NumberedReply;
+import org.ordeal.workloads.control.ControlCodec.NumberedRequest;
 import org.ordeal.workloads.control.ControlServer;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Reply;
@@ -54,8 +56,8 @@ class ControlTest {
   void shouldReadBackEveryRequest(Request request) {
     ControlCodec wire = new ControlCodec();
 
-    assertThat(wire.readRequest(line(new ControlCodec.NumberedRequest(3, request))))
-        .isEqualTo(new ControlCodec.NumberedRequest(3, request));
+    assertThat(wire.readRequest(line(new NumberedRequest(3, request))))
+        .isEqualTo(new NumberedRequest(3, request));
   }
 
   static Stream<Reply> replies() {
@@ -74,8 +76,8 @@ class ControlTest {
   void shouldReadBackEveryReply(Reply reply) {
     ControlCodec wire = new ControlCodec();
 
-    assertThat(wire.readReply(line(new ControlCodec.NumberedReply(3, reply))))
-        .isEqualTo(new ControlCodec.NumberedReply(3, reply));
+    assertThat(wire.readReply(line(new NumberedReply(3, reply))))
+        .isEqualTo(new NumberedReply(3, reply));
   }
 
   private static InetSocketAddress addressOf(ControlServer server) {

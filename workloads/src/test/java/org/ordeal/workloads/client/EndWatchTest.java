@@ -6,6 +6,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.ordeal.workloads.client.EndWatch.Ends;
+import org.ordeal.workloads.client.EndWatch.UncertainEnd;
 
 class EndWatchTest {
 
@@ -17,8 +18,8 @@ class EndWatchTest {
     return Map.of("q0", new Ends(0, first, first), "q1", new Ends(0, second, second));
   }
 
-  private @Nullable String inconclusive(String node, String queue) {
-    EndWatch.UncertainEnd reason = watch.inconclusive(node, queue);
+  private @Nullable String uncertainEnd(String node, String queue) {
+    UncertainEnd reason = watch.uncertainEnd(node, queue);
     return reason == null ? null : reason.reason();
   }
 
@@ -32,7 +33,7 @@ class EndWatchTest {
     assertThat(watch.settled()).isFalse();
     look(8, ends(5, 9), ends(5, 9));
     assertThat(watch.settled()).isTrue();
-    assertThat(inconclusive("n1", "q0")).isNull();
+    assertThat(uncertainEnd("n1", "q0")).isNull();
   }
 
   @Test
@@ -40,10 +41,10 @@ class EndWatchTest {
     look(7, ends(5, 9), ends(5, 7));
     look(8, ends(5, 9), ends(5, 7));
     assertThat(watch.settled()).isFalse();
-    assertThat(inconclusive("n1", "q1"))
+    assertThat(uncertainEnd("n1", "q1"))
         .isEqualTo("n1 ends queue q1 at offset 7, another node of its group at 9.");
-    assertThat(inconclusive("n1", "q0")).isNull();
-    assertThat(inconclusive("n0", "q1")).isNull();
+    assertThat(uncertainEnd("n1", "q0")).isNull();
+    assertThat(uncertainEnd("n0", "q1")).isNull();
   }
 
   @Test
@@ -52,8 +53,8 @@ class EndWatchTest {
     look(7.9, ends(5, 9), ends(5, 9));
     assertThat(watch.settled()).isFalse();
     look(8.5, ends(5, 10), ends(5, 10));
-    assertThat(inconclusive("n0", "q0")).isNull();
-    assertThat(inconclusive("n0", "q1")).contains("kept changing");
+    assertThat(uncertainEnd("n0", "q0")).isNull();
+    assertThat(uncertainEnd("n0", "q1")).contains("kept changing");
     look(9.5, ends(5, 10), ends(5, 10));
     assertThat(watch.settled()).isTrue();
   }
@@ -63,10 +64,10 @@ class EndWatchTest {
     look(7, ends(5, 9), ends(5, 9));
     watch.look(8 * SECOND, Map.of("n0", ends(5, 9)), Map.of("n1", "n1 is silent."));
     assertThat(watch.settled()).isFalse();
-    assertThat(inconclusive("n1", "q0")).isEqualTo("n1 is silent.");
-    assertThat(inconclusive("n0", "q0")).isNull();
+    assertThat(uncertainEnd("n1", "q0")).isEqualTo("n1 is silent.");
+    assertThat(uncertainEnd("n0", "q0")).isNull();
     look(9, ends(5, 9), ends(5, 9));
-    assertThat(inconclusive("n1", "q0")).contains("kept changing");
+    assertThat(uncertainEnd("n1", "q0")).contains("kept changing");
   }
 
   @Test
@@ -75,8 +76,8 @@ class EndWatchTest {
     Map<String, Ends> valid = Map.of("q0", new Ends(0, 5, 5));
     look(7, truncated, valid);
     look(8, truncated, valid);
-    assertThat(inconclusive("n1", "q0")).isNull();
-    assertThat(inconclusive("n0", "q0")).contains("kept changing");
+    assertThat(uncertainEnd("n1", "q0")).isNull();
+    assertThat(uncertainEnd("n0", "q0")).contains("kept changing");
     look(12, truncated, valid);
     assertThat(watch.settled()).isTrue();
   }
@@ -87,21 +88,17 @@ class EndWatchTest {
     Map<String, Ends> valid = Map.of("q0", new Ends(0, 7, 7));
     look(7, truncated, valid);
     look(13, truncated, valid);
-    assertThat(inconclusive("n0", "q0"))
+    assertThat(uncertainEnd("n0", "q0"))
         .isEqualTo("n0 ends queue q0 at offset 5, another node of its group at 7.");
-    assertThat(inconclusive("n1", "q0")).isNull();
+    assertThat(uncertainEnd("n1", "q0")).isNull();
   }
 
   @Test
   void shouldKnowThatANodeHasNoMoreOnceItsEndHeldStill() {
     look(7, ends(5, 9), ends(5, 7));
     look(9, ends(5, 9), ends(5, 8));
-    assertThat(watch.inconclusive("n1", "q1"))
-        .extracting(EndWatch.UncertainEnd::endsShort)
-        .isEqualTo(false);
+    assertThat(watch.uncertainEnd("n1", "q1")).extracting(UncertainEnd::endsShort).isEqualTo(false);
     look(14, ends(5, 9), ends(5, 8));
-    assertThat(watch.inconclusive("n1", "q1"))
-        .extracting(EndWatch.UncertainEnd::endsShort)
-        .isEqualTo(true);
+    assertThat(watch.uncertainEnd("n1", "q1")).extracting(UncertainEnd::endsShort).isEqualTo(true);
   }
 }

@@ -15,6 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
+import org.ordeal.workloads.client.ClientProgram.LaneStep;
+import org.ordeal.workloads.client.ClientProgram.LoadStep;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Reply;
 import org.ordeal.workloads.control.Request;
@@ -34,8 +36,7 @@ class LoadGeneratorTest {
         "test", new Layout(List.of("t"), List.of("b"), 2), 1, rate, 1, 0, millis, 1_000, Map.of());
   }
 
-  private static ClientProgram.Traffic traffic(
-      ClientProgram.LoadStep even, ClientProgram.LoadStep odd) {
+  private static ClientProgram.Traffic traffic(LoadStep even, LoadStep odd) {
     AtomicInteger count = new AtomicInteger();
     return new ClientProgram.Traffic() {
       @Override
@@ -44,9 +45,9 @@ class LoadGeneratorTest {
       }
 
       @Override
-      public ClientProgram.LaneStep next() {
+      public LaneStep next() {
         int lane = count.getAndIncrement() % 2;
-        return new ClientProgram.LaneStep(lane, lane == 0 ? even : odd);
+        return new LaneStep(lane, lane == 0 ? even : odd);
       }
     };
   }
@@ -143,7 +144,7 @@ class LoadGeneratorTest {
   @Test
   void shouldRunExactlyTheOperationsOfABurst() throws Exception {
     try (Recorder recorder = recorder()) {
-      ClientProgram.LoadStep step =
+      LoadStep step =
           process -> {
             process.invoke("send", "k", null, "v");
             process.ok("n", "v");
@@ -157,7 +158,7 @@ class LoadGeneratorTest {
   @Test
   void shouldEndByItselfWhenItsTimeIsOver() throws Exception {
     try (Recorder recorder = recorder()) {
-      ClientProgram.LoadStep step =
+      LoadStep step =
           process -> {
             process.invoke("send", "k", null, "v");
             process.ok("n", "v");

@@ -33,8 +33,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
+import org.ordeal.workloads.client.MasterRoute.OnFailure;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.features.MetadataChurn;
+import org.ordeal.workloads.features.MetadataChurn.NameKind;
 import org.ordeal.workloads.recorder.HistoryMerge;
 import org.ordeal.workloads.recorder.RecordedProcess;
 import org.ordeal.workloads.recorder.Recorder;
@@ -109,8 +111,7 @@ class OperationsTest {
   @ParameterizedTest
   @CsvSource({"NO_EFFECT, FAIL, FAIL", "BY_OUTCOME, FAIL, INFO", "UNKNOWN_EFFECT, INFO, INFO"})
   void shouldFailOnlyWhatCertainlyHadNoEffect(
-      MasterRoute.OnFailure onFailure, OperationType refused, OperationType unclear)
-      throws Exception {
+      OnFailure onFailure, OperationType refused, OperationType unclear) throws Exception {
     try (Recorder recorder = Recorder.open(directory, 0, 10, System.nanoTime())) {
       RecordedProcess process = recorder.newProcess();
       for (int code : List.of(ResponseCode.NO_PERMISSION, ResponseCode.SYSTEM_ERROR)) {
@@ -218,7 +219,7 @@ class OperationsTest {
     try (Recorder recorder = Recorder.open(directory, 0, 10, System.nanoTime())) {
       assertThat(
               new MetadataChurn(environment(recorder), "x-", 10_000)
-                  .create(recorder.newProcess(), "g0", MetadataChurn.NameKind.TOPIC))
+                  .create(recorder.newProcess(), "g0", NameKind.TOPIC))
           .startsWith("topic/x-");
     }
     assertThat(node.created).containsEntry("attributes", "+message.type=NORMAL");

@@ -14,6 +14,7 @@ import org.apache.rocketmq.common.message.MessageExt;
 import org.apache.rocketmq.remoting.exception.RemotingTimeoutException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.ordeal.workloads.client.QueueReader.PullSource;
 
 @Timeout(60)
 class QueueReaderTest {
@@ -21,7 +22,7 @@ class QueueReaderTest {
   private final AtomicInteger pulls = new AtomicInteger();
 
   /** A node that serves the messages at these offsets, one pull at a time and never past a hole. */
-  private QueueReader.PullSource serving(LongStream offsets) {
+  private PullSource serving(LongStream offsets) {
     Set<Long> served = offsets.boxed().collect(Collectors.toSet());
     return (offset, max) -> {
       pulls.incrementAndGet();
@@ -35,7 +36,7 @@ class QueueReaderTest {
     };
   }
 
-  private static List<Long> read(QueueReader.PullSource source, long end) throws Exception {
+  private static List<Long> read(PullSource source, long end) throws Exception {
     List<MessageExt> found = new ArrayList<>();
     long offset = new QueueReader(source).read(found, 0, end, Integer.MAX_VALUE);
     assertThat(offset).isEqualTo(end);
@@ -55,8 +56,8 @@ class QueueReaderTest {
   }
 
   /** Like a node on which each pull that would return one of these offsets times out. */
-  private QueueReader.PullSource hangingAt(LongPredicate dead) {
-    QueueReader.PullSource valid = serving(LongStream.range(0, 100));
+  private PullSource hangingAt(LongPredicate dead) {
+    PullSource valid = serving(LongStream.range(0, 100));
     return new DeadOffsets(
         (offset, max) -> {
           if (LongStream.range(offset, offset + max).anyMatch(dead)) {
@@ -96,7 +97,7 @@ class QueueReaderTest {
 
   @Test
   void shouldHoldFewLargeMessagesAtOnce() throws Exception {
-    QueueReader.PullSource small = serving(LongStream.range(0, 100));
+    PullSource small = serving(LongStream.range(0, 100));
     QueueReader reader =
         new QueueReader(
             (offset, _) -> {

@@ -8,6 +8,7 @@ import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
 import org.apache.rocketmq.common.message.MessageExt;
 import org.junit.jupiter.api.Test;
+import org.ordeal.workloads.client.TagReader.TagSource;
 
 class TagReaderTest {
 
@@ -24,7 +25,7 @@ class TagReaderTest {
 
   /** A node that holds some offsets, and has the right hash code of the tag for some. */
   private List<Long> skipped(LongPredicate held, LongPredicate intact) throws Exception {
-    TagReader.TagSource node =
+    TagSource node =
         (tag, from, max) -> {
           pulls.incrementAndGet();
           List<MessageExt> found =

@@ -19,6 +19,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.ordeal.faults.disk.crash.CrashImage.Tear;
+import org.ordeal.faults.disk.crash.CrashStore.StoreEntry;
 import org.ordeal.faults.disk.crash.UnsyncedWrite.WriteKind;
 import org.ordeal.faults.disk.trace.Content;
 import org.ordeal.faults.disk.trace.DiskState;
@@ -31,6 +32,7 @@ import org.ordeal.faults.disk.trace.DiskState.Node;
 import org.ordeal.faults.disk.trace.DiskState.PageVersion;
 import org.ordeal.faults.disk.trace.Page;
 import org.ordeal.faults.disk.volume.PowerCut;
+import org.ordeal.faults.disk.volume.PowerCut.PagePart;
 import org.ordeal.faults.disk.volume.Volume;
 import org.ordeal.history.anomaly.LostWrite;
 import org.ordeal.history.anomaly.LostWrite.WriteDamage;
@@ -164,7 +166,7 @@ public final class CrashPoint {
   }
 
   /**
-   * Draws an image.
+   * Generates an image.
    *
    * @param keep probability that all metadata survives, and for each page that a version does
    * @param torn probability that such a version is torn
@@ -180,7 +182,7 @@ public final class CrashPoint {
       }
     }
     for (DirtyPage page : pages) {
-      PowerCut.PagePart part = PowerCut.PagePart.generate(random, keep, torn);
+      PagePart part = PagePart.generate(random, keep, torn);
       int last = page.versions().size() - 1;
       int version = random.nextBoolean() ? last : random.nextInt(last + 1);
       if (part.to() == 0) {
@@ -220,7 +222,7 @@ public final class CrashPoint {
     BitSet lost = new ImageContents(image).lost;
     List<LostWrite> described = new ArrayList<>();
     for (int write : image.lost()) {
-      // A tear tells the fate of its page.
+      // A tear tells the outcome for its page.
       String what = writes.get(write).description();
       if (lost.get(write)
           && image.torn().stream()
@@ -346,8 +348,8 @@ public final class CrashPoint {
       }
     }
 
-    SortedMap<String, CrashStore.StoreEntry> entries() {
-      SortedMap<String, CrashStore.StoreEntry> entries = new TreeMap<>();
+    SortedMap<String, StoreEntry> entries() {
+      SortedMap<String, StoreEntry> entries = new TreeMap<>();
       Map<Long, List<Map.Entry<Name, Long>>> directories =
           names.entrySet().stream().collect(Collectors.groupingBy(e -> e.getKey().directory()));
       collect(Volume.ROOT, "", directories, entries);
@@ -358,7 +360,7 @@ public final class CrashPoint {
         long directory,
         String prefix,
         Map<Long, List<Map.Entry<Name, Long>>> directories,
-        Map<String, CrashStore.StoreEntry> entries) {
+        Map<String, StoreEntry> entries) {
       for (Map.Entry<Name, Long> name : directories.getOrDefault(directory, List.of())) {
         long inode = name.getValue();
         Node node = node(inode);
@@ -367,7 +369,7 @@ public final class CrashPoint {
         Content content =
             file == null ? null : contents.getOrDefault(inode, durable(inode, file).content());
         if (file != null || node.isDirectory() || node.target() != null) {
-          entries.put(path, new CrashStore.StoreEntry(inode, content, node.target()));
+          entries.put(path, new StoreEntry(inode, content, node.target()));
           collect(inode, path + "/", directories, entries);
         }
       }

@@ -12,6 +12,7 @@ import org.ordeal.faults.disk.crash.DiskEvent.EventType;
 import org.ordeal.faults.disk.trace.DiskOp;
 import org.ordeal.faults.disk.trace.DiskState;
 import org.ordeal.faults.disk.trace.TraceWriter;
+import org.ordeal.faults.disk.trace.TraceWriter.TraceEntry;
 import org.ordeal.faults.disk.volume.Replay;
 
 /**
@@ -32,7 +33,7 @@ public final class DiskRecord {
    */
   public static DiskRecord read(Path file) throws IOException {
     DiskRecord record = new DiskRecord();
-    try (MappingIterator<TraceWriter.TraceEntry> entries = TraceWriter.read(file)) {
+    try (MappingIterator<TraceEntry> entries = TraceWriter.read(file)) {
       if (entries.hasNextValue() && entries.nextValue().what() instanceof DiskOp.Mount mount) {
         try (Replay replay = new Replay(mount)) {
           while (entries.hasNextValue()) {
@@ -51,7 +52,7 @@ public final class DiskRecord {
     return record;
   }
 
-  private void add(TraceWriter.TraceEntry entry, Replay replay) throws IOException {
+  private void add(TraceEntry entry, Replay replay) throws IOException {
     DiskEvent event = states.isEmpty() ? null : event(entry.nanos(), entry.what(), replay);
     replay.apply(entry.what(), events.size());
     complete = entry.what() instanceof DiskOp.End;

@@ -23,6 +23,7 @@ import org.ordeal.faults.disk.DiskOptions;
 import org.ordeal.faults.disk.DiskToxic;
 import org.ordeal.faults.disk.PowerLoss;
 import org.ordeal.faults.disk.control.ControlSecret;
+import org.ordeal.faults.disk.server.RequestGuard.HttpRefusal;
 
 /**
  * The HTTP interface of the daemon on loopback; see {@link org.ordeal.faults.disk.DiskControl}. It
@@ -83,7 +84,7 @@ public final class DiskServer implements AutoCloseable {
   }
 
   private void handle(HttpExchange exchange) throws IOException {
-    RequestGuard.HttpRefusal refusal = guard.check(exchange);
+    HttpRefusal refusal = guard.check(exchange);
     if (refusal == null) {
       serve(exchange);
     } else {

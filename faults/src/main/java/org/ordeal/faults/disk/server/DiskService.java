@@ -15,8 +15,10 @@ import org.ordeal.faults.disk.DiskOptions;
 import org.ordeal.faults.disk.PowerLoss;
 import org.ordeal.faults.disk.PowerLossReport;
 import org.ordeal.faults.disk.ToxicEvidence;
-import org.ordeal.faults.disk.volume.Damage;
+import org.ordeal.faults.disk.volume.Damage.DamageResult;
 import org.ordeal.faults.disk.volume.PowerCut;
+import org.ordeal.faults.disk.volume.PowerCut.CutResult;
+import org.ordeal.faults.disk.volume.PowerCut.NamedVolume;
 
 /**
  * All disks of the daemon. Thread-safe; a cut and a change of the set of disks exclude one another.
@@ -84,14 +86,13 @@ final class DiskService {
     if (spec.keepData() > 0) {
       hit.forEach(MountedDisk::fetchFromKernel);
     }
-    List<PowerCut.NamedVolume> targets =
+    List<NamedVolume> targets =
         hit.stream()
             .map(
                 disk ->
-                    new PowerCut.NamedVolume(
-                        disk.options().name(), disk.volume(), disk.toxics().waiting()))
+                    new NamedVolume(disk.options().name(), disk.volume(), disk.toxics().waiting()))
             .toList();
-    PowerCut.CutResult outcome = PowerCut.cut(targets, spec);
+    CutResult outcome = PowerCut.cut(targets, spec);
     hit.forEach(MountedDisk::forgetNames);
     return new PowerLossReport(began, outcome.cutNanos(), System.nanoTime(), outcome.losses());
   }
@@ -99,7 +100,7 @@ final class DiskService {
   CorruptionReport corrupt(String name, Corruption corruption) throws IOException {
     MountedDisk disk = disk(name);
     disk.endRecord();
-    Damage.DamageResult outcome = disk.damage().inflict(corruption);
+    DamageResult outcome = disk.damage().inflict(corruption);
     disk.forgetContents(outcome.inodes());
     return outcome.report();
   }

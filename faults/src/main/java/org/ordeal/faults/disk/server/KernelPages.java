@@ -28,11 +28,11 @@ final class KernelPages {
   }
 
   /**
-   * Draws the pages of all open files.
+   * Fetches the pages of all open files.
    *
    * @param syncing a file that is left out, because its sync would make them durable
    */
-  synchronized void draw(@Nullable Inode syncing) {
+  synchronized void fetch(@Nullable Inode syncing) {
     List<Inode> open = volume.openFiles();
     for (Inode file : List.copyOf(descriptors.keySet())) {
       if (!open.remove(file)) {

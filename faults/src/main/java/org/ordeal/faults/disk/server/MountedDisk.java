@@ -22,6 +22,7 @@ import org.ordeal.faults.disk.trace.DiskOp;
 import org.ordeal.faults.disk.volume.Counters;
 import org.ordeal.faults.disk.volume.Damage;
 import org.ordeal.faults.disk.volume.Volume;
+import org.ordeal.faults.disk.volume.Volume.VolumeSettings;
 
 /** One disk: its volume, its faults, its mount. Thread-safe. */
 final class MountedDisk {
@@ -45,7 +46,7 @@ final class MountedDisk {
         new Volume(
             PathBytes.bytesOf(backing.toString()),
             PathBytes.bytesOf(sibling(backing, "orphans")),
-            new Volume.VolumeSettings(
+            new VolumeSettings(
                 options.metadata(),
                 options.dataAgeMillis(),
                 options.metadataAgeMillis(),
@@ -68,7 +69,7 @@ final class MountedDisk {
               volume,
               toxics,
               link == null ? new DirectPath(volume) : link,
-              file -> inBackground(() -> kernel.draw(file)));
+              file -> inBackground(() -> kernel.fetch(file)));
       String source =
           DiskOptions.MOUNT_SOURCE_PREFIX + ProcessHandle.current().pid() + ":" + options.name();
       this.session =
@@ -160,7 +161,7 @@ final class MountedDisk {
    * holds them back.
    */
   boolean fetchFromKernel() {
-    return inBackground(() -> kernel.draw(null));
+    return inBackground(() -> kernel.fetch(null));
   }
 
   /** Adds a mark to the record, after all that programs have stored into memory maps. */

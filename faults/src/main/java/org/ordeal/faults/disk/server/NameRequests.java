@@ -12,6 +12,7 @@ import org.ordeal.faults.disk.libc.Errno;
 import org.ordeal.faults.disk.libc.ErrnoException;
 import org.ordeal.faults.disk.volume.Inode;
 import org.ordeal.faults.disk.volume.NameSpace;
+import org.ordeal.faults.disk.volume.NameSpace.DirEntry;
 import org.ordeal.faults.disk.volume.Volume;
 
 /** Serves the requests about names. Thread-safe. */
@@ -24,7 +25,7 @@ final class NameRequests {
 
   private final Volume volume;
   private final NameSpace names;
-  private final Map<Long, List<NameSpace.DirEntry>> openDirectories = new ConcurrentHashMap<>();
+  private final Map<Long, List<DirEntry>> openDirectories = new ConcurrentHashMap<>();
   private final AtomicLong handles = new AtomicLong();
 
   NameRequests(Volume volume) {
@@ -136,17 +137,17 @@ final class NameRequests {
     long handle = request.u64(0);
     long offset = request.u64(8);
     int room = Math.min(request.u32(16), FuseRequest.MAX_DATA);
-    List<NameSpace.DirEntry> entries = openDirectories.get(handle);
+    List<DirEntry> entries = openDirectories.get(handle);
     if (entries == null || offset == 0) {
       entries = new ArrayList<>();
-      entries.add(new NameSpace.DirEntry(".", directory));
-      entries.add(new NameSpace.DirEntry("..", names.parent(directory)));
+      entries.add(new DirEntry(".", directory));
+      entries.add(new DirEntry("..", names.parent(directory)));
       entries.addAll(names.list(directory));
       openDirectories.put(handle, entries);
     }
     int at = 0;
     for (int i = (int) offset; i < entries.size(); i++) {
-      NameSpace.DirEntry entry = entries.get(i);
+      DirEntry entry = entries.get(i);
       byte[] name = entry.name().getBytes(StandardCharsets.ISO_8859_1);
       int length = (DIRENT_BYTES + name.length + 7) & ~7;
       if (at + length > room) {

@@ -13,6 +13,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.faults.disk.DiskToxic;
 import org.ordeal.faults.disk.ToxicEvidence;
+import org.ordeal.faults.disk.ToxicEvidence.HitSample;
 import org.ordeal.faults.disk.libc.Errno;
 
 /** The faults of one disk. Thread-safe; costs next to nothing while there are none. */
@@ -178,7 +179,7 @@ public final class Toxics {
       Supplier<ToxicResult> hold =
           () -> {
             if (triggers) {
-              trap.hit(kind, where, 0, ToxicEvidence.HitSample.TRAPPED);
+              trap.hit(kind, where, 0, HitSample.TRAPPED);
             }
             return kind == IoKind.WRITE_MAPPED
                 ? ToxicResult.PASSED
@@ -197,7 +198,7 @@ public final class Toxics {
     return ToxicResult.PASSED;
   }
 
-  /** Of the active faults at this moment, one that an operation has yet to pass. */
+  /** Of the faults that are active at this moment, one that an operation has yet to pass. */
   private @Nullable ActiveToxic next(Set<ActiveToxic> passed) {
     return active.stream().filter(toxic -> !passed.contains(toxic)).findFirst().orElse(null);
   }

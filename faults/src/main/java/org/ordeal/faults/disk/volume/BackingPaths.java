@@ -17,11 +17,12 @@ import org.ordeal.faults.disk.volume.Inode.DurableName;
  * Paths of inodes in the backing directory, each short enough for a system call and open to the
  * daemon.
  *
- * <p>The kernel takes no path above 4,096 bytes, though a tree may be deeper: beyond {@link #MAX} a
- * directory is reached by a descriptor of its own. Guarded by the volume's name-space lock.
+ * <p>The kernel takes no path above 4,096 bytes, though a tree may be deeper: beyond {@link
+ * #MAX_PATH_LENGTH} a directory is reached by a descriptor of its own. Guarded by the volume's
+ * name-space lock.
  */
 final class BackingPaths {
-  private static final int MAX = 3_000;
+  private static final int MAX_PATH_LENGTH = 3_000;
   private static final int O_PATH = 0x200000;
   private static final int OWNER = 0700;
   private static final int CAP_CHOWN = 0;
@@ -63,7 +64,7 @@ final class BackingPaths {
   private String within(Inode directory) throws ErrnoException {
     if (directory.descriptor < 0) {
       String path = of(directory);
-      if (path.length() <= MAX) {
+      if (path.length() <= MAX_PATH_LENGTH) {
         return path;
       }
       int fd = Libc.open(path, O_PATH | Libc.O_CLOEXEC, 0);

@@ -17,7 +17,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import org.ordeal.faults.disk.Corruption;
+import org.ordeal.faults.disk.Corruption.BitFlip;
+import org.ordeal.faults.disk.Corruption.StaleRestore;
 import org.ordeal.faults.disk.CorruptionReport;
+import org.ordeal.faults.disk.CorruptionReport.DamagedRange;
 import org.ordeal.faults.disk.PathGlob;
 import org.ordeal.faults.disk.libc.ErrnoException;
 import org.ordeal.faults.disk.libc.FileStat;
@@ -75,15 +78,15 @@ public final class Damage {
   public DamageResult inflict(Corruption corruption) throws IOException {
     try (var _ = Volume.hold(volume.epochLock.writeLock());
         var _ = Volume.hold(volume.names)) {
-      List<CorruptionReport.DamagedRange> damages = new ArrayList<>();
+      List<DamagedRange> damages = new ArrayList<>();
       switch (corruption) {
-        case Corruption.BitFlip flip -> flip(flip, damages);
+        case BitFlip flip -> flip(flip, damages);
         case Corruption.Truncate truncate -> truncate(truncate, damages);
-        case Corruption.StaleRestore restore -> restore(restore, damages);
+        case StaleRestore restore -> restore(restore, damages);
       }
       Map<String, Inode> loaded = loaded();
       List<Long> inodes = new ArrayList<>();
-      for (CorruptionReport.DamagedRange damage : damages) {
+      for (DamagedRange damage : damages) {
         String path = PathBytes.bytesOf(damage.path());
         Inode inode = loaded.get(path);
         if (inode != null) {
@@ -129,8 +132,7 @@ public final class Damage {
     }
   }
 
-  private void flip(Corruption.BitFlip flip, List<CorruptionReport.DamagedRange> damages)
-      throws IOException {
+  private void flip(BitFlip flip, List<DamagedRange> damages) throws IOException {
     SplittableRandom random = new SplittableRandom(flip.seed());
     for (String path : matching(flip.path())) {
       int fd = open(volume.root() + "/" + path, Libc.O_RDWR);
@@ -151,7 +153,7 @@ public final class Damage {
           one.set(ValueLayout.JAVA_BYTE, 0, (byte) after);
           check(Libc.pwrite(fd, one, 1, at), path);
           damages.add(
-              new CorruptionReport.DamagedRange(
+              new DamagedRange(
                   PathBytes.display(path),
                   at,
                   1,
@@ -200,7 +202,7 @@ public final class Damage {
     return extents;
   }
 
-  private void truncate(Corruption.Truncate truncate, List<CorruptionReport.DamagedRange> damages)
+  private void truncate(Corruption.Truncate truncate, List<DamagedRange> damages)
       throws IOException {
     for (String path : matching(truncate.path())) {
       int fd = open(volume.root() + "/" + path, Libc.O_RDWR);
@@ -211,7 +213,7 @@ public final class Damage {
         if (left < size) {
           check(Libc.ftruncate(fd, left), path);
           damages.add(
-              new CorruptionReport.DamagedRange(
+              new DamagedRange(
                   PathBytes.display(path),
                   left,
                   size - left,
@@ -245,8 +247,7 @@ public final class Damage {
     return last;
   }
 
-  private void restore(Corruption.StaleRestore restore, List<CorruptionReport.DamagedRange> damages)
-      throws IOException {
+  private void restore(StaleRestore restore, List<DamagedRange> damages) throws IOException {
     Map<String, String> copies = taken.get(restore.snapshot());
     if (copies == null) {
       throw new IllegalArgumentException(
@@ -263,7 +264,7 @@ public final class Damage {
       copy(entry.getValue(), path);
       long after = PathCalls.lstat(path).size();
       damages.add(
-          new CorruptionReport.DamagedRange(
+          new DamagedRange(
               PathBytes.display(entry.getKey()),
               0,
               Math.max(before, after),

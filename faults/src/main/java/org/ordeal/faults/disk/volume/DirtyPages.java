@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongPredicate;
+import org.ordeal.faults.disk.volume.FileData.ChunkVisitor;
 
 /**
  * Which pages of a file are in memory, and in which slots of the pool.
@@ -201,7 +202,7 @@ final class DirtyPages {
   }
 
   /** Each chunk that has dirty pages. */
-  void forEachDirtyChunk(FileData.ChunkVisitor visitor) {
+  void forEachDirtyChunk(ChunkVisitor visitor) {
     chunks.forEach(
         (number, chunk) -> {
           if (chunk.dirty > 0) {

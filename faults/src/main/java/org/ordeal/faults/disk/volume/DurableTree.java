@@ -16,13 +16,14 @@ import org.ordeal.faults.disk.libc.FileStat;
 import org.ordeal.faults.disk.libc.Libc;
 import org.ordeal.faults.disk.libc.PathCalls;
 import org.ordeal.faults.disk.volume.Inode.DurableName;
+import org.ordeal.faults.disk.volume.Journal.CommitSink;
 
 /**
  * The backing directory: applies committed changes to it, and knows where each inode lies in it.
  *
  * <p>Guarded by the volume's name-space lock. Paths have one char for each byte.
  */
-final class DurableTree implements Journal.CommitSink {
+final class DurableTree implements CommitSink {
   private final String orphans;
   private final BackingPaths paths;
   private final Descriptors descriptors = Descriptors.ofThisProcess();

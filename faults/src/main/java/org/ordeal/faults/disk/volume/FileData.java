@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import org.ordeal.faults.disk.trace.DiskState;
 import org.ordeal.faults.disk.trace.Page;
+import org.ordeal.faults.disk.volume.PowerCut.PagePart;
 
 /**
  * The content of one regular file: what is in the {@link BackingFile}, and the unsynced pages above
@@ -468,7 +469,7 @@ final class FileData {
           if (!dirty) {
             return;
           }
-          PowerCut.PagePart part = survivors.generate();
+          PagePart part = survivors.generate();
           int from = part.from();
           int to = (int) Math.min(part.to(), limit - page * PAGE);
           if (from < to) {

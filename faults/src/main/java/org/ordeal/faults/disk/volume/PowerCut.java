@@ -121,9 +121,9 @@ public final class PowerCut {
   private void keepMetadata(Volume volume) throws IOException {
     PendingMetadata pending = volume.durability().pending();
     if (volume.settings.metadata().journaled()) {
-      PendingMetadata.Commit drawn = pending.upTo(random.nextInt(pending.changes().size() + 1));
-      volume.journal.commitFirst(drawn.changes().size(), volume.tree);
-      for (Inode inode : drawn.inodes()) {
+      PendingMetadata.Commit chosen = pending.upTo(random.nextInt(pending.changes().size() + 1));
+      volume.journal.commitFirst(chosen.changes().size(), volume.tree);
+      for (Inode inode : chosen.inodes()) {
         commit(volume, inode);
       }
     } else {
@@ -178,7 +178,7 @@ public final class PowerCut {
   /** The bytes {@code [from, to)} of a page that reach the platter. */
   public record PagePart(int from, int to) {
 
-    /** Draws nothing, the whole page, or its first or its last sectors; see {@link PowerLoss}. */
+    /** Chooses nothing, the whole page, or its first or its last sectors; see {@link PowerLoss}. */
     public static PagePart generate(RandomGenerator random, double keep, double torn) {
       if (random.nextDouble() >= keep) {
         return new PagePart(0, 0);
@@ -191,7 +191,7 @@ public final class PowerCut {
     }
   }
 
-  /** Draws and counts what survives of the pages of one file. */
+  /** Chooses and counts what survives of the pages of one file. */
   final class Survivors {
     private long kept;
     private long torn;

@@ -25,6 +25,7 @@ import org.ordeal.faults.disk.PowerLoss;
 import org.ordeal.faults.disk.libc.PathBytes;
 import org.ordeal.faults.disk.trace.DiskOp;
 import org.ordeal.faults.disk.trace.DiskState;
+import org.ordeal.faults.disk.trace.DiskState.JournalCommit;
 import org.ordeal.faults.disk.trace.DiskState.Name;
 import org.ordeal.faults.disk.trace.DiskState.Naming;
 import org.ordeal.faults.disk.trace.DiskState.Node;
@@ -32,6 +33,10 @@ import org.ordeal.faults.disk.trace.DiskState.PageVersion;
 import org.ordeal.faults.disk.trace.Page;
 import org.ordeal.faults.disk.trace.PageMap;
 import org.ordeal.faults.disk.trace.TraceWriter;
+import org.ordeal.faults.disk.volume.Inode.DurableName;
+import org.ordeal.faults.disk.volume.NameSpace.DirEntry;
+import org.ordeal.faults.disk.volume.PowerCut.NamedVolume;
+import org.ordeal.faults.disk.volume.Volume.VolumeSettings;
 
 /**
  * Repeats recorded operations on a {@link Volume} of its own, and tells its state after each. The
@@ -50,16 +55,15 @@ public final class Replay implements AutoCloseable {
 
   private final IdentityHashMap<Change, Naming> namings = new IdentityHashMap<>();
   private PendingMetadata pending = new PendingMetadata(0, List.of(), Map.of());
-  private Supplier<List<DiskState.JournalCommit>> commits = List::of;
+  private Supplier<List<JournalCommit>> commits = List::of;
   private Map<Name, Long> names = Map.of();
   private PageMap<Node> nodes = new PageMap<>();
 
   /** Makes an empty volume with the rules of the recorded one. */
   public Replay(DiskOp.Mount mount) throws IOException {
     scratch = Files.createTempDirectory("ordeal-replay");
-    Volume.VolumeSettings settings =
-        new Volume.VolumeSettings(
-            mount.metadata(), -1, -1, DIRTY_BYTES, mount.flushOnReplace(), false);
+    VolumeSettings settings =
+        new VolumeSettings(mount.metadata(), -1, -1, DIRTY_BYTES, mount.flushOnReplace(), false);
     String root = PathBytes.bytesOf(Files.createDirectory(scratch.resolve("root")).toString());
     volume = new Volume(root, root + ".orphans", settings, true);
     inodes.put(Volume.ROOT, volume.inode(Volume.ROOT));
@@ -82,7 +86,7 @@ public final class Replay implements AutoCloseable {
 
   private static void recordTree(
       Volume volume, Inode directory, Set<Inode> seen, TraceWriter recorder) throws IOException {
-    for (NameSpace.DirEntry entry : volume.names().list(directory)) {
+    for (DirEntry entry : volume.names().list(directory)) {
       Inode inode = entry.inode();
       if (!seen.add(inode)) {
         recorder.add(new DiskOp.Link(directory.id(), entry.name(), inode.id()));
@@ -315,7 +319,7 @@ public final class Replay implements AutoCloseable {
             now.parts(journaled).stream()
                 .map(
                     part ->
-                        new DiskState.JournalCommit(
+                        new JournalCommit(
                             part.changes().stream()
                                 .map(c -> Objects.requireNonNull(all.get(c)))
                                 .toList(),
@@ -334,7 +338,7 @@ public final class Replay implements AutoCloseable {
         };
     Map<Name, Long> changed = new HashMap<>();
     List<String> paths = new ArrayList<>();
-    for (Inode.DurableName name : change.names()) {
+    for (DurableName name : change.names()) {
       Name key = new Name(name.directory().id(), PathBytes.display(name.name()));
       changed.put(key, results.get(paths.size()));
       paths.add(path(name.directory(), name.name()));
@@ -353,7 +357,7 @@ public final class Replay implements AutoCloseable {
   @Override
   public void close() throws IOException {
     try {
-      PowerCut.cut(List.of(new PowerCut.NamedVolume("", volume, 0)), PowerLoss.of(List.of()));
+      PowerCut.cut(List.of(new NamedVolume("", volume, 0)), PowerLoss.of(List.of()));
       volume.close();
     } finally {
       try (Stream<Path> files = Files.walk(scratch)) {

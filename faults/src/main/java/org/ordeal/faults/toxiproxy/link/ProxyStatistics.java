@@ -9,7 +9,7 @@ package org.ordeal.faults.toxiproxy.link;
 public record ProxyStatistics(Bytes upstreamBytes, Bytes downstreamBytes) {
 
   /**
-   * The fate of the bytes of one direction.
+   * The outcome for the bytes of one direction.
    *
    * @param received bytes read from the source
    * @param sent bytes handed to the destination's socket

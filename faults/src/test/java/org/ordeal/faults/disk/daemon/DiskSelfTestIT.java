@@ -31,6 +31,7 @@ import org.ordeal.faults.disk.MetadataMode;
 import org.ordeal.faults.disk.PowerLoss;
 import org.ordeal.faults.disk.PowerLossReport;
 import org.ordeal.faults.disk.WriteBackPolicy;
+import org.ordeal.faults.disk.daemon.DiskSelfTest.SelfTestStep;
 
 /** The canary: quiet on sound disks, and not to be fooled by those that are not. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -84,7 +85,7 @@ class DiskSelfTestIT {
     return selfTests.stream()
         .flatMap(selfTest -> selfTest.observations().stream())
         .filter(seen -> !seen.expected())
-        .map(DiskSelfTest.SelfTestStep::message)
+        .map(SelfTestStep::message)
         .toList();
   }
 

@@ -21,6 +21,7 @@ import org.ordeal.faults.disk.DiskOptions;
 import org.ordeal.faults.disk.FuseProbe;
 import org.ordeal.faults.disk.FuseSupport;
 import org.ordeal.faults.disk.Unmounting;
+import org.ordeal.faults.disk.daemon.StaleMounts.StaleMount;
 import org.ordeal.faults.disk.fuse.FuseHandler;
 import org.ordeal.faults.disk.fuse.FuseMount;
 import org.ordeal.faults.disk.fuse.FuseRequest;
@@ -112,8 +113,7 @@ class StaleMountsIT {
       session.start();
       assertThat(
               names(
-                  StaleMounts.removeStale().stream().map(StaleMounts.StaleMount::message).toList(),
-                  mountPoint))
+                  StaleMounts.removeStale().stream().map(StaleMount::message).toList(), mountPoint))
           .isFalse();
       assertThat(isMounted(mountPoint)).isTrue();
       assertThat(Unmounting.byForce(mountPoint)).isTrue();
@@ -129,8 +129,7 @@ class StaleMountsIT {
       session.start();
       assertThat(
               names(
-                  StaleMounts.removeStale().stream().map(StaleMounts.StaleMount::message).toList(),
-                  mountPoint))
+                  StaleMounts.removeStale().stream().map(StaleMount::message).toList(), mountPoint))
           .isFalse();
       assertThat(isMounted(mountPoint)).isTrue();
       handler.mayAnswer.countDown();
@@ -148,7 +147,7 @@ class StaleMountsIT {
         .untilAsserted(
             () -> {
               List<String> said =
-                  StaleMounts.removeStale().stream().map(StaleMounts.StaleMount::message).toList();
+                  StaleMounts.removeStale().stream().map(StaleMount::message).toList();
               assertThat(isMounted(mountPoint)).as("%s", said).isFalse();
             });
   }
@@ -162,16 +161,13 @@ class StaleMountsIT {
     daemon.control().create(DiskOptions.of("left", directory.resolve("durable"), mountPoint));
     assertThat(Files.isDirectory(mountPoint)).isTrue();
     assertThat(
-            names(
-                StaleMounts.removeStale().stream().map(StaleMounts.StaleMount::message).toList(),
-                mountPoint))
+            names(StaleMounts.removeStale().stream().map(StaleMount::message).toList(), mountPoint))
         .isFalse();
     daemon.process().destroyForcibly();
     daemon.process().onExit().get();
     assertThat(Files.isDirectory(mountPoint)).as("still remembered").isTrue();
     // Whoever starts a disk daemon on this machine in the meantime sweeps as well.
-    List<String> said =
-        StaleMounts.removeStale().stream().map(StaleMounts.StaleMount::message).toList();
+    List<String> said = StaleMounts.removeStale().stream().map(StaleMount::message).toList();
     assertThat(isMounted(mountPoint)).as("%s", said).isFalse();
     daemon.close();
   }

@@ -21,7 +21,9 @@ import org.ordeal.faults.disk.libc.PathBytes;
 import org.ordeal.faults.disk.toxic.Toxics;
 import org.ordeal.faults.disk.volume.Inode;
 import org.ordeal.faults.disk.volume.PowerCut;
+import org.ordeal.faults.disk.volume.PowerCut.NamedVolume;
 import org.ordeal.faults.disk.volume.Volume;
+import org.ordeal.faults.disk.volume.Volume.VolumeSettings;
 
 /** Tests the contents of an open directory. */
 class OpenDirectoryTest {
@@ -55,7 +57,7 @@ class OpenDirectoryTest {
         new Volume(
             PathBytes.bytesOf(root.toString()),
             PathBytes.bytesOf(directory.resolve("orphans").toString()),
-            new Volume.VolumeSettings(MetadataMode.EXT4, -1, -1, 4 << 20, false, false))) {
+            new VolumeSettings(MetadataMode.EXT4, -1, -1, 4 << 20, false, false))) {
       FileSystemRequests requests =
           new FileSystemRequests(volume, new Toxics("d"), new DirectPath(volume), _ -> {});
       Inode lost = volume.names().make(volume.inode(Volume.ROOT), "lost", DIRECTORY, 0, 0, 0);
@@ -64,7 +66,7 @@ class OpenDirectoryTest {
       long handle = request.answer().get(JAVA_LONG_UNALIGNED, 0);
       assertThat(names(serve(requests, Opcode.READDIR, lost.id(), handle, 0))).contains("inside");
 
-      PowerCut.cut(List.of(new PowerCut.NamedVolume("d", volume, 0)), PowerLoss.of(List.of("d")));
+      PowerCut.cut(List.of(new NamedVolume("d", volume, 0)), PowerLoss.of(List.of("d")));
       assertThat(serve(requests, Opcode.RELEASEDIR, lost.id(), handle, 0)).isZero();
 
       // The kernel would not read on by a handle that it has let go.

@@ -8,6 +8,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.ordeal.faults.disk.DiskToxic;
 import org.ordeal.faults.disk.libc.Errno;
+import org.ordeal.faults.disk.toxic.Toxics.ToxicResult;
 
 /** Under which faults a disk takes nothing, so that nothing is written back by age either. */
 class ToxicsTest {
@@ -50,7 +51,7 @@ class ToxicsTest {
     }
   }
 
-  private Toxics.ToxicResult sync(int dirtyPages) {
+  private ToxicResult sync(int dirtyPages) {
     return toxics.act(1, 0, IoKind.FSYNC, () -> "f", 0, () -> dirtyPages);
   }
 
@@ -67,9 +68,9 @@ class ToxicsTest {
   @Test
   void shouldReportAFailedWriteBackOnce() {
     toxics.add(DiskToxic.error("t", "fsync"));
-    assertThat(sync(0)).as("nothing to write").isEqualTo(Toxics.ToxicResult.PASSED);
+    assertThat(sync(0)).as("nothing to write").isEqualTo(ToxicResult.PASSED);
     assertThat(sync(2).errno()).isEqualTo(Errno.EIO);
-    assertThat(sync(0)).as("tried again").isEqualTo(Toxics.ToxicResult.PASSED);
+    assertThat(sync(0)).as("tried again").isEqualTo(ToxicResult.PASSED);
     assertThat(sync(1).errno()).as("something new to write").isEqualTo(Errno.EIO);
     assertThat(toxics.remove("t").pagesDropped()).isEqualTo(3);
   }

@@ -30,11 +30,14 @@ import org.ordeal.faults.disk.crash.CrashImage;
 import org.ordeal.faults.disk.crash.CrashPoint;
 import org.ordeal.faults.disk.crash.CrashStore;
 import org.ordeal.faults.disk.crash.DiskEvent;
+import org.ordeal.faults.disk.crash.DiskEvent.EventType;
 import org.ordeal.faults.disk.crash.DiskRecord;
 import org.ordeal.faults.disk.crash.UnsyncedWrite;
+import org.ordeal.faults.disk.crash.UnsyncedWrite.WriteKind;
 import org.ordeal.faults.disk.libc.ErrnoException;
 import org.ordeal.faults.disk.libc.Libc;
 import org.ordeal.faults.disk.trace.DiskOp;
+import org.ordeal.faults.disk.volume.PowerCut.NamedVolume;
 import org.ordeal.history.anomaly.LostWrite;
 import org.ordeal.history.anomaly.LostWrite.WriteDamage;
 
@@ -157,7 +160,7 @@ class CrashImagesTest {
     List<Integer> free = new ArrayList<>();
     for (int i = 0; i < writes.size(); i++) {
       int needs = writes.get(i).needs();
-      if (needs < 0 || writes.get(needs).kind() != UnsyncedWrite.WriteKind.PAGE) {
+      if (needs < 0 || writes.get(needs).kind() != WriteKind.PAGE) {
         free.add(i);
       }
     }
@@ -222,7 +225,7 @@ class CrashImagesTest {
         DiskRecord record = DiskRecord.read(home.resolve("record"));
         CrashPoint point = record.at(record.events().size());
 
-        if (record.events().stream().noneMatch(e -> e.kind() == DiskEvent.EventType.FAILED_SYNC)) {
+        if (record.events().stream().noneMatch(e -> e.kind() == EventType.FAILED_SYNC)) {
           assertThat(tree(written(point.store(point.losing(List.of())))))
               .as("seed %d", seed)
               .isEqualTo(tree(home.resolve("root")));
@@ -255,7 +258,7 @@ class CrashImagesTest {
     int synced = 0;
     for (int at = 1; at <= record.events().size(); at++) {
       DiskEvent last = record.events().get(at - 1);
-      synced = last.kind() == DiskEvent.EventType.MARK ? Integer.parseInt(last.detail()) : synced;
+      synced = last.kind() == EventType.MARK ? Integer.parseInt(last.detail()) : synced;
       CrashPoint point = record.at(at);
       for (CrashImage image : List.of(point.losingAll(), point.generate(random, 0.6, 0.5))) {
         byte[] log = Files.readAllBytes(written(point.store(image)).resolve("log"));
@@ -316,7 +319,7 @@ class CrashImagesTest {
         disk.sync(queue);
         disk.write(queue, 0, bytes(2 * PAGE, 2));
         PowerCut.cut(
-            List.of(new PowerCut.NamedVolume("d", disk.volume, 0)),
+            List.of(new NamedVolume("d", disk.volume, 0)),
             new PowerLoss(List.of("d"), 1, 1, 0, seed));
         assertThat(hashes.contains(hashOf(disk.volume))).isTrue();
       }

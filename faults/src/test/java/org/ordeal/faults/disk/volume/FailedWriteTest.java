@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.ordeal.faults.disk.MetadataMode;
 import org.ordeal.faults.disk.libc.PathBytes;
+import org.ordeal.faults.disk.volume.Volume.VolumeSettings;
 
 /** A write that the host fails in the midst of it: no slot is counted twice or lost. */
 class FailedWriteTest {
@@ -27,7 +28,7 @@ class FailedWriteTest {
         new Volume(
             PathBytes.bytesOf(root.toString()),
             PathBytes.bytesOf(directory.resolve("orphans").toString()),
-            new Volume.VolumeSettings(MetadataMode.EXT4, -1, -1, 4 << 20, false, false))) {
+            new VolumeSettings(MetadataMode.EXT4, -1, -1, 4 << 20, false, false))) {
       Inode file =
           Objects.requireNonNull(volume.names().lookup(volume.inode(Volume.ROOT), "f", false));
       FileData data = file.file();

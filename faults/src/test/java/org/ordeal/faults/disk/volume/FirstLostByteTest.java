@@ -11,6 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.faults.disk.PowerLoss;
 import org.ordeal.faults.disk.PowerLossReport.FileLoss;
+import org.ordeal.faults.disk.volume.PowerCut.NamedVolume;
 
 /** Tests where a cut says that a log's loss begins: waivers rest on it. */
 class FirstLostByteTest {
@@ -34,7 +35,7 @@ class FirstLostByteTest {
 
       var cut =
           PowerCut.cut(
-              List.of(new PowerCut.NamedVolume("n0", disk.volume, 0)),
+              List.of(new NamedVolume("n0", disk.volume, 0)),
               new PowerLoss(List.of("n0"), 0, 0, 0, 1));
 
       assertThat(

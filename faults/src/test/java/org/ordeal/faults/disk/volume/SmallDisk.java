@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.faults.disk.MetadataMode;
 import org.ordeal.faults.disk.PowerLoss;
 import org.ordeal.faults.disk.libc.PathBytes;
+import org.ordeal.faults.disk.volume.PowerCut.NamedVolume;
+import org.ordeal.faults.disk.volume.Volume.VolumeSettings;
 
 /** A volume with 4 MiB for dirty pages, used by name. */
 final class SmallDisk implements AutoCloseable {
@@ -44,7 +46,7 @@ final class SmallDisk implements AutoCloseable {
         new Volume(
             PathBytes.bytesOf(root.toString()),
             PathBytes.bytesOf(directory.resolve("orphans").toString()),
-            new Volume.VolumeSettings(mode, ageMillis, ageMillis, 4 << 20, flushOnReplace, false));
+            new VolumeSettings(mode, ageMillis, ageMillis, 4 << 20, flushOnReplace, false));
   }
 
   private Inode root() throws IOException {
@@ -104,7 +106,7 @@ final class SmallDisk implements AutoCloseable {
 
   void cut(double keepData, double keepMetadata, long seed) throws IOException {
     PowerCut.cut(
-        List.of(new PowerCut.NamedVolume("d", volume, 0)),
+        List.of(new NamedVolume("d", volume, 0)),
         new PowerLoss(List.of("d"), keepData, 0, keepMetadata, seed));
   }
 

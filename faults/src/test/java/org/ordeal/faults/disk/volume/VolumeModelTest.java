@@ -26,6 +26,9 @@ import net.jqwik.api.Provide;
 import org.ordeal.faults.disk.MetadataMode;
 import org.ordeal.faults.disk.PowerLoss;
 import org.ordeal.faults.disk.libc.PathBytes;
+import org.ordeal.faults.disk.volume.NameSpace.DirEntry;
+import org.ordeal.faults.disk.volume.PowerCut.NamedVolume;
+import org.ordeal.faults.disk.volume.Volume.VolumeSettings;
 
 /** Random operations, syncs and cuts on a volume and on a model of a page, against each other. */
 class VolumeModelTest {
@@ -214,8 +217,7 @@ class VolumeModelTest {
     void run(List<Step> steps) throws IOException {
       Path directory = Files.createTempDirectory("ordeal-volume");
       Path root = Files.createDirectory(directory.resolve("root"));
-      Volume.VolumeSettings settings =
-          new Volume.VolumeSettings(mode, -1, -1, DIRTY_BYTES, false, false);
+      VolumeSettings settings = new VolumeSettings(mode, -1, -1, DIRTY_BYTES, false, false);
       try (Volume volume =
           new Volume(
               PathBytes.bytesOf(root.toString()),
@@ -340,7 +342,7 @@ class VolumeModelTest {
     }
 
     private void cut(Volume volume) throws IOException {
-      PowerCut.cut(List.of(new PowerCut.NamedVolume("d", volume, 0)), PowerLoss.of(List.of("d")));
+      PowerCut.cut(List.of(new NamedVolume("d", volume, 0)), PowerLoss.of(List.of("d")));
       Map<ModelFile, ModelFile> reborn = new HashMap<>();
       seen = new TreeMap<>();
       durable.forEach(
@@ -364,7 +366,7 @@ class VolumeModelTest {
     private void compare(Volume volume) throws IOException {
       Inode root = volume.inode(Volume.ROOT);
       assertThat(volume.names().list(root))
-          .extracting(NameSpace.DirEntry::name)
+          .extracting(DirEntry::name)
           .containsExactlyElementsOf(seen.keySet());
       try (Arena arena = Arena.ofConfined()) {
         MemorySegment buffer = arena.allocate(64 << 10);

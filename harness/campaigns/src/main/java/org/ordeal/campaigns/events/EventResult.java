@@ -7,8 +7,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.FaultProof;
-import org.ordeal.history.Obligations;
+import org.ordeal.history.Obligations.ObligationState;
 import org.ordeal.history.Results;
+import org.ordeal.history.Results.DefectMatch;
 import org.ordeal.history.Verdict;
 import org.ordeal.reports.Headline;
 import org.ordeal.reports.WritesAfterFault;
@@ -22,8 +23,8 @@ import org.ordeal.reports.html.Figures;
  * @param missing acknowledged messages that the master's consumers do not get
  * @param guaranteed whether every message was read as guaranteed, and no known defect takes any
  * @param outageNanos time in which the cluster took no writes
- * @param advice for each failure: which known finding it is and what to do, or that it is new
- * @param remedy the properties that the known findings among the failures ask for
+ * @param advice for each failure: which known defect it is and what to do, or that it is new
+ * @param remedy the properties that the known defects among the failures ask for
  * @param report the page of its run, relative to the store; empty where there is none
  */
 public record EventResult(
@@ -88,8 +89,8 @@ public record EventResult(
     boolean allRead =
         round.messages().undecided() == 0
             && round.unrecovered().isEmpty()
-            && !round.broken().contains(AnomalyKind.UNREADABLE.id())
-            && !round.broken().contains(AnomalyKind.GONE_AFTER_RESTART.id());
+            && !round.violations().contains(AnomalyKind.UNREADABLE.id())
+            && !round.violations().contains(AnomalyKind.GONE_AFTER_RESTART.id());
     String all = Figures.count(round.messages().acknowledged());
     EventStatus outcome = guaranteed ? EventStatus.KEPT : EventStatus.AT_RISK;
     String what =
@@ -99,7 +100,7 @@ public record EventResult(
       List<Headline> kinds = Headline.all(round);
       what = kinds.getFirst().what();
       what += kinds.size() == 1 ? "" : " (and %d more in the report)".formatted(kinds.size() - 1);
-      if (round.messages().lost() > 0 && !round.broken().contains("lost")) {
+      if (round.messages().lost() > 0 && !round.violations().contains("lost")) {
         what += "; also lost %s of %s".formatted(Figures.count(round.messages().lost()), all);
       } else if (missing == 0 && allRead) {
         what += "; lost none of " + all;
@@ -109,7 +110,7 @@ public record EventResult(
       what =
           "lost %s of %s, as these settings permit"
               .formatted(Figures.count(round.messages().lost()), all);
-    } else if (missing > 0 || round.obligations().count(Obligations.ObligationState.WAIVED) > 0) {
+    } else if (missing > 0 || round.obligations().count(ObligationState.WAIVED) > 0) {
       outcome = missing > 0 ? EventStatus.LOST : EventStatus.AT_RISK;
       what = Headline.of(round).what();
     }
@@ -119,7 +120,10 @@ public record EventResult(
       outages = List.of(); // They measure only how soon Ordeal starts the master again.
       writes.add("no fail-over: its group takes no writes until the master is back");
     }
-    outages.stream().map(WritesAfterFault::words).filter(w -> !w.isEmpty()).forEach(writes::add);
+    outages.stream()
+        .map(WritesAfterFault::description)
+        .filter(w -> !w.isEmpty())
+        .forEach(writes::add);
     boolean deposes = elects && event != TestEvent.RESTART && event != TestEvent.POWER_ALL;
     if (deposes && round.proven().stream().noneMatch(FaultProof::leaderChanged)) {
       writes.add("no other broker took over");
@@ -147,7 +151,7 @@ public record EventResult(
   /**
    * Returns the result as at risk if it was kept, although defects are known that lose messages.
    */
-  EventResult despite(List<Results.DefectMatch> risks) {
+  EventResult despite(List<DefectMatch> risks) {
     if (risks.isEmpty()) {
       return this;
     }
@@ -163,7 +167,7 @@ public record EventResult(
         missing,
         false,
         outageNanos,
-        risks.stream().map(Results.DefectMatch::message).toList(),
+        risks.stream().map(DefectMatch::message).toList(),
         risks.getFirst().properties(),
         report);
   }

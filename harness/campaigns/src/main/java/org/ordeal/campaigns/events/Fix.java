@@ -17,7 +17,7 @@ import org.ordeal.verdict.findings.KnownDefects;
 
 /**
  * A change of settings against the harm that a test saw. It has the settings that the table of
- * guarantees needs to keep messages under these events, and the remedies of the known findings that
+ * guarantees needs to keep messages under these events, and the remedies of the known defects that
  * the test met. It never adds a broker or a controller. Immutable.
  *
  * @param settings as lines of a property file; empty where no setting helps

@@ -12,16 +12,16 @@ import org.ordeal.verdict.findings.KnownDefects;
 /**
  * A known defect that a policy accepts.
  *
- * @param finding its id
+ * @param defectId its id
  * @param messages most acknowledged messages that it may cost one run; 0 unless the policy says so
  * @param anomalies most anomalies of one run that follow from no such loss; 0 likewise
  * @param expires the last day on which it is accepted
  */
-record AcceptedDefect(int line, String finding, long messages, long anomalies, LocalDate expires) {
+record AcceptedDefect(int line, String defectId, long messages, long anomalies, LocalDate expires) {
   static final List<String> KEYS = List.of("finding", "messages", "anomalies", "expires");
 
   static AcceptedDefect of(PolicyEntry entry) {
-    Stream<String> ids = KnownDefects.all().stream().map(finding -> finding.id());
+    Stream<String> ids = KnownDefects.all().stream().map(defectId -> defectId.id());
     return new AcceptedDefect(
         entry.line(),
         entry
@@ -32,12 +32,12 @@ record AcceptedDefect(int line, String finding, long messages, long anomalies, L
         entry.value("expires", LocalDate::parse).orElse(LocalDate.MAX));
   }
 
-  /** Returns the id of the finding that a failure shows; empty for a new failure. */
+  /** Returns the id of the defect that a failure shows; empty for a new failure. */
   static String id(Failure failure) {
     return Optional.ofNullable(failure.known()).map(DefectMatch::id).orElse("");
   }
 
-  /** Returns the id of the finding that crash images show; empty for a new failure. */
+  /** Returns the id of the defect that crash images show; empty for a new failure. */
   static String id(FailureGroup group) {
     return Optional.ofNullable(group.known()).map(DefectMatch::id).orElse("");
   }

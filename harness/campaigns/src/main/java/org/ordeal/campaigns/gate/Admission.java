@@ -28,7 +28,7 @@ record Admission(Policy policy, LocalDate today, BuildResults release, BuildResu
       Set.of(
           InconclusiveReason.Kind.NOTHING_AT_STAKE,
           InconclusiveReason.Kind.NOT_HEALED,
-          InconclusiveReason.Kind.NOT_DRAINED,
+          InconclusiveReason.Kind.INCOMPLETE_READ,
           InconclusiveReason.Kind.UNDECIDED_CHECK,
           InconclusiveReason.Kind.FAULT_WITHOUT_EVIDENCE);
 
@@ -37,18 +37,18 @@ record Admission(Policy policy, LocalDate today, BuildResults release, BuildResu
 
   /** Returns what stands against the release, and its accepted failures. */
   List<RuleResult> evaluate() {
-    List<RuleResult> findings = new ArrayList<>();
+    List<RuleResult> ruleResults = new ArrayList<>();
     for (StoredRun run : release.unsettled()) {
       if (release.runs().stream().noneMatch(judged -> judged.info().equals(run.info()))) {
         String message = "A run has no history, so it may hide a failure; run it again.";
-        findings.add(new RuleResult(0, Status.UNMET, message, run.path().toString()));
+        ruleResults.add(new RuleResult(0, Status.UNMET, message, run.path().toString()));
       }
     }
-    release.runs().forEach(run -> findings.addAll(evaluate(run)));
+    release.runs().forEach(run -> ruleResults.addAll(evaluate(run)));
     release
         .explorations()
-        .forEach((path, each) -> evaluate(path.toString(), each).ifPresent(findings::add));
-    return findings;
+        .forEach((path, each) -> evaluate(path.toString(), each).ifPresent(ruleResults::add));
+    return ruleResults;
   }
 
   private List<RuleResult> evaluate(JudgedRun run) {
@@ -61,20 +61,20 @@ record Admission(Policy policy, LocalDate today, BuildResults release, BuildResu
             .toList();
     int line = rules.isEmpty() ? 0 : rules.getFirst().scope().entry().line();
     String path = run.stored().path().toString();
-    List<RuleResult> findings = new ArrayList<>();
+    List<RuleResult> ruleResults = new ArrayList<>();
     run.results().notes().stream()
         .filter(note -> !policy.notes().contains(note.kind()))
         .map(note -> "%s 'notes: [%s]' would accept this.".formatted(note.message(), note.kind()))
-        .forEach(message -> findings.add(new RuleResult(line, Status.UNMET, message, path)));
+        .forEach(message -> ruleResults.add(new RuleResult(line, Status.UNMET, message, path)));
     // The log lines that may follow are in the run's own report.
     String reason = run.results().reason().lines().findFirst().orElse("");
     if (run.is(Verdict.UNKNOWN)) {
-      findings.add(new RuleResult(line, Status.UNMET, "A run is inconclusive: " + reason, path));
+      ruleResults.add(new RuleResult(line, Status.UNMET, "A run is inconclusive: " + reason, path));
     } else if (run.is(Verdict.FAIL)
         && (rules.isEmpty() || !rules.stream().allMatch(rule -> rule.expects(run)))) {
-      findings.add(failure(run, line, "A guarantee was violated: " + reason));
+      ruleResults.add(failure(run, line, "A guarantee was violated: " + reason));
     }
-    return findings;
+    return ruleResults;
   }
 
   /**
@@ -112,11 +112,11 @@ record Admission(Policy policy, LocalDate today, BuildResults release, BuildResu
       // An image does not count its messages; a loss costs at least one.
       boolean lost =
           explored.groups().stream()
-              .anyMatch(group -> group.fails() && LOSSES.contains(group.finding().kind()));
+              .anyMatch(group -> group.fails() && LOSSES.contains(group.anomaly().kind()));
       List<String> against = new ArrayList<>(objections(defects, lost ? 1 : 0, 0));
       against.addAll(explored.inconclusive());
       explored.groups().stream()
-          .filter(group -> group.standing() == Confirmation.PROPOSED && !group.finding().waived())
+          .filter(group -> group.standing() == Confirmation.PROPOSED && !group.anomaly().waived())
           .forEach(group -> against.add("no process has tried this proposal: " + group.message()));
       return Optional.of(
           against.isEmpty()
@@ -144,7 +144,7 @@ record Admission(Policy policy, LocalDate today, BuildResults release, BuildResu
         .flatMap(
             id ->
                 policy.known().stream()
-                    .filter(known -> known.finding().equals(id))
+                    .filter(known -> known.defectId().equals(id))
                     .findFirst()
                     .map(known -> known.objection(cost, anomalies, today).stream())
                     .orElse(Stream.of("the policy lacks 'known: [{finding: %s}]'".formatted(id))))

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
+import org.ordeal.campaigns.gate.Work.WorkSpec;
 import org.ordeal.cluster.systems.Digests;
 import org.ordeal.explore.results.ExplorationResults;
 import org.ordeal.history.Results;
@@ -78,7 +79,7 @@ record BuildResults(
     return Digests.identifies(other.build.digest()) && !other.build.digest().equals(build.digest());
   }
 
-  Work work(int number, Work.WorkSpec spec) {
+  Work work(int number, WorkSpec spec) {
     return new Work(number, spec, build.system(), baseline);
   }
 

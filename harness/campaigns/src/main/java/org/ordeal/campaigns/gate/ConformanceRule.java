@@ -6,11 +6,13 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.ordeal.campaigns.gate.Gate.RuleResult;
+import org.ordeal.campaigns.gate.Work.OfConformance;
 import org.ordeal.conformance.CaseFiles;
 import org.ordeal.conformance.ConformanceCase;
 import org.ordeal.conformance.ConformanceSuite;
 import org.ordeal.reports.ConformanceReport;
 import org.ordeal.reports.ConformanceReport.Case;
+import org.ordeal.reports.ConformanceReport.CaseStatus;
 
 /**
  * Conformance cases that a build must answer like Apache RocketMQ, or like its baseline. A case
@@ -29,7 +31,7 @@ record ConformanceRule(Scope scope, List<String> areas) implements PolicyRule {
 
   @Override
   public List<RuleResult> evaluate(BuildResults release, BuildResults baseline) {
-    List<RuleResult> findings = new ArrayList<>();
+    List<RuleResult> ruleResults = new ArrayList<>();
     List<ConformanceCase> cases = cases(release);
     int impossible = ConformanceSuite.of(areas).cases().size() - cases.size();
     int old = 0;
@@ -39,7 +41,7 @@ record ConformanceRule(Scope scope, List<String> areas) implements PolicyRule {
       List<Case> refused = refused(release, baseline, each);
       if (!refused.isEmpty()) {
         String text = refused.getFirst().text().replaceAll("\\s+", " ");
-        findings.add(
+        ruleResults.add(
             new RuleResult(scope.entry().line(), Status.FAIL, "conformance: " + text, null));
       } else if (results.stream().anyMatch(Case::passed)) {
         alike++;
@@ -47,7 +49,7 @@ record ConformanceRule(Scope scope, List<String> areas) implements PolicyRule {
         old++;
       }
     }
-    findings.add(
+    ruleResults.add(
         new RuleResult(
             scope.entry().line(),
             alike + old < cases.size() ? Status.UNMET : old > 0 ? Status.OLD : Status.OK,
@@ -61,7 +63,7 @@ record ConformanceRule(Scope scope, List<String> areas) implements PolicyRule {
                         : " %d more cannot be run on this system.".formatted(impossible),
                     untested(release)),
             null));
-    return findings;
+    return ruleResults;
   }
 
   private static String untested(BuildResults build) {
@@ -102,7 +104,7 @@ record ConformanceRule(Scope scope, List<String> areas) implements PolicyRule {
 
   @Override
   public List<Work> lacking(
-      int number, BuildResults release, BuildResults baseline, boolean unrecoverable) {
+      int number, BuildResults release, BuildResults baseline, boolean alreadyFailed) {
     List<Work> work = new ArrayList<>();
     ask(
             release,
@@ -129,7 +131,7 @@ record ConformanceRule(Scope scope, List<String> areas) implements PolicyRule {
   /** A race or a restart goes wrong only now and then: there, one wrong value in time is enough. */
   private static boolean mayBeSlowness(Case result) {
     List<ConformanceReport.Difference> differences = result.comparison().differences();
-    return result.outcome() == ConformanceReport.CaseStatus.FLAKY
+    return result.outcome() == CaseStatus.FLAKY
         && (CaseFiles.area(result.area()).restarts().isEmpty()
             || differences.isEmpty()
             || differences.stream()
@@ -143,6 +145,6 @@ record ConformanceRule(Scope scope, List<String> areas) implements PolicyRule {
 
     return open.isEmpty()
         ? Optional.empty()
-        : Optional.of(build.work(number, new Work.OfConformance(open)));
+        : Optional.of(build.work(number, new OfConformance(open)));
   }
 }

@@ -7,7 +7,7 @@ import org.ordeal.model.run.RunSpec;
 import org.ordeal.verdict.Judge;
 
 /**
- * A permitted loss that must have been seen, or the harness was too weak for its passes to mean
+ * A waived loss that must have been seen, or the harness was too weak for its passes to mean
  * anything.
  *
  * @param lost messages that the demanded faults must have taken, in all runs together
@@ -61,7 +61,7 @@ record ControlRule(Scope scope, long runs, long lost) implements RunRule {
     return scope.faults().isEmpty() ? all : Math.min(all, taken);
   }
 
-  /** Expects the failure that {@code --require keeps} makes of a permitted loss, and no other. */
+  /** Expects the failure that {@code --require keeps} makes of a waived loss, and no other. */
   @Override
   public boolean expects(JudgedRun run) {
     return run.is(Verdict.FAIL) && Judge.passesAsDocumented(run.info(), run.results());

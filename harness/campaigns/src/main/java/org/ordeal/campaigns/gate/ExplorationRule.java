@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.ordeal.campaigns.gate.Gate.RuleResult;
+import org.ordeal.campaigns.gate.Work.OfExploration;
 import org.ordeal.explore.results.ExplorationResults;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.configuration.Configuration;
@@ -48,9 +49,9 @@ record ExplorationRule(Scope scope, long images) implements PolicyRule {
   /** Asks for one exploration; for twice the time after each that was too short, twice at most. */
   @Override
   public List<Work> lacking(
-      int number, BuildResults release, BuildResults baseline, boolean unrecoverable) {
+      int number, BuildResults release, BuildResults baseline, boolean alreadyFailed) {
     long tries = explorations(release).filter(each -> each.verdict() != Verdict.UNKNOWN).count();
-    if (most(release) >= images || tries > (unrecoverable ? 0 : 2)) {
+    if (most(release) >= images || tries > (alreadyFailed ? 0 : 2)) {
       return List.of();
     }
     Configuration group =
@@ -59,6 +60,6 @@ record ExplorationRule(Scope scope, long images) implements PolicyRule {
             scope.flush().orElse(Flush.SYNC),
             scope.properties());
     Duration time = Duration.ofSeconds(Math.max(10, images / SLOW) << tries);
-    return List.of(release.work(number, new Work.OfExploration(group, time)));
+    return List.of(release.work(number, new OfExploration(group, time)));
   }
 }

@@ -67,7 +67,7 @@ public final class Gate {
    * @param judged the builds that were judged; one for each system that the policy names
    * @param leftOut the builds whose runs were left out
    * @param comparedWith the builds of the baseline
-   * @param findings what stands against builds and single runs, then every rule
+   * @param ruleResults what stands against builds and single runs, then every rule
    * @param lacking the missing results, in the order in which to make them
    */
   public record GateResult(
@@ -77,7 +77,7 @@ public final class Gate {
       List<Build> judged,
       List<Build> leftOut,
       List<Build> comparedWith,
-      List<RuleResult> findings,
+      @JsonProperty("findings") List<RuleResult> ruleResults,
       List<Work> lacking) {}
 
   /**
@@ -154,7 +154,7 @@ public final class Gate {
     ResultStore earlier =
         ResultStore.below(named.baseline() == null ? baseline : store.baselines());
     List<StoredRun> candidates = Build.only(builds, store.runs());
-    List<RuleResult> findings = new ArrayList<>();
+    List<RuleResult> ruleResults = new ArrayList<>();
     Map<Build, BuildResults> releases = new LinkedHashMap<>();
     Map<Build, BuildResults> baselines = new HashMap<>();
     List<Build> subjects =
@@ -165,11 +165,11 @@ public final class Gate {
       releases.put(build, now);
       baselines.put(build, before);
       if (build.runs() > 0 && !Digests.identifies(build.digest())) {
-        findings.add(new RuleResult(0, Status.FAIL, unidentified(build.system()), null));
+        ruleResults.add(new RuleResult(0, Status.FAIL, unidentified(build.system()), null));
       }
-      findings.addAll(new Admission(policy, today, now, before).evaluate());
+      ruleResults.addAll(new Admission(policy, today, now, before).evaluate());
     }
-    boolean unrecoverable = findings.stream().anyMatch(result -> result.status() == Status.FAIL);
+    boolean alreadyFailed = ruleResults.stream().anyMatch(result -> result.status() == Status.FAIL);
     List<Work> lacking = new ArrayList<>();
     for (int i = 0; i < subjects.size(); i++) {
       PolicyRule rule = policy.rules().get(i);
@@ -178,19 +178,19 @@ public final class Gate {
       if (now.build().digest().isEmpty() && now.build().runs() == 0 && !store.runs().isEmpty()) {
         String message =
             "no run is of this system. There are: %s.".formatted(Build.describe(store.runs()));
-        findings.add(rule.scope().finding("system", false, message));
+        ruleResults.add(rule.scope().result("system", false, message));
       } else {
-        findings.addAll(rule.evaluate(now, before));
+        ruleResults.addAll(rule.evaluate(now, before));
       }
       lacking.addAll(
           rule.lacking(
-              i, now, named.baseline() == null ? BuildResults.NONE : before, unrecoverable));
+              i, now, named.baseline() == null ? BuildResults.NONE : before, alreadyFailed));
     }
     List<JudgedRun> runs =
         releases.values().stream().flatMap(each -> each.runs().stream()).toList();
     return new GateResult(
         policy.name(),
-        findings.stream().allMatch(RuleResult::held),
+        ruleResults.stream().allMatch(RuleResult::held),
         runs.size(),
         releases.keySet().stream().filter(b -> b.runs() > 0 || !b.digest().isEmpty()).toList(),
         Build.all(
@@ -202,7 +202,7 @@ public final class Gate {
             .map(BuildResults::build)
             .distinct()
             .toList(),
-        List.copyOf(findings),
+        List.copyOf(ruleResults),
         List.copyOf(lacking));
   }
 

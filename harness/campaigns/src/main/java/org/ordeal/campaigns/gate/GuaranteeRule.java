@@ -153,28 +153,28 @@ record GuaranteeRule(
                     ". Not counted, %s: %s"
                         .formatted(counted(why.getValue(), "time"), why.getKey()))
             .collect(Collectors.joining());
-    List<RuleResult> findings = new ArrayList<>();
-    findings.add(
+    List<RuleResult> ruleResults = new ArrayList<>();
+    ruleResults.add(
         scope.atLeast(
             "trials", trials, least.trials, "trials that held" + properties(counting) + reasons));
     // One trial implies one of each.
     if (least.runs > 1) {
-      findings.add(scope.atLeast("runs", counting.size(), least.runs, "runs with such a trial"));
+      ruleResults.add(scope.atLeast("runs", counting.size(), least.runs, "runs with such a trial"));
     }
     if (least.seeds > 1) {
-      findings.add(scope.atLeast("seeds", seeds(counting), least.seeds, "different seeds"));
+      ruleResults.add(scope.atLeast("seeds", seeds(counting), least.seeds, "different seeds"));
     }
     if (least.acknowledged > 1) {
-      findings.add(
+      ruleResults.add(
           scope.atLeast(
               "acknowledged", acknowledged(counting), least.acknowledged, "acknowledged messages"));
     }
     if (trials > 0 || bound.isPresent()) {
-      findings.add(confidence(trials, counting.size(), runs));
+      ruleResults.add(confidence(trials, counting.size(), runs));
     }
     BuildResults other = release.differsFrom(baseline) ? baseline : BuildResults.NONE;
-    findings.addAll(limits.evaluate(scope, counting, other.runs(scope)));
-    return findings;
+    ruleResults.addAll(limits.evaluate(scope, counting, other.runs(scope)));
+    return ruleResults;
   }
 
   /** Names the properties that runs were given: without them, the trials may not hold. */
@@ -232,7 +232,7 @@ record GuaranteeRule(
                   percent(Binomial.upperBound(failed.size(), all, CONFIDENCE)),
                   counted(all, "run"));
     }
-    return scope.finding(
+    return scope.result(
         "bound",
         bound.isEmpty() || share < bound.get(),
         message + bound.map(limit -> ". The limit is %s.".formatted(percent(limit))).orElse("."));

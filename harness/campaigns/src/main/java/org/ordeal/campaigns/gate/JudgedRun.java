@@ -59,10 +59,10 @@ record JudgedRun(StoredRun stored, Results results) {
         .toList();
   }
 
-  /** Returns the number of messages that a fault took, whether that was permitted or not. */
+  /** Returns the number of messages that a fault took, whether that was waived or not. */
   static long messagesTaken(FaultProof proof) {
     var messages = proof.exposed().only(count -> count.kind().isMessage());
-    return messages.count(ObligationState.BROKEN) + messages.count(ObligationState.WAIVED);
+    return messages.count(ObligationState.VIOLATED) + messages.count(ObligationState.WAIVED);
   }
 
   /** Returns why the run does not show that a guarantee is kept; empty if it does. */

@@ -70,7 +70,7 @@ record Limits(
   }
 
   List<RuleResult> evaluate(Scope scope, List<JudgedRun> runs, List<JudgedRun> baseline) {
-    List<RuleResult> findings = new ArrayList<>();
+    List<RuleResult> ruleResults = new ArrayList<>();
     runs.stream()
         .collect(Collectors.groupingBy(Limits::kind, TreeMap::new, Collectors.toList()))
         .forEach(
@@ -81,11 +81,11 @@ record Limits(
                       .filter(run -> kind(run).equals(kind) && !run.is(Verdict.UNKNOWN))
                       .toList();
               unavailabilityMillis.ifPresent(
-                  limit -> findings.add(group.hold("unavailability", Measure.OUTAGE, limit)));
-              p99Millis.ifPresent(limit -> findings.add(group.hold("p99", Measure.P99, limit)));
-              slowdown.ifPresent(factor -> findings.addAll(group.compare(earlier, factor)));
+                  limit -> ruleResults.add(group.hold("unavailability", Measure.OUTAGE, limit)));
+              p99Millis.ifPresent(limit -> ruleResults.add(group.hold("p99", Measure.P99, limit)));
+              slowdown.ifPresent(factor -> ruleResults.addAll(group.compare(earlier, factor)));
             });
-    return findings;
+    return ruleResults;
   }
 
   private static String kind(JudgedRun run) {
@@ -112,7 +112,7 @@ record Limits(
       }
       double median = Median.of(found);
       double max = Arrays.stream(found).max().orElse(0);
-      return finding(
+      return result(
           key,
           median <= limit,
           "%s is %.1f ms (median of %s, %.1f ms at most), the limit %.1f ms."
@@ -122,7 +122,7 @@ record Limits(
     List<RuleResult> compare(List<JudgedRun> earlier, double factor) {
       if (earlier.isEmpty()) {
         return List.of(
-            finding(
+            result(
                 SLOWDOWN,
                 false,
                 "the baseline has no such run of another build; give --baseline."));
@@ -130,7 +130,7 @@ record Limits(
       // A slower build gets a lighter load from its warm-up, and may then answer as fast.
       if (rate(runs) * Math.max(1, factor) < rate(earlier)) {
         return List.of(
-            finding(
+            result(
                 SLOWDOWN,
                 false,
                 "the load was %.0f operations a second, the baseline's %.0f, so the latencies cannot be compared; run both with the same --rate."
@@ -146,7 +146,7 @@ record Limits(
         return unrecorded(SLOWDOWN, measure);
       }
       Ratio ratio = Ratio.of(before, found, 0.95);
-      return finding(
+      return result(
           SLOWDOWN,
           ratio.median() <= factor,
           "%s is %.2f times the baseline's (95 %%: %.2f to %.2f, from %d and %d runs), the limit %s times."
@@ -161,10 +161,10 @@ record Limits(
     }
 
     private RuleResult unrecorded(String key, Measure measure) {
-      return finding(key, false, "a run did not record %s.".formatted(measure.text));
+      return result(key, false, "a run did not record %s.".formatted(measure.text));
     }
 
-    private RuleResult finding(String key, boolean held, String message) {
+    private RuleResult result(String key, boolean held, String message) {
       return new RuleResult(
           scope.entry().line(key), held ? Status.OK : Status.UNMET, kind + ": " + message, null);
     }

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.ordeal.history.Note;
+import org.ordeal.history.Note.NoteKind;
 import org.ordeal.model.failure.UsageException;
 
 /**
@@ -18,7 +18,7 @@ import org.ordeal.model.failure.UsageException;
  * @param known failures that do not close the gate
  */
 record Policy(
-    String name, List<PolicyRule> rules, List<Note.NoteKind> notes, List<AcceptedDefect> known) {
+    String name, List<PolicyRule> rules, List<NoteKind> notes, List<AcceptedDefect> known) {
 
   /**
    * Reads a policy file.
@@ -61,7 +61,7 @@ record Policy(
     return new Policy(
         policy.value("name", name -> name).orElse(file),
         List.copyOf(rules),
-        policy.list("notes", kind -> UsageException.parse("note", Note.NoteKind.class, kind)),
+        policy.list("notes", kind -> UsageException.parse("note", NoteKind.class, kind)),
         policy
             .entries("known", "known finding", AcceptedDefect.KEYS)
             .map(AcceptedDefect::of)

@@ -12,15 +12,15 @@ interface PolicyRule {
   /** Returns the results that the rule is about. */
   Scope scope();
 
-  /** Returns a finding for each thing that the rule asks for. */
+  /** Returns a result for each thing that the rule asks for. */
   List<RuleResult> evaluate(BuildResults release, BuildResults baseline);
 
   /**
    * Returns the results that the release or its baseline lacks.
    *
    * @param number of the first of them
-   * @param unrecoverable whether a failure closes the gate, so that further tries are in vain
+   * @param alreadyFailed whether a failure closes the gate, so that further tries are in vain
    */
   List<Work> lacking(
-      int number, BuildResults release, BuildResults baseline, boolean unrecoverable);
+      int number, BuildResults release, BuildResults baseline, boolean alreadyFailed);
 }

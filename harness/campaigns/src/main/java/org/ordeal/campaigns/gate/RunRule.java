@@ -2,6 +2,7 @@ package org.ordeal.campaigns.gate;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.ordeal.campaigns.gate.Work.OfRun;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.run.RunSpec;
 
@@ -32,26 +33,26 @@ interface RunRule extends PolicyRule {
 
   @Override
   default List<Work> lacking(
-      int number, BuildResults release, BuildResults baseline, boolean unrecoverable) {
+      int number, BuildResults release, BuildResults baseline, boolean alreadyFailed) {
     List<JudgedRun> runs = release.runs(scope());
     long missing = missing(runs);
     boolean compared =
         !baseline.equals(BuildResults.NONE)
             && (compares()
-                || (unrecoverable && runs.stream().anyMatch(run -> run.is(Verdict.FAIL))));
+                || (alreadyFailed && runs.stream().anyMatch(run -> run.is(Verdict.FAIL))));
     List<Work> work = new ArrayList<>();
     // Not every fault is a trial, but a rule that no run can meet must come to an end.
     for (int seed = 1; seed <= 2 * planned() + 2; seed++) {
       RunSpec spec = spec().withSeed(seed);
       boolean ran = release.ran(spec);
-      boolean needed = !ran && missing > 0 && (!unrecoverable || seed <= planned());
+      boolean needed = !ran && missing > 0 && (!alreadyFailed || seed <= planned());
       List<Work> pair = new ArrayList<>();
       if (needed || release.mustRepeat(spec)) {
-        pair.add(release.work(number + seed - 1, new Work.OfRun(spec)));
+        pair.add(release.work(number + seed - 1, new OfRun(spec)));
         missing--;
       }
       if (compared && (ran || needed) && !baseline.ran(spec)) {
-        pair.add(baseline.work(number + seed - 1, new Work.OfRun(spec)));
+        pair.add(baseline.work(number + seed - 1, new OfRun(spec)));
       }
       // In turns, so that neither always has the machine in the state that the other left.
       work.addAll(seed % 2 == 0 ? pair.reversed() : pair);

@@ -113,15 +113,15 @@ record Scope(
             .withRounds(Math.clamp(times * faults.size(), 1, Integer.MAX_VALUE));
   }
 
-  /** Returns a finding about a key of the rule. */
-  RuleResult finding(String key, boolean held, String message) {
+  /** Returns a result about a key of the rule. */
+  RuleResult result(String key, boolean held, String message) {
     return new RuleResult(
         entry.line(key), held ? Status.OK : Status.UNMET, describe() + ": " + message, null);
   }
 
-  /** Returns the finding on a number that must be reached. */
+  /** Returns the result on a number that must be reached. */
   RuleResult atLeast(String key, long found, long wanted, String what) {
-    return finding(key, found >= wanted, "%d of at least %d %s.".formatted(found, wanted, what));
+    return result(key, found >= wanted, "%d of at least %d %s.".formatted(found, wanted, what));
   }
 
   String describe() {

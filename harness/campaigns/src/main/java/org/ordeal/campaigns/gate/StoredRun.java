@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import org.ordeal.history.Schedule;
 import org.ordeal.model.run.FaultRequest;
 import org.ordeal.model.run.RunInfo;
+import org.ordeal.model.run.RunInfo.JobLink;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.store.SpecFile;
 
@@ -14,9 +15,9 @@ import org.ordeal.model.store.SpecFile;
 record StoredRun(Path path, RunInfo info) {
 
   /** Returns the specification that was asked for; the run's own if it belongs to no single job. */
-  RunInfo.JobLink job() {
-    RunInfo.JobLink job = info.origin().job();
-    return job != null ? job : new RunInfo.JobLink(ownDigest(), false);
+  JobLink job() {
+    JobLink job = info.origin().job();
+    return job != null ? job : new JobLink(ownDigest(), false);
   }
 
   private String ownDigest() {

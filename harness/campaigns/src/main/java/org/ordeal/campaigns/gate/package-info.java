@@ -3,7 +3,7 @@
  *
  * <p>{@code Admission} lets each run close the gate. Each {@code PolicyRule} of the {@code Policy}
  * then counts what the runs have proven. Nothing passes by absence: a rule without a run is not
- * met.
+ * satisfied.
  */
 @NullMarked
 package org.ordeal.campaigns.gate;

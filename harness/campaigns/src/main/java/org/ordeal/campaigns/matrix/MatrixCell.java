@@ -30,13 +30,13 @@ public record MatrixCell(Topology topology, Flush flush, String fault) {
           "disk-nearly-full");
 
   /** Returns the faults that are injected together, as {@code --faults} takes them. */
-  public List<String> words() {
+  public List<String> faultArgs() {
     return Arrays.asList(fault.split("\\+"));
   }
 
   /** Returns whether its brokers run on fault disks. */
   public boolean needsFaultDisks() {
-    return Testbed.needsFaultDisks(FaultRequest.parse(words()));
+    return Testbed.needsFaultDisks(FaultRequest.parse(faultArgs()));
   }
 
   @Override

@@ -193,9 +193,9 @@ public record MatrixDirectory(Path path) {
     MatrixPlan plan = requirePlan();
     List<MatrixEntry> entries = entries(plan);
     List<Path> open = runs(entries.stream().filter(entry -> entry.verdict() != Verdict.PASS));
-    boolean whole = entries.size() == plan.share().size();
+    boolean complete = entries.size() == plan.share().size();
     return Stream.concat(
-            runs().stream().filter(run -> !whole || open.contains(run) || !isInconclusive(run)),
+            runs().stream().filter(run -> !complete || open.contains(run) || !isInconclusive(run)),
             runs(allEntries().stream().filter(entry -> entry.verdict() == Verdict.FAIL)).stream()
                 .filter(Files::exists))
         .distinct()

@@ -1,5 +1,6 @@
 package org.ordeal.campaigns.matrix;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -27,7 +28,7 @@ import org.ordeal.model.store.RunCost;
  * @param unrecovered how many nodes and groups did not come back
  * @param run the run's directory, relative to the matrix's; null where there is none
  * @param cost what the configuration costs; null where it was not run
- * @param findings the ids of the known findings among its failures, and {@code new} for any other
+ * @param defectIds the ids of the known defects among its failures, and {@code new} for any other
  */
 public record MatrixEntry(
     String system,
@@ -44,7 +45,7 @@ public record MatrixEntry(
     int unrecovered,
     @Nullable String run,
     @Nullable RunCost cost,
-    List<String> findings) {
+    @JsonProperty("findings") List<String> defectIds) {
 
   /**
    * Orders the entries of one run. A failure outweighs a pass, and a pass an inconclusive run;
@@ -57,7 +58,7 @@ public record MatrixEntry(
           .thenComparingLong(MatrixEntry::lost);
 
   public MatrixEntry {
-    findings = findings == null ? List.of() : List.copyOf(findings);
+    defectIds = defectIds == null ? List.of() : List.copyOf(defectIds);
   }
 
   /** Returns the entry of a run that the system or the cluster cannot have. */

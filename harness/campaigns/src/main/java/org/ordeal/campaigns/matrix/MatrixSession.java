@@ -13,6 +13,7 @@ import org.ordeal.campaigns.Job;
 import org.ordeal.campaigns.Output;
 import org.ordeal.campaigns.Shard;
 import org.ordeal.campaigns.Testbed;
+import org.ordeal.campaigns.matrix.MatrixDirectory.DirectoryLock;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.failure.OrdealException;
 import org.ordeal.model.store.Documents;
@@ -38,21 +39,21 @@ public record MatrixSession(
    * @param parallel runs at once
    */
   public ExitCode run(Function<MatrixRun, Job<MatrixEntry>> jobs, MatrixPlan wanted, int parallel) {
-    try (MatrixDirectory.DirectoryLock _ = matrix.hold()) {
+    try (DirectoryLock _ = matrix.hold()) {
       // A harness that is killed must not leave a stale report behind.
       matrix.removeReport();
       try {
         execute(jobs, wanted, parallel);
       } catch (InterruptedException brokenOff) {
-        return report() == ExitCode.BROKEN ? ExitCode.BROKEN : ExitCode.INCONCLUSIVE;
+        return report() == ExitCode.VIOLATED ? ExitCode.VIOLATED : ExitCode.INCONCLUSIVE;
       } catch (RuntimeException | Error failed) {
-        if (reportAfter(failed) != ExitCode.BROKEN) {
+        if (reportAfter(failed) != ExitCode.VIOLATED) {
           throw failed;
         }
         testbed
             .output()
             .log("A guarantee was violated before the matrix was interrupted: " + message(failed));
-        return ExitCode.BROKEN;
+        return ExitCode.VIOLATED;
       }
       return report();
     }
@@ -92,7 +93,7 @@ public record MatrixSession(
   public ExitCode merge(List<Path> sources) {
     // Check first: locking the directory creates it.
     var _ = MatrixMerge.plan(matrix, sources);
-    try (MatrixDirectory.DirectoryLock _ = matrix.hold()) {
+    try (DirectoryLock _ = matrix.hold()) {
       MatrixMerge.into(matrix, sources);
       return report();
     }
@@ -137,8 +138,8 @@ public record MatrixSession(
                     row.topology(),
                     row.flush(),
                     report.faults().get(i),
-                    cell.outcome().words(),
-                    cell.guarantee().words(),
+                    cell.outcome().describe(),
+                    cell.guarantee().describe(),
                     cell.runs(),
                     cell.acknowledged(),
                     cell.lost(),

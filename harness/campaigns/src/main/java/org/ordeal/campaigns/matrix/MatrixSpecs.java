@@ -197,7 +197,7 @@ public record MatrixSpecs(RunSpec common, MatrixSettings settings, Path director
                 .withRuntime(common.cluster().runtime())
                 .withProperties(
                     settings.hardened() ? GivenProperties.hardened(cell.topology(), given) : given))
-        .withFaults(FaultRequest.parse(cell.words()), common.load().time())
+        .withFaults(FaultRequest.parse(cell.faultArgs()), common.load().time())
         .withSeed(seed);
   }
 }

@@ -18,6 +18,7 @@ import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.store.Documents;
 import org.ordeal.reports.MatrixReport;
 import org.ordeal.reports.MatrixReport.Cell;
+import org.ordeal.reports.MatrixReport.CellGuarantee;
 import org.ordeal.reports.MatrixReport.CellStatus;
 
 /** Builds the report of a matrix from its entries: JSON, JUnit XML, HTML, and the exit code. */
@@ -182,15 +183,13 @@ public final class MatrixSummary {
     }
     long followerOnly = conclusive.stream().mapToLong(MatrixEntry::knownFollowerOnly).sum();
     List<String> remarks =
-        new ArrayList<>(failed.stream().flatMap(e -> e.findings().stream()).distinct().toList());
+        new ArrayList<>(failed.stream().flatMap(e -> e.defectIds().stream()).distinct().toList());
     if (followerOnly > 0) {
       remarks.addFirst(String.format(Locale.ROOT, "%,d on a slave only", followerOnly));
       note = "%d acknowledged messages are on a slave only. %s".formatted(followerOnly, note);
     }
     return new Cell(
-        ran.isEmpty()
-            ? MatrixReport.CellGuarantee.NONE
-            : keeps ? MatrixReport.CellGuarantee.KEEPS : MatrixReport.CellGuarantee.MAY_LOSE,
+        ran.isEmpty() ? CellGuarantee.NONE : keeps ? CellGuarantee.KEEPS : CellGuarantee.MAY_LOSE,
         outcome,
         conclusive.size(),
         inconclusive,

@@ -12,6 +12,7 @@ import org.ordeal.campaigns.Job;
 import org.ordeal.campaigns.ResultJournal;
 import org.ordeal.campaigns.Testbed;
 import org.ordeal.campaigns.reproduce.Reproducer.Attempt;
+import org.ordeal.campaigns.reproduce.Reproducer.CandidateRunner;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.RunSpec;
 
@@ -20,7 +21,7 @@ import org.ordeal.model.run.RunSpec;
  * the journal's results first, each once, and so continues where it was interrupted. For one
  * thread.
  */
-public final class CandidateRuns implements Reproducer.CandidateRunner {
+public final class CandidateRuns implements CandidateRunner {
   /** Rounds of a cluster: few, since the search may need only the first result. */
   private static final int ROUNDS = 4;
 

@@ -22,6 +22,7 @@ import org.ordeal.reports.ConformanceReport.Case;
 import org.ordeal.reports.ConformanceReport.CaseStatus;
 import org.ordeal.runner.run.Invocation;
 import org.ordeal.verdict.findings.KnownBug;
+import org.ordeal.verdict.findings.KnownBug.WrongAnswer;
 
 /**
  * Runs known bugs on the release that has each and on the one that has not.
@@ -60,8 +61,8 @@ public record KnownBugRuns(
     }
 
     output.result("track record " + record.page());
-    return codes.contains(ExitCode.BROKEN)
-        ? ExitCode.BROKEN
+    return codes.contains(ExitCode.VIOLATED)
+        ? ExitCode.VIOLATED
         : codes.contains(ExitCode.INCONCLUSIVE) ? ExitCode.INCONCLUSIVE : ExitCode.PASS;
   }
 
@@ -71,11 +72,11 @@ public record KnownBugRuns(
    *
    * @param fixed null where no other system was run
    */
-  static ExitCode exitCode(Frequency broken, @Nullable Frequency fixed) {
+  static ExitCode exitCode(Frequency affected, @Nullable Frequency fixed) {
     if (fixed != null && fixed.failures() > 0) {
-      return ExitCode.BROKEN;
+      return ExitCode.VIOLATED;
     }
-    return broken.failures() > 0 && (fixed == null || fixed.runs() > 0)
+    return affected.failures() > 0 && (fixed == null || fixed.runs() > 0)
         ? ExitCode.PASS
         : ExitCode.INCONCLUSIVE;
   }
@@ -106,7 +107,7 @@ public record KnownBugRuns(
     var _ =
         Systems.resolve(
             on, testbed.output()::log); // The download is no part of the first run's time.
-    KnownBug.WrongAnswer answer = bug.answer();
+    WrongAnswer answer = bug.answer();
     if (answer != null) {
       return Job.of("", answer, () -> compare(answer, on));
     }
@@ -116,7 +117,7 @@ public record KnownBugRuns(
         .job(Objects.requireNonNull(bug.run()).withSystem(on), apart, testbed.output());
   }
 
-  private Attempt compare(KnownBug.WrongAnswer bug, String on) throws InterruptedException {
+  private Attempt compare(WrongAnswer bug, String on) throws InterruptedException {
     long begun = System.nanoTime();
     Result result = Result.INCONCLUSIVE;
     try {

@@ -32,7 +32,7 @@ final class ScheduleText {
     String event =
         switch (when.event()) {
           case LOAD_STARTED -> "the start of the load";
-          case IN_FORCE -> "the start of " + name(faults.get(when.number()));
+          case ACTIVE -> "the start of " + name(faults.get(when.number()));
           case HEALED -> "the end of " + name(faults.get(when.number()));
           case LEADER_ELECTED ->
               when.number() == 1 ? "the first election" : "election " + when.number();

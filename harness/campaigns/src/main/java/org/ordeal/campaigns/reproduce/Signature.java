@@ -65,7 +65,7 @@ public record Signature(String worst) {
   }
 
   private static Set<String> names(Results results) {
-    Set<String> names = new LinkedHashSet<>(results.broken());
+    Set<String> names = new LinkedHashSet<>(results.violations());
     results.checks().entrySet().stream()
         .filter(check -> check.getValue().verdict() == Verdict.FAIL)
         .map(Map.Entry::getKey)

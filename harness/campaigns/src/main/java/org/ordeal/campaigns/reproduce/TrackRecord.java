@@ -136,8 +136,8 @@ public final class TrackRecord {
           .append(
               " %s | %s | %s |%n"
                   .formatted(
-                      cell(bug, bug.broken()),
-                      Optional.ofNullable(bug.sound()).map(s -> cell(bug, s)).orElse("none known"),
+                      cell(bug, bug.affected()),
+                      Optional.ofNullable(bug.fixed()).map(s -> cell(bug, s)).orElse("none known"),
                       lastReproduced(bug)));
     }
     List<KnownBug> noted = bugs.stream().filter(bug -> !bug.note().isEmpty()).toList();
@@ -170,7 +170,7 @@ public final class TrackRecord {
   }
 
   private String lastReproduced(KnownBug bug) {
-    return runs(bug, bug.broken()).stream()
+    return runs(bug, bug.affected()).stream()
         .filter(TrackedRun::failed)
         .map(TrackedRun::date)
         .max(Comparator.naturalOrder())

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.ordeal.campaigns.Testbed;
 import org.ordeal.campaigns.events.EventResult.EventStatus;
 import org.ordeal.campaigns.events.EventSuite.SuiteResult;
+import org.ordeal.campaigns.events.TestReport.TestedCluster;
 import org.ordeal.faults.disk.FuseSupport;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.MessageCounts;
@@ -160,7 +161,7 @@ class EventsTest {
 
   private static TestReport report(boolean broken, EventResult... results) {
     return new TestReport(
-        new TestReport.TestedCluster("<title>", "ordeal test", broken, List.of("A caveat.")),
+        new TestedCluster("<title>", "ordeal test", broken, List.of("A caveat.")),
         new SuiteResult(List.of(results), null),
         new Fix(Map.of("a", "b")),
         List.of(),

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.ordeal.campaigns.gate.Gate.GateResult;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.failure.UsageException;
 
@@ -45,11 +46,11 @@ class BuildTest {
 
   @Test
   void shouldNotAddUpTheRunsOfSeveralBuilds() throws IOException {
-    Gate.GateResult decision = decide();
+    GateResult decision = decide();
 
     assertThat(decision.open()).isFalse();
     assertThat(decision.runs()).isEqualTo(1);
-    assertThat(decision.findings())
+    assertThat(decision.ruleResults())
         .anySatisfy(f -> assertThat(f.message()).contains("1 of at least 3 runs"));
     assertThat(decision.judged())
         .singleElement()
@@ -91,7 +92,7 @@ class BuildTest {
       write(digest, "2026-12-04T11:00:00Z", seed, Verdict.PASS);
     }
 
-    assertThat(decide().findings())
+    assertThat(decide().ruleResults())
         .filteredOn(result -> !result.held())
         .singleElement()
         .satisfies(result -> assertThat(result.message()).contains("exec:build=DIR"));
@@ -101,7 +102,8 @@ class BuildTest {
   void shouldNameTheSystemsThatThereAreIfADemandFitsNone() throws IOException {
     Path policy = Files.writeString(directory.resolve("dist.yaml"), "promises: [{system: dist}]");
 
-    assertThat(FakeRun.gate().decide(policy, List.of(directory), List.of(), List.of()).findings())
+    assertThat(
+            FakeRun.gate().decide(policy, List.of(directory), List.of(), List.of()).ruleResults())
         .singleElement()
         .matches(f -> !f.held() && f.message().contains("There are: rocketmq:5.5.0"));
   }
@@ -131,13 +133,13 @@ class BuildTest {
               - system: reference
             """);
 
-    Gate.GateResult decision =
+    GateResult decision =
         FakeRun.gate().decide(policy, List.of(directory.resolve("store")), List.of(), List.of());
     assertThat(decision.open()).isTrue();
     assertThat(decision.judged()).extracting(Build::digest).containsExactly("cc33", "ee55");
   }
 
-  private Gate.GateResult decide(String... builds) throws IOException {
+  private GateResult decide(String... builds) throws IOException {
     Path policy = Files.writeString(directory.resolve("policy.yaml"), POLICY);
     return FakeRun.gate()
         .decide(policy, List.of(directory.resolve("store")), List.of(), List.of(builds));

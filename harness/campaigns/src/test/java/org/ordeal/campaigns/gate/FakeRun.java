@@ -28,6 +28,7 @@ import org.ordeal.history.FaultTarget;
 import org.ordeal.history.InconclusiveReason;
 import org.ordeal.history.MessageCounts;
 import org.ordeal.history.Note;
+import org.ordeal.history.Note.NoteKind;
 import org.ordeal.history.Obligations;
 import org.ordeal.history.Obligations.Category;
 import org.ordeal.history.Obligations.Count;
@@ -46,6 +47,7 @@ import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.FaultRequest;
 import org.ordeal.model.run.Guarantee;
 import org.ordeal.model.run.RunInfo;
+import org.ordeal.model.run.RunInfo.JobLink;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.run.SampleRuns;
 import org.ordeal.model.store.RunDirectory;
@@ -102,7 +104,7 @@ final class FakeRun {
   private List<String> unrecovered = List.of();
 
   private boolean mixed;
-  private RunInfo.@Nullable JobLink job;
+  private @Nullable JobLink job;
 
   /** Makes it the result of a run that the gate has asked for. */
   FakeRun of(Work work) {
@@ -111,7 +113,7 @@ final class FakeRun {
 
   FakeRun of(Work work, boolean continuation) {
     RunSpec spec = Objects.requireNonNull(work.run());
-    job = new RunInfo.JobLink(SpecFile.digest(spec), continuation);
+    job = new JobLink(SpecFile.digest(spec), continuation);
     return seed(spec.seed());
   }
 
@@ -182,7 +184,7 @@ final class FakeRun {
     return this;
   }
 
-  FakeRun note(Note.NoteKind kind) {
+  FakeRun note(NoteKind kind) {
     notes.add(new Note(kind, "It was so."));
     return this;
   }
@@ -359,7 +361,7 @@ final class FakeRun {
 
   private Obligations lost(long messages) {
     ObligationState state =
-        verdict == Verdict.FAIL ? ObligationState.BROKEN : ObligationState.WAIVED;
+        verdict == Verdict.FAIL ? ObligationState.VIOLATED : ObligationState.WAIVED;
     return new Obligations(List.of(new Count(Category.SEND, state, "lost", messages)));
   }
 

@@ -19,6 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.ordeal.campaigns.gate.Gate.GateResult;
+import org.ordeal.campaigns.gate.Gate.RuleResult;
 import org.ordeal.campaigns.matrix.FakeCell;
 import org.ordeal.campaigns.matrix.MatrixCell;
 import org.ordeal.campaigns.matrix.MatrixEntry;
@@ -26,6 +28,7 @@ import org.ordeal.campaigns.matrix.MatrixPlan;
 import org.ordeal.campaigns.matrix.MatrixRun;
 import org.ordeal.explore.check.ImageAnomaly;
 import org.ordeal.explore.results.ExplorationResults;
+import org.ordeal.explore.results.ExplorationResults.ExploredBroker;
 import org.ordeal.explore.results.ExplorationSpec;
 import org.ordeal.explore.results.FailureGroup;
 import org.ordeal.explore.results.FailureGroup.Confirmation;
@@ -36,7 +39,7 @@ import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.Explanation;
 import org.ordeal.history.LossCause;
-import org.ordeal.history.Note;
+import org.ordeal.history.Note.NoteKind;
 import org.ordeal.history.Obligations;
 import org.ordeal.history.Results.DefectMatch;
 import org.ordeal.history.Verdict;
@@ -93,11 +96,11 @@ class GateTest {
 
   @Test
   void shouldOpenWhenEveryDemandIsShown() throws IOException {
-    Gate.GateResult decision = decide(POLICY);
+    GateResult decision = decide(POLICY);
 
     assertThat(decision.open()).isTrue();
     assertThat(decision.runs()).isEqualTo(3);
-    assertThat(decision.findings()).allMatch(Gate.RuleResult::held);
+    assertThat(decision.ruleResults()).allMatch(RuleResult::held);
   }
 
   @Test
@@ -122,7 +125,7 @@ class GateTest {
     var spec =
         new ExplorationSpec(
             "reference", single, MetadataMode.STRICT, Requirement.DOCUMENTED, Duration.ZERO, 1);
-    var subject = new ExplorationResults.ExploredBroker(spec, digest, "");
+    var subject = new ExploredBroker(spec, digest, "");
     var effort = new ExplorationResults.Effort(images, 1, 1, List.of(), Obligations.NONE);
     Documents.write(
         Files.createTempDirectory(
@@ -201,10 +204,9 @@ class GateTest {
 
   @ParameterizedTest
   @EnumSource
-  void shouldCloseOnANoteUnlessThePolicyAcceptsItsKind(Note.NoteKind kind) throws IOException {
+  void shouldCloseOnANoteUnlessThePolicyAcceptsItsKind(NoteKind kind) throws IOException {
     run().seed(4).faults("pause").note(kind).writeTo(store);
-    Note.NoteKind other =
-        kind == Note.NoteKind.SATURATED ? Note.NoteKind.NODE_ENDED : Note.NoteKind.SATURATED;
+    NoteKind other = kind == NoteKind.SATURATED ? NoteKind.NODE_ENDED : NoteKind.SATURATED;
 
     assertThat(refusals(POLICY + "notes: [" + other + "]"))
         .singleElement()
@@ -498,20 +500,20 @@ class GateTest {
         .hasMessageContaining("no run");
   }
 
-  private Gate.GateResult decide(String policy) throws IOException {
+  private GateResult decide(String policy) throws IOException {
     return decide(policy, store);
   }
 
-  private Gate.GateResult decide(String policy, Path runs) throws IOException {
+  private GateResult decide(String policy, Path runs) throws IOException {
     Path file = Files.writeString(directory.resolve("policy.yaml"), policy);
     return FakeRun.gate().decide(file, List.of(runs), List.of(), List.of());
   }
 
-  private List<Gate.RuleResult> refusals(String policy) throws IOException {
+  private List<RuleResult> refusals(String policy) throws IOException {
     return refusals(policy, store);
   }
 
-  private List<Gate.RuleResult> refusals(String policy, Path runs) throws IOException {
-    return decide(policy, runs).findings().stream().filter(result -> !result.held()).toList();
+  private List<RuleResult> refusals(String policy, Path runs) throws IOException {
+    return decide(policy, runs).ruleResults().stream().filter(result -> !result.held()).toList();
   }
 }

@@ -15,6 +15,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.ordeal.campaigns.gate.Gate.GateResult;
+import org.ordeal.campaigns.gate.Gate.RuleResult;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.InconclusiveReason;
@@ -47,15 +49,15 @@ class KnownFindingsTest {
 
   static Stream<FakeRun> known() {
     return Stream.of(
-        powerLoss(50), down().inconclusive(InconclusiveReason.Kind.NOT_DRAINED, "n1 is down."));
+        powerLoss(50), down().inconclusive(InconclusiveReason.Kind.INCOMPLETE_READ, "n1 is down."));
   }
 
   @ParameterizedTest
   @MethodSource("known")
   void shouldAcceptAKnownFailureButNotCountItAsATrial(FakeRun run) throws IOException {
     run.writeTo(directory);
-    assertThat(decide(POLICY, FakeRun.TODAY).findings())
-        .extracting(Gate.RuleResult::status)
+    assertThat(decide(POLICY, FakeRun.TODAY).ruleResults())
+        .extracting(RuleResult::status)
         .containsExactly(Status.KNOWN, Status.UNMET);
 
     new FakeRun().seed(2).writeTo(directory);
@@ -65,7 +67,7 @@ class KnownFindingsTest {
   static Stream<Arguments> unknown() {
     CheckResult cutShort =
         new CheckResult("log", Verdict.FAIL, "", 1, 0, Map.of(), List.of(), Map.of())
-            .inconclusive("Its time was used up.");
+            .withInconclusive("Its time was used up.");
     return Stream.of(
         arguments(powerLoss(51), "line 4 accepts 50 missing messages, not 51"),
         arguments(down().undecided(600), "line 5 accepts 0 missing messages, not 600"),
@@ -84,7 +86,7 @@ class KnownFindingsTest {
   void shouldCloseOnMoreThanIsKnown(FakeRun run, String why) throws IOException {
     run.writeTo(directory);
 
-    Gate.RuleResult result = decide(POLICY, FakeRun.TODAY).findings().getFirst();
+    RuleResult result = decide(POLICY, FakeRun.TODAY).ruleResults().getFirst();
     assertThat(result.held()).isFalse();
     assertThat(result.message()).contains(why);
   }
@@ -97,8 +99,9 @@ class KnownFindingsTest {
         .writeTo(directory);
     String policy = POLICY + "  - {finding: dropped-timers, anomalies: %d}";
 
-    assertThat(decide(policy.formatted(26), FakeRun.TODAY).findings().getFirst().held()).isTrue();
-    assertThat(decide(policy.formatted(25), FakeRun.TODAY).findings().getFirst().message())
+    assertThat(decide(policy.formatted(26), FakeRun.TODAY).ruleResults().getFirst().held())
+        .isTrue();
+    assertThat(decide(policy.formatted(25), FakeRun.TODAY).ruleResults().getFirst().message())
         .contains("accepts 25 anomalies, not 26");
   }
 
@@ -109,7 +112,7 @@ class KnownFindingsTest {
     assertThat(decide(policy, FakeRun.TODAY).open()).isTrue();
 
     powerLoss(3).writeTo(directory);
-    assertThat(decide(policy, FakeRun.TODAY).findings())
+    assertThat(decide(policy, FakeRun.TODAY).ruleResults())
         .anyMatch(result -> !result.held() && result.message().contains("1 of 2 trials failed"));
   }
 
@@ -117,12 +120,13 @@ class KnownFindingsTest {
   void shouldCloseOnceTheFindingHasExpired() throws IOException {
     powerLoss(3).writeTo(directory);
 
-    assertThat(decide(POLICY, LocalDate.parse("2027-01-31")).findings().getFirst().held()).isTrue();
-    assertThat(decide(POLICY, LocalDate.parse("2027-02-01")).findings().getFirst().message())
+    assertThat(decide(POLICY, LocalDate.parse("2027-01-31")).ruleResults().getFirst().held())
+        .isTrue();
+    assertThat(decide(POLICY, LocalDate.parse("2027-02-01")).ruleResults().getFirst().message())
         .contains("line 4 expired on 2027-01-31");
   }
 
-  private Gate.GateResult decide(String policy, LocalDate today) throws IOException {
+  private GateResult decide(String policy, LocalDate today) throws IOException {
     Path file = Files.writeString(directory.resolve("policy.yaml"), policy);
     return new Gate(RunDirectory::readResults, today, new Gate.Named(null, null, _ -> ""))
         .decide(file, List.of(directory), List.of(), List.of());

@@ -20,6 +20,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.ordeal.campaigns.Lines;
 import org.ordeal.campaigns.Shard;
 import org.ordeal.campaigns.Testbed;
+import org.ordeal.campaigns.gate.Gate.GateResult;
+import org.ordeal.campaigns.gate.Gate.RuleResult;
+import org.ordeal.campaigns.gate.Work.OfConformance;
 import org.ordeal.conformance.ConformanceSuite;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Verdict;
@@ -29,6 +32,7 @@ import org.ordeal.model.store.Pruning;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.reports.ConformanceReport;
 import org.ordeal.reports.ConformanceReport.Case;
+import org.ordeal.reports.ConformanceReport.CaseStatus;
 import org.ordeal.runner.run.Invocation;
 
 /** The results that a gate asks for, and what it makes of a baseline. */
@@ -39,7 +43,7 @@ class LackingWorkTest {
 
   @TempDir Path store;
 
-  private Gate.GateResult decide(String policy, @Nullable String baseline) throws IOException {
+  private GateResult decide(String policy, @Nullable String baseline) throws IOException {
     Path file = Files.writeString(store.resolve("policy.yaml"), policy);
     var named = new Gate.Named("reference", baseline, name -> name.equals(OLD) ? "bb22" : "aa11");
     return new Gate(RunDirectory::readResults, FakeRun.TODAY, named)
@@ -158,7 +162,7 @@ class LackingWorkTest {
     inBaseline(new FakeRun().lost(5, 1));
     run.writeTo(store);
 
-    Gate.RuleResult result = decide(KILLS, OLD).findings().getFirst();
+    RuleResult result = decide(KILLS, OLD).ruleResults().getFirst();
     assertThat(result.status()).isEqualTo(status);
     assertThat(result.message()).contains(why);
   }
@@ -169,7 +173,7 @@ class LackingWorkTest {
     inBaseline(new FakeRun().seed(2));
     new FakeRun().lost(5, 1).writeTo(store);
 
-    assertThat(decide(KILLS, OLD).findings().getFirst().message())
+    assertThat(decide(KILLS, OLD).ruleResults().getFirst().message())
         .contains("1 of 1 such runs fail, in the baseline 1 of 2");
   }
 
@@ -178,7 +182,7 @@ class LackingWorkTest {
     new FakeRun().seed(2).lost(5, 1).writeTo(store.resolve(ResultStore.BASELINE));
     new FakeRun().lost(5, 1).writeTo(store);
 
-    assertThat(decide(KILLS, "reference").findings().getFirst().status()).isEqualTo(Status.FAIL);
+    assertThat(decide(KILLS, "reference").ruleResults().getFirst().status()).isEqualTo(Status.FAIL);
   }
 
   @ParameterizedTest
@@ -190,7 +194,7 @@ class LackingWorkTest {
     assertThat(decide(policy, OLD).open()).isFalse();
     assertThat(lacking(policy))
         .extracting(Work::spec)
-        .containsExactly(new Work.OfConformance(List.of("reply")));
+        .containsExactly(new OfConformance(List.of("reply")));
 
     ConformanceReport release = answers(store, "aa11", now);
     assertThat(decide(policy, OLD).lacking())
@@ -207,9 +211,7 @@ class LackingWorkTest {
       Path below, String build, String code, String... untested) {
     var comparison =
         new ConformanceReport.Comparison(
-            code.isEmpty()
-                ? ConformanceReport.CaseStatus.SAME
-                : ConformanceReport.CaseStatus.DIFFERENT,
+            code.isEmpty() ? CaseStatus.SAME : CaseStatus.DIFFERENT,
             List.of(),
             code.isEmpty()
                 ? List.of()
@@ -252,8 +254,7 @@ class LackingWorkTest {
   void shouldNotForgiveALostRaceBecauseTheNextTryPassed(String area, String value, boolean open)
       throws IOException {
     new FakeRun().writeTo(store);
-    for (var outcome :
-        List.of(ConformanceReport.CaseStatus.FLAKY, ConformanceReport.CaseStatus.SAME)) {
+    for (var outcome : List.of(CaseStatus.FLAKY, CaseStatus.SAME)) {
       var comparison =
           new ConformanceReport.Comparison(
               outcome,
@@ -313,7 +314,7 @@ class LackingWorkTest {
     Testbed testbed = new Lines().testbed();
     String before = testbed.system(spec).digest();
     new FakeRun().writeTo(store);
-    Gate.GateResult done = decide("promises: [{}]", null);
+    GateResult done = decide("promises: [{}]", null);
     assertThat(done.lacking()).isEmpty();
 
     Files.writeString(jar, "the next build");

@@ -10,6 +10,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.ordeal.campaigns.gate.Gate.GateResult;
 
 /** Latency and unavailability of many runs, which scatter as real ones do. */
 @Tag("generated")
@@ -50,7 +51,7 @@ class LimitsTest {
     Path pause = directory.resolve("pause");
     new FakeRun().faults("pause").latency(10).writeTo(pause);
 
-    assertThat(decide(pause, before).findings())
+    assertThat(decide(pause, before).ruleResults())
         .filteredOn(result -> !result.held())
         .singleElement()
         .satisfies(
@@ -69,7 +70,7 @@ class LimitsTest {
     assertThat(decide(runs, runs).open()).isFalse();
     Path sameBuild = directory.resolve("same");
     new FakeRun().seed(99).latency(100).outage(1000).writeTo(sameBuild);
-    assertThat(decide(runs, sameBuild).findings())
+    assertThat(decide(runs, sameBuild).ruleResults())
         .anyMatch(result -> !result.held() && result.message().contains("another build"));
   }
 
@@ -112,7 +113,7 @@ class LimitsTest {
     return store;
   }
 
-  private Gate.GateResult decide(Path runs, Path baseline) throws IOException {
+  private GateResult decide(Path runs, Path baseline) throws IOException {
     Path policy = Files.writeString(directory.resolve("policy.yaml"), POLICY);
     return FakeRun.gate().decide(policy, List.of(runs), List.of(baseline), List.of());
   }

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.ordeal.campaigns.gate.Gate.GateResult;
 
 /** The gate with the real judge. */
 class StoredRunsTest {
@@ -28,11 +29,11 @@ class StoredRunsTest {
         "faults: partition       | false"
       })
   void shouldCountTheOneFailOverOfARealRun(String rule, boolean open) throws IOException {
-    Gate.GateResult decision =
+    GateResult decision =
         new Gate(new Gate.Named(null, null, _ -> ""))
             .decide(policy(rule), List.of(RUNS.resolve("queue")), List.of(), List.of());
 
-    assertThat(decision.open()).as("%s", decision.findings()).isEqualTo(open);
+    assertThat(decision.open()).as("%s", decision.ruleResults()).isEqualTo(open);
   }
 
   /** Each of these runs once opened the gate. */
@@ -49,12 +50,12 @@ class StoredRunsTest {
     Path policy = policy("faults: " + fault);
     Path stored = Path.of("src/test/resources/org/ordeal/campaigns/gate", run);
 
-    Gate.GateResult decision =
+    GateResult decision =
         new Gate(new Gate.Named(null, null, _ -> ""))
             .decide(policy, List.of(stored), List.of(), List.of());
 
     assertThat(decision.open()).isFalse();
-    assertThat(decision.findings()).anyMatch(one -> !one.held() && one.message().contains(why));
+    assertThat(decision.ruleResults()).anyMatch(one -> !one.held() && one.message().contains(why));
   }
 
   @Test

@@ -18,14 +18,15 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.ordeal.campaigns.gate.Gate.RuleResult;
 import org.ordeal.history.FaultProof;
+import org.ordeal.history.FaultProof.NodeRole;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.Verdict;
 
 /** The faults that count for a rule. */
 class TrialsTest {
-  private static final FaultProof.Hit THIRD =
-      new FaultProof.Hit("n2", "g0", FaultProof.NodeRole.FOLLOWER);
+  private static final FaultProof.Hit THIRD = new FaultProof.Hit("n2", "g0", NodeRole.FOLLOWER);
 
   @TempDir Path directory;
 
@@ -87,9 +88,7 @@ class TrialsTest {
             "faults: power-loss",
             run("power-loss")
                 .hitting(
-                    FaultTarget.LEADERS,
-                    LEADER,
-                    new FaultProof.Hit("n3", "g1", FaultProof.NodeRole.LEADER))
+                    FaultTarget.LEADERS, LEADER, new FaultProof.Hit("n3", "g1", NodeRole.LEADER))
                 .replacingNobody(),
             stayed),
         arguments("faults: kill", run("kill").nodes(1), "size was 1, not 3"),
@@ -134,10 +133,10 @@ class TrialsTest {
     Path policy = Files.writeString(directory.resolve("policy.yaml"), "promises: [{" + rule + "}]");
     return FakeRun.gate()
         .decide(policy, List.of(directory), List.of(), List.of())
-        .findings()
+        .ruleResults()
         .stream()
         .filter(result -> !result.held())
-        .map(Gate.RuleResult::message)
+        .map(RuleResult::message)
         .collect(Collectors.joining("\n"));
   }
 }

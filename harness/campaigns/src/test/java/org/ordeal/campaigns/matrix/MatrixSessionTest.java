@@ -12,6 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.ordeal.campaigns.Lines;
+import org.ordeal.campaigns.matrix.MatrixDirectory.DirectoryLock;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Topology;
@@ -37,7 +38,7 @@ class MatrixSessionTest {
 
   @Test
   void shouldHaveItsDirectoryToItself() {
-    try (MatrixDirectory.DirectoryLock _ = new MatrixDirectory(directory).hold()) {
+    try (DirectoryLock _ = new MatrixDirectory(directory).hold()) {
       assertThatThrownBy(() -> session().run(FakeCell.jobs(MatrixSessionTest::held), plan(1), 1))
           .isInstanceOf(UsageException.class)
           .hasMessageContaining("is at work in " + directory);
@@ -76,7 +77,7 @@ class MatrixSessionTest {
       Path place = store.resolve(ended.getClass().getSimpleName());
       MatrixSession session = session(place);
       assertThat(session.run(FakeCell.jobs(endingAtTwo(Verdict.FAIL, ended)), plan(1, 2), 1))
-          .isEqualTo(ExitCode.BROKEN);
+          .isEqualTo(ExitCode.VIOLATED);
       assertThat(lines.toString()).contains(Objects.requireNonNull(ended.getMessage()));
       assertThat(place.resolve("matrix.json")).content().contains("\"BROKEN\"");
       assertThat(place.resolve("junit.xml")).content().contains("<failure");

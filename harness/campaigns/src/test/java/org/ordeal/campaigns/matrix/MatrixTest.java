@@ -95,7 +95,7 @@ class MatrixTest {
     run(directory, of("5.5.0", List.of(KEEPS), 1), Verdict.PASS, 0);
     run(directory, of("5.1.0", List.of(MAY), 1), Verdict.PASS, 5);
     assertThat(ran).containsExactly(MAY + " 1");
-    assertThat(ExitCode.of(summary().verdict())).isEqualTo(ExitCode.BROKEN);
+    assertThat(ExitCode.of(summary().verdict())).isEqualTo(ExitCode.VIOLATED);
   }
 
   @Test
@@ -141,10 +141,10 @@ class MatrixTest {
     for (List<Path> order : List.of(List.of(broken, held, open), List.of(open, held, broken))) {
       MatrixDirectory whole = new MatrixDirectory(directory.resolve("whole" + order.hashCode()));
       MatrixMerge.into(whole, order);
-      assertThat(ExitCode.of(summary(whole).verdict())).isEqualTo(ExitCode.BROKEN);
+      assertThat(ExitCode.of(summary(whole).verdict())).isEqualTo(ExitCode.VIOLATED);
       // What the target holds is one more share: a merge of the others does not hide it.
       MatrixMerge.into(whole, List.of(held));
-      assertThat(ExitCode.of(summary(whole).verdict())).isEqualTo(ExitCode.BROKEN);
+      assertThat(ExitCode.of(summary(whole).verdict())).isEqualTo(ExitCode.VIOLATED);
     }
     MatrixDirectory without = new MatrixDirectory(directory.resolve("without"));
     MatrixMerge.into(without, List.of(held, open));
@@ -218,7 +218,7 @@ class MatrixTest {
   @Test
   void shouldCallALossInACellThatKeepsBroken() throws Exception {
     run(directory, plan(List.of(KEEPS), 1), Verdict.FAIL, 5);
-    assertThat(ExitCode.of(summary().verdict())).isEqualTo(ExitCode.BROKEN);
+    assertThat(ExitCode.of(summary().verdict())).isEqualTo(ExitCode.VIOLATED);
   }
 
   @Test

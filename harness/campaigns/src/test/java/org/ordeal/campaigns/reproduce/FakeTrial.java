@@ -7,13 +7,14 @@ import java.util.Set;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.ordeal.campaigns.reproduce.Reproducer.CandidateRunner;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.SampleFaults;
 import org.ordeal.history.Schedule;
 import org.ordeal.runner.plan.SeededRandom;
 
 /** A cluster that fails with some probability where the schedule has all faults of a set. */
-final class FakeTrial implements Reproducer.CandidateRunner {
+final class FakeTrial implements CandidateRunner {
 
   static final double SECONDS = 20;
 

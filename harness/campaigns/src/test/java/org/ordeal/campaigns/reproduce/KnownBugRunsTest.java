@@ -14,6 +14,7 @@ import org.ordeal.conformance.ConformanceSuite;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.verdict.findings.KnownBug;
+import org.ordeal.verdict.findings.KnownBug.WrongAnswer;
 import org.ordeal.verdict.findings.KnownDefects;
 
 class KnownBugRunsTest {
@@ -27,8 +28,8 @@ class KnownBugRunsTest {
   @ParameterizedTest
   @MethodSource("bugs")
   void shouldHaveASymptomThatCanBeShown(KnownBug bug) {
-    assertThat(bug.broken()).isNotEqualTo(bug.sound());
-    KnownBug.WrongAnswer answer = bug.answer();
+    assertThat(bug.affected()).isNotEqualTo(bug.fixed());
+    WrongAnswer answer = bug.answer();
     if (answer != null) {
       assertThat(ConformanceSuite.ofCases(List.of(answer.id())).cases()).hasSize(1);
     } else {
@@ -57,21 +58,21 @@ class KnownBugRunsTest {
   @ParameterizedTest
   @CsvSource({
     "3, 3, 0, 3, PASS",
-    "3, 3, 1, 3, BROKEN",
+    "3, 3, 1, 3, VIOLATED",
     "0, 3, 0, 3, INCONCLUSIVE",
     "3, 3, 0, 0, INCONCLUSIVE",
     "1, 3, , , PASS",
     "0, 3, , , INCONCLUSIVE"
   })
   void shouldPassOnlyWhereTheVersionsDiffer(
-      int broken,
+      int affected,
       int brokenRuns,
       @Nullable Integer fixed,
       @Nullable Integer soundRuns,
       ExitCode code) {
     assertThat(
             KnownBugRuns.exitCode(
-                new Frequency(broken, brokenRuns),
+                new Frequency(affected, brokenRuns),
                 fixed == null || soundRuns == null ? null : new Frequency(fixed, soundRuns)))
         .isEqualTo(code);
   }

@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.campaigns.Job;
 import org.ordeal.campaigns.Lines;
 import org.ordeal.campaigns.reproduce.Reproducer.Attempt;
+import org.ordeal.campaigns.reproduce.Reproducer.CandidateRunner;
 import org.ordeal.campaigns.reproduce.Reproducer.Result;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.runner.plan.SeededRandom;
@@ -123,7 +124,7 @@ class ReproducerTest {
     Reproduction expected = search(uninterrupted, original, ENOUGH);
 
     FakeTrial trial = new FakeTrial(Set.of("fault1"), 0.5, 0, 5);
-    Reproducer.CandidateRunner stopping =
+    CandidateRunner stopping =
         candidate -> {
           if (trial.runs.size() == 17) {
             throw new InterruptedException("The user asked to stop.");
@@ -173,8 +174,7 @@ class ReproducerTest {
     assertThat(rarer).isLessThan(SEARCHES / 20);
   }
 
-  private static Reproduction search(
-      Reproducer.CandidateRunner trial, Candidate original, Duration time)
+  private static Reproduction search(CandidateRunner trial, Candidate original, Duration time)
       throws InterruptedException {
     return new Reproducer(trial, new Variants(List.of()), time, _ -> {}).search(original);
   }
@@ -185,8 +185,7 @@ class ReproducerTest {
     return Set.copyOf(new SeededRandom(seed).split("needed").shuffled(names).subList(0, needed));
   }
 
-  private static CandidateRuns recorded(
-      Path journal, String build, Reproducer.CandidateRunner trial) {
+  private static CandidateRuns recorded(Path journal, String build, CandidateRunner trial) {
     return new CandidateRuns(
         new Lines().testbed(),
         RunSpec.of("durability"),

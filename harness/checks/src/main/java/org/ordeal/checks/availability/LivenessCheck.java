@@ -21,6 +21,11 @@ import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.ClusterEvent;
+import org.ordeal.history.ClusterEvent.BrokersRestarted;
+import org.ordeal.history.ClusterEvent.FaultChanged;
+import org.ordeal.history.ClusterEvent.LoadCarried;
+import org.ordeal.history.ClusterEvent.NodeStarted;
+import org.ordeal.history.ClusterEvent.RecoveryEnded;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.InconclusiveReason;
 import org.ordeal.history.LogOperations;
@@ -34,6 +39,7 @@ import org.ordeal.history.messaging.DeliveryOperations;
 import org.ordeal.history.messaging.MetadataOperations;
 import org.ordeal.history.typed.History;
 import org.ordeal.history.typed.Op;
+import org.ordeal.history.typed.Op.CommitOp;
 import org.ordeal.history.typed.Op.NemesisOp;
 import org.ordeal.history.typed.Op.ScanEndOp;
 
@@ -183,7 +189,7 @@ public final class LivenessCheck {
       if (end.isFinalRead() || (again && op.outcome() == OperationType.FAIL)) {
         finalReads.computeIfAbsent(op.node(), any -> new TreeMap<>()).put(key, end);
       }
-    } else if (op instanceof Op.CommitOp && current != null) {
+    } else if (op instanceof CommitOp && current != null) {
       commits.count(operation);
     } else if (LogOperations.writes(f)) {
       writes.count(operation);
@@ -236,25 +242,23 @@ public final class LivenessCheck {
   }
 
   private void event(ClusterEvent event, Operation line) {
-    if (event instanceof ClusterEvent.FaultChanged) {
+    if (event instanceof FaultChanged) {
       current = null;
       outages.clear();
-    } else if (event instanceof ClusterEvent.RecoveryEnded recovery) {
+    } else if (event instanceof RecoveryEnded recovery) {
       stayedDown.addAll(recovery.unrecovered());
       recoveredNanos = recovery.recovered() ? line.time() : recoveredNanos;
       if (recovery.recovered() && current == null) {
         current = new FaultFreeInterval();
         intervals.add(current);
       }
-    } else if (event instanceof ClusterEvent.LoadCarried
-        && current != null
-        && intervals.size() == 1) {
+    } else if (event instanceof LoadCarried && current != null && intervals.size() == 1) {
       current = new FaultFreeInterval();
       intervals.set(0, current);
       anomalies.removeIf(refusal -> !refusal.operations().get(0).byNemesis());
-    } else if (event instanceof ClusterEvent.BrokersRestarted restart) {
+    } else if (event instanceof BrokersRestarted restart) {
       restarting = !restart.complete();
-    } else if (event instanceof ClusterEvent.NodeStarted start && !restarting) {
+    } else if (event instanceof NodeStarted start && !restarting) {
       exited(start.node(), line);
     }
   }
@@ -361,7 +365,7 @@ public final class LivenessCheck {
     unread.removeIf(node -> finalReads.containsKey(node) || excepted.contains(node));
     if (!unread.isEmpty()) {
       String why = "The history has no final read of %s.".formatted(String.join(", ", unread));
-      inconclusive.add(new InconclusiveReason(InconclusiveReason.Kind.NOT_DRAINED, why));
+      inconclusive.add(new InconclusiveReason(InconclusiveReason.Kind.INCOMPLETE_READ, why));
     }
     if (!faults.isEmpty() && (firstFaultNanos == Long.MAX_VALUE || groups.isEmpty())) {
       inconclusive.add(
@@ -386,7 +390,7 @@ public final class LivenessCheck {
     if (!created.isEmpty() && finalReads.size() + excepted.size() < brokers) {
       String why =
           "The history has final reads of %d of %d brokers.".formatted(finalReads.size(), brokers);
-      return Optional.of(new InconclusiveReason(InconclusiveReason.Kind.NOT_DRAINED, why));
+      return Optional.of(new InconclusiveReason(InconclusiveReason.Kind.INCOMPLETE_READ, why));
     }
     Set<String> keys = new TreeSet<>(created);
     finalReads.values().forEach(ends -> keys.addAll(ends.keySet()));
@@ -399,7 +403,7 @@ public final class LivenessCheck {
             && !excepted.contains(node)
             && (end == null || end.outcome() == OperationType.INVOKE)) {
           String why = "The history has no final read of %s on %s.".formatted(key, node);
-          return Optional.of(new InconclusiveReason(InconclusiveReason.Kind.NOT_DRAINED, why));
+          return Optional.of(new InconclusiveReason(InconclusiveReason.Kind.INCOMPLETE_READ, why));
         }
       }
     }
@@ -409,10 +413,10 @@ public final class LivenessCheck {
   /**
    * Returns the reasons why the cluster served too little for the run to prove anything.
    *
-   * @param floor least number of acknowledgements after the last fault
+   * @param minSamples least number of acknowledgements after the last fault
    * @param consumes whether the run is to show something about consumers
    */
-  public List<InconclusiveReason> inconclusive(long floor, boolean consumes) {
+  public List<InconclusiveReason> inconclusiveReasons(long minSamples, boolean consumes) {
     List<String> reasons = new ArrayList<>();
     if (writes.succeeded + attempts("cas").succeeded == 0) {
       return List.of(
@@ -435,13 +439,13 @@ public final class LivenessCheck {
     }
     if (Stream.of(LogOperations.READ, LogOperations.MAX_OFFSET, "write", "cas")
             .anyMatch(operations::containsKey)
-        && readsAfter < floor / 4) {
+        && readsAfter < minSamples / 4) {
       reasons.add("Hardly any read succeeded after the faults.");
     }
-    if (!faults.isEmpty() && writesAfter < floor) {
+    if (!faults.isEmpty() && writesAfter < minSamples) {
       reasons.add(
           "Only %d sends were acknowledged after the faults, fewer than the minimum of %d."
-              .formatted(writesAfter, floor));
+              .formatted(writesAfter, minSamples));
     }
     queues.entrySet().stream()
         .filter(queue -> queue.getValue().missing(consumes) > 0)

@@ -157,7 +157,7 @@ public final class DelayCheck extends JudgedCheck {
         long earlyMillis = Math.round((due - read.endNanos()) / 1e6);
         String what =
             "was seen %d ms before its delay of %d ms was over".formatted(earlyMillis, delay);
-        broken(
+        violated(
             AnomalyKind.EARLY_DELIVERY,
             timer(value).earlyMillis(earlyMillis),
             what,
@@ -185,7 +185,7 @@ public final class DelayCheck extends JudgedCheck {
           Math.max(worstLateNanos, read.endNanos() - Math.max(dueAtLatest, disturbedNanos));
       if (late > LATE_TIMEOUT.toNanos() && !judge.waives(risk.at(read.endNanos()))) {
         String what = "was seen %s after it was due, in quiet times".formatted(millis(late));
-        broken(
+        violated(
             AnomalyKind.LATE_DELIVERY,
             timer(value),
             what,
@@ -212,7 +212,7 @@ public final class DelayCheck extends JudgedCheck {
         long late = poll.startNanos() - Math.max(dueNanos, quiet.getKey());
         if (late > LATE_TIMEOUT.toNanos() && poll.from() <= read.offset()) {
           String what = "was not there %s after it was due, in quiet times".formatted(millis(late));
-          broken(
+          violated(
               AnomalyKind.LATE_DELIVERY,
               timer(send.message().value()),
               what,
@@ -228,7 +228,7 @@ public final class DelayCheck extends JudgedCheck {
     }
 
     /** Reports a message that came at a wrong time. */
-    private void broken(
+    private void violated(
         AnomalyKind kind,
         AnomalyDetails details,
         String what,

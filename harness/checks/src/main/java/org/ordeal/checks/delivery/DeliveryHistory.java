@@ -234,7 +234,7 @@ final class DeliveryHistory {
   }
 
   /** Returns whether the history was read to its end. */
-  boolean whole() {
+  boolean isComplete() {
     return cut == null;
   }
 
@@ -245,7 +245,7 @@ final class DeliveryHistory {
     return unread.computeIfAbsent(
         String.valueOf(key),
         name ->
-            whole()
+            isComplete()
                 ? replicas
                     .undecided(queue -> queue.equals(name) || !keys.contains(name))
                     .map("a queue was not read to its end (%s)"::formatted)
@@ -343,10 +343,10 @@ final class DeliveryHistory {
       String summary,
       AnomalyDetails details,
       Disappearance gone,
-      @Nullable Operation broken,
+      @Nullable Operation violated,
       @Nullable Operation... witnesses) {
     anomalies.add(kind, key, summary, details, witnesses);
-    anomalies.explain(kind, replicas.faults().explain(kind, key, gone), broken);
+    anomalies.explain(kind, replicas.faults().explain(kind, key, gone), violated);
     if (kind == AnomalyKind.NEVER_DELIVERED && history.survived(subject(details))) {
       whereabouts.merge(kind.inQueue(), 1L, Long::sum);
     }
@@ -355,21 +355,21 @@ final class DeliveryHistory {
   /**
    * Compares the replicas and makes the result.
    *
-   * @param doubt why the history proves nothing, or null
+   * @param inconclusive why the history proves nothing, or null
    * @param passed the reason of a pass
    * @param extra further counts, of things that are no anomalies
    */
   CheckResult result(
       String check,
-      @Nullable String doubt,
+      @Nullable String inconclusive,
       String passed,
       long operations,
       Map<String, Long> extra) {
-    pending = doubt != null;
+    pending = inconclusive != null;
     addGone();
     addRefused();
     addConflicts();
-    String undecided = cut != null ? cut : doubt;
+    String undecided = cut != null ? cut : inconclusive;
     if (!replicas.compare(budget.deadline(startNanos), anomalies) && undecided == null) {
       undecided = budget.timeIsUp();
     }

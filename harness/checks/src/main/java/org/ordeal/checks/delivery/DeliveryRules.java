@@ -315,7 +315,7 @@ final class DeliveryRules {
       QueuedMessage message, @Nullable Delivery delivery, DeliveryHistory history) {
     long reached = highestFinished.getOrDefault(message.queue, -1L);
     boolean overtaken = subscription.kind().isOrderly() && message.offset < reached;
-    if (!history.whole() || !(model.settled || overtaken)) {
+    if (!history.isComplete() || !(model.settled || overtaken)) {
       return;
     }
     if (delivery == null) {
@@ -601,7 +601,7 @@ final class DeliveryRules {
     ConsumerStep acknowledged = delivery.acknowledgement;
     testedPops =
         testedPops || !judge.wouldWaive(unansweredPops(message, delivery.steps.get(0), false));
-    if (acknowledged != null && model.settled && history.whole()) {
+    if (acknowledged != null && model.settled && history.isComplete()) {
       anomalies.end(acknowledged.completion(), ObligationStatus.SATISFIED);
     }
     int pops = 1;

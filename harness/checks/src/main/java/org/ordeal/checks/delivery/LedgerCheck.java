@@ -100,7 +100,7 @@ public final class LedgerCheck extends DescribedCheck {
     long holes = old.stream().filter(send -> !isBefore(send, firstMoved)).count();
     long expired = old.size() - holes;
     if (reason == null) {
-      reason = inconclusive(read, unread, missing.size(), acknowledged, expired);
+      reason = whyInconclusive(read, unread, missing.size(), acknowledged, expired);
     }
     for (SendOp send : old) {
       boolean known = reason == null || acknowledged == expired;
@@ -142,7 +142,7 @@ public final class LedgerCheck extends DescribedCheck {
     return send.offset() <= firstReturned.getOrDefault(send.key(), Long.MAX_VALUE);
   }
 
-  private static @Nullable String inconclusive(
+  private static @Nullable String whyInconclusive(
       boolean read, @Nullable String unread, int missing, long acknowledged, long expired) {
     if (acknowledged == 0) {
       return "No send was acknowledged, so nothing was tested.";

@@ -19,6 +19,7 @@ import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.BrokerRole;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.ClusterEvent;
+import org.ordeal.history.ClusterEvent.ForeignEvent;
 import org.ordeal.history.ClusterEvent.RoleChanged;
 import org.ordeal.history.ClusterEvent.RolesUnknown;
 import org.ordeal.history.LogOperations;
@@ -121,7 +122,7 @@ public final class ReadAvailabilityCheck extends JudgedCheck {
     }
 
     private void event(Operation operation, ClusterEvent event) {
-      if (event instanceof RolesUnknown || event instanceof ClusterEvent.ForeignEvent) {
+      if (event instanceof RolesUnknown || event instanceof ForeignEvent) {
         return;
       }
       groups.values().forEach(group -> gaps(group, operation.time()));

@@ -138,7 +138,7 @@ public final class TransactionCheck extends JudgedCheck {
     IndexedMessage message = half.message();
     Operation commit = told(message, COMMIT, Integer.MAX_VALUE);
     if (commit == null && told(message, ROLLBACK, Integer.MAX_VALUE) != null) {
-      queues.end(message, ObligationStatus.of(ObligationState.MET, "rolled back"));
+      queues.end(message, ObligationStatus.of(ObligationState.SATISFIED, "rolled back"));
     } else if (!settled) {
       queues.end(
           message, ObligationStatus.untested("nobody waited long enough for the broker to ask"));

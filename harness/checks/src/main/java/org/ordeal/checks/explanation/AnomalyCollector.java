@@ -59,7 +59,7 @@ public final class AnomalyCollector {
 
   /** Returns why the obligations that were ended prove nothing. */
   public Optional<String> untested() {
-    return statuses.inconclusive();
+    return statuses.whyInconclusive();
   }
 
   /**
@@ -136,15 +136,15 @@ public final class AnomalyCollector {
    * Notes the faults that explain the anomaly just added.
    *
    * @param faults of {@link FaultTimeline#explain}; an empty set explains nothing
-   * @param broken the acknowledgement whose obligation it breaks, if any
+   * @param violated the acknowledgement whose obligation it breaks, if any
    */
-  public void explain(AnomalyKind kind, Suspects faults, @Nullable Operation... broken) {
-    Arrays.stream(broken)
+  public void explain(AnomalyKind kind, Suspects faults, @Nullable Operation... violated) {
+    Arrays.stream(violated)
         .forEach(acknowledgement -> end(acknowledgement, ObligationStatus.violated(kind)));
     explanations.add(
         kind,
         faults,
-        Arrays.stream(broken).filter(Objects::nonNull).mapToLong(Operation::index).toArray());
+        Arrays.stream(violated).filter(Objects::nonNull).mapToLong(Operation::index).toArray());
   }
 
   /**
@@ -184,24 +184,29 @@ public final class AnomalyCollector {
   }
 
   /**
-   * The result: a failure where anything was met, unknown where there is an inconclusive reason,
+   * The result: a failure where anything was found, unknown where there is an inconclusive reason,
    * else a pass.
    *
-   * @param why why the history proves nothing, or null
+   * @param inconclusive why the history proves nothing, or null
    * @param passed the reason of a pass
    * @param extra further counts, of things that are no anomalies
    */
   public CheckResult result(
-      String check, @Nullable String why, String passed, long operations, Map<String, Long> extra) {
+      String check,
+      @Nullable String inconclusive,
+      String passed,
+      long operations,
+      Map<String, Long> extra) {
     extra.forEach(counts::putIfAbsent);
-    Verdict verdict = !none() ? Verdict.FAIL : why != null ? Verdict.UNKNOWN : Verdict.PASS;
+    Verdict verdict =
+        !none() ? Verdict.FAIL : inconclusive != null ? Verdict.UNKNOWN : Verdict.PASS;
     String reason =
         switch (verdict) {
           case FAIL -> examples().get(0).summary() + " In all: " + failures() + ".";
-          case UNKNOWN -> String.valueOf(why);
+          case UNKNOWN -> String.valueOf(inconclusive);
           case PASS -> passed;
         };
-    return resultWith(check, verdict, reason, operations, Map.of()).inconclusive(why);
+    return resultWith(check, verdict, reason, operations, Map.of()).withInconclusive(inconclusive);
   }
 
   /** Returns the result of a check that decides its verdict itself; see {@link CheckResult}. */

@@ -13,7 +13,7 @@ import org.ordeal.history.ObligationLog;
 /** Counts explained occurrences by anomaly, and by the faults and facts that explain them. */
 public final class Explanations {
 
-  private record Occurrence(AnomalyKind anomaly, List<Suspects> needed, List<Long> broken) {}
+  private record Occurrence(AnomalyKind anomaly, List<Suspects> needed, List<Long> violated) {}
 
   private record CauseKey(AnomalyKind anomaly, List<List<Suspect>> needed) {}
 
@@ -27,8 +27,8 @@ public final class Explanations {
    */
   public void add(AnomalyKind anomaly, Suspects suspects, long... acknowledgements) {
     if (!suspects.isEmpty()) {
-      List<Long> broken = Arrays.stream(acknowledgements).boxed().toList();
-      occurrences.add(new Occurrence(anomaly, List.of(suspects), broken));
+      List<Long> violated = Arrays.stream(acknowledgements).boxed().toList();
+      occurrences.add(new Occurrence(anomaly, List.of(suspects), violated));
     }
   }
 
@@ -58,7 +58,7 @@ public final class Explanations {
           List<List<Suspect>> more = reason.needed.subList(1, reason.needed.size());
           Explanation why = new Explanation(reason.anomaly, all.size(), reason.needed.get(0), more);
           list.add(why);
-          all.forEach(one -> one.broken.forEach(index -> statuses.explain(index, why)));
+          all.forEach(one -> one.violated.forEach(index -> statuses.explain(index, why)));
         });
     return list;
   }

@@ -16,9 +16,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.ClusterEvent;
+import org.ordeal.history.ClusterEvent.BrokersRestarted;
 import org.ordeal.history.ClusterEvent.FaultChanged;
+import org.ordeal.history.ClusterEvent.FaultInfo;
+import org.ordeal.history.ClusterEvent.HarnessNote;
 import org.ordeal.history.ClusterEvent.LogRead;
 import org.ordeal.history.ClusterEvent.LogsUnread;
+import org.ordeal.history.ClusterEvent.NodeStarted;
 import org.ordeal.history.ClusterEvent.RecoveryEnded;
 import org.ordeal.history.ClusterEvent.RoleChanged;
 import org.ordeal.history.ClusterEvent.RolesUnknown;
@@ -34,6 +38,9 @@ import org.ordeal.history.format.HistoryReader;
 import org.ordeal.history.format.HistorySource;
 import org.ordeal.history.typed.History;
 import org.ordeal.history.typed.Op;
+import org.ordeal.history.typed.Op.JoinOp;
+import org.ordeal.history.typed.Op.LeaveOp;
+import org.ordeal.history.typed.Op.ResetOp;
 import org.ordeal.history.typed.Op.SendOp;
 
 /**
@@ -180,7 +187,7 @@ public final class FaultTimeline {
     if (op instanceof SendOp && op.endNanos() - op.startNanos() > SLOW_SEND_NANOS) {
       Disruption kind = op.ok() ? Disruption.SLOW_SEND : Disruption.SEND_TIMEOUT;
       record(kind, null, op.startNanos(), op.endNanos());
-    } else if (op instanceof Op.JoinOp || op instanceof Op.LeaveOp || op instanceof Op.ResetOp) {
+    } else if (op instanceof JoinOp || op instanceof LeaveOp || op instanceof ResetOp) {
       record(Disruption.REBALANCE, op.key(), op.startNanos(), op.endNanos());
     }
   }
@@ -202,13 +209,12 @@ public final class FaultTimeline {
   }
 
   private void take(ClusterEvent event, long nanos, long position) {
-    if (!(event instanceof ClusterEvent.HarnessNote)) {
+    if (!(event instanceof HarnessNote)) {
       record(Disruption.NEMESIS_EVENT, null, nanos, nanos);
     }
     boolean disturbed =
         !windows.isEmpty() || recorded.containsKey(new Track(Set.of(Disruption.ROLE_CHANGE), null));
-    if (event instanceof ClusterEvent.BrokersRestarted
-        || (event instanceof RecoveryEnded && disturbed)) {
+    if (event instanceof BrokersRestarted || (event instanceof RecoveryEnded && disturbed)) {
       record(Disruption.RECOVERY, null, nanos, nanos);
     }
     if (event instanceof FaultChanged change) {
@@ -224,7 +230,7 @@ public final class FaultTimeline {
       groups.values().forEach(group -> group.forget(position));
     } else if (event instanceof LogRead reading) {
       byNode.getOrDefault(reading.node(), new Replicas()).take(reading, position);
-    } else if (event instanceof ClusterEvent.NodeStarted start) {
+    } else if (event instanceof NodeStarted start) {
       started.put(position, start.node());
     } else if (event instanceof LogsUnread unread) {
       assumed = unread.window();
@@ -239,7 +245,7 @@ public final class FaultTimeline {
     }
   }
 
-  private void take(ClusterEvent.FaultInfo fault, Stage stage, long nanos, long position) {
+  private void take(FaultInfo fault, Stage stage, long nanos, long position) {
     if (stage == Stage.BEGINNING) {
       windows.stream()
           .filter(window -> window.settledAt < position)
@@ -253,7 +259,7 @@ public final class FaultTimeline {
       }
     }
     FaultWindow window = open.get(fault.id());
-    if (window != null && stage == Stage.IN_FORCE) {
+    if (window != null && stage == Stage.ACTIVE) {
       window.active(fault.nodes(), position);
     } else if (window != null && stage.over()) {
       open.remove(fault.id());
@@ -264,7 +270,7 @@ public final class FaultTimeline {
   }
 
   /** Returns the first position whose acknowledgement may be unsynced when a fault begins. */
-  private long reach(ClusterEvent.FaultInfo fault, long nanos, long now) {
+  private long reach(FaultInfo fault, long nanos, long now) {
     Duration usual = Objects.requireNonNullElse(assumed, Duration.ofMillis(FLUSH_MILLIS));
     long flush = Objects.requireNonNullElse(fault.flushInterval(), usual).toMillis();
     long writeBack =
@@ -283,7 +289,7 @@ public final class FaultTimeline {
   }
 
   /** Returns an age of write-back in milliseconds; a negative attribute means never. */
-  private static long age(ClusterEvent.FaultInfo fault, String attribute, long otherwise) {
+  private static long age(FaultInfo fault, String attribute, long otherwise) {
     long millis =
         fault.attributes().get(attribute) instanceof Number age ? age.longValue() : otherwise;
     return millis < 0 ? FOREVER_MILLIS : Math.min(millis, FOREVER_MILLIS);

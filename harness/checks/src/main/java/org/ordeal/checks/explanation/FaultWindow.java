@@ -3,7 +3,7 @@ package org.ordeal.checks.explanation;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.ordeal.history.ClusterEvent;
+import org.ordeal.history.ClusterEvent.FaultInfo;
 import org.ordeal.history.FaultTraits;
 import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.LossCause;
@@ -15,7 +15,7 @@ final class FaultWindow {
   /** Offset of a clock fault that names none. */
   private static final long DEFAULT_SKEW_MILLIS = 60_000;
 
-  final ClusterEvent.FaultInfo fault;
+  final FaultInfo fault;
   final FaultTraits traits;
   final long beganAt;
   final long beganNanos;
@@ -40,7 +40,7 @@ final class FaultWindow {
   /** Beginning of the first fault after {@link #settledAt}. */
   long followedAt = Long.MAX_VALUE;
 
-  FaultWindow(ClusterEvent.FaultInfo fault, long beganAt, long beganNanos, long reachesBackTo) {
+  FaultWindow(FaultInfo fault, long beganAt, long beganNanos, long reachesBackTo) {
     this.fault = fault;
     this.traits = fault.traits();
     this.nodes = fault.nodes();

@@ -17,6 +17,7 @@ import org.ordeal.checks.HistoryCheck;
 import org.ordeal.checks.explanation.OccurrenceTimes;
 import org.ordeal.checks.linearizability.search.Counterexample;
 import org.ordeal.checks.linearizability.search.Decision;
+import org.ordeal.checks.linearizability.search.Decision.SearchState;
 import org.ordeal.checks.linearizability.search.FrontierEngine;
 import org.ordeal.checks.linearizability.search.ObjectModel;
 import org.ordeal.checks.linearizability.search.Partition;
@@ -345,7 +346,7 @@ public class LinearizabilityCheck implements HistoryCheck {
       Partition partition, Counterexample counterexample, Witnesses witnesses) {
     List<Map<String, Object>> list = new ArrayList<>();
     BitSet rows = counterexample.rows();
-    for (Decision.SearchState configuration : counterexample.configurations()) {
+    for (SearchState configuration : counterexample.configurations()) {
       List<Long> tookEffect = new ArrayList<>();
       for (int row : configuration.tookEffect()) {
         if (rows.get(row)) {

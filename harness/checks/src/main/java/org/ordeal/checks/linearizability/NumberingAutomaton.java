@@ -21,7 +21,7 @@ final class NumberingAutomaton<S> implements Automaton {
   private static final int BYTES_PER_ELEMENT = 4;
 
   private final BiFunction<S, Transition, List<S>> step;
-  private final Function<S, String> words;
+  private final Function<S, String> describer;
   private final RemainingBudget limits;
   private final List<S> states = new ArrayList<>();
   private final Map<S, Integer> numbers = new HashMap<>();
@@ -30,15 +30,15 @@ final class NumberingAutomaton<S> implements Automaton {
    * Makes the automaton.
    *
    * @param step returns every state that an operation can lead to
-   * @param words describes a state
+   * @param describer describes a state
    */
   NumberingAutomaton(
       S initial,
       BiFunction<S, Transition, List<S>> step,
-      Function<S, String> words,
+      Function<S, String> describer,
       RemainingBudget limits) {
     this.step = step;
-    this.words = words;
+    this.describer = describer;
     this.limits = limits;
     number(initial);
   }
@@ -68,6 +68,6 @@ final class NumberingAutomaton<S> implements Automaton {
 
   @Override
   public String show(int state) {
-    return words.apply(states.get(state));
+    return describer.apply(states.get(state));
   }
 }

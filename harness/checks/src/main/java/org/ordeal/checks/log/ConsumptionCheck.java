@@ -58,7 +58,7 @@ public final class ConsumptionCheck extends JudgedCheck {
                 () -> offsets.size() * BYTES_PER_OFFSET,
                 at -> take(history, at, offsets))
             .or(() -> truncation(history))
-            .or(offsets::inconclusive);
+            .or(offsets::whyInconclusive);
     history.ok(PollOp.class).forEach(poll -> polled(anomalies, poll));
     long polls = history.ok(PollOp.class).count();
     long answers = history.ok(CommittedOp.class).count();

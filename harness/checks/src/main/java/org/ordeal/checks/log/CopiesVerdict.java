@@ -29,7 +29,7 @@ final class CopiesVerdict {
     this.anomalies = pass.anomalies;
   }
 
-  /** Adds everything to the findings. */
+  /** Adds everything to the anomalies. */
   void judge() {
     pass.resent.forEach(value -> judge(value, pass.sends(value)));
   }

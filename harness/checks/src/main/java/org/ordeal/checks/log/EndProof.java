@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 record EndProof(long end, int invokedAt, int position, @Nullable EndProof before, int depth) {
 
   /** Ends that went back this often, each below the last, have been reported often enough. */
-  private static final int MAX = 100;
+  private static final int MAX_PROOFS = 100;
 
   /** Returns the chain with a further proof. */
   static @Nullable EndProof add(@Nullable EndProof chain, long end, int invokedAt, int position) {
@@ -24,7 +24,7 @@ record EndProof(long end, int invokedAt, int position, @Nullable EndProof before
     while (rest != null && rest.end <= end) {
       rest = rest.before;
     }
-    if (end <= 0 || (rest != null && rest.depth >= MAX)) {
+    if (end <= 0 || (rest != null && rest.depth >= MAX_PROOFS)) {
       return rest;
     }
     return new EndProof(end, invokedAt, position, rest, rest == null ? 1 : rest.depth + 1);

@@ -1,6 +1,7 @@
 package org.ordeal.checks.log;
 
 import java.util.stream.IntStream;
+import org.ordeal.checks.log.QueueLog.ReplicaRead;
 import org.ordeal.history.ClusterEvent.MessagesExpired;
 import org.ordeal.history.typed.History;
 import org.ordeal.history.typed.Op.NemesisOp;
@@ -37,7 +38,7 @@ final class Expiry {
   }
 
   /** Returns whether a node has let the message at an offset expire. */
-  boolean on(QueueLog.ReplicaRead finalRead, long offset, long sentAt) {
+  boolean on(ReplicaRead finalRead, long offset, long sentAt) {
     return offset < finalRead.min && isOld(sentAt);
   }
 

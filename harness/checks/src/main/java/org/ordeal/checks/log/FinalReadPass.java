@@ -2,6 +2,7 @@ package org.ordeal.checks.log;
 
 import java.util.List;
 import java.util.Objects;
+import org.ordeal.checks.log.QueueLog.ReplicaRead;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.typed.Op.OffsetRange;
 import org.ordeal.history.typed.Op.ScanEndOp;
@@ -13,21 +14,20 @@ record FinalReadPass(ValueRecords values, OffsetAssignments places) {
 
   /** Takes messages that a node returned. */
   void returned(ScanOp scan, QueueLog queue) {
-    QueueLog.ReplicaRead finalRead = finalRead(queue, scan.node());
+    ReplicaRead finalRead = finalRead(queue, scan.node());
     for (Sighting seen : scan.sightings()) {
       returned(queue, finalRead, seen.offset(), seen.message().number(), seen.completedAt());
     }
   }
 
-  private static QueueLog.ReplicaRead finalRead(QueueLog queue, String node) {
-    QueueLog.ReplicaRead finalRead =
-        queue.finalReads.computeIfAbsent(node, QueueLog.ReplicaRead::new);
+  private static ReplicaRead finalRead(QueueLog queue, String node) {
+    ReplicaRead finalRead = queue.finalReads.computeIfAbsent(node, ReplicaRead::new);
     finalRead.goesOn();
     return finalRead;
   }
 
   private void returned(
-      QueueLog queue, QueueLog.ReplicaRead finalRead, long offset, int value, int position) {
+      QueueLog queue, ReplicaRead finalRead, long offset, int value, int position) {
     values.set(value, ValueRecords.IN_FINAL_READ);
     values.round[value] = Math.min(values.round[value], finalRead.rounds);
     places.seen(queue, offset, value, position);
@@ -47,7 +47,7 @@ record FinalReadPass(ValueRecords values, OffsetAssignments places) {
 
   /** Takes the end of the read of one replica. */
   void ended(ScanEndOp end, QueueLog queue) {
-    QueueLog.ReplicaRead finalRead = finalRead(queue, end.node());
+    ReplicaRead finalRead = finalRead(queue, end.node());
     finalRead.ended = true;
     finalRead.complete = end.ok();
     finalRead.endedAt = end.completedAt();

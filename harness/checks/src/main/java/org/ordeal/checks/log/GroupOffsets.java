@@ -23,8 +23,8 @@ import org.ordeal.history.typed.Op.CommitOp;
 import org.ordeal.history.typed.Op.CommittedOp;
 
 /**
- * Committed offsets of one consumer group, by queue. A commit is met when a broker names its offset
- * or a later one.
+ * Committed offsets of one consumer group, by queue. A commit is satisfied when a broker names its
+ * offset or a later one.
  *
  * <p>A broker keeps offsets in memory and writes and copies them every few seconds, so the newest
  * may go when its process ends or another broker leads. Without a fault no offset goes back at all.
@@ -86,7 +86,7 @@ final class GroupOffsets {
   }
 
   /** Returns a sentence where offsets are gone that were too young to prove anything. */
-  Optional<String> inconclusive() {
+  Optional<String> whyInconclusive() {
     return goneEarly.isEmpty()
         ? Optional.empty()
         : Optional.of(

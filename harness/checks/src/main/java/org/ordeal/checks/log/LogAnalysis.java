@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.DescribedCheck;
 import org.ordeal.checks.explanation.AnomalyCollector;
+import org.ordeal.checks.log.QueueLog.ReplicaRead;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.MessageCounts;
 import org.ordeal.history.Verdict;
@@ -28,10 +29,10 @@ record LogAnalysis(String check, boolean finalReadRequired) {
     }
     ReadCoverage coverage = new ReadCoverage(pass.queueList);
     LogVerdict judge = new LogVerdict(pass, coverage, budget.deadline(start));
-    boolean whole = judge.judge();
+    boolean complete = judge.judge();
     List<QueueLog> notReadToEnd = notReadToEnd(pass, coverage);
     Verdict verdict = verdict(pass, notReadToEnd);
-    if (!whole && verdict == Verdict.PASS) {
+    if (!complete && verdict == Verdict.PASS) {
       return undecided(pass, budget.timeIsUp());
     }
     if (verdict == Verdict.PASS && truncated.isPresent()) {
@@ -42,20 +43,20 @@ record LogAnalysis(String check, boolean finalReadRequired) {
             + truncated.map(text -> " " + text).orElse("");
     return anomalies
         .resultWith(check, verdict, reason, pass.judged(), details(pass, judge))
-        .inconclusive(
+        .withInconclusive(
             verdict == Verdict.FAIL
-                ? inconclusive(pass, notReadToEnd, coverage, whole, budget)
+                ? whyInconclusive(pass, notReadToEnd, coverage, complete, budget)
                 : null);
   }
 
   /** Returns why there may be more anomalies than were found; null where everything was judged. */
-  private static @Nullable String inconclusive(
+  private static @Nullable String whyInconclusive(
       LogPass pass,
       List<QueueLog> notReadToEnd,
       ReadCoverage coverage,
-      boolean whole,
+      boolean complete,
       CheckBudget budget) {
-    if (!whole) {
+    if (!complete) {
       return budget.timeIsUp();
     }
     long undecided = pass.anomalies.count(MessageCounts.UNDECIDED);
@@ -133,7 +134,7 @@ record LogAnalysis(String check, boolean finalReadRequired) {
       entry.put("end", queue.provenEnd());
       entry.put("drained", queue.readToEnd());
       Map<String, Object> nodes = new HashMap<>();
-      for (QueueLog.ReplicaRead finalRead : queue.finalReads.values()) {
+      for (ReplicaRead finalRead : queue.finalReads.values()) {
         nodes.put(finalRead.node, finalRead.values.size());
       }
       entry.put("nodes", nodes);

@@ -13,6 +13,7 @@ import org.ordeal.checks.explanation.AnomalyCollector;
 import org.ordeal.checks.explanation.Disappearance;
 import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.checks.explanation.Suspects;
+import org.ordeal.checks.log.QueueLog.ReplicaRead;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.OperationType;
@@ -85,7 +86,7 @@ final class LogPass {
     long bytes = values.bytes() + consequences.bytes();
     for (QueueLog queue : queueList) {
       bytes += queue.told.bytes() + queue.retold.bytes();
-      for (QueueLog.ReplicaRead finalRead : queue.finalReads.values()) {
+      for (ReplicaRead finalRead : queue.finalReads.values()) {
         bytes += finalRead.values.bytes() + finalRead.earlier.bytes();
       }
     }
@@ -172,7 +173,7 @@ final class LogPass {
         values.queue[value] = queue.number;
       }
     } else if (op.isFinalRead()) {
-      queue.finalReads.computeIfAbsent(op.node(), QueueLog.ReplicaRead::new);
+      queue.finalReads.computeIfAbsent(op.node(), ReplicaRead::new);
     } else {
       proved.put(op.invokedAt(), queue.proof);
     }

@@ -5,6 +5,7 @@ import java.util.Map;
 import org.ordeal.checks.explanation.AnomalyCollector;
 import org.ordeal.checks.explanation.Disappearance;
 import org.ordeal.checks.explanation.Suspects;
+import org.ordeal.checks.log.QueueLog.ReplicaRead;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.anomaly.AnomalyDetails;
 
@@ -35,7 +36,7 @@ final class LogVerdict {
   }
 
   /**
-   * Adds everything to the findings.
+   * Adds everything to the anomalies.
    *
    * @return whether the time sufficed; if not, there may be more
    */
@@ -74,7 +75,7 @@ final class LogVerdict {
   private void endWentBack(QueueLog queue) {
     long end = 0;
     int endedAt = ValueRecords.NONE;
-    for (QueueLog.ReplicaRead finalRead : queue.finalReads.values()) {
+    for (ReplicaRead finalRead : queue.finalReads.values()) {
       end = Math.max(end, finalRead.values.end());
       int last = queue.latestValue(finalRead.min - 1);
       if (last != OffsetTable.NOTHING && pass.expiry.isOld(values.sentAt[last])) {

@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.explanation.AnomalyCollector;
 import org.ordeal.checks.explanation.Disappearance;
+import org.ordeal.checks.log.QueueLog.ReplicaRead;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.MessageCounts;
 import org.ordeal.history.ObligationLog.ObligationStatus;
@@ -156,7 +157,7 @@ final class MessageAccounts {
   private int serving(QueueLog queue, int value, long offset) {
     int serving = 0;
     int expired = 0;
-    for (QueueLog.ReplicaRead finalRead : queue.finalReads.values()) {
+    for (ReplicaRead finalRead : queue.finalReads.values()) {
       if (serves(queue, finalRead, value, offset)) {
         serving++;
       } else if (pass.expiry.on(finalRead, offset, values.sentAt[value])) {
@@ -180,7 +181,7 @@ final class MessageAccounts {
   }
 
   /** Returns whether a node served the message in its last final read, at whatever offset. */
-  private boolean serves(QueueLog queue, QueueLog.ReplicaRead finalRead, int value, long offset) {
+  private boolean serves(QueueLog queue, ReplicaRead finalRead, int value, long offset) {
     if (finalRead.values.value(offset) == value) {
       return true;
     }

@@ -2,6 +2,7 @@ package org.ordeal.checks.log;
 
 import java.util.List;
 import org.ordeal.checks.explanation.AnomalyCollector;
+import org.ordeal.checks.log.QueueLog.ReplicaRead;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.history.anomaly.AnomalyDetails.ObservedState;
@@ -46,9 +47,9 @@ final class ReplicaComparison {
     return outOfTime;
   }
 
-  /** Adds the differences and gaps of a queue to the findings. */
+  /** Adds the differences and gaps of a queue to the anomalies. */
   void compare(QueueLog queue) {
-    List<QueueLog.ReplicaRead> complete =
+    List<ReplicaRead> complete =
         queue.finalReads.values().stream().filter(finalRead -> finalRead.complete).toList();
     if (complete.isEmpty()) {
       return;
@@ -59,19 +60,19 @@ final class ReplicaComparison {
     for (long offset = from; offset < served && !timeIsUp(offset - from); offset++) {
       compare(queue, complete, offset);
     }
-    QueueLog.ReplicaRead lowest =
+    ReplicaRead lowest =
         complete.stream().min(java.util.Comparator.comparingLong(d -> d.named)).orElseThrow();
     if (lowest.named > Math.max(from, served)) {
       unservedEnd(queue, Math.max(from, served), lowest);
     }
   }
 
-  private void compare(QueueLog queue, List<QueueLog.ReplicaRead> complete, long offset) {
+  private void compare(QueueLog queue, List<ReplicaRead> complete, long offset) {
     int first = OffsetTable.NOTHING;
-    QueueLog.ReplicaRead lacking = null;
-    QueueLog.ReplicaRead having = null;
+    ReplicaRead lacking = null;
+    ReplicaRead having = null;
     boolean differ = false;
-    for (QueueLog.ReplicaRead finalRead : complete) {
+    for (ReplicaRead finalRead : complete) {
       int value = finalRead.values.value(offset);
       if (value == OffsetTable.NOTHING) {
         // What a node lacks before its beginning is told once, not offset by offset.
@@ -95,9 +96,8 @@ final class ReplicaComparison {
    * A node that begins a queue later than another lacks messages which the other serves: were it
    * the leader, nobody could read them. Each node lets old ones expire at its own time.
    */
-  private void beginsLater(
-      QueueLog queue, List<QueueLog.ReplicaRead> complete, QueueLog.ReplicaRead late) {
-    for (QueueLog.ReplicaRead other : complete) {
+  private void beginsLater(QueueLog queue, List<ReplicaRead> complete, ReplicaRead late) {
+    for (ReplicaRead other : complete) {
       long[] lackedAndLast = {0, -1};
       other.values.forEach(
           (offset, value, position) -> {
@@ -126,7 +126,7 @@ final class ReplicaComparison {
     }
   }
 
-  private void gap(QueueLog queue, long offset, QueueLog.ReplicaRead finalRead) {
+  private void gap(QueueLog queue, long offset, ReplicaRead finalRead) {
     anomalies.add(
         AnomalyKind.OFFSET_GAP,
         queue.key,
@@ -139,7 +139,7 @@ final class ReplicaComparison {
   }
 
   /** One entry for the whole tail, however long it is said to be. */
-  private void unservedEnd(QueueLog queue, long served, QueueLog.ReplicaRead finalRead) {
+  private void unservedEnd(QueueLog queue, long served, ReplicaRead finalRead) {
     anomalies.add(
         AnomalyKind.OFFSET_GAP,
         queue.key,
@@ -151,8 +151,7 @@ final class ReplicaComparison {
         finalRead.endedAt);
   }
 
-  private void divergence(
-      QueueLog queue, long offset, QueueLog.ReplicaRead one, QueueLog.ReplicaRead other) {
+  private void divergence(QueueLog queue, long offset, ReplicaRead one, ReplicaRead other) {
     int first = one.values.value(offset);
     int second = other.values.value(offset);
     AnomalyDetails details = AnomalyDetails.of(values.value(first)).offset(offset).node(other.node);

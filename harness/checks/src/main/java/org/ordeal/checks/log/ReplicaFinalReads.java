@@ -39,7 +39,7 @@ public final class ReplicaFinalReads {
 
   /**
    * Returns why it is not known of every message of some queues if any replica serves it. Replicas
-   * that end a queue before others do are not whole, but say so much.
+   * that end a queue before others do are not complete, but say so much.
    */
   public Optional<String> undecided(Predicate<String> queues) {
     return lacking(queues, ReadCoverage::decided);

@@ -38,7 +38,7 @@ final class Truncations {
     }
   }
 
-  /** Adds them to the findings. */
+  /** Adds them to the anomalies. */
   void find() {
     queue.told.forEach((offset, value, position) -> take(offset, value));
     for (TruncatedRange run : runs) {

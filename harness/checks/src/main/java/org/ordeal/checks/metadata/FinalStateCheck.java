@@ -16,7 +16,8 @@ import org.ordeal.checks.explanation.Risk;
 import org.ordeal.checks.explanation.RiskInterval;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
-import org.ordeal.history.ClusterEvent;
+import org.ordeal.history.ClusterEvent.BrokersRestarted;
+import org.ordeal.history.ClusterEvent.MessagesExpired;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.LogOperations.Lookup;
 import org.ordeal.history.OperationType;
@@ -26,9 +27,15 @@ import org.ordeal.history.anomaly.AnomalyDetails.ObservedState;
 import org.ordeal.history.typed.History;
 import org.ordeal.history.typed.IndexedMessage;
 import org.ordeal.history.typed.Op;
+import org.ordeal.history.typed.Op.IdleStateOp;
+import org.ordeal.history.typed.Op.LookupOp;
 import org.ordeal.history.typed.Op.NemesisOp;
 import org.ordeal.history.typed.Op.OffsetRange;
+import org.ordeal.history.typed.Op.PullAheadOp;
+import org.ordeal.history.typed.Op.ReadBehindOp;
+import org.ordeal.history.typed.Op.RoutesOp;
 import org.ordeal.history.typed.Op.ScanEndOp;
+import org.ordeal.history.typed.Op.TimeLookupOp;
 import org.ordeal.history.typed.Op.TransactionDecision;
 import org.ordeal.history.typed.Sighting;
 
@@ -84,7 +91,7 @@ public final class FinalStateCheck {
     this.judge = judge;
     testsIdleState = !judge.wouldWaive(Risk.IDLE_STATE.during(0, Long.MAX_VALUE));
     for (NemesisOp op : history.events()) {
-      if (op.event() instanceof ClusterEvent.MessagesExpired old) {
+      if (op.event() instanceof MessagesExpired old) {
         expiredUntilNanos = Math.max(expiredUntilNanos, old.beforeNanos() + SECOND);
       }
     }
@@ -93,12 +100,12 @@ public final class FinalStateCheck {
 
   private void take(Op op) {
     if (op instanceof NemesisOp nemesis) {
-      restarted |= nemesis.event() instanceof ClusterEvent.BrokersRestarted;
+      restarted |= nemesis.event() instanceof BrokersRestarted;
     } else if (op.outcome() == OperationType.INVOKE) {
       return;
-    } else if (op instanceof Op.RoutesOp) {
+    } else if (op instanceof RoutesOp) {
       answered(op);
-    } else if (op instanceof Op.LookupOp lookup && answered(op)) {
+    } else if (op instanceof LookupOp lookup && answered(op)) {
       if (!lookup.found().contains(lookup.wanted())) {
         notFound(
             op,
@@ -106,19 +113,19 @@ public final class FinalStateCheck {
             "the message " + lookup.wanted(),
             lookup.found());
       }
-    } else if (op instanceof Op.TimeLookupOp lookup && answered(op)) {
+    } else if (op instanceof TimeLookupOp lookup && answered(op)) {
       if (!borders(lookup.found(), lookup.wanted())
           && !judge.waives(Risk.TIME_INDEX.at(op.endNanos()))) {
         notFound(op, Lookup.TIME, "a message of the time " + lookup.wanted(), lookup.found());
       }
-    } else if (op instanceof Op.IdleStateOp state) {
+    } else if (op instanceof IdleStateOp state) {
       idleState(state);
-    } else if (op instanceof Op.PullAheadOp pull && pull.asked() != pull.next()) {
+    } else if (op instanceof PullAheadOp pull && pull.asked() != pull.next()) {
       String summary =
           "The follower %s moves a consumer that is ahead of it from offset %d to %d."
               .formatted(op.node(), pull.asked(), pull.next());
       report(AnomalyKind.GROUP_OFFSET_REGRESSION, op, summary, AnomalyDetails.NONE);
-    } else if (op instanceof Op.ReadBehindOp read) {
+    } else if (op instanceof ReadBehindOp read) {
       readBehind(read);
     } else if (op.isFinalRead() || op.isRoundRead()) {
       scanned(op, op.isFinalRead());
@@ -129,7 +136,7 @@ public final class FinalStateCheck {
     anomalies.add(kind, op.completion().key(), summary, details.node(op.node()), op.completion());
   }
 
-  private void idleState(Op.IdleStateOp answer) {
+  private void idleState(IdleStateOp answer) {
     Map<String, String> before = idle.get(answer.node());
     boolean initial =
         before == null && answer.endNanos() <= FaultTimeline.of(history).firstFaultNanos();
@@ -160,7 +167,7 @@ public final class FinalStateCheck {
     }
   }
 
-  private void forgotten(Op.IdleStateOp answer, String what, String was) {
+  private void forgotten(IdleStateOp answer, String what, String was) {
     MetadataKind kind = MetadataKind.of(what);
     String now = answer.state().get(what);
     ObservedState state = now == null ? ObservedState.ABSENT : ObservedState.DIFFERENT;
@@ -171,7 +178,7 @@ public final class FinalStateCheck {
         AnomalyKind.FORGOTTEN, answer, summary, AnomalyDetails.NONE.metadata(kind).observed(state));
   }
 
-  private void readBehind(Op.ReadBehindOp read) {
+  private void readBehind(ReadBehindOp read) {
     counts.merge(LogOperations.READ_BEHIND, 1L, Long::sum);
     if (read.oldest() != read.first()) {
       String got = read.first() < 0 ? "nothing" : "offset " + read.first();

@@ -242,7 +242,7 @@ class LivenessCheckTest {
       throws IOException {
     List<InconclusiveReason> inconclusive =
         new LivenessCheck(History.of(history.in(directory)), List.of(faults), AnomalyJudge.STRICT)
-            .inconclusive(1, consumes);
+            .inconclusiveReasons(1, consumes);
     return inconclusive.stream().map(InconclusiveReason::message).toList();
   }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
+import org.ordeal.checks.explanation.RoleTimeline.TakeOver;
 import org.ordeal.history.BrokerRole;
 import org.ordeal.history.ClusterEvent.RoleChanged;
 
@@ -23,6 +24,6 @@ class RoleTimelineTest {
     reports("n0", BrokerRole.FOLLOWER);
     reports("n0", BrokerRole.LEADER);
 
-    assertThat(roles.takeOvers()).endsWith(new RoleTimeline.TakeOver(4, "g0", "n1", "n0"));
+    assertThat(roles.takeOvers()).endsWith(new TakeOver(4, "g0", "n1", "n0"));
   }
 }

@@ -119,7 +119,8 @@ public final class Console implements Output {
           "fault %d, %s: %s%n",
           proof.number() + 1,
           proof.fault(),
-          colour.name(proof.verdict()) + (after.words().isEmpty() ? "" : "; " + after.words()));
+          colour.name(proof.verdict())
+              + (after.description().isEmpty() ? "" : "; " + after.description()));
       if (!results.reason().contains(proof.message())) {
         lines.println("  " + proof.message());
       }

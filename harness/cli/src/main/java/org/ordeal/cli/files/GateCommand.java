@@ -17,11 +17,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.campaigns.Shard;
 import org.ordeal.campaigns.gate.Gate;
+import org.ordeal.campaigns.gate.Gate.GateResult;
+import org.ordeal.campaigns.gate.Gate.RuleResult;
 import org.ordeal.campaigns.gate.Status;
 import org.ordeal.campaigns.gate.Work;
 import org.ordeal.cli.console.Console;
 import org.ordeal.cli.console.Subcommand;
 import org.ordeal.cli.kubernetes.ShardOptions;
+import org.ordeal.cli.kubernetes.ShardOptions.PodWork;
+import org.ordeal.cli.kubernetes.ShardOptions.ShardResult;
 import org.ordeal.cli.options.StoreOption;
 import org.ordeal.cluster.Systems;
 import org.ordeal.kubernetes.job.PodMain;
@@ -162,15 +166,14 @@ public final class GateCommand extends Subcommand {
     return kubernetes.run(
         spec,
         console,
-        new ShardOptions.PodWork(
+        new PodWork(
             Stream.of(system, baseline).filter(Objects::nonNull).toList(),
             all.stream().anyMatch(Work::needsFaultDisks),
             store.path().resolve("shards"),
             true,
             List.of(kubernetes.share(), "--store=" + PodMain.RESULTS)),
         shards -> {
-          ExitCode made =
-              ShardOptions.worst(shards.stream().map(ShardOptions.ShardResult::exitCode));
+          ExitCode made = ShardOptions.worst(shards.stream().map(ShardResult::exitCode));
           return made == ExitCode.PASS ? print(decide(gate)) : made;
         });
   }
@@ -192,7 +195,7 @@ public final class GateCommand extends Subcommand {
     return baseline == null || Gate.isSystem(baseline) ? List.of() : List.of(Path.of(baseline));
   }
 
-  private Gate.GateResult decide(Gate gate) {
+  private GateResult decide(Gate gate) {
     List<Path> paths = new ArrayList<>(results);
     if ((run || results.isEmpty()) && Gate.hasResults(store.path())) {
       paths.add(store.path());
@@ -200,13 +203,13 @@ public final class GateCommand extends Subcommand {
     return gate.decide(policy, paths, storedBaseline(), builds);
   }
 
-  private ExitCode print(Gate.GateResult decision) {
+  private ExitCode print(GateResult decision) {
     List<String> lines = new ArrayList<>();
     decision.judged().forEach(build -> lines.add("Judged: " + build.describe()));
     decision.leftOut().forEach(build -> lines.add("Left out: " + build.describe()));
     decision.comparedWith().forEach(build -> lines.add("Compared with: " + build.describe()));
-    decision.findings().stream()
-        .sorted(Comparator.comparing(Gate.RuleResult::status))
+    decision.ruleResults().stream()
+        .sorted(Comparator.comparing(RuleResult::status))
         .forEach(result -> lines.add(line(result)));
 
     if (!decision.lacking().isEmpty()) {
@@ -231,10 +234,10 @@ public final class GateCommand extends Subcommand {
         throw new EnvironmentException("%s cannot be written: %s.".formatted(summary, e), e);
       }
     }
-    return decision.open() ? ExitCode.PASS : ExitCode.BROKEN;
+    return decision.open() ? ExitCode.PASS : ExitCode.VIOLATED;
   }
 
-  private String line(Gate.RuleResult result) {
+  private String line(RuleResult result) {
     String status = result.status().name();
     return "%-5s %s: %s%s"
         .formatted(
@@ -244,7 +247,7 @@ public final class GateCommand extends Subcommand {
             result.run() == null ? "" : " [" + result.run() + "]");
   }
 
-  private static String conclusion(Gate.GateResult decision) {
+  private static String conclusion(GateResult decision) {
     return "The gate is %s: %s, %s%s%s%s%s."
         .formatted(
             decision.open() ? "open" : "closed",
@@ -256,8 +259,8 @@ public final class GateCommand extends Subcommand {
             count(decision, Status.OLD, "old failure"));
   }
 
-  private static String count(Gate.GateResult decision, Status status, String thing) {
-    long count = decision.findings().stream().filter(each -> each.status() == status).count();
+  private static String count(GateResult decision, Status status, String thing) {
+    long count = decision.ruleResults().stream().filter(each -> each.status() == status).count();
     return count == 0 ? "" : ", " + counted(count, thing);
   }
 }

@@ -9,6 +9,7 @@ import org.ordeal.cluster.Systems;
 import org.ordeal.cluster.systems.RocketmqProvider;
 import org.ordeal.history.text.Plurals;
 import org.ordeal.lint.Lint;
+import org.ordeal.lint.Lint.LintReport;
 import org.ordeal.lint.rules.LintIssue;
 import org.ordeal.lint.rules.LintIssue.Severity;
 import org.ordeal.model.configuration.KnownKeys;
@@ -52,15 +53,15 @@ public final class LintCommand extends Subcommand {
   public Integer call() {
     PrintWriter out = out();
     boolean valid = true;
-    List<Lint.LintReport> reports = new Lint(version()).check(files);
-    for (Lint.LintReport report : reports) {
+    List<LintReport> reports = new Lint(version()).check(files);
+    for (LintReport report : reports) {
       List<String> named =
           reports.size() == 1 ? files.stream().map(Path::toString).toList() : report.sources();
-      for (LintIssue issue : report.findings()) {
+      for (LintIssue issue : report.issues()) {
         out.println(json ? Documents.tree(issue).toString() : issue.text());
       }
-      valid &= report.findings().stream().allMatch(f -> f.severity() == Severity.NOTE);
-      boolean broken = report.findings().stream().anyMatch(f -> f.severity() == Severity.ERROR);
+      valid &= report.issues().stream().allMatch(f -> f.severity() == Severity.NOTE);
+      boolean hasErrors = report.issues().stream().anyMatch(f -> f.severity() == Severity.ERROR);
       if (json || report.cluster().isEmpty()) {
         report.unread().forEach(err()::println);
       }
@@ -80,7 +81,7 @@ public final class LintCommand extends Subcommand {
                         "%s%s Try: ordeal run durability --faults kill:leader --system %s --like %s"
                             .formatted(
                                 cluster,
-                                broken ? " That holds only once the errors are mended." : "",
+                                hasErrors ? " That holds only once the errors are mended." : "",
                                 system.isEmpty()
                                     ? RocketmqProvider.nameOf(KnownKeys.load().newest())
                                     : system,
@@ -90,7 +91,7 @@ public final class LintCommand extends Subcommand {
       }
     }
     out.flush();
-    return (valid ? ExitCode.PASS : ExitCode.BROKEN).number();
+    return (valid ? ExitCode.PASS : ExitCode.VIOLATED).number();
   }
 
   /** Returns the name of a file as a word of a command that can be pasted. */
@@ -108,8 +109,8 @@ public final class LintCommand extends Subcommand {
             .formatted(system));
   }
 
-  private static String count(Lint.LintReport report, Severity severity) {
+  private static String count(LintReport report, Severity severity) {
     return Plurals.counted(
-        report.findings().stream().filter(f -> f.severity() == severity).count(), severity.label());
+        report.issues().stream().filter(f -> f.severity() == severity).count(), severity.label());
   }
 }

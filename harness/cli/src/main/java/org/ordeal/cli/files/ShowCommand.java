@@ -17,6 +17,7 @@ import org.ordeal.model.store.FileTree;
 import org.ordeal.model.store.Pruning;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.runner.run.RunResults;
+import org.ordeal.runner.run.RunResults.ReportStep;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -120,7 +121,7 @@ public final class ShowCommand extends Subcommand {
     stored.info();
     stored.readResults();
     try {
-      for (RunResults.ReportStep report : RunResults.REPORTS) {
+      for (ReportStep report : RunResults.REPORTS) {
         report.write(stored.path());
       }
     } catch (IOException unwritable) {

@@ -47,7 +47,7 @@ enum HelpTopic {
       String name, String description, Map<String, List<String>> lists, Map<String, String> terms) {
 
     Item(String name, String description) {
-      this(name, message(description), new LinkedHashMap<>(), new LinkedHashMap<>());
+      this(name, asSentence(description), new LinkedHashMap<>(), new LinkedHashMap<>());
     }
 
     private Item with(String title, List<?> values) {
@@ -89,7 +89,7 @@ enum HelpTopic {
                           new Item(c.getKey(), c.getValue().description())
                               .with("Anomalies", reportedBy(c.getKey())));
           case ANOMALIES -> Arrays.stream(AnomalyKind.values()).map(HelpTopic::anomaly);
-          case FINDINGS -> KnownDefects.all().stream().map(HelpTopic::finding);
+          case FINDINGS -> KnownDefects.all().stream().map(HelpTopic::defectItem);
           case BUGS -> KnownDefects.bugs().stream().map(HelpTopic::bug);
         };
     return items.toList();
@@ -102,7 +102,7 @@ enum HelpTopic {
             option ->
                 Selection.options().stream()
                     .noneMatch(usual -> usual.description().equals(option.description())))
-        .forEach(option -> item.terms.put(":" + option.target(), message(option.description())));
+        .forEach(option -> item.terms.put(":" + option.target(), asSentence(option.description())));
     List<String> defaults = new ArrayList<>();
     for (Attribute attribute : fault.attributes()) {
       defaults.add(attribute.name() + "=" + attribute.defaultValue());
@@ -110,7 +110,7 @@ enum HelpTopic {
           attribute.choices().isEmpty()
               ? ""
               : " One of: %s.".formatted(String.join(", ", attribute.choices()));
-      item.terms.put("@" + defaults.getLast(), message(attribute.description()) + choices);
+      item.terms.put("@" + defaults.getLast(), asSentence(attribute.description()) + choices);
     }
     return item.with("Attributes", defaults)
         .with("Needs", fault.needs().stream().map(FaultRequirement::describe).sorted().toList());
@@ -127,7 +127,7 @@ enum HelpTopic {
             "Checks", HistoryChecks.byName().keySet().stream().filter(kind::isReportedBy).toList());
   }
 
-  private static Item finding(KnownDefect defect) {
+  private static Item defectItem(KnownDefect defect) {
     return new Item(defect.id(), defect.title())
         .with("Releases", List.of(defect.releases()))
         .with("What to do", List.of(defect.remedy().text()))
@@ -138,8 +138,8 @@ enum HelpTopic {
 
   private static Item bug(KnownBug bug) {
     return new Item(bug.name(), bug.summary())
-        .with("Broken", List.of(bug.broken()))
-        .with("Not affected", List.of(bug.sound() == null ? "none known" : bug.sound()))
+        .with("Broken", List.of(bug.affected()))
+        .with("Not affected", List.of(bug.fixed() == null ? "none known" : bug.fixed()))
         .with("Shown by", List.of(bug.describe()));
   }
 
@@ -150,7 +150,7 @@ enum HelpTopic {
         .toList();
   }
 
-  private static String message(String clause) {
+  private static String asSentence(String clause) {
     return clause.isEmpty()
         ? ""
         : Character.toUpperCase(clause.charAt(0))

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.cli.console.Console;
 import org.ordeal.kubernetes.audit.FaultPlan;
 import org.ordeal.kubernetes.audit.PodFault;
+import org.ordeal.kubernetes.audit.PodFault.PodAction;
 import org.ordeal.kubernetes.audit.PodInjector;
 import org.ordeal.kubernetes.audit.Survey;
 import org.ordeal.kubernetes.job.JobPlan;
@@ -22,6 +23,7 @@ import org.ordeal.kubernetes.job.JobRun;
 import org.ordeal.kubernetes.job.Namespace;
 import org.ordeal.kubernetes.job.PodMain;
 import org.ordeal.live.audit.AuditRequest;
+import org.ordeal.live.audit.AuditRequest.ClusterAddress;
 import org.ordeal.live.audit.Injector;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.failure.UsageException;
@@ -100,7 +102,7 @@ public final class AuditJobOptions extends JobOptions {
             upgrade,
             partition,
             request.load().recovery());
-    if (plan.has(PodFault.PodAction.DISK_LOSS) && !allowDiskLoss) {
+    if (plan.has(PodAction.DISK_LOSS) && !allowDiskLoss) {
       throw new UsageException(
           "disk-loss deletes a broker's volumes with all their data: add --allow-disk-loss.");
     }
@@ -127,7 +129,7 @@ public final class AuditJobOptions extends JobOptions {
       return ExitCode.PASS.number();
     }
     Map<String, String> account = new HashMap<>(System.getenv());
-    account.keySet().retainAll(AuditRequest.ClusterAddress.ACCOUNT);
+    account.keySet().retainAll(ClusterAddress.ACCOUNT);
     Path store = request.store().toAbsolutePath().normalize();
     JobRun run =
         new JobRun(
@@ -136,7 +138,7 @@ public final class AuditJobOptions extends JobOptions {
             new JobRun.Uploads(Map.of(), account, survey.images(), _ -> store, false),
             terminal(command, console, true));
     console.log(where.describe());
-    survey.words().forEach(console::log);
+    survey.describe().forEach(console::log);
     run.check();
     survey.rehearse();
     if (!yes && !plan.faults().isEmpty()) {

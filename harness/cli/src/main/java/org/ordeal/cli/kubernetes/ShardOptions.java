@@ -179,6 +179,6 @@ public final class ShardOptions extends JobOptions {
    */
   public static ExitCode worst(Stream<ExitCode> codes) {
     List<ExitCode> all = codes.sorted().toList();
-    return all.contains(ExitCode.BROKEN) ? ExitCode.BROKEN : all.getLast();
+    return all.contains(ExitCode.VIOLATED) ? ExitCode.VIOLATED : all.getLast();
   }
 }

@@ -8,6 +8,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.cli.console.Console;
 import org.ordeal.cli.console.Subcommand;
+import org.ordeal.cli.live.AuditTarget.WithLoad;
 import org.ordeal.live.audit.AuditRequest;
 import org.ordeal.live.audit.AuditRequest.Breaker;
 import org.ordeal.live.audit.Audits;
@@ -30,7 +31,7 @@ final class AuditCanaryCommand extends Subcommand {
 
   private static final Pattern ADDRESS = Pattern.compile("(?:(.+):)?(\\d{1,5})");
 
-  @Mixin private AuditTarget.WithLoad where;
+  @Mixin private WithLoad where;
 
   @Option(
       names = "--period",

@@ -7,8 +7,10 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.cli.console.Console;
 import org.ordeal.cli.console.Subcommand;
 import org.ordeal.cli.kubernetes.AuditJobOptions;
+import org.ordeal.cli.live.AuditTarget.WithLoad;
 import org.ordeal.live.audit.AuditRequest;
 import org.ordeal.live.audit.AuditRequest.Breaker;
+import org.ordeal.live.audit.AuditRequest.ClusterAddress;
 import org.ordeal.live.audit.Audits;
 import org.ordeal.model.failure.UsageException;
 import picocli.CommandLine.Command;
@@ -33,7 +35,7 @@ import picocli.CommandLine.Option;
     subcommands = {AuditResumeCommand.class, AuditCanaryCommand.class})
 public final class AuditCommand extends Subcommand {
 
-  @Mixin private AuditTarget.WithLoad where;
+  @Mixin private WithLoad where;
 
   @Option(
       names = "--endpoint",
@@ -75,7 +77,7 @@ public final class AuditCommand extends Subcommand {
   public Integer call() {
     AuditRequest request =
         where.request(commandLine(), "--time", time, new Breaker(during, faultLog));
-    AuditRequest.ClusterAddress target = request.target();
+    ClusterAddress target = request.target();
     boolean asJob = kubernetes.asked(spec);
     String door = endpoint;
     if (door != null) {

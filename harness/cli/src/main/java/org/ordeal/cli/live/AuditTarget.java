@@ -8,7 +8,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.cli.options.StoreOption;
 import org.ordeal.live.audit.AuditRequest;
+import org.ordeal.live.audit.AuditRequest.AuditLoad;
 import org.ordeal.live.audit.AuditRequest.Breaker;
+import org.ordeal.live.audit.AuditRequest.ClusterAddress;
 import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.workloads.client.ClusterAccess.Credentials;
@@ -75,9 +77,8 @@ final class AuditTarget {
   AuditRequest request(
       List<String> command, Duration time, int rate, Breaker breaker, Requirement require) {
     nameServers.forEach(address -> checkAddress("--namesrv", "rocketmq-namesrv:9876", address));
-    var target =
-        new AuditRequest.ClusterAddress(nameServers, cluster, tls, credentials(System.getenv()));
-    var load = new AuditRequest.AuditLoad(topic, group, time, rate, recovery);
+    var target = new ClusterAddress(nameServers, cluster, tls, credentials(System.getenv()));
+    var load = new AuditLoad(topic, group, time, rate, recovery);
     return new AuditRequest(command, target, load, breaker, require, store.path());
   }
 

@@ -14,6 +14,7 @@ import org.ordeal.cluster.process.ProcessRuntime;
 import org.ordeal.cluster.wire.RoleObserver;
 import org.ordeal.history.NodeKind;
 import org.ordeal.live.manual.ClusterFile;
+import org.ordeal.live.manual.ClusterFile.NodeEntry;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.run.FaultRequest;
@@ -146,7 +147,7 @@ public final class ClusterCommand extends Subcommand {
   /** Writes what a user needs to know of a cluster. */
   static void explain(ClusterFile file, PrintWriter out) {
     out.printf("%s, %s%n", file.system(), file.topology());
-    for (ClusterFile.NodeEntry node : file.nodes()) {
+    for (NodeEntry node : file.nodes()) {
       if (node.kind().equals(NodeKind.CLIENT.name())) {
         continue; // it stands for clients that the user starts
       }
@@ -167,7 +168,7 @@ public final class ClusterCommand extends Subcommand {
     out.flush();
   }
 
-  private static String role(ClusterFile.NodeEntry node) {
+  private static String role(NodeEntry node) {
     if (!node.kind().equals(NodeKind.BROKER.name())) {
       return "";
     }

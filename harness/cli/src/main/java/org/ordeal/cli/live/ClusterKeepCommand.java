@@ -28,6 +28,7 @@ import org.ordeal.cluster.wire.RouteGateway;
 import org.ordeal.faults.disk.WriteBackPolicy;
 import org.ordeal.history.NodeKind;
 import org.ordeal.live.manual.ClusterFile;
+import org.ordeal.live.manual.ClusterFile.NodeEntry;
 import org.ordeal.live.manual.LiveServer;
 import org.ordeal.live.manual.ManualCluster;
 import org.ordeal.model.failure.EnvironmentException;
@@ -162,11 +163,11 @@ final class ClusterKeepCommand extends Subcommand {
         entries(cluster));
   }
 
-  private static List<ClusterFile.NodeEntry> entries(RunningCluster cluster) {
+  private static List<NodeEntry> entries(RunningCluster cluster) {
     return cluster.nodes().stream()
         .map(
             node ->
-                new ClusterFile.NodeEntry(
+                new NodeEntry(
                     node.name(),
                     node.member().kind().name(),
                     node.member().group(),

@@ -117,7 +117,7 @@ record ConfigDiff(
       if (setting.need() == HarnessSetting.Need.MACHINE) {
         messages.add("%s=%s here: %s.".formatted(setting.key(), setting.value(), setting.reason()));
         if (setting == HarnessSetting.COMMIT_LOG_FILES) {
-          properties.put(setting.key(), setting.value()); // So the seed draws no store.
+          properties.put(setting.key(), setting.value()); // So the seed chooses no store.
         }
       } else if (system.lineage() == SystemTraits.Lineage.APACHE) {
         properties.put(setting.key(), setting.apacheDefault());
@@ -193,7 +193,7 @@ record ConfigDiff(
   /** Returns the errors that a run would hide, since it replaces names, addresses and paths. */
   private static Optional<String> errors(List<Path> paths, String release) {
     return LikeOption.lint(paths, release)
-        .filter(defect -> defect.severity() == LintIssue.Severity.ERROR)
+        .filter(issue -> issue.severity() == LintIssue.Severity.ERROR)
         .map(LintIssue::key)
         .distinct()
         .reduce((some, other) -> some + ", " + other)

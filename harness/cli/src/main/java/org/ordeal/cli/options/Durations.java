@@ -15,7 +15,7 @@ public final class Durations implements ITypeConverter<Duration> {
   private static final Pattern FORM = Pattern.compile("(\\d{1,9})(ms|s|m|h|)");
 
   /** Far below the 292 years at which deadlines in nanoseconds overflow. */
-  private static final Duration MAX = Duration.ofDays(3653);
+  private static final Duration MAX_DURATION = Duration.ofDays(3653);
 
   @Override
   public Duration convert(String text) {
@@ -32,7 +32,7 @@ public final class Durations implements ITypeConverter<Duration> {
           case "h" -> Duration.ofHours(amount);
           default -> Duration.ofSeconds(amount);
         };
-    if (duration.isZero() || duration.compareTo(MAX) > 0) {
+    if (duration.isZero() || duration.compareTo(MAX_DURATION) > 0) {
       throw new TypeConversionException(
           "'%s' is out of range: a duration is more than 0 and at most 10 years".formatted(text));
     }

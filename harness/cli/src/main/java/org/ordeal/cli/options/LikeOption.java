@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.campaigns.Testbed;
 import org.ordeal.history.Note;
+import org.ordeal.history.Note.NoteKind;
 import org.ordeal.lint.Lint;
 import org.ordeal.lint.rules.LintIssue;
 import org.ordeal.runner.plan.RunPlan;
@@ -106,7 +107,7 @@ public final class LikeOption {
     return diff == null
         ? Testbed.untestedFeatures(settings)
         : diff.caveats(plan, settings).stream()
-            .map(message -> new Note(Note.NoteKind.UNLIKE_FILES, message))
+            .map(message -> new Note(NoteKind.UNLIKE_FILES, message))
             .toList();
   }
 
@@ -115,6 +116,6 @@ public final class LikeOption {
     Lint lint = new Lint(release.matches("[45](\\.\\d+)*") ? release : "");
     return paths.isEmpty()
         ? Stream.empty()
-        : lint.check(paths).stream().flatMap(report -> report.findings().stream());
+        : lint.check(paths).stream().flatMap(report -> report.issues().stream());
   }
 }

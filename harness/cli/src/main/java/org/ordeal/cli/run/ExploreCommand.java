@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.cli.console.Console;
 import org.ordeal.cli.console.Subcommand;
 import org.ordeal.cli.kubernetes.ShardOptions;
+import org.ordeal.cli.kubernetes.ShardOptions.PodWork;
+import org.ordeal.cli.kubernetes.ShardOptions.ShardResult;
 import org.ordeal.cli.options.LikeOption;
 import org.ordeal.cli.options.StoreOption;
 import org.ordeal.cli.options.SystemOptions;
@@ -138,7 +140,7 @@ public final class ExploreCommand extends Subcommand {
     return kubernetes.run(
         spec,
         console,
-        new ShardOptions.PodWork(
+        new PodWork(
             List.of(system),
             true,
             store.path().resolve("explore-shards").resolve("seed-" + seed),
@@ -149,7 +151,7 @@ public final class ExploreCommand extends Subcommand {
               one ->
                   console.summary(
                       "exit code %d: %s".formatted(one.exitCode().number(), one.folder())));
-          return ShardOptions.worst(shards.stream().map(ShardOptions.ShardResult::exitCode));
+          return ShardOptions.worst(shards.stream().map(ShardResult::exitCode));
         });
   }
 
@@ -196,7 +198,7 @@ public final class ExploreCommand extends Subcommand {
     for (FailureGroup group : results.groups()) {
       console.summary(
           "%n%s (images: %d): %s".formatted(group.status(), group.images(), group.message()));
-      console.summary("  " + group.finding().example());
+      console.summary("  " + group.anomaly().example());
       group.story().losses().stream()
           .limit(group.shrunk() ? 3 : 0)
           .forEach(loss -> console.summary("  " + loss));
@@ -227,7 +229,7 @@ public final class ExploreCommand extends Subcommand {
         verdict,
         "The broker %s on this image."
             .formatted(outcome.passed() ? "keeps its guarantees" : "violates a guarantee"));
-    outcome.findings().forEach(anomaly -> console.summary(anomaly.describe()));
+    outcome.anomalies().forEach(anomaly -> console.summary(anomaly.describe()));
     console.summary("logs " + exploration.directory().resolve("nodes"));
     if (json) {
       console.result(Documents.text(outcome));

@@ -25,6 +25,8 @@ import org.ordeal.cli.console.Console;
 import org.ordeal.cli.console.Subcommand;
 import org.ordeal.cli.console.Version;
 import org.ordeal.cli.kubernetes.ShardOptions;
+import org.ordeal.cli.kubernetes.ShardOptions.PodWork;
+import org.ordeal.cli.kubernetes.ShardOptions.ShardResult;
 import org.ordeal.cli.options.LikeOption;
 import org.ordeal.cli.options.SizeOptions;
 import org.ordeal.cli.options.StoreOption;
@@ -248,7 +250,7 @@ public final class MatrixCommand extends Subcommand {
     return kubernetes.run(
         spec,
         console,
-        new ShardOptions.PodWork(
+        new PodWork(
             List.of(system),
             runs.stream().anyMatch(run -> run.cell().needsFaultDisks()),
             directory.resolve("shards"),
@@ -261,7 +263,7 @@ public final class MatrixCommand extends Subcommand {
         shards -> {
           List<Path> begun =
               shards.stream()
-                  .map(ShardOptions.ShardResult::folder)
+                  .map(ShardResult::folder)
                   .filter(folder -> new MatrixDirectory(folder).plan().isPresent())
                   .toList();
           // The merged plan has every run, so that the share of a failed shard is seen to lack.

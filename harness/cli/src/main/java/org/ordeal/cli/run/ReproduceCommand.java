@@ -20,6 +20,7 @@ import org.ordeal.cli.console.Console;
 import org.ordeal.cli.console.Subcommand;
 import org.ordeal.cli.options.StoreOption;
 import org.ordeal.history.Note;
+import org.ordeal.history.Note.NoteKind;
 import org.ordeal.history.Results;
 import org.ordeal.history.Schedule;
 import org.ordeal.history.Verdict;
@@ -129,7 +130,7 @@ public final class ReproduceCommand extends Subcommand {
   private static List<Note> caveats(RunDirectory stored) {
     return Files.exists(stored.results())
         ? stored.readResults().notes().stream()
-            .filter(note -> note.kind() == Note.NoteKind.UNLIKE_FILES)
+            .filter(note -> note.kind() == NoteKind.UNLIKE_FILES)
             .toList()
         : List.of();
   }

@@ -18,6 +18,7 @@ import org.ordeal.campaigns.events.EventSuite.SuiteResult;
 import org.ordeal.campaigns.events.Fix;
 import org.ordeal.campaigns.events.TestEvent;
 import org.ordeal.campaigns.events.TestReport;
+import org.ordeal.campaigns.events.TestReport.TestedCluster;
 import org.ordeal.cli.console.Console;
 import org.ordeal.cli.console.Subcommand;
 import org.ordeal.cli.options.LikeOption;
@@ -114,7 +115,7 @@ public final class TestCommand extends Subcommand {
     RunPlan plan = Testbed.plan(cluster);
     Console console = Console.of(spec, json);
     Testbed testbed = console.testbed().showing(console.progress()).noting(like::notes);
-    TestReport.TestedCluster subject = subject(plan, testbed);
+    TestedCluster subject = subject(plan, testbed);
     console.log(subject.title());
     Stream.concat(like.messages().stream(), subject.caveats().stream()).forEach(console::log);
     EventSuite runs = new EventSuite(testbed, new Invocation(commandLine(), store.path()));
@@ -142,18 +143,18 @@ public final class TestCommand extends Subcommand {
         });
   }
 
-  private TestReport.TestedCluster subject(RunPlan plan, Testbed testbed) {
+  private TestedCluster subject(RunPlan plan, Testbed testbed) {
     String release = plan.traits().release();
     List<LintIssue> mistakes =
         LikeOption.lint(like.files, release)
-            .filter(defect -> defect.severity() != LintIssue.Severity.NOTE)
+            .filter(issue -> issue.severity() != LintIssue.Severity.NOTE)
             .toList();
     List<String> caveats = new ArrayList<>(mistakes.stream().map(LintIssue::text).toList());
     testbed.notes(plan).forEach(note -> caveats.add(note.message()));
     caveats.add(
         "Only plain messages are tested. For consumer groups, timers and transactions, use 'ordeal run' with --like.");
     int brokers = size.groups * RunPlan.groups(plan.spec()).getFirst().size();
-    return new TestReport.TestedCluster(
+    return new TestedCluster(
         "%s, %s mode, %s%s, %s%s"
             .formatted(
                 plan.traits().title(),
@@ -170,7 +171,7 @@ public final class TestCommand extends Subcommand {
             .filter(word -> !word.equals("--fix"))
             .map(ShellWords::quoted)
             .collect(Collectors.joining(" ")),
-        mistakes.stream().anyMatch(defect -> defect.severity() == LintIssue.Severity.ERROR),
+        mistakes.stream().anyMatch(issue -> issue.severity() == LintIssue.Severity.ERROR),
         caveats);
   }
 

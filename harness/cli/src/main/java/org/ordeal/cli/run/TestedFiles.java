@@ -10,6 +10,7 @@ import org.ordeal.lint.deployment.PropertyLines;
 import org.ordeal.lint.deployment.Release;
 import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.KnownKeys;
+import org.ordeal.model.configuration.KnownKeys.ServerKind;
 import org.ordeal.model.failure.UsageException;
 
 /** The user's files in {@code ordeal test}; they are only read. */
@@ -32,7 +33,7 @@ record TestedFiles(List<PropertyLines> files) {
   String version() {
     List<String> named =
         files.stream()
-            .filter(file -> file.kind() == KnownKeys.ServerKind.BROKER)
+            .filter(file -> file.kind() == ServerKind.BROKER)
             .flatMap(file -> file.pods().stream())
             .map(pods -> pods.launch().image().version())
             .filter(version -> !version.isEmpty())
@@ -75,6 +76,6 @@ record TestedFiles(List<PropertyLines> files) {
   private static boolean reads(PropertyLines file, String key) {
     return key.equals(Configuration.UNCLEAN_ELECTION)
         ? file.isTrue(key)
-        : file.kind() == KnownKeys.ServerKind.BROKER && (file.mayLead() || !key.equals(Fix.ROLE));
+        : file.kind() == ServerKind.BROKER && (file.mayLead() || !key.equals(Fix.ROLE));
   }
 }

@@ -121,7 +121,7 @@ class WrongBrokerTest {
     assertThat(objects).as(run.output()).hasSize(1);
     assertThat(new ObjectMapper().readTree(objects.getFirst()).toString())
         .contains("reply-offline");
-    assertThat(run.code()).isEqualTo(ExitCode.BROKEN.number());
+    assertThat(run.code()).isEqualTo(ExitCode.VIOLATED.number());
   }
 
   @Test
@@ -136,7 +136,7 @@ class WrongBrokerTest {
             "--store",
             directory.toString());
 
-    assertThat(run.code()).as(run.output()).isEqualTo(ExitCode.BROKEN.number());
+    assertThat(run.code()).as(run.output()).isEqualTo(ExitCode.VIOLATED.number());
     assertThat(run.output())
         .contains(
             """

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.ordeal.cli.kubernetes.ShardOptions.ShardResult;
 import org.ordeal.model.failure.ExitCode;
 
 class ShardOptionsTest {
@@ -16,13 +17,12 @@ class ShardOptionsTest {
     "INCONCLUSIVE, PASS, true, INCONCLUSIVE",
     "ENVIRONMENT, PASS, false, ENVIRONMENT",
     "USAGE, PASS, false, USAGE",
-    "ENVIRONMENT, BROKEN, false, BROKEN",
+    "ENVIRONMENT, VIOLATED, false, VIOLATED",
     "PASS, INCONCLUSIVE, false, INCONCLUSIVE"
   })
   void shouldNotPassByWhatAFailedShardHadBefore(
       ExitCode shard, ExitCode results, boolean interrupted, ExitCode expected) {
-    List<ShardOptions.ShardResult> shards =
-        List.of(new ShardOptions.ShardResult(Path.of("1-of-1"), shard));
+    List<ShardResult> shards = List.of(new ShardResult(Path.of("1-of-1"), shard));
 
     assertThat(ShardOptions.merged(shards, results, interrupted)).isEqualTo(expected);
   }

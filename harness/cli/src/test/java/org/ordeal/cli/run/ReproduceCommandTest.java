@@ -35,6 +35,7 @@ import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.run.LoadShape;
 import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.run.RunSpec.LoadSpec;
 import org.ordeal.model.store.SpecFile;
 import org.ordeal.runner.plan.ScheduleFile;
 
@@ -65,7 +66,7 @@ class ReproduceCommandTest {
                       .withNodes(3)
                       .withProperties(Map.of("maxMessageSize", "65536")))
               .withLoad(
-                  new RunSpec.LoadSpec(
+                  new LoadSpec(
                       "durability",
                       Duration.ofSeconds(20),
                       300,
@@ -132,7 +133,7 @@ class ReproduceCommandTest {
     RunSpec failed =
         SpecFile.defaults()
             .withLoad(
-                new RunSpec.LoadSpec(
+                new LoadSpec(
                     "application",
                     Duration.ofSeconds(20),
                     null,

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.ordeal.cluster.ClusterSpec;
 import org.ordeal.cluster.runtime.Polling;
-import org.ordeal.cluster.runtime.ProxyLinks;
+import org.ordeal.cluster.runtime.ProxyLinks.ProxyServer;
 import org.ordeal.cluster.runtime.Teardown;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.toxiproxy.ToxiproxyMain;
@@ -19,7 +19,7 @@ import org.testcontainers.containers.GenericContainer;
  * Toxiproxy's container, and the networks on which the nodes reach it. The engine gives a container
  * one address on each network, so each generation of addresses has networks of its own.
  */
-final class ToxiproxyGateway implements ProxyLinks.ProxyServer {
+final class ToxiproxyGateway implements ProxyServer {
   private static final Duration READY_TIMEOUT = Duration.ofSeconds(30);
 
   private final Engine engine;

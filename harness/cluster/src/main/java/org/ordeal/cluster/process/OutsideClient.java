@@ -87,7 +87,7 @@ record OutsideClient(PlannedNode member, Path directory) implements ClusterNode 
   }
 
   @Override
-  public List<String> lastLogLines(int atMost) {
+  public List<String> lastLogLines(int maxLines) {
     return List.of();
   }
 }

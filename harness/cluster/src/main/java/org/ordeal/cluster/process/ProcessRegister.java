@@ -47,11 +47,11 @@ record ProcessRegister(Path file) {
     }
     List<String> stopped = new ArrayList<>();
     for (String line : lines) {
-      String[] args = line.split(" ", 4);
-      if (args.length == 4 && args[0].equals("process")) {
-        long pid = Long.parseLong(args[1]);
-        if (end(pid, Long.parseLong(args[2]))) {
-          stopped.add(args[3] + " (pid " + pid + ")");
+      String[] fields = line.split(" ", 4);
+      if (fields.length == 4 && fields[0].equals("process")) {
+        long pid = Long.parseLong(fields[1]);
+        if (end(pid, Long.parseLong(fields[2]))) {
+          stopped.add(fields[3] + " (pid " + pid + ")");
         }
       }
     }

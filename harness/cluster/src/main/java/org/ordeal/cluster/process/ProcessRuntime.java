@@ -20,11 +20,11 @@ import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.cluster.runtime.Disks;
 import org.ordeal.cluster.runtime.Machine;
 import org.ordeal.cluster.runtime.NodeClock;
-import org.ordeal.cluster.runtime.ProxyLinks;
+import org.ordeal.cluster.runtime.ProxyLinks.ProxyServer;
 import org.ordeal.cluster.runtime.ServingCluster;
 import org.ordeal.cluster.runtime.Teardown;
 import org.ordeal.faults.FaultRequirement;
-import org.ordeal.faults.NetworkLink;
+import org.ordeal.faults.NetworkLink.LinkTraffic;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.toxiproxy.EmbeddedToxiproxy;
 import org.ordeal.history.NodeKind;
@@ -156,8 +156,7 @@ public final class ProcessRuntime implements ClusterRuntime {
   }
 
   /** Proxies within this JVM, each on a loopback address of its own. */
-  private record Proxies(EmbeddedToxiproxy server, SlotAddresses addresses)
-      implements ProxyLinks.ProxyServer {
+  private record Proxies(EmbeddedToxiproxy server, SlotAddresses addresses) implements ProxyServer {
 
     @Override
     public ToxiproxyClient client() {
@@ -170,12 +169,12 @@ public final class ProcessRuntime implements ClusterRuntime {
     }
 
     @Override
-    public Optional<NetworkLink.LinkTraffic> traffic(String proxy) {
+    public Optional<LinkTraffic> traffic(String proxy) {
       return server
           .statistics(proxy)
           .map(
               counted ->
-                  new NetworkLink.LinkTraffic(
+                  new LinkTraffic(
                       counted.upstreamBytes().received(),
                       counted.upstreamBytes().sent(),
                       counted.downstreamBytes().received(),

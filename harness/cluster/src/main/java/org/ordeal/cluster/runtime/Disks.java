@@ -24,6 +24,8 @@ import org.ordeal.faults.disk.FuseSupport;
 import org.ordeal.faults.disk.daemon.DiskDaemon;
 import org.ordeal.faults.disk.daemon.DiskSelfTest;
 import org.ordeal.faults.disk.daemon.StaleMounts;
+import org.ordeal.faults.disk.daemon.StaleMounts.OwnMount;
+import org.ordeal.faults.disk.daemon.StaleMounts.StaleMount;
 import org.ordeal.faults.storage.DiskLinks;
 import org.ordeal.history.NodeKind;
 import org.ordeal.model.failure.EnvironmentException;
@@ -46,7 +48,7 @@ public record Disks(DiskDaemon daemon, @Nullable DiskLinks links, List<DiskSelfT
    * beside it such a daemon leaves copies that nobody reads any more, and those are deleted.
    */
   public static void sweep(Consumer<String> progress) {
-    for (StaleMounts.StaleMount removal : StaleMounts.removeStale()) {
+    for (StaleMount removal : StaleMounts.removeStale()) {
       progress.accept(removal.message());
       Path store = removal.mount().mountPoint();
       if (removal.unmounted() && isOurs(removal.mount())) {
@@ -56,7 +58,7 @@ public record Disks(DiskDaemon daemon, @Nullable DiskLinks links, List<DiskSelfT
   }
 
   /** Returns whether a mount has the layout of {@link #mount}; only then is its backing known. */
-  private static boolean isOurs(StaleMounts.OwnMount mount) {
+  private static boolean isOurs(OwnMount mount) {
     Path store = mount.mountPoint();
     return store.endsWith(Path.of(mount.disk(), "store"))
         && Files.isDirectory(store.resolveSibling(BACKING), LinkOption.NOFOLLOW_LINKS);

@@ -39,7 +39,7 @@ public final class Doctor {
   }
 
   /**
-   * Finding about one prerequisite.
+   * Diagnosis of one prerequisite.
    *
    * @param subject the prerequisite
    * @param state how it is

@@ -27,8 +27,8 @@ public final class LogTail {
   private LogTail() {}
 
   /** Returns a limited number of lines, each file's oldest first, and no secret property. */
-  public static List<String> of(Path directory, int atMost) {
-    List<String> lines = new ArrayList<>(tail(directory.resolve(CONSOLE), atMost));
+  public static List<String> of(Path directory, int maxLines) {
+    List<String> lines = new ArrayList<>(tail(directory.resolve(CONSOLE), maxLines));
     try (Stream<Path> files = Files.walk(directory.resolve("logs"), DEPTH)) {
       List<Path> newestFirst =
           files
@@ -37,7 +37,7 @@ public final class LogTail {
                   Comparator.comparingLong((Path file) -> file.toFile().lastModified()).reversed())
               .toList();
       for (Path file : newestFirst) {
-        int room = atMost - lines.size();
+        int room = maxLines - lines.size();
         if (room <= 0) {
           break;
         }
@@ -64,7 +64,7 @@ public final class LogTail {
             .collect(Collectors.toMap(name -> name, settings::getProperty)));
   }
 
-  private static List<String> tail(Path file, int atMost) {
+  private static List<String> tail(Path file, int maxLines) {
     try (RandomAccessFile in = new RandomAccessFile(file.toFile(), "r")) {
       long from = Math.max(0, in.length() - MAX_BYTES);
       byte[] bytes = new byte[(int) (in.length() - from)];
@@ -75,7 +75,7 @@ public final class LogTail {
               .lines()
               .filter(line -> !line.isBlank())
               .toList();
-      return lines.subList(Math.max(0, lines.size() - atMost), lines.size());
+      return lines.subList(Math.max(0, lines.size() - maxLines), lines.size());
     } catch (IOException e) {
       return List.of();
     }

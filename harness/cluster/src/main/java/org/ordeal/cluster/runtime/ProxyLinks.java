@@ -18,6 +18,7 @@ import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.cluster.wire.Probes;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.NetworkLink;
+import org.ordeal.faults.NetworkLink.LinkTraffic;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.history.NodeKind;
 import org.ordeal.model.failure.EnvironmentException;
@@ -46,7 +47,7 @@ public final class ProxyLinks {
     String listenAddress(PlannedNode from, PlannedNode to, int generation);
 
     /** Returns the bytes that a proxy has passed on; empty if the server does not tell them. */
-    default Optional<NetworkLink.LinkTraffic> traffic(String proxy) {
+    default Optional<LinkTraffic> traffic(String proxy) {
       return Optional.empty();
     }
   }

@@ -124,17 +124,17 @@ public abstract class ServerNode implements ClusterNode {
   }
 
   @Override
-  public List<String> lastLogLines(int atMost) {
-    return LogTail.of(directory(), atMost);
+  public List<String> lastLogLines(int maxLines) {
+    return LogTail.of(directory(), maxLines);
   }
 
   /** Waits for the effect of an action; {@code what} completes "n0 should" in the error. */
-  protected void await(String what, Duration maxWait, BooleanSupplier reached)
+  protected void await(String what, Duration stateTimeout, BooleanSupplier reached)
       throws FaultException, InterruptedException {
-    if (!Polling.until(maxWait, reached)) {
+    if (!Polling.until(stateTimeout, reached)) {
       throw new FaultException(
           "%s should %s, but within %d s it did not: %s."
-              .formatted(member.name(), what, maxWait.toSeconds(), stateEvidence()));
+              .formatted(member.name(), what, stateTimeout.toSeconds(), stateEvidence()));
     }
   }
 }

@@ -32,6 +32,7 @@ import org.ordeal.cluster.Port;
 import org.ordeal.cluster.RoleReport;
 import org.ordeal.cluster.RunningCluster;
 import org.ordeal.cluster.SystemUnderTest;
+import org.ordeal.cluster.runtime.ProxyLinks.ProxyServer;
 import org.ordeal.cluster.wire.BrokerTopics;
 import org.ordeal.cluster.wire.OldMessages;
 import org.ordeal.cluster.wire.Probes;
@@ -78,7 +79,7 @@ public final class ServingCluster implements RunningCluster {
   public ServingCluster(
       Launch launch,
       Addresses addresses,
-      ProxyLinks.ProxyServer proxies,
+      ProxyServer proxies,
       @Nullable Disks disks,
       List<ClusterNode> nodes,
       Teardown teardown) {

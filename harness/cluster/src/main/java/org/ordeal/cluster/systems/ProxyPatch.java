@@ -23,7 +23,7 @@ import java.util.zip.ZipOutputStream;
 import org.ordeal.cluster.runtime.Machine;
 import org.ordeal.model.failure.EnvironmentException;
 
-/** Changes to Apache's proxy, each for a known finding. */
+/** Changes to Apache's proxy, each for a known defect. */
 enum ProxyPatch {
   /**
    * Names a broker's connection as it was dialled.

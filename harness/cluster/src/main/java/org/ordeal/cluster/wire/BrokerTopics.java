@@ -51,7 +51,7 @@ public final class BrokerTopics {
    * slave that knows the topics is taken to be ready for a load. A broker that refuses or does not
    * answer is left to learn them by itself.
    *
-   * @param timeout bound of each request
+   * @param timeout limit on each request
    */
   public static void copy(
       InetSocketAddress master,

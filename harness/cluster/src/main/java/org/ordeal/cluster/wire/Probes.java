@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.ordeal.cluster.Port;
-import org.ordeal.faults.NetworkLink;
+import org.ordeal.faults.NetworkLink.ProbeResult;
 import org.ordeal.faults.NetworkLink.ProbeResult.Outcome;
 import org.ordeal.workloads.client.ClusterAccess;
 import org.ordeal.workloads.client.MessageBody;
@@ -47,9 +47,9 @@ public final class Probes {
    * @param address where to dial
    * @param protocol what is spoken there
    * @param payloadBytes how much to send along
-   * @param timeout bound on dial and wait, each
+   * @param timeout limit on dial and wait, each
    */
-  public static NetworkLink.ProbeResult probe(
+  public static ProbeResult probe(
       InetSocketAddress address, Port.Protocol protocol, int payloadBytes, Duration timeout) {
     long start = System.nanoTime();
     Outcome outcome;
@@ -60,7 +60,7 @@ public final class Probes {
         case BOLT -> heartbeat(address, payloadBytes, timeout);
         case GRPC -> ping(address, payloadBytes, timeout);
         case OPAQUE -> {
-          return new NetworkLink.ProbeResult(Outcome.NOT_PROBED, 0);
+          return new ProbeResult(Outcome.NOT_PROBED, 0);
         }
       }
       outcome = Outcome.ANSWERED;
@@ -73,7 +73,7 @@ public final class Probes {
     } catch (IOException e) {
       outcome = Outcome.CLOSED;
     }
-    return new NetworkLink.ProbeResult(outcome, System.nanoTime() - start);
+    return new ProbeResult(outcome, System.nanoTime() - start);
   }
 
   /** Sends a message to the probe topic, and returns the remark of an answer "not available". */

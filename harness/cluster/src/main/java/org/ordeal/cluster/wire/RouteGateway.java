@@ -55,9 +55,9 @@ public final class RouteGateway implements AutoCloseable {
       throws IOException {
     Map<String, String> hosts = new HashMap<>();
     for (String line : Files.readAllLines(hostsFile)) {
-      String[] args = line.strip().split("\\s+");
-      if (args.length == 2) {
-        hosts.put(args[1], args[0]);
+      String[] fields = line.strip().split("\\s+");
+      if (fields.length == 2) {
+        hosts.put(fields[1], fields[0]);
       }
     }
     List<InetSocketAddress> addresses = new ArrayList<>();

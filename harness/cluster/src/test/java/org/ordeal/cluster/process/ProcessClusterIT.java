@@ -28,6 +28,8 @@ import org.ordeal.faults.FaultRegistry;
 import org.ordeal.faults.Injection;
 import org.ordeal.faults.InjectionRequest;
 import org.ordeal.faults.NetworkLink;
+import org.ordeal.faults.NetworkLink.LinkTraffic;
+import org.ordeal.faults.NetworkLink.ProbeResult;
 import org.ordeal.faults.NodeState;
 import org.ordeal.history.BrokerRole;
 import org.ordeal.history.FaultRecord.Evidence;
@@ -108,8 +110,7 @@ class ProcessClusterIT {
 
   /** Returns whether a link is dead, without waiting for long. */
   private boolean swallows(String from, String to) throws InterruptedException {
-    return link(from, to).probe(0, Duration.ofMillis(300)).outcome()
-        == NetworkLink.ProbeResult.Outcome.SILENT;
+    return link(from, to).probe(0, Duration.ofMillis(300)).outcome() == ProbeResult.Outcome.SILENT;
   }
 
   @Test
@@ -239,12 +240,12 @@ class ProcessClusterIT {
   void shouldLoseOnlyWhatTheMutedBrokerSays() throws Exception {
     Injection oneWay = inject("partition", "one-way", "n2");
     assertThat(oneWay.tookEffect()).isTrue();
-    NetworkLink.LinkTraffic before = link("n0", "n2").traffic().orElseThrow();
+    LinkTraffic before = link("n0", "n2").traffic().orElseThrow();
     assertThat(swallows("n0", "n2")).isTrue();
     await("the request's arrival")
         .atMost(TIMEOUT)
         .until(() -> link("n0", "n2").traffic().orElseThrow().upstreamOut() > before.upstreamOut());
-    NetworkLink.LinkTraffic after = link("n0", "n2").traffic().orElseThrow();
+    LinkTraffic after = link("n0", "n2").traffic().orElseThrow();
     assertThat(after.downstreamOut()).as("the answer does not").isEqualTo(before.downstreamOut());
     oneWay.heal();
     assertThat(answers("n0", "n2")).isTrue();
@@ -255,7 +256,7 @@ class ProcessClusterIT {
     Injection latency = inject("latency", "one", Map.of("latency_ms", 600, "jitter_ms", 0), "n1");
     Injection partition = inject("partition", "one", "n1");
     partition.heal();
-    NetworkLink.ProbeResult probe = link("n0", "n1").probe(0, TIMEOUT);
+    ProbeResult probe = link("n0", "n1").probe(0, TIMEOUT);
     assertThat(probe.answered()).isTrue();
     assertThat(probe.millis()).isGreaterThan(250);
     latency.heal();

@@ -25,6 +25,7 @@ import org.ordeal.faults.disk.MetadataMode;
 import org.ordeal.faults.disk.WriteBackPolicy;
 import org.ordeal.faults.disk.daemon.DiskSelfTest;
 import org.ordeal.faults.disk.daemon.StaleMounts;
+import org.ordeal.faults.disk.daemon.StaleMounts.OwnMount;
 import org.ordeal.history.FaultRecord.Evidence;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.model.configuration.Flush;
@@ -55,7 +56,7 @@ class ProcessDisksIT {
 
   private List<Path> mounts() {
     return StaleMounts.list().stream()
-        .map(StaleMounts.OwnMount::mountPoint)
+        .map(OwnMount::mountPoint)
         .filter(mount -> mount.startsWith(directory.toAbsolutePath()))
         .toList();
   }

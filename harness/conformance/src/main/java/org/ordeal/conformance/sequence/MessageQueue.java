@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.conformance.sequence.Session.RequestBuilder;
 
 /**
  * A queue: the messages that were read from it, and those that requests have caused. The broker
@@ -79,12 +80,12 @@ final class MessageQueue {
     return offsets;
   }
 
-  Session.RequestBuilder request(String call) {
+  RequestBuilder request(String call) {
     return session.request(call).with("topic", topic).with("queue", id);
   }
 
   /** Notes that a message must come, and not before a time. */
-  Arrival expect(Message sent, long dueMillis, Session.RequestBuilder cause) {
+  Arrival expect(Message sent, long dueMillis, RequestBuilder cause) {
     Arrival arrival = new Arrival(sent, dueMillis);
     arrival.repeated = cause.repeated();
     arrivals.put(key(sent), arrival);

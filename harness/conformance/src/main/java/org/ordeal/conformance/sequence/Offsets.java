@@ -5,6 +5,7 @@ import static org.ordeal.conformance.sequence.Contradiction.requireEqual;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.ordeal.conformance.sequence.Session.RequestBuilder;
 
 /** Offsets of groups that pull: committed, reset, copied, and deleted with their group. */
 final class Offsets extends ModelPart {
@@ -80,7 +81,7 @@ final class Offsets extends ModelPart {
     }
   }
 
-  private static Session.RequestBuilder pull(MessageQueue queue, String group) {
+  private static RequestBuilder pull(MessageQueue queue, String group) {
     return queue
         .request("pull")
         .with("consumerGroup", group)
@@ -101,7 +102,7 @@ final class Offsets extends ModelPart {
     Topics.Topic topic = topics.generate();
     String group = random.among(groups);
     boolean toEnd = random.oneIn(2);
-    Session.RequestBuilder reset =
+    RequestBuilder reset =
         session
             .request("reset")
             .with("topic", topic.name)

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.conformance.sequence.Session.RequestBuilder;
 
 /**
  * A group that pops one topic. Each selected message comes until it is acknowledged, and never
@@ -110,7 +111,7 @@ final class PopGroup extends ModelPart {
   /** Returns whether messages came. */
   private boolean pop(int max, long invisibleMillis) throws InterruptedException {
     long begun = Session.now();
-    Session.RequestBuilder request =
+    RequestBuilder request =
         session
             .request("pop")
             .with("topic", topic.name)
@@ -216,7 +217,7 @@ final class PopGroup extends ModelPart {
   private void hide(PopState delivery, long millis) throws InterruptedException {
     Receipt receipt = Objects.requireNonNull(delivery.receipt);
     long begun = Session.now();
-    Session.RequestBuilder request =
+    RequestBuilder request =
         session
             .request("changeInvisible")
             .with(receipt.arguments(group, topic.name))
@@ -232,7 +233,7 @@ final class PopGroup extends ModelPart {
   private void acknowledge(List<PopState> done) throws InterruptedException {
     List<Receipt> receipts =
         done.stream().map(each -> Objects.requireNonNull(each.receipt)).toList();
-    Session.RequestBuilder batch =
+    RequestBuilder batch =
         session
             .request("ackSeveral")
             .with(

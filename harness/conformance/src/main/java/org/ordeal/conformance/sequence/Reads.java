@@ -5,6 +5,7 @@ import static org.ordeal.conformance.sequence.Contradiction.requireEqual;
 
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.ordeal.conformance.sequence.Session.RequestBuilder;
 
 /** Every way to read a message must agree with its first read. */
 final class Reads extends ModelPart {
@@ -45,7 +46,7 @@ final class Reads extends ModelPart {
   }
 
   /** Returns the offset at which to go on. */
-  private int pull(MessageQueue queue, Selector filter, int offset, Session.RequestBuilder request)
+  private int pull(MessageQueue queue, Selector filter, int offset, RequestBuilder request)
       throws InterruptedException {
     int max = random.of(1, 2, 7, 32, 32, 1_000);
     Response reply =
@@ -141,7 +142,7 @@ final class Reads extends ModelPart {
     long time = message.storeMillis();
     searchByTime(queue, time);
     String key = random.of((message.id() + " " + message.property("KEYS")).strip().split(" ", -1));
-    Session.RequestBuilder query =
+    RequestBuilder query =
         session
             .request("queryMessage")
             .with("topic", queue.topic())
@@ -184,7 +185,7 @@ final class Reads extends ModelPart {
     }
   }
 
-  private void readAll(MessageQueue queue, Selector filter, Session.RequestBuilder request)
+  private void readAll(MessageQueue queue, Selector filter, RequestBuilder request)
       throws InterruptedException {
     AtomicInteger next = new AtomicInteger();
     while (next.get() < queue.log().size()) {

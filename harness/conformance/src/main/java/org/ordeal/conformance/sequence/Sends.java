@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.ordeal.conformance.sequence.Session.RequestBuilder;
 
 /** Sends: single, in batches, delayed and recalled, and given back by a consumer. */
 final class Sends extends ModelPart {
@@ -72,7 +73,7 @@ final class Sends extends ModelPart {
   AckedSend send(MessageQueue queue, Message message, Map<String, ?> properties, long dueMillis)
       throws InterruptedException {
     boolean longNames = random.oneIn(4);
-    Session.RequestBuilder request =
+    RequestBuilder request =
         queue
             .request(longNames ? "sendLong" : "send")
             .with(message.arguments(properties))
@@ -102,7 +103,7 @@ final class Sends extends ModelPart {
   private void batch(MessageQueue queue) throws InterruptedException {
     List<Message> messages =
         Stream.generate(() -> Message.generate(random, 7)).limit(random.size(6)).toList();
-    Session.RequestBuilder request =
+    RequestBuilder request =
         queue
             .request("sendBatch")
             .with(
@@ -157,7 +158,7 @@ final class Sends extends ModelPart {
       return;
     }
     Timer timer = timers.removeLast();
-    Session.RequestBuilder request =
+    RequestBuilder request =
         session
             .request("recall")
             .with("topic", timer.topic())
@@ -189,7 +190,7 @@ final class Sends extends ModelPart {
     int limit = random.of(0, 1, 2, 16, 16);
     boolean dead = level < 0 || message.attempts() >= limit;
     long due = dead ? 0 : Session.now() + levelMillis(level);
-    Session.RequestBuilder request =
+    RequestBuilder request =
         session
             .request("sendBack")
             .with("group", group)

@@ -22,7 +22,7 @@ public final class Sequence {
    * Runs one sequence. The seed chooses its topics, filters and mix of operations; which operation
    * meets a restart also depends on timing.
    *
-   * @param timeout timeout of every wait outside restarts
+   * @param timeout limit on every wait outside restarts
    * @param trace takes a line for each request and answer
    * @throws Contradiction at the first answer that the model does not allow
    */

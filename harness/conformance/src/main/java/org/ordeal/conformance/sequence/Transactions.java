@@ -7,6 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.ordeal.conformance.sequence.Sends.AckedSend;
+import org.ordeal.conformance.sequence.Session.RequestBuilder;
 
 /** Transactions that their producer ends by itself, or when the broker asks. */
 final class Transactions extends ModelPart {
@@ -22,7 +24,7 @@ final class Transactions extends ModelPart {
   private final List<Half> open = new ArrayList<>();
 
   /** Each has a producer group of its own, so that the broker asks only about the one wanted. */
-  private record Half(String topic, String group, Sends.AckedSend sent) {}
+  private record Half(String topic, String group, AckedSend sent) {}
 
   Transactions(Session session, RandomSource random, Topics topics, Sends sends) {
     super(session, random);
@@ -42,7 +44,7 @@ final class Transactions extends ModelPart {
     MessageQueue queue = topics.randomWritable();
     String group = session.transport().resolve("$group") + "-" + random.hex(8);
     // Apache's broker times its questions by the producer's clock, and loses the flag with them
-    // (the finding half-message-flag). Recorded cases cover both.
+    // (the defect half-message-flag). Recorded cases cover both.
     Message message = sends.generate().with("bornTimestamp", Session.now()).with("flag", 0);
     open.add(
         new Half(
@@ -57,7 +59,7 @@ final class Transactions extends ModelPart {
       return;
     }
     Half half = open.remove(random.below(open.size()));
-    Session.RequestBuilder end =
+    RequestBuilder end =
         session
             .request("endTransaction")
             .with("topic", half.topic())
@@ -88,7 +90,7 @@ final class Transactions extends ModelPart {
   }
 
   /** Waits for the broker's question, and makes a request its answer. */
-  private void awaitCheck(Half half, Session.RequestBuilder end) throws InterruptedException {
+  private void awaitCheck(Half half, RequestBuilder end) throws InterruptedException {
     Message sent = half.sent().arrival().sent;
     Map<String, Object> heartbeat =
         Map.of(

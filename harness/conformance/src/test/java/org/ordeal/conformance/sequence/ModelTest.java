@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.ordeal.conformance.sequence.Session.RequestBuilder;
 
 /** Wrong answers, and their right neighbours. {@code ConformanceSuiteChaosIT} has a real broker. */
 class ModelTest {
@@ -185,7 +186,7 @@ class ModelTest {
     AtomicInteger tries = new AtomicInteger();
     broker.answers.put("send", _ -> reply(tries.incrementAndGet() % 2));
     Session patient = broker.session(Duration.ofHours(1));
-    Session.RequestBuilder first = patient.request("send");
+    RequestBuilder first = patient.request("send");
     first.ask();
     patient.request("send").ask();
 

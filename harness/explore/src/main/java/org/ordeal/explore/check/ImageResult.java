@@ -1,23 +1,26 @@
 package org.ordeal.explore.check;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Obligations;
+import org.ordeal.history.Obligations.ObligationState;
 import org.ordeal.history.anomaly.AnomalyDetails;
 
 /**
  * The result of recovering one image. Immutable.
  *
- * @param findings at most one of each anomaly that is waived, and one that is not
+ * @param anomalies at most one of each anomaly that is waived, and one that is not
  * @param obligations how the acknowledgements before the crash ended
  */
-public record ImageResult(List<ImageAnomaly> findings, Obligations obligations) {
+public record ImageResult(
+    @JsonProperty("findings") List<ImageAnomaly> anomalies, Obligations obligations) {
 
   public ImageResult {
-    findings = List.copyOf(findings);
+    anomalies = List.copyOf(anomalies);
   }
 
   /** Returns the outcome of a broker that could not be asked. */
@@ -31,14 +34,14 @@ public record ImageResult(List<ImageAnomaly> findings, Obligations obligations) 
         List.of(new ImageAnomaly(kind, false, example, -1, details)), Obligations.NONE);
   }
 
-  /** Returns its finding that resembles another one. */
+  /** Returns its anomaly that resembles another one. */
   public Optional<ImageAnomaly> like(ImageAnomaly other) {
-    return findings.stream().filter(other::resembles).findFirst();
+    return anomalies.stream().filter(other::resembles).findFirst();
   }
 
-  /** Returns whether it has no finding but waived ones. */
+  /** Returns whether it has no anomaly but waived ones. */
   public boolean passed() {
-    return findings.stream().allMatch(ImageAnomaly::waived);
+    return anomalies.stream().allMatch(ImageAnomaly::waived);
   }
 
   /**
@@ -49,9 +52,9 @@ public record ImageResult(List<ImageAnomaly> findings, Obligations obligations) 
     boolean noKeys =
         obligations
                 .only(count -> count.kind() == Obligations.Category.SEND)
-                .count(Obligations.ObligationState.MET)
+                .count(ObligationState.SATISFIED)
             == 0;
-    return findings.stream()
+    return anomalies.stream()
         .map(ImageAnomaly::kind)
         .filter(
             kind ->

@@ -18,6 +18,7 @@ import org.ordeal.explore.check.Ledger.RequestType;
 import org.ordeal.explore.check.Ledger.SendReceipt;
 import org.ordeal.explore.check.MessageAccess.FullAccess;
 import org.ordeal.explore.check.MessageAccess.Refusal;
+import org.ordeal.explore.check.RetryTimeout.BrokerCall;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Obligations;
 import org.ordeal.history.Obligations.Count;
@@ -104,7 +105,7 @@ public final class Inspection {
     private final Moment crash;
     private final List<LedgerEntry> owed;
     private final long crashMillis;
-    private final List<ImageAnomaly> findings = new ArrayList<>();
+    private final List<ImageAnomaly> anomalies = new ArrayList<>();
     private final List<Count> counts = new ArrayList<>();
 
     Visit(MessageAccess store, Moment crash) {
@@ -127,7 +128,7 @@ public final class Inspection {
       // A helper only proposes, so it need not wait for the index.
       plainMessages(store instanceof FullAccess ? timeout.dividedBy(16) : Duration.ZERO);
       // A broker that has failed is not waited for: that would make shrinking slow.
-      boolean failed = findings.stream().anyMatch(ImageAnomaly::breaksPlainMessages);
+      boolean failed = anomalies.stream().anyMatch(ImageAnomaly::breaksPlainMessages);
       if (store instanceof FullAccess broker && !failed) {
         offsets(broker);
         halfMessages(broker, timeout);
@@ -146,7 +147,7 @@ public final class Inspection {
                         ObligationState.UNTESTED,
                         failed ? "after a failure" : "store alone"));
       }
-      return new ImageResult(findings, new Obligations(counts));
+      return new ImageResult(anomalies, new Obligations(counts));
     }
 
     private void topics(FullAccess broker, Duration timeout)
@@ -171,7 +172,7 @@ public final class Inspection {
         long offset = receipts.get(probe.queue()).offset();
         Served wanted = new Served(probe.name(), probe.queue(), offset, List.of());
         List<Served> served = new ArrayList<>();
-        RetryTimeout.BrokerCall pull =
+        BrokerCall pull =
             () -> served.addAll(deliveries.of(store.pull(probe.queue(), offset, "*").messages()));
         if (!RetryTimeout.until(
             timeout, () -> RetryTimeout.accepted(pull) && served.contains(wanted))) {
@@ -211,7 +212,7 @@ public final class Inspection {
             && !ledger.untested().contains(AnomalyKind.NOT_FOUND_BY_KEY)) {
           breach(entry, AnomalyKind.NOT_FOUND_BY_KEY, false);
         } else {
-          count(entry, ObligationState.MET, "");
+          count(entry, ObligationState.SATISFIED, "");
         }
       }
     }
@@ -326,7 +327,10 @@ public final class Inspection {
       for (LedgerEntry half : owed(RequestType.HALF)) {
         String name = half.request().name();
         if (decided(name, RequestType.ROLLBACK)) {
-          count(half, visible.contains(name) ? ObligationState.BROKEN : ObligationState.MET, "");
+          count(
+              half,
+              visible.contains(name) ? ObligationState.VIOLATED : ObligationState.SATISFIED,
+              "");
           continue;
         }
         open.add(half);
@@ -375,10 +379,10 @@ public final class Inspection {
         throws IOException, InterruptedException {
       // A broker is given less time for what it may have lost.
       boolean guaranteed = wanted.stream().anyMatch(e -> !isLossWaived(e));
-      Duration maxWait = guaranteed ? timeout : timeout.dividedBy(16);
+      Duration deliveryTimeout = guaranteed ? timeout : timeout.dividedBy(16);
       Set<String> visible = new HashSet<>();
       RetryTimeout.until(
-          ledger.untested().contains(missing) ? Duration.ZERO : maxWait,
+          ledger.untested().contains(missing) ? Duration.ZERO : deliveryTimeout,
           () -> {
             visible.addAll(read(queue, "*"));
             return wanted.stream().allMatch(e -> visible.contains(e.request().name()));
@@ -393,7 +397,7 @@ public final class Inspection {
 
     private void settle(LedgerEntry entry, boolean kept, AnomalyKind loss) {
       if (kept) {
-        count(entry, ObligationState.MET, "");
+        count(entry, ObligationState.SATISFIED, "");
       } else {
         breach(entry, loss, isLossWaived(entry));
       }
@@ -410,7 +414,7 @@ public final class Inspection {
     }
 
     private void breach(LedgerEntry entry, AnomalyKind kind, boolean waived) {
-      ObligationState state = waived ? ObligationState.WAIVED : ObligationState.BROKEN;
+      ObligationState state = waived ? ObligationState.WAIVED : ObligationState.VIOLATED;
       count(entry, ledger.untested().contains(kind) ? ObligationState.UNTESTED : state, kind.id());
       LoadRequest request = entry.request();
       String place =
@@ -433,8 +437,8 @@ public final class Inspection {
 
     private void add(ImageAnomaly anomaly) {
       if (!ledger.untested().contains(anomaly.kind())
-          && findings.stream().noneMatch(anomaly::resembles)) {
-        findings.add(anomaly);
+          && anomalies.stream().noneMatch(anomaly::resembles)) {
+        anomalies.add(anomaly);
       }
     }
 

@@ -3,6 +3,7 @@ package org.ordeal.explore.check;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Set;
+import org.ordeal.explore.check.Ledger.SendReceipt;
 
 /**
  * The messages of {@link Ledger#TOPIC} in a recovered store. For use by one thread. Each method
@@ -34,7 +35,7 @@ public interface MessageAccess {
   byte[] query(String key) throws IOException, InterruptedException;
 
   /** Stores a message, and returns once it is acknowledged. */
-  Ledger.SendReceipt send(int queue, byte[] body, int flag, Map<String, String> properties)
+  SendReceipt send(int queue, byte[] body, int flag, Map<String, String> properties)
       throws IOException, InterruptedException;
 
   /** A whole broker, which also has topics, groups, timers and transactions. */
@@ -51,7 +52,7 @@ public interface MessageAccess {
     long offset(int queue) throws IOException, InterruptedException;
 
     /** Commits a half message, or rolls it back. */
-    void decide(String name, Ledger.SendReceipt half, boolean commit)
+    void decide(String name, SendReceipt half, boolean commit)
         throws IOException, InterruptedException;
   }
 }

@@ -1,5 +1,7 @@
 package org.ordeal.explore.check;
 
+import org.ordeal.explore.check.Ledger.LedgerEntry;
+
 /**
  * The facts of a crash on which its obligations depend.
  *
@@ -13,7 +15,7 @@ public record Moment(int point, int firstLost, int firstLostOfLog) {
   public static final Moment END = new Moment(Ledger.NEVER, Ledger.NEVER, Ledger.NEVER);
 
   /** Returns whether the image lacks a write that may hold the effect of a request. */
-  boolean lacksWriteOf(Ledger.LedgerEntry entry) {
+  boolean lacksWriteOf(LedgerEntry entry) {
     return switch (entry.request().action()) {
       case SEND, HALF, COMMIT, ROLLBACK -> firstLostOfLog < entry.acknowledged();
       // The broker writes a delayed message again when it is due.

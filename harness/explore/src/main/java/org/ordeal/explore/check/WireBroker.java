@@ -18,9 +18,11 @@ import org.apache.rocketmq.remoting.protocol.ResponseCode;
 import org.ordeal.cluster.wire.WireAnswer;
 import org.ordeal.cluster.wire.WireConnection;
 import org.ordeal.cluster.wire.WireFormat;
+import org.ordeal.explore.check.Ledger.SendReceipt;
+import org.ordeal.explore.check.MessageAccess.FullAccess;
 
 /** One connection to a broker, in RocketMQ's remoting protocol. For use by one thread. */
-public final class WireBroker implements MessageAccess.FullAccess, AutoCloseable {
+public final class WireBroker implements FullAccess, AutoCloseable {
 
   private static final int CLIENT_VERSION = 433;
   private static final int WITH_SUBSCRIPTION = 4;
@@ -33,7 +35,7 @@ public final class WireBroker implements MessageAccess.FullAccess, AutoCloseable
   /**
    * Connects to a broker.
    *
-   * @param timeout bound of each request
+   * @param timeout limit on each request
    */
   public WireBroker(InetSocketAddress address, Duration timeout) throws IOException {
     this.connection = new WireConnection(address, timeout);
@@ -66,7 +68,7 @@ public final class WireBroker implements MessageAccess.FullAccess, AutoCloseable
   }
 
   @Override
-  public Ledger.SendReceipt send(int queue, byte[] body, int flag, Map<String, String> properties)
+  public SendReceipt send(int queue, byte[] body, int flag, Map<String, String> properties)
       throws IOException, InterruptedException {
     int system = properties.containsKey("TRAN_MSG") ? MessageSysFlag.TRANSACTION_PREPARED_TYPE : 0;
     Map<String, Object> fields =
@@ -80,7 +82,7 @@ public final class WireBroker implements MessageAccess.FullAccess, AutoCloseable
         id.matches("\\p{XDigit}{32,}")
             ? HexFormat.fromHexDigitsToLong(id, id.length() - 16, id.length())
             : -1;
-    return new Ledger.SendReceipt(number(answer, "queueOffset"), position);
+    return new SendReceipt(number(answer, "queueOffset"), position);
   }
 
   @Override
@@ -118,7 +120,7 @@ public final class WireBroker implements MessageAccess.FullAccess, AutoCloseable
   }
 
   @Override
-  public void decide(String name, Ledger.SendReceipt half, boolean commit)
+  public void decide(String name, SendReceipt half, boolean commit)
       throws IOException, InterruptedException {
     int decision =
         commit ? MessageSysFlag.TRANSACTION_COMMIT_TYPE : MessageSysFlag.TRANSACTION_ROLLBACK_TYPE;

@@ -22,14 +22,16 @@ import java.util.zip.CRC32;
 import org.apache.rocketmq.common.message.MessageDecoder;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.explore.check.Ledger;
+import org.ordeal.explore.check.Ledger.SendReceipt;
 import org.ordeal.explore.check.MessageAccess;
+import org.ordeal.explore.recovery.HelperMain.OpenStore;
 
 /**
  * The message store of Apache RocketMQ 4.9 to 5.5 without its broker: commit log or DLedger's log,
  * queues, index, checkpoint and epoch file. It follows {@code BrokerController.initialize} and
  * {@code DLedgerRoleChangeHandler}. For use by one thread.
  */
-final class ApacheStore implements HelperMain.OpenStore, MessageAccess {
+final class ApacheStore implements OpenStore, MessageAccess {
 
   private static final InetSocketAddress LOOPBACK =
       new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
@@ -195,7 +197,7 @@ final class ApacheStore implements HelperMain.OpenStore, MessageAccess {
   }
 
   @Override
-  public Ledger.SendReceipt send(int queue, byte[] body, int flag, Map<String, String> properties)
+  public SendReceipt send(int queue, byte[] body, int flag, Map<String, String> properties)
       throws Refusal, InterruptedException {
     Object message =
         call(
@@ -222,7 +224,7 @@ final class ApacheStore implements HelperMain.OpenStore, MessageAccess {
       throw new Refusal(status);
     }
     Object appended = call(result, "getAppendMessageResult");
-    return new Ledger.SendReceipt(
+    return new SendReceipt(
         (Long) call(appended, "getLogicsOffset"), (Long) call(appended, "getWroteOffset"));
   }
 

@@ -26,12 +26,15 @@ import org.ordeal.cluster.NodeProgram;
 import org.ordeal.cluster.runtime.Machine;
 import org.ordeal.explore.check.ImageResult;
 import org.ordeal.explore.check.Moment;
+import org.ordeal.explore.recovery.HelperMain.HelperAnswer;
+import org.ordeal.explore.recovery.HelperMain.HelperRequest;
+import org.ordeal.explore.recovery.HelperMain.HelperSetup;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.model.store.Documents;
 import org.ordeal.model.store.FileTree;
 
 /**
- * Recovers stores in one JVM that has the system's own jars, several at a time. Its findings are
+ * Recovers stores in one JVM that has the system's own jars, several at a time. Its anomalies are
  * proposals. The JVM is replaced when it ends, hangs or has grown too large. Thread-safe.
  */
 public final class HelperJvm implements Recoverer, AutoCloseable {
@@ -55,7 +58,7 @@ public final class HelperJvm implements Recoverer, AutoCloseable {
    * @param directory for its files and the images
    * @param log takes its standard error
    */
-  public HelperJvm(HelperMain.HelperSetup setup, List<String> flags, Path directory, Path log)
+  public HelperJvm(HelperSetup setup, List<String> flags, Path directory, Path log)
       throws IOException {
     this.directory = Files.createDirectories(directory);
     Path file = directory.resolve("setup.json");
@@ -102,7 +105,7 @@ public final class HelperJvm implements Recoverer, AutoCloseable {
     Life present = life(number % 25 == 0);
     try {
       return present
-          .ask(new HelperMain.HelperRequest(number, image.toString(), crash))
+          .ask(new HelperRequest(number, image.toString(), crash))
           .get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     } catch (TimeoutException e) {
       present.end();
@@ -154,7 +157,7 @@ public final class HelperJvm implements Recoverer, AutoCloseable {
       Thread.ofPlatform().daemon().name("helper-answers").start(this::listen);
     }
 
-    synchronized CompletableFuture<ImageResult> ask(HelperMain.HelperRequest question) {
+    synchronized CompletableFuture<ImageResult> ask(HelperRequest question) {
       CompletableFuture<ImageResult> answer = new CompletableFuture<>();
       open.put(question.number(), answer);
       try {
@@ -175,7 +178,7 @@ public final class HelperJvm implements Recoverer, AutoCloseable {
         for (String line = in.readLine(); line != null; line = in.readLine()) {
           // The JVM itself prints warnings to standard output.
           if (line.startsWith("{")) {
-            HelperMain.HelperAnswer answer = JSON.readValue(line, HelperMain.HelperAnswer.class);
+            HelperAnswer answer = JSON.readValue(line, HelperAnswer.class);
             CompletableFuture<ImageResult> waiting = open.remove(answer.number());
             if (waiting != null) {
               waiting.complete(answer.outcome());

@@ -16,9 +16,10 @@ import java.util.Properties;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.explore.check.MessageAccess;
 import org.ordeal.explore.check.WireBroker;
+import org.ordeal.explore.recovery.HelperMain.OpenStore;
 
 /** The whole reference broker, or a mutant, within the helper JVM. For use by one thread. */
-final class ReferenceBroker implements HelperMain.OpenStore {
+final class ReferenceBroker implements OpenStore {
 
   private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(10);
 

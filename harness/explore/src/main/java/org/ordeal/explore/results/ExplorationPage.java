@@ -10,6 +10,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.ordeal.explore.results.Timeline.Sign;
 import org.ordeal.history.Obligations;
+import org.ordeal.history.Obligations.ObligationState;
 import org.ordeal.history.Verdict;
 import org.ordeal.reports.html.Templates;
 
@@ -31,8 +32,7 @@ public final class ExplorationPage {
     for (Obligations.Count count : all.counts()) {
       Obligations ofKind = all.only(other -> other.kind() == count.kind());
       obligations.put(
-          count.kind().label(),
-          Stream.of(Obligations.ObligationState.values()).map(ofKind::count).toList());
+          count.kind().label(), Stream.of(ObligationState.values()).map(ofKind::count).toList());
     }
     Map<String, Object> model =
         new HashMap<>(Map.of("results", results, "obligations", obligations));
@@ -42,7 +42,7 @@ public final class ExplorationPage {
         results.groups().stream()
             .filter(FailureGroup::fails)
             .findFirst()
-            .map(worst -> "After a crash, " + worst.finding().clause())
+            .map(worst -> "After a crash, " + worst.anomaly().clause())
             .orElse(
                 results.verdict() == Verdict.PASS
                     ? "No crash violated a guarantee"

@@ -1,5 +1,6 @@
 package org.ordeal.explore.results;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.explore.check.ImageAnomaly;
@@ -19,7 +20,7 @@ import org.ordeal.verdict.findings.KnownDefects;
  * @param known the defect that it was recognised as; null for a new failure, and for no failure
  */
 public record FailureGroup(
-    ImageAnomaly finding,
+    @JsonProperty("finding") ImageAnomaly anomaly,
     Confirmation standing,
     List<String> cause,
     long images,
@@ -47,15 +48,15 @@ public record FailureGroup(
 
   /** Returns whether a real broker violated a guarantee. */
   public boolean fails() {
-    return standing == Confirmation.CONFIRMED && !finding.waived();
+    return standing == Confirmation.CONFIRMED && !anomaly.waived();
   }
 
   /** Returns the group with the known defect of a system that it shows, if it fails. */
   public FailureGroup recognised(SystemTraits system, Configuration member, ImageEvidence image) {
     var possible = KnownDefects.of(system, member);
     DefectMatch defect =
-        fails() ? KnownDefects.recognise(possible, finding.kind(), finding.details(), image) : null;
-    return new FailureGroup(finding, standing, cause, images, shrunk, story, directory, defect);
+        fails() ? KnownDefects.recognise(possible, anomaly.kind(), anomaly.details(), image) : null;
+    return new FailureGroup(anomaly, standing, cause, images, shrunk, story, directory, defect);
   }
 
   /** Says whether its failure is known, and what to do; empty if it does not fail. */
@@ -66,19 +67,19 @@ public record FailureGroup(
   /** Returns the anomaly and its cause, as a sentence. */
   public String message() {
     if (!shrunk) {
-      return "After a power loss, %s.".formatted(finding.clause());
+      return "After a power loss, %s.".formatted(anomaly.clause());
     }
     return cause.isEmpty()
-        ? "After a crash that loses no recorded write, %s.".formatted(finding.clause())
+        ? "After a crash that loses no recorded write, %s.".formatted(anomaly.clause())
         : "After a power loss that takes %s, %s."
-            .formatted(String.join(" and ", cause), finding.clause());
+            .formatted(String.join(" and ", cause), anomaly.clause());
   }
 
   /** Returns its standing in a few words. */
   public String status() {
-    String kind = finding.waived() ? "waived" : "proposed";
+    String kind = anomaly.waived() ? "waived" : "proposed";
     return switch (standing) {
-      case CONFIRMED -> finding.waived() ? "waived" : "violated";
+      case CONFIRMED -> anomaly.waived() ? "waived" : "violated";
       case PROPOSED -> kind + ", not tried by a process";
       case NOT_CONFIRMED -> kind + ", not confirmed by a process";
     };

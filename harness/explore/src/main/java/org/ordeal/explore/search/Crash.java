@@ -21,7 +21,9 @@ import org.ordeal.explore.results.Timeline.Tick;
 import org.ordeal.faults.disk.crash.CrashImage;
 import org.ordeal.faults.disk.crash.CrashPoint;
 import org.ordeal.faults.disk.crash.DiskEvent;
+import org.ordeal.faults.disk.crash.DiskEvent.EventType;
 import org.ordeal.faults.disk.crash.UnsyncedWrite;
+import org.ordeal.faults.disk.crash.UnsyncedWrite.WriteKind;
 import org.ordeal.history.anomaly.LostWrite;
 
 /** An image by the rules of the fault disk. */
@@ -47,8 +49,7 @@ record Crash(Recording recording, CrashPoint point, CrashImage image) implements
     for (UnsyncedWrite write : lostWrites()) {
       any = Math.min(any, write.event());
       // A lost name may be that of a directory above the log.
-      if (write.kind() == UnsyncedWrite.WriteKind.METADATA
-          || recording.holdsMessages(write.path())) {
+      if (write.kind() == WriteKind.METADATA || recording.holdsMessages(write.path())) {
         log = Math.min(log, write.event());
       }
     }
@@ -84,10 +85,7 @@ record Crash(Recording recording, CrashPoint point, CrashImage image) implements
   private MissingWrite loss(int number, boolean torn) {
     UnsyncedWrite write = point.writes().get(number);
     return new MissingWrite(
-        number,
-        torn,
-        write.kind() == UnsyncedWrite.WriteKind.METADATA,
-        recording.classOf(write.path()));
+        number, torn, write.kind() == WriteKind.METADATA, recording.classOf(write.path()));
   }
 
   @Override
@@ -159,12 +157,12 @@ record Crash(Recording recording, CrashPoint point, CrashImage image) implements
     return "event %d, %s"
         .formatted(
             image.point(),
-            last.kind() == DiskEvent.EventType.MARK
+            last.kind() == EventType.MARK
                 ? "the acknowledgement of " + last.detail().toLowerCase(Locale.ROOT)
                 : last.kind().name().toLowerCase(Locale.ROOT) + " " + last.path());
   }
 
-  /** Generates the lost pages with their neighbours, the log, and the acknowledgements. */
+  /** Draws the lost pages with their neighbours, the log, and the acknowledgements. */
   private Timeline timeline(int affected) {
     List<UnsyncedWrite> drawn =
         losses().stream().limit(MAX_DRAWN).map(loss -> point.writes().get(loss.write())).toList();
@@ -189,7 +187,7 @@ record Crash(Recording recording, CrashPoint point, CrashImage image) implements
     rows.removeIf(row -> row.ticks().stream().allMatch(tick -> tick.sign() == Sign.SYNCED));
     List<Tick> acknowledgements = new ArrayList<>();
     for (int event = from; event < image.point(); event++) {
-      if (recording.events().get(event).kind() == DiskEvent.EventType.MARK) {
+      if (recording.events().get(event).kind() == EventType.MARK) {
         acknowledgements.add(
             new Tick(event, event == affected ? Sign.AFFECTED : Sign.ACKNOWLEDGED));
       }
@@ -210,14 +208,12 @@ record Crash(Recording recording, CrashPoint point, CrashImage image) implements
     List<Tick> ticks = new ArrayList<>();
     for (int number = from; number < image.point(); number++) {
       DiskEvent event = recording.events().get(number);
-      if (event.kind() == DiskEvent.EventType.MARK || !files.test(event.path())) {
+      if (event.kind() == EventType.MARK || !files.test(event.path())) {
         continue;
       }
       boolean onPage =
-          event.kind() == DiskEvent.EventType.WRITE
-              && event.firstPage() <= page
-              && page <= event.lastPage();
-      if (event.kind() == DiskEvent.EventType.SYNC) {
+          event.kind() == EventType.WRITE && event.firstPage() <= page && page <= event.lastPage();
+      if (event.kind() == EventType.SYNC) {
         ticks.add(new Tick(number, Sign.SYNCED));
       } else if (page < 0 || onPage) {
         ticks.add(new Tick(number, lost.contains(number) ? Sign.LOST : Sign.WRITTEN));

@@ -54,8 +54,8 @@ public final class FailingImages {
       this.standing = standing;
     }
 
-    ImageAnomaly finding() {
-      return smallest.finding();
+    ImageAnomaly anomaly() {
+      return smallest.anomaly();
     }
 
     List<String> cause() {
@@ -63,7 +63,7 @@ public final class FailingImages {
     }
 
     FailureGroup told(String directory) {
-      FailureGroup.Story story = smallest.image().story(finding());
+      FailureGroup.Story story = smallest.image().story(anomaly());
       List<String> cause =
           smallest.image().losses().stream()
               .map(MissingWrite::describe)
@@ -71,7 +71,7 @@ public final class FailingImages {
               .sorted()
               .toList();
       return new FailureGroup(
-          finding(), standing, cause, images, smallest.complete(), story, directory, null);
+          anomaly(), standing, cause, images, smallest.complete(), story, directory, null);
     }
   }
 
@@ -98,7 +98,7 @@ public final class FailingImages {
     return Stream.of(false, true)
         .flatMap(
             waived ->
-                outcome.findings().stream()
+                outcome.anomalies().stream()
                     .filter(anomaly -> anomaly.waived() == waived)
                     .min(Comparator.comparingInt(ImageAnomaly::rank))
                     .stream())
@@ -135,7 +135,7 @@ public final class FailingImages {
     List<String> kinds = image.expanded().kinds();
     List<ImageGroup> matching =
         groups.stream()
-            .filter(group -> group.finding().resembles(anomaly) && eligible.test(group))
+            .filter(group -> group.anomaly().resembles(anomaly) && eligible.test(group))
             .filter(g -> anomaly.waived() || g.awaitsShrinking || kinds.containsAll(g.cause()))
             .toList();
     matching.forEach(group -> causes.addAll(group.cause()));
@@ -177,7 +177,7 @@ public final class FailingImages {
   /** Adds a group, or merges it into that of the same anomaly and cause. */
   private synchronized void add(ImageGroup group) {
     for (ImageGroup same : groups) {
-      if (same.finding().resembles(group.finding()) && same.cause().equals(group.cause())) {
+      if (same.anomaly().resembles(group.anomaly()) && same.cause().equals(group.cause())) {
         same.images += group.images - 1;
         join(same, group.smallest.image());
         if (group.standing == Confirmation.CONFIRMED && same.standing != Confirmation.CONFIRMED) {
@@ -220,7 +220,7 @@ public final class FailingImages {
     if (proposal.isEmpty() && large.isPresent()) {
       ImageGroup group = large.get();
       Shrunk shrunk =
-          new Shrinker(process, inTime, group.smallest.image(), group.finding()).shrink();
+          new Shrinker(process, inTime, group.smallest.image(), group.anomaly()).shrink();
       synchronized (this) {
         groups.remove(group);
         group.smallest = shrunk;
@@ -241,8 +241,8 @@ public final class FailingImages {
   }
 
   private static Comparator<ImageGroup> order() {
-    return Comparator.comparing((ImageGroup group) -> group.finding().waived())
-        .thenComparingInt(group -> group.finding().rank());
+    return Comparator.comparing((ImageGroup group) -> group.anomaly().waived())
+        .thenComparingInt(group -> group.anomaly().rank());
   }
 
   private void confirm(ImageGroup group) throws IOException, InterruptedException {
@@ -252,7 +252,7 @@ public final class FailingImages {
       group.tries++;
     }
     ImageResult outcome = process.recover(image, image.moment());
-    Optional<ImageAnomaly> shown = outcome.like(group.finding());
+    Optional<ImageAnomaly> shown = outcome.like(group.anomaly());
     synchronized (this) {
       group.standing = shown.isPresent() ? Confirmation.CONFIRMED : Confirmation.NOT_CONFIRMED;
       if (shown.isPresent()) {
@@ -262,7 +262,7 @@ public final class FailingImages {
         group.untried.clear();
         news.accept(shown.get().describe());
       }
-      List<ImageAnomaly> others = new ArrayList<>(outcome.findings());
+      List<ImageAnomaly> others = new ArrayList<>(outcome.anomalies());
       others.removeIf(
           anomaly ->
               shown.isPresent()
@@ -280,7 +280,7 @@ public final class FailingImages {
             .sorted(
                 Comparator.comparing((ImageGroup group) -> group.standing).thenComparing(order()))
             .toList()) {
-      String directory = "images/%d-%s".formatted(kept.size() + 1, group.finding().kind().id());
+      String directory = "images/%d-%s".formatted(kept.size() + 1, group.anomaly().kind().id());
       kept.add(new Kept(group.told(directory), group.smallest.image()));
     }
     return kept;

@@ -3,13 +3,13 @@ package org.ordeal.explore.search;
 import java.util.List;
 import org.ordeal.explore.check.ImageAnomaly;
 import org.ordeal.explore.check.Moment;
-import org.ordeal.explore.recovery.Recoverer;
+import org.ordeal.explore.recovery.Recoverer.StoreFiles;
 import org.ordeal.explore.results.FailureGroup;
 import org.ordeal.faults.disk.FileClass;
 import org.ordeal.history.anomaly.LostWrite;
 
 /** A store that a power loss could leave. Immutable. */
-public interface Image extends Recoverer.StoreFiles {
+public interface Image extends StoreFiles {
 
   /**
    * A write that the image lacks, with all that depend on it.
@@ -48,6 +48,6 @@ public interface Image extends Recoverer.StoreFiles {
   /** Returns the image of the same crash that has only some of these losses. */
   Image with(List<MissingWrite> losses);
 
-  /** Tells how the crash led to a finding. */
+  /** Tells how the crash led to an anomaly. */
   FailureGroup.Story story(ImageAnomaly anomaly);
 }

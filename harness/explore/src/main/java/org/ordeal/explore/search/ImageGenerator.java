@@ -14,13 +14,15 @@ import java.util.Random;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import org.ordeal.explore.check.Ledger;
+import org.ordeal.explore.check.Ledger.RequestType;
 import org.ordeal.explore.results.ExplorationResults.OperationClass;
 import org.ordeal.faults.disk.FileClass;
 import org.ordeal.faults.disk.crash.CrashImage;
 import org.ordeal.faults.disk.crash.CrashPoint;
 import org.ordeal.faults.disk.crash.DiskEvent;
+import org.ordeal.faults.disk.crash.DiskEvent.EventType;
 import org.ordeal.faults.disk.crash.UnsyncedWrite;
+import org.ordeal.faults.disk.crash.UnsyncedWrite.WriteKind;
 
 /**
  * Generates images that differ from all earlier ones. The events of the records fall into classes
@@ -29,7 +31,7 @@ import org.ordeal.faults.disk.crash.UnsyncedWrite;
  */
 public final class ImageGenerator {
 
-  /** A class is exhausted after so many generates in a row that gave nothing new. */
+  /** A class is exhausted after so many attempts in a row that gave nothing new. */
   private static final int MAX_REPEATS = 40;
 
   private static final String SEVERAL_PAGES = "write several pages";
@@ -80,8 +82,8 @@ public final class ImageGenerator {
     final String name;
     final FileClass files;
     final List<TracePoint> events = new ArrayList<>();
-    long drawn;
-    long drawnForProcess;
+    long generated;
+    long generatedForProcess;
     long images;
     long byProcess;
     boolean exhausted;
@@ -114,9 +116,9 @@ public final class ImageGenerator {
       DiskEvent event = recording.events().get(number);
       FileClass files = recording.classOf(event.path());
       String verb = event.kind().name().toLowerCase(Locale.ROOT).replace('_', ' ');
-      boolean several = event.kind() == DiskEvent.EventType.WRITE && event.length() > PAGE_BYTES;
+      boolean several = event.kind() == EventType.WRITE && event.length() > PAGE_BYTES;
       // Every long append to a log ends on a new page.
-      if (event.kind() == DiskEvent.EventType.WRITE
+      if (event.kind() == EventType.WRITE
           && pages.add(event.lastPage() + event.path())
           && !(several && files == FileClass.COMMIT_LOG)) {
         // What a new page begins with may be the rest of an entry.
@@ -125,8 +127,8 @@ public final class ImageGenerator {
         verb = SEVERAL_PAGES;
       }
       String name = files.label() + ": " + verb;
-      if (event.kind() == DiskEvent.EventType.MARK) {
-        Ledger.RequestType action = Ledger.RequestType.valueOf(event.detail().split(" ", 2)[0]);
+      if (event.kind() == EventType.MARK) {
+        RequestType action = RequestType.valueOf(event.detail().split(" ", 2)[0]);
         name = "acknowledgement: " + action.name().toLowerCase(Locale.ROOT);
         files =
             switch (action) {
@@ -166,7 +168,7 @@ public final class ImageGenerator {
           classes.values().stream()
               .filter(each -> !each.exhausted)
               .min(
-                  Comparator.comparingLong((WriteClass each) -> each.drawn)
+                  Comparator.comparingLong((WriteClass each) -> each.generated)
                       .thenComparingInt(each -> each.events.size()));
       if (turn.isEmpty()) {
         return Optional.empty();
@@ -175,17 +177,17 @@ public final class ImageGenerator {
       for (int repeats = 0; repeats < MAX_REPEATS; repeats++) {
         // Only a hole within a long write tests a checksum, and a short search has few such images.
         boolean hole = operations.name.endsWith(SEVERAL_PAGES) && random.nextInt(4) > 0;
-        Generated drawn =
+        Generated generated =
             generate(
                 operations,
                 hole
                     ? DamageKind.TEAR_IT
                     : DamageKind.values()[random.nextInt(DamageKind.values().length)]);
-        int point = drawn.image.moment().point();
-        if (seen.getOrDefault(drawn.hash, -1) < point) {
-          seen.put(drawn.hash, point);
-          operations.drawn++;
-          return Optional.of(drawn);
+        int point = generated.image.moment().point();
+        if (seen.getOrDefault(generated.hash, -1) < point) {
+          seen.put(generated.hash, point);
+          operations.generated++;
+          return Optional.of(generated);
         }
       }
       operations.exhausted = true;
@@ -201,10 +203,10 @@ public final class ImageGenerator {
           classes.values().stream()
               .filter(each -> each.files == files)
               .min(
-                  Comparator.comparingLong((WriteClass each) -> each.drawnForProcess)
+                  Comparator.comparingLong((WriteClass each) -> each.generatedForProcess)
                       .thenComparingInt(each -> -each.events.getLast().number));
       if (turn.isPresent()) {
-        turn.get().drawnForProcess++;
+        turn.get().generatedForProcess++;
         return generate(turn.get(), HEAVY.get(random.nextInt(HEAVY.size())));
       }
     }
@@ -217,11 +219,11 @@ public final class ImageGenerator {
     // A write may stay unsynced while later requests are acknowledged.
     int later = random.nextBoolean() ? 0 : random.nextInt(1 << random.nextInt(3, 9));
     int at = Math.min(events.size(), event.number + 1 + later);
-    while (at < events.size() && events.get(at).kind() == DiskEvent.EventType.MARK) {
+    while (at < events.size() && events.get(at).kind() == EventType.MARK) {
       at++;
     }
     CrashPoint point = recording.record.at(at);
-    if (events.get(event.number).kind() == DiskEvent.EventType.WRITE
+    if (events.get(event.number).kind() == EventType.WRITE
         && damage != DamageKind.LOSE_ALL
         && damage != DamageKind.LOSE_NOTHING
         && select(point, write -> write.event() == event.number).isEmpty()) {
@@ -266,7 +268,7 @@ public final class ImageGenerator {
   }
 
   private CrashImage tear(CrashPoint point, int at, int write) {
-    if (point.writes().get(write).kind() != UnsyncedWrite.WriteKind.PAGE) {
+    if (point.writes().get(write).kind() != WriteKind.PAGE) {
       return point.losing(List.of(write));
     }
     int cut = SECTOR_BYTES * random.nextInt(1, PAGE_BYTES / SECTOR_BYTES);
@@ -278,9 +280,9 @@ public final class ImageGenerator {
   }
 
   /** Counts an image that has an outcome. */
-  public synchronized void judged(Generated drawn, boolean byProcess) {
-    WriteClass operations = Objects.requireNonNull(classes.get(drawn.operation));
-    operations.images += distinct.add(drawn.hash) ? 1 : 0;
+  public synchronized void judged(Generated generated, boolean byProcess) {
+    WriteClass operations = Objects.requireNonNull(classes.get(generated.operation));
+    operations.images += distinct.add(generated.hash) ? 1 : 0;
     operations.byProcess += byProcess ? 1 : 0;
   }
 

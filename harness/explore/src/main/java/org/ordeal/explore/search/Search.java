@@ -66,7 +66,7 @@ public final class Search {
   private final AtomicLong starts = new AtomicLong();
   private final AtomicLong failing = new AtomicLong();
   private final AtomicInteger busyLanes = new AtomicInteger();
-  private final AtomicReference<@Nullable Throwable> broken = new AtomicReference<>();
+  private final AtomicReference<@Nullable Throwable> thrown = new AtomicReference<>();
   private volatile boolean stopped;
   private long millis;
   private Obligations obligations = Obligations.NONE;
@@ -139,7 +139,7 @@ public final class Search {
       done.await();
       progress.end();
     }
-    switch (broken.get()) {
+    switch (thrown.get()) {
       case null -> {}
       case IOException machine -> throw machine;
       case Throwable defect -> throw new IllegalStateException("The search has failed.", defect);
@@ -151,7 +151,7 @@ public final class Search {
       work.run();
     } catch (IOException | InterruptedException | RuntimeException | Error e) {
       if (!stopped) {
-        broken.set(e);
+        thrown.set(e);
         stopped = true;
       }
     } finally {
@@ -216,16 +216,16 @@ public final class Search {
 
   private void sample(@Nullable Recoverer helper) throws IOException, InterruptedException {
     Optional<ImageGenerator.Generated> next = helper == null ? images.next() : Optional.empty();
-    ImageGenerator.Generated drawn = next.orElseGet(images::nextForProcess);
-    ImageResult outcome = process.recover(drawn.image(), drawn.image().moment());
-    count(drawn, outcome, true);
-    failures.shown(drawn.image(), outcome);
+    ImageGenerator.Generated generated = next.orElseGet(images::nextForProcess);
+    ImageResult outcome = process.recover(generated.image(), generated.image().moment());
+    count(generated, outcome, true);
+    failures.shown(generated.image(), outcome);
   }
 
   private void secondCrash(@Nullable Recoverer helper) throws IOException, InterruptedException {
     Image first = images.damaged(load);
     for (int tries = 0; helper != null && tries < 20; tries++) {
-      if (helper.recover(first, first.moment()).findings().isEmpty()) {
+      if (helper.recover(first, first.moment()).anomalies().isEmpty()) {
         break;
       }
       first = images.damaged(load);
@@ -237,8 +237,8 @@ public final class Search {
   }
 
   private synchronized void count(
-      ImageGenerator.Generated drawn, ImageResult outcome, boolean byProcess) {
-    images.judged(drawn, byProcess);
+      ImageGenerator.Generated generated, ImageResult outcome, boolean byProcess) {
+    images.judged(generated, byProcess);
     millis = (System.nanoTime() - begun) / 1_000_000;
     failing.addAndGet(outcome.passed() ? 0 : 1);
     List<Obligations.Count> counts = new ArrayList<>(obligations.counts());

@@ -10,7 +10,7 @@ import org.ordeal.explore.recovery.Recoverer;
 import org.ordeal.explore.search.Image.MissingWrite;
 
 /**
- * Gives lost writes back to an image for as long as it shows its finding: all, those of one kind,
+ * Gives lost writes back to an image for as long as it shows its anomaly: all, those of one kind,
  * then halves down to single ones, as in delta debugging (Zeller and Hildebrandt, 2002). For one
  * use.
  */
@@ -21,7 +21,7 @@ final class Shrinker {
    *
    * @param complete whether it needs each of its losses
    */
-  record Shrunk(Image image, ImageAnomaly finding, boolean complete) {}
+  record Shrunk(Image image, ImageAnomaly anomaly, boolean complete) {}
 
   private final Recoverer recoverer;
   private final BooleanSupplier inTime;

@@ -21,6 +21,7 @@ import org.ordeal.explore.check.Ledger.LedgerEntry;
 import org.ordeal.explore.check.Ledger.LoadRequest;
 import org.ordeal.explore.check.Ledger.RequestType;
 import org.ordeal.explore.check.Ledger.SendReceipt;
+import org.ordeal.explore.check.MessageAccess.FullAccess;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Obligations.ObligationState;
 import org.ordeal.model.configuration.Configuration;
@@ -67,7 +68,7 @@ class InspectionTest {
   }
 
   /** A broker that has recovered everything up to point 100, until a test spoils it. */
-  private final class FakeBroker implements MessageAccess.FullAccess {
+  private final class FakeBroker implements FullAccess {
     final List<List<MessageExt>> queues =
         List.of(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
     final Set<String> topics = new HashSet<>(Set.of(Ledger.TOPIC));
@@ -172,7 +173,7 @@ class InspectionTest {
   }
 
   private void assertBroken(AnomalyKind kind, Consumer<FakeBroker> spoil) throws Exception {
-    assertThat(inspect(SYNC, KILL, Set.of(), spoil).findings())
+    assertThat(inspect(SYNC, KILL, Set.of(), spoil).anomalies())
         .as(kind.id())
         .anyMatch(anomaly -> anomaly.kind() == kind && !anomaly.waived());
   }
@@ -180,8 +181,8 @@ class InspectionTest {
   @Test
   void shouldEndEveryObligationOfAnIntactStore() throws Exception {
     ImageResult outcome = inspect(SYNC, KILL, Set.of(), _ -> {});
-    assertThat(outcome.findings()).isEmpty();
-    assertThat(outcome.obligations().count(ObligationState.MET)).isEqualTo(6);
+    assertThat(outcome.anomalies()).isEmpty();
+    assertThat(outcome.obligations().count(ObligationState.SATISFIED)).isEqualTo(6);
     assertThat(outcome.obligations().count(ObligationState.UNTESTED))
         .as("the far timer")
         .isEqualTo(1);
@@ -249,7 +250,7 @@ class InspectionTest {
     assertThat(inspect(apache, KILL, Set.of(), broker -> broker.offset = 8).passed()).isFalse();
     ImageResult withoutIndex =
         inspect(SYNC, KILL, Set.of(AnomalyKind.NOT_FOUND_BY_KEY), b -> b.index = false);
-    assertThat(withoutIndex.findings()).isEmpty();
+    assertThat(withoutIndex.anomalies()).isEmpty();
   }
 
   @Test

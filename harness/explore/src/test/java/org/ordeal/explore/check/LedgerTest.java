@@ -8,6 +8,10 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.ordeal.explore.check.Ledger.LedgerEntry;
+import org.ordeal.explore.check.Ledger.LoadRequest;
+import org.ordeal.explore.check.Ledger.RequestType;
+import org.ordeal.explore.check.Ledger.SendReceipt;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.store.Documents;
 
@@ -16,10 +20,8 @@ class LedgerTest {
   @Test
   void shouldRefuseTheLedgerOfAVersionThatSentOtherMessages(@TempDir Path directory)
       throws Exception {
-    Ledger.LoadRequest send = new Ledger.LoadRequest(Ledger.RequestType.SEND, "m0", 0, 20, 0);
-    Ledger own =
-        new Ledger(
-            List.of(new Ledger.LedgerEntry(send, Ledger.SendReceipt.NONE, 0, 1, 0)), Set.of());
+    LoadRequest send = new LoadRequest(RequestType.SEND, "m0", 0, 20, 0);
+    Ledger own = new Ledger(List.of(new LedgerEntry(send, SendReceipt.NONE, 0, 1, 0)), Set.of());
     Path file = directory.resolve("ledger.json");
     Documents.write(file, own);
     assertThat(Ledger.read(file)).isEqualTo(own);

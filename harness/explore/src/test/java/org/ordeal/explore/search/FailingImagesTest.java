@@ -15,6 +15,7 @@ import org.ordeal.explore.recovery.Recoverer;
 import org.ordeal.explore.results.FailureGroup;
 import org.ordeal.explore.results.FailureGroup.Confirmation;
 import org.ordeal.explore.results.Timeline;
+import org.ordeal.explore.search.Image.MissingWrite;
 import org.ordeal.faults.disk.FileClass;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Obligations;
@@ -77,9 +78,7 @@ class FailingImagesTest {
 
   private static Recoverer losesIf(Predicate<List<Integer>> lost) {
     return (store, _) ->
-        lost.test(
-                ((Image) store)
-                    .expanded().losses().stream().map(Image.MissingWrite::write).toList())
+        lost.test(((Image) store).expanded().losses().stream().map(MissingWrite::write).toList())
             ? ImageResult.failure(AnomalyKind.LOST, "")
             : new ImageResult(List.of(), Obligations.NONE);
   }

@@ -18,6 +18,8 @@ import org.ordeal.explore.check.ImageAnomaly;
 import org.ordeal.explore.check.ImageResult;
 import org.ordeal.explore.check.Ledger;
 import org.ordeal.explore.recovery.Recoverer;
+import org.ordeal.explore.search.Search.RecordedStart;
+import org.ordeal.explore.search.Search.RecoveryRecorder;
 import org.ordeal.faults.disk.MetadataMode;
 import org.ordeal.faults.disk.StoreLayout;
 import org.ordeal.faults.disk.crash.CrashImage;
@@ -63,7 +65,7 @@ class SearchTest {
         .orElseThrow();
   }
 
-  private Search search(Recoverer process, Search.RecoveryRecorder recorder) {
+  private Search search(Recoverer process, RecoveryRecorder recorder) {
     return new Search(load, process, recorder, Duration.ofHours(1), 1, Progress.silent());
   }
 
@@ -104,7 +106,7 @@ class SearchTest {
             },
             _ -> {
               recorded.set(true);
-              return new Search.RecordedStart(ImageResult.failure(AnomalyKind.LOST, ""), null);
+              return new RecordedStart(ImageResult.failure(AnomalyKind.LOST, ""), null);
             });
 
     assertThatThrownBy(() -> search.run(null, 0)).hasMessage("ends the search");
@@ -113,7 +115,7 @@ class SearchTest {
 
   @Test
   void shouldNotGoOnWithoutAThreadThatAnErrorHasEnded() {
-    Search search = search((_, _) -> SOUND, _ -> new Search.RecordedStart(SOUND, null));
+    Search search = search((_, _) -> SOUND, _ -> new RecordedStart(SOUND, null));
     Recoverer helper =
         (_, _) -> {
           throw new StackOverflowError();

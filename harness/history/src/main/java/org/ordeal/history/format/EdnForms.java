@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.HistoryFormatException;
+import org.ordeal.history.format.ExactNumbers.NotKept;
 
 /**
  * Reads EDN with {@code clojure.edn}, which evaluates nothing, and converts it to plain data.
@@ -60,7 +61,7 @@ final class EdnForms {
       return plain(READ.invoke(OPTIONS, input), 0, input);
     } catch (HistoryFormatException e) {
       throw e;
-    } catch (ExactNumbers.NotKept e) {
+    } catch (NotKept e) {
       throw input.error(e.problem());
     } catch (RuntimeException e) {
       throw input.error("not EDN: " + CanonicalText.brief(String.valueOf(e.getMessage())));
@@ -71,7 +72,7 @@ final class EdnForms {
   }
 
   private static @Nullable Object plain(@Nullable Object form, int depth, EdnInput input)
-      throws ExactNumbers.NotKept {
+      throws NotKept {
     if (depth > MAX_DEPTH) {
       throw tooDeep(input);
     }

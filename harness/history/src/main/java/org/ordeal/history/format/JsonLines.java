@@ -13,6 +13,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.HistoryFormatException;
 import org.ordeal.history.Operation;
+import org.ordeal.history.format.ExactNumbers.NotKept;
 
 /** Reads operations as JSON, one object a line. */
 final class JsonLines implements HistoryReader.Decoder {
@@ -24,7 +25,7 @@ final class JsonLines implements HistoryReader.Decoder {
   private final int maxGap;
   private @Nullable String truncated;
 
-  /** Why a number of the current line cannot be kept; said only if the line is whole. */
+  /** Why a number of the current line cannot be kept; said only if the line is complete. */
   private @Nullable String inexact;
 
   JsonLines(InputStream in, String name, int maxGap) {
@@ -116,7 +117,7 @@ final class JsonLines implements HistoryReader.Decoder {
         return parser.getLongValue();
       }
       inexact = "the number " + CanonicalText.brief(parser.getText()) + " does not fit in 64 bits";
-    } catch (ExactNumbers.NotKept e) {
+    } catch (NotKept e) {
       inexact = e.problem();
     }
     return null;

@@ -7,6 +7,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.ClusterEvent;
 import org.ordeal.history.ClusterEvent.FaultChanged;
+import org.ordeal.history.ClusterEvent.ForeignEvent;
 import org.ordeal.history.EventFormat;
 import org.ordeal.history.HistoryFormatException;
 import org.ordeal.history.Operation;
@@ -57,10 +58,10 @@ public final class WellFormedness {
    */
   public void check(Operation operation, long line) {
     if (operation.index() <= lastIndex) {
-      throw broken(line, "index " + operation.index() + " does not come after " + lastIndex);
+      throw malformed(line, "index " + operation.index() + " does not come after " + lastIndex);
     }
     if (operation.time() < lastTime) {
-      throw broken(
+      throw malformed(
           line, "time " + operation.time() + " ns lies before the line above, " + lastTime + " ns");
     }
     lastIndex = operation.index();
@@ -71,7 +72,7 @@ public final class WellFormedness {
       return;
     }
     if (process < 0) {
-      throw broken(line, "process " + process + " is negative");
+      throw malformed(line, "process " + process + " is negative");
     }
     Operation current = open.get(process);
     if (operation.type() == OperationType.INVOKE) {
@@ -90,22 +91,22 @@ public final class WellFormedness {
       if (!change.stage().over()) {
         active.add(number);
       } else if (!active.remove(number) && !active.isEmpty()) {
-        throw broken(line, "the fault " + change.fault().id() + " ends, but has not begun");
+        throw malformed(line, "the fault " + change.fault().id() + " ends, but has not begun");
       }
-    } else if (event instanceof ClusterEvent.ForeignEvent && !active.isEmpty()) {
-      throw broken(line, "the event of the active fault " + operation.f() + " has no 'stage'");
+    } else if (event instanceof ForeignEvent && !active.isEmpty()) {
+      throw malformed(line, "the event of the active fault " + operation.f() + " has no 'stage'");
     }
   }
 
   private void invoke(Operation operation, @Nullable Operation current, long line) {
     if (current != null && current.type() == OperationType.INFO) {
-      throw broken(
+      throw malformed(
           line,
           "process %s invokes %s though an earlier operation of it ended with info; use a fresh process number"
               .formatted(operation.process(), operation.f()));
     }
     if (current != null) {
-      throw broken(
+      throw malformed(
           line,
           "process %s invokes %s while its %s (index %s) is still open"
               .formatted(operation.process(), operation.f(), current.f(), current.index()));
@@ -116,13 +117,13 @@ public final class WellFormedness {
   private void complete(Operation operation, @Nullable Operation current, long line) {
     String what = operation.type().label();
     if (current == null || current.type() == OperationType.INFO) {
-      throw broken(
+      throw malformed(
           line,
           "%s of %s by process %s, which has no operation open"
               .formatted(what, operation.f(), operation.process()));
     }
     if (!current.f().equals(operation.f())) {
-      throw broken(
+      throw malformed(
           line,
           "%s of %s by process %s, whose open operation is %s"
               .formatted(what, operation.f(), operation.process(), current.f()));
@@ -130,7 +131,7 @@ public final class WellFormedness {
     if (operation.key() != null
         && current.key() != null
         && !operation.key().equals(current.key())) {
-      throw broken(
+      throw malformed(
           line,
           what + " with key " + operation.key() + ", but it was invoked with " + current.key());
     }
@@ -139,7 +140,7 @@ public final class WellFormedness {
         (process, before) -> operation.type() == OperationType.INFO ? operation : null);
   }
 
-  private HistoryFormatException broken(long line, String problem) {
+  private HistoryFormatException malformed(long line, String problem) {
     return new HistoryFormatException(source, line, problem);
   }
 }

@@ -71,16 +71,16 @@ public record Subscription(
 
     /** Returns the tag of a message. */
     public static String tag(String value) {
-      return ALL_TAGS.get(generate(value, 1, ALL_TAGS.size()));
+      return ALL_TAGS.get(hash(value, 1, ALL_TAGS.size()));
     }
 
     /** Returns the property {@code ordeal_rank} of a message, 0 to 99. */
     public static int rank(String value) {
-      return generate(value, 2, 100);
+      return hash(value, 2, 100);
     }
 
     /** Returns a number below a bound that follows from a value, and another for each purpose. */
-    public static int generate(String value, int purpose, int bound) {
+    public static int hash(String value, int purpose, int bound) {
       long mixed = (value.hashCode() * 31L + purpose) * 0x9E3779B97F4A7C15L;
       return (int) ((((mixed ^ (mixed >>> 29)) * 0xBF58476D1CE4E5B9L) >>> 33) % bound);
     }

@@ -3,6 +3,7 @@ package org.ordeal.kubernetes.audit;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.kubernetes.audit.PodFault.PodAction;
 import org.ordeal.model.failure.UsageException;
 
 /**
@@ -30,11 +31,11 @@ public record FaultPlan(
    */
   public FaultPlan {
     faults = List.copyOf(faults);
-    long upgrades = faults.stream().filter(one -> one.kind() == PodFault.PodAction.UPGRADE).count();
+    long upgrades = faults.stream().filter(one -> one.kind() == PodAction.UPGRADE).count();
     if ((upgrades > 0) != (upgradeImage != null)) {
       throw new UsageException("The fault upgrade and --upgrade-to IMAGE go together.");
     }
-    if (faults.stream().filter(one -> one.kind() == PodFault.PodAction.DISK_LOSS).count() > 1) {
+    if (faults.stream().filter(one -> one.kind() == PodAction.DISK_LOSS).count() > 1) {
       throw new UsageException(
           "disk-loss can be given once: an audit does not know when a broker has copied all older messages again.");
     }
@@ -44,7 +45,7 @@ public record FaultPlan(
   }
 
   /** Returns whether a fault is of this kind. */
-  public boolean has(PodFault.PodAction kind) {
+  public boolean has(PodAction kind) {
     return faults.stream().anyMatch(fault -> fault.kind() == kind);
   }
 }

@@ -198,7 +198,7 @@ record Installation(List<ServerPod> servers, List<Service> services) {
   }
 
   /** Returns a line for each role that has pods. */
-  List<String> words() {
+  List<String> describe() {
     return Stream.of(PodRole.values())
         .filter(role -> !of(role).isEmpty())
         .map(role -> "%-12s %s".formatted(role.plural, names(of(role))))

@@ -100,8 +100,8 @@ public final class Survey {
   }
 
   /** Returns lines that say which pods there are, and which each fault may hit. */
-  public List<String> words() {
-    List<String> lines = new ArrayList<>(found.words());
+  public List<String> describe() {
+    List<String> lines = new ArrayList<>(found.describe());
     for (PodFault fault : plan.faults()) {
       String lasting =
           switch (fault.kind()) {

@@ -33,6 +33,9 @@ import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.kubernetes.job.PodMain.OutputLine;
+import org.ordeal.kubernetes.job.PodMain.PodCommand;
+import org.ordeal.kubernetes.job.PodMain.PodState;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.failure.UsageException;
@@ -77,13 +80,13 @@ public final class JobRun {
   private final Namespace namespace;
   private final KubernetesClient client;
   private final JobPlan plan;
-  private final Uploads cargo;
+  private final Uploads uploads;
   private final Terminal terminal;
   private final String token = UUID.randomUUID().toString();
   private final String name;
 
   /** Few at once, so that the first pods work while the others wait for the same line. */
-  private final Semaphore uploads = new Semaphore(8);
+  private final Semaphore uploadSlots = new Semaphore(8);
 
   /** The Job's pods at the last look. */
   private volatile List<Pod> pods = List.of();
@@ -93,11 +96,11 @@ public final class JobRun {
 
   private volatile long answeredNanos = System.nanoTime();
 
-  public JobRun(Namespace namespace, JobPlan plan, Uploads cargo, Terminal terminal) {
+  public JobRun(Namespace namespace, JobPlan plan, Uploads uploads, Terminal terminal) {
     this.namespace = namespace;
     this.client = namespace.client();
     this.plan = plan;
-    this.cargo = cargo;
+    this.uploads = uploads;
     this.terminal = terminal;
     this.name = "ordeal-%s-%.6s".formatted(plan.arguments().getFirst(), UUID.randomUUID());
   }
@@ -230,7 +233,7 @@ public final class JobRun {
   }
 
   private void pullImages(Job job) throws InterruptedException {
-    for (String image : cargo.images()) {
+    for (String image : uploads.images()) {
       Pod probe = namespace.manifest("image", Pod.class, Map.of("image", image));
       probe.getMetadata().setNamespace(namespace.name());
       probe.addOwnerReference(job).setBlockOwnerDeletion(false);
@@ -332,14 +335,14 @@ public final class JobRun {
   /** Returns the exit code of a pod's command once all its files are here; empty if it is lost. */
   private Optional<ExitCode> follow(int shard, String pod, PodLink link, String prefix)
       throws InterruptedException {
-    Path folder = cargo.folder().apply(shard);
+    Path folder = uploads.folder().apply(shard);
     boolean stopped = false;
     int failures = 0;
     while (running(shard).equals(Optional.of(pod))) {
       boolean interrupted = terminal.interrupted().getAsBoolean();
       try {
-        PodMain.PodState state = link.state();
-        for (PodMain.OutputLine line : state.lines()) {
+        PodState state = link.state();
+        for (OutputLine line : state.lines()) {
           String text = line.text().replace(PodMain.RESULTS, folder.toString());
           (line.result() ? terminal.result() : terminal.progress()).accept(prefix + text);
         }
@@ -347,13 +350,12 @@ public final class JobRun {
           link.fetch(folder);
         } else if (interrupted) {
           return Optional.of(ExitCode.INCONCLUSIVE);
-        } else if (uploads.tryAcquire()) {
+        } else if (uploadSlots.tryAcquire()) {
           try {
             log("%s  sending the command and its files to %s".formatted(prefix, pod));
-            link.start(
-                new PodMain.PodCommand(plan.arguments(), cargo.environment()), input(folder));
+            link.start(new PodCommand(plan.arguments(), uploads.environment()), input(folder));
           } finally {
-            uploads.release();
+            uploadSlots.release();
           }
         }
         answeredNanos = System.nanoTime();
@@ -380,8 +382,8 @@ public final class JobRun {
 
   private Map<String, Path> input(Path folder) throws IOException {
     Map<String, Path> files = new HashMap<>();
-    cargo.files().forEach((file, path) -> files.put("input/" + file, path));
-    if (cargo.resumes()) {
+    uploads.files().forEach((file, path) -> files.put("input/" + file, path));
+    if (uploads.resumes()) {
       Archives.list(folder, true).forEach((file, path) -> files.put("results/" + file, path));
     }
     return files;

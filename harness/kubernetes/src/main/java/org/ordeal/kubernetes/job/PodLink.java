@@ -22,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.ordeal.kubernetes.job.PodMain.PodCommand;
 import org.ordeal.kubernetes.job.PodMain.PodState;
 import org.ordeal.model.store.FileTree;
 
@@ -73,10 +74,11 @@ final class PodLink implements AutoCloseable {
   }
 
   /** Sends files, by their names below {@code /data}, and starts the command. */
-  void start(PodMain.PodCommand order, Map<String, Path> files)
+  void start(PodCommand podCommand, Map<String, Path> files)
       throws IOException, InterruptedException {
     Map<String, Path> all = new HashMap<>(files);
-    all.put(PodMain.ORDER, Files.write(scratch.resolve("order"), json.writeValueAsBytes(order)));
+    all.put(
+        PodMain.ORDER, Files.write(scratch.resolve("order"), json.writeValueAsBytes(podCommand)));
     Path archive = scratch.resolve("input.zip");
     try {
       Archives.pack(all, archive);

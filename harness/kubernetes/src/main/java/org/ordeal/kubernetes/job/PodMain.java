@@ -244,7 +244,7 @@ public final class PodMain {
     return archive;
   }
 
-  private void start(PodCommand order) throws IOException {
+  private void start(PodCommand podCommand) throws IOException {
     Files.createDirectories(Path.of(RESULTS));
     // The names of the image's jars begin with their place on the class path.
     List<String> jars =
@@ -268,9 +268,9 @@ public final class PodMain {
                 "-cp",
                 String.join(File.pathSeparator, jars),
                 "org.ordeal.cli.Main"));
-    command.addAll(ofShard(order.arguments(), shard));
+    command.addAll(ofShard(podCommand.arguments(), shard));
     ProcessBuilder builder = new ProcessBuilder(command);
-    builder.environment().putAll(order.environment());
+    builder.environment().putAll(podCommand.environment());
     builder.environment().put(CarriedSystem.VARIABLE, INPUT + "/system");
     Process process = builder.start();
     child = process;

@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.ordeal.kubernetes.audit.Installation.PodRole;
+import org.ordeal.kubernetes.audit.PodFault.PodAction;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.FaultRequest;
 import org.ordeal.runner.plan.FaultCatalogue;
@@ -26,8 +28,7 @@ class PodFaultTest {
     "kill:proxies, kill:proxies, KILL, PROXY",
     "rolling-restart:controllers, rolling-restart:controllers, ROLLING_RESTART, CONTROLLER"
   })
-  void shouldReadAFaultAsARunDoes(
-      String text, String meant, PodFault.PodAction kind, Installation.PodRole role) {
+  void shouldReadAFaultAsARunDoes(String text, String meant, PodAction kind, PodRole role) {
     assertThat(fault(text))
         .hasToString(meant)
         .returns(kind, PodFault::kind)

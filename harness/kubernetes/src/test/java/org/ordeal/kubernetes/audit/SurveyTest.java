@@ -75,7 +75,7 @@ class SurveyTest {
     pod("p-0", "", "command: [mqproxy]", "");
     pod("web", "", "ports: [{containerPort: 8081}]", "");
 
-    assertThat(survey("kill:all").words())
+    assertThat(survey("kill:all").describe())
         .containsExactly(
             "brokers      b-0, b-1",
             "NameServers  n-0",
@@ -141,7 +141,7 @@ class SurveyTest {
 
     client.pods().withName("b-0").delete();
     client.resource(text.formatted("terminated")).create();
-    assertThat(survey("kill").words()).contains("kill:leader hits one of b-0");
+    assertThat(survey("kill").describe()).contains("kill:leader hits one of b-0");
   }
 
   @Test

@@ -65,9 +65,11 @@ public final class ClusterSummary {
             or(keeps), loses.isEmpty() ? "" : "; may lose the last seconds when " + or(loses));
   }
 
-  private static String or(List<String> args) {
-    return args.size() == 1
-        ? args.getFirst()
-        : String.join(", ", args.subList(0, args.size() - 1)) + " or " + args.getLast();
+  private static String or(List<String> alternatives) {
+    return alternatives.size() == 1
+        ? alternatives.getFirst()
+        : String.join(", ", alternatives.subList(0, alternatives.size() - 1))
+            + " or "
+            + alternatives.getLast();
   }
 }

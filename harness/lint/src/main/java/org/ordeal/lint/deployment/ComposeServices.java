@@ -25,6 +25,7 @@ import org.ordeal.lint.container.Hosts;
 import org.ordeal.lint.container.ImageName;
 import org.ordeal.lint.container.PropertyValues;
 import org.ordeal.lint.container.Volumes;
+import org.ordeal.lint.container.Volumes.VolumeMount;
 import org.ordeal.lint.deployment.Manifest.Embedded;
 import org.ordeal.lint.deployment.Manifest.Reader;
 
@@ -129,11 +130,10 @@ final class ComposeServices {
                     .filter(volume -> !volume.target.matches(CONFIGURATION))
                     .map(
                         volume ->
-                            new Volumes.VolumeMount(
+                            new VolumeMount(
                                 shared(volume.source), volume.target, volume.persistent)),
                 service.at("tmpfs").texts().stream()
-                    .map(
-                        tmpfs -> new Volumes.VolumeMount("", tmpfs.replaceFirst(":.*", ""), false)))
+                    .map(tmpfs -> new VolumeMount("", tmpfs.replaceFirst(":.*", ""), false)))
             .toList());
   }
 

@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.ordeal.lint.container.PropertyValues;
+import org.ordeal.lint.deployment.Clusters.ClusterFiles;
 import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.ControllerType;
 import org.ordeal.model.configuration.Flush;
@@ -126,7 +127,7 @@ public record Deployment(
       }
     }
     Release release = new Release(KnownKeys.load(), version);
-    List<Clusters.ClusterFiles> clusters = Clusters.read(paths, release);
+    List<ClusterFiles> clusters = Clusters.read(paths, release);
     if (clusters.size() > 1) {
       throw new UsageException(
           "The files describe %d clusters; name the files of one of them: %s."
@@ -156,7 +157,7 @@ public record Deployment(
   }
 
   /** Returns the cluster of these files; empty where none is a broker's. */
-  public static Optional<Deployment> of(Clusters.ClusterFiles cluster, Release release) {
+  public static Optional<Deployment> of(ClusterFiles cluster, Release release) {
     List<PropertyLines> written = cluster.files();
     List<PropertyLines> files =
         written.stream()

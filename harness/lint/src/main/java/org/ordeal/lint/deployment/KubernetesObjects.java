@@ -19,6 +19,7 @@ import org.ordeal.lint.container.KubernetesHosts.KubeService;
 import org.ordeal.lint.container.KubernetesHosts.PodSet;
 import org.ordeal.lint.container.PropertyValues;
 import org.ordeal.lint.container.Volumes;
+import org.ordeal.lint.container.Volumes.VolumeMount;
 import org.ordeal.lint.deployment.BrokerPods.Declaration;
 import org.ordeal.lint.deployment.BrokerPods.Platform;
 import org.ordeal.lint.deployment.Manifest.Embedded;
@@ -146,7 +147,7 @@ final class KubernetesObjects {
   private void operatorResource(String set, YamlValue spec) {
     manifest.mention(Stream.of("brokerName", "brokerId", "namesrvAddr", "controllerAddr"));
     boolean persistent = !spec.at("storageMode").text().equalsIgnoreCase("EmptyDir");
-    Volumes store = new Volumes(List.of(new Volumes.VolumeMount("", "/", persistent)));
+    Volumes store = new Volumes(List.of(new VolumeMount("", "/", persistent)));
     for (int group = 0; group < spec.at("size").count(1); group++) {
       for (int id = 0; id <= spec.at("replicaPerGroup").count(0); id++) {
         Map<String, String> variables = manifest.settingsIn(environment(spec));
@@ -252,14 +253,14 @@ final class KubernetesObjects {
   private static Volumes volumes(YamlValue container, YamlValue volumes) {
     Map<String, Set<String>> kinds = new HashMap<>();
     volumes.items().forEach(one -> kinds.put(one.at("name").text(), one.fields().keySet()));
-    List<Volumes.VolumeMount> mounts = new ArrayList<>();
+    List<VolumeMount> mounts = new ArrayList<>();
     for (YamlValue mount : container.at("volumeMounts").items()) {
       Set<String> kind = kinds.getOrDefault(mount.at("name").text(), Set.of());
       if (kind.stream().noneMatch(CONFIGURATION::contains)) {
         // A volume with nothing but a name is an emptyDir too.
         boolean temporary =
             kind.contains("emptyDir") || kind.contains("ephemeral") || kind.size() == 1;
-        mounts.add(new Volumes.VolumeMount("", mount.at("mountPath").text(), !temporary));
+        mounts.add(new VolumeMount("", mount.at("mountPath").text(), !temporary));
       }
     }
     return new Volumes(mounts);

@@ -49,9 +49,9 @@ public record Master(
         file, Configuration.of(configuration.topology(), properties), system, controllers);
   }
 
-  /** Returns whether the release has a known finding, by its id, in this configuration. */
-  boolean has(String finding) {
-    return KnownDefects.named(finding).orElseThrow().affects(system, configuration);
+  /** Returns whether the release has a known defect, by its id, in this configuration. */
+  boolean has(String defectId) {
+    return KnownDefects.named(defectId).orElseThrow().affects(system, configuration);
   }
 
   /** Returns whether a fault costs no acknowledged message. */

@@ -145,7 +145,7 @@ public record PropertyLines(
     return new PropertyLines(name, kind, entries, comments, readers);
   }
 
-  /** Returns the entry of a key, or an empty one without a line: the place of a finding. */
+  /** Returns the entry of a key, or an empty one without a line: the place of an issue. */
   public Property at(String key) {
     return Objects.requireNonNullElse(get(key), new Property(name, 0, key, ""));
   }

@@ -23,7 +23,7 @@ final class WrittenFiles {
    * Returns the here-documents of a command, and the variables of several lines that it names.
    *
    * @param map identifies the container, in place of the name of a ConfigMap
-   * @param key names the texts in findings
+   * @param key names the texts in issues
    * @param parts the command and its arguments, each a text or a list
    */
   static List<Embedded> of(

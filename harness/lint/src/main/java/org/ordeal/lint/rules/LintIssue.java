@@ -8,7 +8,7 @@ import org.ordeal.model.configuration.Secrets;
  *
  * @param severity how bad
  * @param file the file as it was named
- * @param line line number from 1; 0 where the finding is that something is absent
+ * @param line line number from 1; 0 where the issue is that something is absent
  * @param key the key that it is about
  * @param what what will happen
  * @param advice what to do
@@ -16,7 +16,7 @@ import org.ordeal.model.configuration.Secrets;
 public record LintIssue(
     Severity severity, String file, int line, String key, String what, String advice) {
 
-  /** Hides the quoted values of a secret key: findings reach logs and pages. */
+  /** Hides the quoted values of a secret key: issues reach logs and pages. */
   public LintIssue {
     if (Secrets.isSecret(key)) {
       what = what.replaceFirst("(?s)'.*'", "'" + Secrets.HIDDEN + "'");
@@ -32,7 +32,7 @@ public record LintIssue(
     NOTE
   }
 
-  /** Returns the finding as one line, in the format of a compiler. */
+  /** Returns the issue as one line, in the format of a compiler. */
   public String text() {
     return "%s%s: %s: %s: %s %s"
         .formatted(file, line == 0 ? "" : ":" + line, severity.label(), key, what, advice);

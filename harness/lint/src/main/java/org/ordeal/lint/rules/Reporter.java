@@ -3,7 +3,7 @@ package org.ordeal.lint.rules;
 import org.ordeal.lint.deployment.PropertyLines.Property;
 import org.ordeal.lint.rules.LintIssue.Severity;
 
-/** Receives the findings of rules. The parameters are those of a {@link LintIssue}. */
+/** Receives the issues of rules. The parameters are those of a {@link LintIssue}. */
 public interface Reporter {
 
   void add(LintIssue issue);

@@ -27,6 +27,7 @@ import org.apache.rocketmq.remoting.protocol.admin.TopicOffset;
 import org.apache.rocketmq.remoting.protocol.body.ClusterInfo;
 import org.apache.rocketmq.remoting.protocol.route.QueueData;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.live.audit.AuditRequest.ClusterAddress;
 import org.ordeal.live.audit.ClusterSnapshot.Broker;
 import org.ordeal.live.audit.ClusterSnapshot.BrokerStatus;
 import org.ordeal.model.configuration.Configuration;
@@ -86,7 +87,7 @@ final class ApacheCluster implements LiveCluster {
    * @throws UsageException where the cluster has to be named, or the NameServers are of several
    */
   static ApacheCluster open(
-      BrokerWire wire, AuditRequest.ClusterAddress target, Injector platform, RunClock clock)
+      BrokerWire wire, ClusterAddress target, Injector platform, RunClock clock)
       throws InterruptedException {
     Map<String, Set<String>> found = new LinkedHashMap<>();
 

@@ -2,6 +2,7 @@ package org.ordeal.live.audit;
 
 import java.io.IOException;
 import java.time.Duration;
+import org.ordeal.live.audit.AuditRequest.AuditLoad;
 import org.ordeal.live.audit.AuditSubject.AuditRecord;
 import org.ordeal.live.audit.AuditSubject.AuditedState;
 import org.ordeal.live.audit.AuditSubject.LoadEnd;
@@ -14,6 +15,7 @@ import org.ordeal.runner.run.RunOutcome;
 import org.ordeal.runner.run.RunResults;
 import org.ordeal.workloads.MarkedSends;
 import org.ordeal.workloads.ProcessLog;
+import org.ordeal.workloads.ProcessLog.AutoClosing;
 import org.ordeal.workloads.control.Reply;
 import org.ordeal.workloads.control.RunningLoad;
 
@@ -46,7 +48,7 @@ record Audit(AuditRequest request, Progress progress, Interruption interruption,
   RunOutcome execute(AuditSubject subject) {
     RunDirectory run = subject.directory();
     LoadEnd end = LoadEnd.INTERRUPTED;
-    try (ProcessLog.AutoClosing _ = ProcessLog.to(run.file("harness.log"))) {
+    try (AutoClosing _ = ProcessLog.to(run.file("harness.log"))) {
       try (subject) {
         interruption.runBy(Thread.currentThread());
         end = load(subject, subject.start());
@@ -72,7 +74,7 @@ record Audit(AuditRequest request, Progress progress, Interruption interruption,
   private LoadEnd load(AuditSubject subject, RunningLoad sends)
       throws IOException, InterruptedException {
     progress.phase("load");
-    AuditRequest.AuditLoad load = request.load();
+    AuditLoad load = request.load();
     RunDirectory run = subject.directory();
     String command = request.breaker().command();
     BreakerCommand breaker = null;

@@ -8,14 +8,18 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.ordeal.history.FaultRecord;
+import org.ordeal.live.audit.AuditRequest.AuditLoad;
 import org.ordeal.live.audit.ClusterSnapshot.Broker;
 import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.run.AuditInfo;
+import org.ordeal.model.run.AuditInfo.AuditedGroup;
 import org.ordeal.model.run.Guarantee;
 import org.ordeal.model.run.LoadShape;
 import org.ordeal.model.run.RunInfo;
 import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.run.RunSpec.FaultSpec;
+import org.ordeal.model.run.RunSpec.LoadSpec;
 
 /**
  * Makes {@code run.json} of an audit. The secrets of an account are not in it.
@@ -87,10 +91,10 @@ record AuditDescription(
 
   /** Returns the document, with the guarantee under the faults that are known by now. */
   RunInfo info(Guarantee known, List<FaultRecord> faults) {
-    Map<String, AuditInfo.AuditedGroup> groups = new TreeMap<>();
+    Map<String, AuditedGroup> groups = new TreeMap<>();
     for (String group : guarantee.look().groups()) {
       List<String> brokers = guarantee.look().of(group).stream().map(Broker::name).toList();
-      groups.put(group, new AuditInfo.AuditedGroup(brokers, guarantee.reserved(group).toHours()));
+      groups.put(group, new AuditedGroup(brokers, guarantee.reserved(group).toHours()));
     }
     List<String> nameServers = request.target().nameServers();
     return info(
@@ -117,7 +121,7 @@ record AuditDescription(
       Configuration weakest,
       RunInfo.Criteria criteria,
       AuditInfo audit) {
-    AuditRequest.AuditLoad load = request.load();
+    AuditLoad load = request.load();
     return new RunInfo(
         RunInfo.Origin.here(request.command(), Instant.ofEpochMilli(startMillis)),
         new RunSpec(
@@ -131,9 +135,9 @@ record AuditDescription(
                 0,
                 AuditInfo.RUNTIME,
                 Map.of()),
-            new RunSpec.LoadSpec(
+            new LoadSpec(
                 "durability", load.time(), load.ratePerSecond(), 1, LoadShape.DEFAULT, false),
-            new RunSpec.FaultSpec(List.of(), null, load.recovery()),
+            new FaultSpec(List.of(), null, load.recovery()),
             request.require(),
             0),
         "",

@@ -23,9 +23,11 @@ import org.ordeal.history.FaultRecord;
 import org.ordeal.history.InconclusiveReason;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.Note;
+import org.ordeal.history.Note.NoteKind;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 import org.ordeal.live.audit.ClusterSnapshot.Broker;
+import org.ordeal.live.audit.FaultLog.FaultLine;
 import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.configuration.UntestedFeature;
@@ -242,11 +244,11 @@ final class AuditedBrokers implements AuditSubject {
         .flatMap(now::of)
         .flatMap(master -> UntestedFeature.notes(master.properties()).stream())
         .distinct()
-        .forEach(output -> notes.add(new Note(Note.NoteKind.SETTING, output)));
+        .forEach(output -> notes.add(new Note(NoteKind.SETTING, output)));
     for (String group : groups) {
       description
           .change(group, now)
-          .ifPresent(output -> notes.add(new Note(Note.NoteKind.SETTING, output)));
+          .ifPresent(output -> notes.add(new Note(NoteKind.SETTING, output)));
       Broker master = look.leader(group).filter(topics::isLackedBy).orElse(null);
       if (master != null && watch.forgetful().contains(master)) {
         createAgain(master, look);
@@ -278,7 +280,7 @@ final class AuditedBrokers implements AuditSubject {
     progress.log(forgot + " Creating it again, to read what is left.");
     try {
       topics.create(context, look, List.of(master.group()));
-      notes.add(new Note(Note.NoteKind.TOPIC_FORGOTTEN, forgot + " Is its store on a volume?"));
+      notes.add(new Note(NoteKind.TOPIC_FORGOTTEN, forgot + " Is its store on a volume?"));
       inconclusive.add(
           new InconclusiveReason(
               InconclusiveReason.Kind.HARNESS, forgot + " The audit had to create it again."));
@@ -291,7 +293,7 @@ final class AuditedBrokers implements AuditSubject {
   public void notRead(String message) {
     inconclusive.add(
         new InconclusiveReason(
-            InconclusiveReason.Kind.NOT_DRAINED,
+            InconclusiveReason.Kind.INCOMPLETE_READ,
             "%s Once the cluster is in order, 'ordeal audit resume %s' reads the messages back."
                 .formatted(message, run.path())));
   }
@@ -319,8 +321,8 @@ final class AuditedBrokers implements AuditSubject {
 
   /** Gives disturbances the names that the logs of faults have for them. */
   private List<ObservedFault> explain(
-      List<ObservedFault> seen, Consumer<String> unusable, Consumer<FaultLog.FaultLine> unseen) {
-    List<FaultLog.FaultLine> entries = new ArrayList<>();
+      List<ObservedFault> seen, Consumer<String> unusable, Consumer<FaultLine> unseen) {
+    List<FaultLine> entries = new ArrayList<>();
     for (Path log :
         Stream.of(request.breaker().log(), Files.exists(log()) ? log() : null)
             .filter(Objects::nonNull)
@@ -341,10 +343,10 @@ final class AuditedBrokers implements AuditSubject {
             InconclusiveReason.Kind.HARNESS, "The log of faults cannot be used in full: " + why));
   }
 
-  private void unseen(FaultLog.FaultLine line) {
+  private void unseen(FaultLine line) {
     notes.add(
         new Note(
-            Note.NoteKind.UNSEEN_FAULT,
+            NoteKind.UNSEEN_FAULT,
             "Nothing was seen of the %s that the log of faults has at %d s: it waives no loss and counts as no test."
                 .formatted(line.fault(), line.nanos() / 1_000_000_000)));
   }

@@ -14,6 +14,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.delivery.LedgerCheck;
 import org.ordeal.history.InconclusiveReason;
+import org.ordeal.live.audit.AuditRequest.AuditLoad;
 import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.SystemTraits;
@@ -28,6 +29,7 @@ import org.ordeal.runner.run.HistoryFile;
 import org.ordeal.verdict.evidence.Phases;
 import org.ordeal.verdict.guarantee.Guarantees;
 import org.ordeal.workloads.MarkedSends;
+import org.ordeal.workloads.MarkedSends.SendPath;
 import org.ordeal.workloads.application.ClientLibrary;
 import org.ordeal.workloads.client.LoadGenerator;
 import org.ordeal.workloads.client.SendOutcome;
@@ -85,7 +87,7 @@ final class AuditedEndpoint implements AuditSubject {
 
   /** Creates the run directory. The audit's request must name a topic and a consumer group. */
   AuditedEndpoint(Audit audit, String endpoint, EndpointClient client) {
-    AuditRequest.AuditLoad load = audit.request().load();
+    AuditLoad load = audit.request().load();
     this.audit = audit;
     this.endpoint = endpoint;
     this.client = client;
@@ -112,7 +114,7 @@ final class AuditedEndpoint implements AuditSubject {
     reader = new EndpointReader(endpoint, library, recorder, topic, group, clock, sources);
     reader.join();
     Request.Load load = audit.request().load().sends(layout, clock.startMillis());
-    MarkedSends.SendPath counting =
+    SendPath counting =
         (queue, message, _) -> count(message, library.send(queue, List.of(message)));
     sends = client.start(recorder, load, new MarkedSends(load, counting));
     return sends;
@@ -146,7 +148,7 @@ final class AuditedEndpoint implements AuditSubject {
 
   @Override
   public void notRead(String reason) {
-    inconclusive.add(new InconclusiveReason(InconclusiveReason.Kind.NOT_DRAINED, reason));
+    inconclusive.add(new InconclusiveReason(InconclusiveReason.Kind.INCOMPLETE_READ, reason));
   }
 
   @Override

@@ -7,6 +7,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.systems.RocketmqProvider;
+import org.ordeal.live.audit.AuditRequest.ClusterAddress;
+import org.ordeal.live.audit.AuditedEndpoint.EndpointClient;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.store.RunDirectory;
@@ -52,7 +54,7 @@ public final class Audits {
             request.target().tls(),
             request.target().credentials(),
             MarkedSends.SEND_TIMEOUT);
-    AuditedEndpoint.EndpointClient client =
+    EndpointClient client =
         (layout, directory) -> {
           System.setProperty("rocketmq.log.root", directory.toString()); // else in the home
           return door.open(jar.toUri().toURL(), layout, _ -> LocalDecision.UNKNOWN);
@@ -153,7 +155,7 @@ public final class Audits {
     }
   }
 
-  private static BrokerWire wire(AuditRequest.ClusterAddress target) {
+  private static BrokerWire wire(ClusterAddress target) {
     return new BrokerWire(target.access(TopicPlan.GROUP, "", 0));
   }
 

@@ -35,7 +35,7 @@ public final class Canary {
     FAIL;
 
     static PeriodResult of(Results results) {
-      // An audit without a fault always has the doubt that nothing happened; it must be the only.
+      // An audit without a fault always proves nothing; there must be no other reason.
       boolean quiet =
           results.faults().isEmpty()
               && results.inconclusive().size() == 1

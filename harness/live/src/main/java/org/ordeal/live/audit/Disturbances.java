@@ -24,6 +24,7 @@ import org.ordeal.history.FaultTraits;
 import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.Operation;
 import org.ordeal.live.audit.ClusterSnapshot.Broker;
+import org.ordeal.live.audit.ClusterSnapshot.BrokerStatus;
 import org.ordeal.runner.nemesis.Roles;
 
 /**
@@ -185,7 +186,7 @@ final class Disturbances {
     roles
         .update(List.of(new RoleReport(name, group, role, OptionalLong.empty(), nanos)))
         .forEach(change -> events.add(change.at(0, nanos)));
-    ClusterSnapshot.BrokerStatus answer = broker.answer();
+    BrokerStatus answer = broker.answer();
     if (answer == null) {
       note(look, group, DisturbanceKind.OUTAGE, name, "did not answer: " + broker.silence());
       return;

@@ -85,27 +85,28 @@ record FaultLog(List<FaultLine> entries) {
     int number = 0;
     for (String line : Files.readAllLines(file)) {
       number++;
-      List<String> words = List.of(line.strip().split("\\s+"));
+      List<String> fields = List.of(line.strip().split("\\s+"));
       if (line.isBlank() || line.startsWith("#")) {
         continue;
       }
       long millis;
       try {
-        millis = OffsetDateTime.parse(words.getFirst()).toInstant().toEpochMilli();
+        millis = OffsetDateTime.parse(fields.getFirst()).toInstant().toEpochMilli();
       } catch (DateTimeException none) {
         unusable.accept(
             "%s:%d does not begin with a time such as 2026-12-18T18:40:00Z: %s"
                 .formatted(file, number, line));
         continue;
       }
-      FaultTraits traits = words.size() < 2 ? null : known.get(words.get(1));
+      FaultTraits traits = fields.size() < 2 ? null : known.get(fields.get(1));
       if (traits == null) {
         unusable.accept(
             "%s:%d names no fault of 'ordeal help faults' behind the time: %s"
                 .formatted(file, number, line));
       } else if (millis >= startMillis) {
-        List<String> nodes = words.subList(2, words.size());
-        entries.add(new FaultLine((millis - startMillis) * 1_000_000, words.get(1), traits, nodes));
+        List<String> nodes = fields.subList(2, fields.size());
+        entries.add(
+            new FaultLine((millis - startMillis) * 1_000_000, fields.get(1), traits, nodes));
       }
     }
     return new FaultLog(entries);

@@ -14,6 +14,8 @@ import org.ordeal.history.FaultRecord.Evidence;
 import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.Schedule;
 import org.ordeal.live.audit.ClusterSnapshot.Broker;
+import org.ordeal.live.audit.Injector.ActiveFault;
+import org.ordeal.live.audit.Injector.HitLog;
 import org.ordeal.model.run.FaultRequest;
 import org.ordeal.runner.clock.RunClock;
 
@@ -85,7 +87,7 @@ final class Injections implements AutoCloseable {
         });
   }
 
-  private Injector.HitLog log(ClusterSnapshot before) {
+  private HitLog log(ClusterSnapshot before) {
     return (name, traits, target, nodes) -> {
       long now = clock.nanos();
       FaultRecord start =
@@ -199,7 +201,7 @@ final class Injections implements AutoCloseable {
     }
   }
 
-  private final class Injected implements Injector.ActiveFault {
+  private final class Injected implements ActiveFault {
     private final ClusterSnapshot before;
 
     /** The fault at its beginning. */

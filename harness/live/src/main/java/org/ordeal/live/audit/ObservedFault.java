@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import org.ordeal.history.ClusterEvent;
 import org.ordeal.history.ClusterEvent.FaultChanged;
+import org.ordeal.history.ClusterEvent.FaultInfo;
 import org.ordeal.history.ClusterEvent.Stage;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultTarget;
@@ -95,8 +95,8 @@ record ObservedFault(String group, ClusterSnapshot before, FaultRecord record) {
 
   /** Returns the events from which the checks learn which losses it explains. */
   List<Operation> events(int number) {
-    ClusterEvent.FaultInfo fault =
-        new ClusterEvent.FaultInfo(
+    FaultInfo fault =
+        new FaultInfo(
             record.fault(),
             number,
             record.traits(),
@@ -105,7 +105,7 @@ record ObservedFault(String group, ClusterSnapshot before, FaultRecord record) {
             Map.of(),
             LiveGuarantee.of(before).longerFlushInterval(group).orElse(null));
     Operation beginning = new FaultChanged(fault, Stage.BEGINNING, null).at(0, record.startNanos());
-    Operation active = new FaultChanged(fault, Stage.IN_FORCE, null).at(0, record.startNanos());
+    Operation active = new FaultChanged(fault, Stage.ACTIVE, null).at(0, record.startNanos());
     Long end = record.endNanos();
     return end == null
         ? List.of(beginning, active)

@@ -26,6 +26,7 @@ import org.ordeal.live.audit.ClusterSnapshot.Broker;
 import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.run.AuditInfo;
+import org.ordeal.model.run.AuditInfo.AuditedGroup;
 import org.ordeal.model.run.Guarantee;
 import org.ordeal.model.run.RunEvidence;
 import org.ordeal.model.run.RunInfo;
@@ -38,6 +39,7 @@ import org.ordeal.runner.run.RunResults;
 import org.ordeal.verdict.evidence.Phases;
 import org.ordeal.workloads.MarkedSends;
 import org.ordeal.workloads.ProcessLog;
+import org.ordeal.workloads.ProcessLog.AutoClosing;
 import org.ordeal.workloads.client.ClusterAccess;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Reply;
@@ -104,8 +106,8 @@ public final class Resume {
     progress.log(
         "reading the topic %s of the cluster %s for the messages of %s"
             .formatted(topic, cluster.name(), ledger.run().path()));
-    try (ProcessLog.AutoClosing _ = ProcessLog.to(run.file("harness.log"))) {
-      // Not NOT_DRAINED: a message that the ledger has and the cluster lacks is still lost.
+    try (AutoClosing _ = ProcessLog.to(run.file("harness.log"))) {
+      // Not INCOMPLETE_READ: a message that the ledger has and the cluster lacks is still lost.
       ledger
           .incomplete()
           .ifPresent(
@@ -215,7 +217,7 @@ public final class Resume {
   }
 
   private void notRead(String message) {
-    inconclusive.add(new InconclusiveReason(InconclusiveReason.Kind.NOT_DRAINED, message));
+    inconclusive.add(new InconclusiveReason(InconclusiveReason.Kind.INCOMPLETE_READ, message));
   }
 
   /**
@@ -225,7 +227,7 @@ public final class Resume {
    */
   private List<Operation> absences(ClusterSnapshot look, String topic) throws IOException {
     List<Operation> absences = new ArrayList<>();
-    Map<String, AuditInfo.AuditedGroup> members = copy ? Map.of() : ledger.audit().groups();
+    Map<String, AuditedGroup> members = copy ? Map.of() : ledger.audit().groups();
     boolean another = look.groups().stream().noneMatch(members::containsKey);
     Set<String> groups = new TreeSet<>(another ? Set.of() : members.keySet());
     groups.addAll(look.groups());
@@ -233,7 +235,7 @@ public final class Resume {
     groups.forEach(
         group -> {
           long answering = look.of(group).stream().filter(Broker::answers).count();
-          AuditInfo.AuditedGroup then = members.get(group);
+          AuditedGroup then = members.get(group);
           int brokers = then == null ? 0 : then.brokers().size();
           List<String> problems = new ArrayList<>(look.problems(List.of(group)));
           Optional<List<Long>> ends = look.leader(group).flatMap(Broker::ends);
@@ -266,7 +268,7 @@ public final class Resume {
   }
 
   /** Returns the event that says which messages of an audited group may have expired. */
-  private Operation expiry(String group, AuditInfo.AuditedGroup then, LiveGuarantee present) {
+  private Operation expiry(String group, AuditedGroup then, LiveGuarantee present) {
     // If the group no longer exists, its messages may be in any other.
     Duration kept = present.reserved(group);
     Duration reserved = Collections.min(List.of(kept, Duration.ofHours(then.reservedHours())));

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import org.ordeal.live.audit.AuditRequest.AuditLoad;
 import org.ordeal.live.audit.ClusterSnapshot.Broker;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.UsageException;
@@ -38,7 +39,7 @@ record TopicPlan(Layout layout, String group) {
       DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss-SSS", Locale.ROOT).withZone(ZoneOffset.UTC);
 
   /** Returns the topic that the user named, or else a new name. */
-  static String topic(AuditRequest.AuditLoad load, RunClock clock) {
+  static String topic(AuditLoad load, RunClock clock) {
     String fresh = "ordeal-audit-" + STAMP.format(Instant.ofEpochMilli(clock.startMillis()));
     return Objects.requireNonNullElse(load.topic(), fresh);
   }
@@ -50,7 +51,7 @@ record TopicPlan(Layout layout, String group) {
    * @throws UsageException where the topic that the user named cannot be used
    * @throws EnvironmentException where the cluster refuses
    */
-  static TopicPlan prepare(AuditContext context, ClusterSnapshot look, AuditRequest.AuditLoad load)
+  static TopicPlan prepare(AuditContext context, ClusterSnapshot look, AuditLoad load)
       throws InterruptedException {
     LiveCluster cluster = context.cluster();
     String topic = topic(load, context.clock());

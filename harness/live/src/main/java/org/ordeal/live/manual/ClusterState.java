@@ -140,7 +140,7 @@ public record ClusterState(
    *
    * @param at when
    * @param counts of the messages that were sent before the read
-   * @param trouble why the fate of some messages is not known; null if it is known of all
+   * @param trouble why the outcome for some messages is not known; null if it is known of all
    */
   public record ReadBack(long at, MessageCounts counts, @Nullable String trouble) {
     /** Describes the result for the user. */

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.RunningCluster;
 import org.ordeal.faults.Fault;
 import org.ordeal.history.FaultTarget;
+import org.ordeal.live.manual.ClusterState.ReadBack;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.runner.clock.RunClock;
@@ -116,7 +117,7 @@ public final class ManualCluster implements LiveView, LiveView.Control, AutoClos
   @Override
   public String read() throws InterruptedException {
     try {
-      ClusterState.ReadBack read = traffic.read(reader.awaitLeaders());
+      ReadBack read = traffic.read(reader.awaitLeaders());
       sent.lastRead = read;
       return read.describe();
     } catch (IOException e) {

@@ -22,6 +22,7 @@ import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.ImpossibleException;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.FaultRequest;
+import org.ordeal.model.run.FaultRequest.AimedRequest;
 import org.ordeal.runner.nemesis.FaultAction;
 import org.ordeal.runner.nemesis.FaultStatus;
 import org.ordeal.runner.plan.FaultCatalogue;
@@ -59,7 +60,7 @@ final class ManualFaults {
    */
   String inject(String text) throws InterruptedException {
     List<String> known = cluster.nodes().stream().map(ClusterNode::name).toList();
-    FaultRequest.AimedRequest aimed = FaultRequest.parse(text, known);
+    AimedRequest aimed = FaultRequest.parse(text, known);
     String name = aimed.request().fault();
     Fault fault = catalogue.named(name);
     List<String> nodes = aimed.nodes();

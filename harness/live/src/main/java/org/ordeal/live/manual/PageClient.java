@@ -21,6 +21,7 @@ import org.ordeal.history.Operation;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.format.HistorySource;
 import org.ordeal.history.format.HistoryWriter;
+import org.ordeal.live.manual.ClusterState.ReadBack;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.store.FileTree;
 import org.ordeal.runner.clock.RunClock;
@@ -155,7 +156,7 @@ final class PageClient implements Closeable {
    * @param leaders address of the leader of each group that has one
    * @throws IOException if the operation log cannot be read, or the history not be written
    */
-  ClusterState.ReadBack read(Map<String, String> leaders) throws IOException, InterruptedException {
+  ReadBack read(Map<String, String> leaders) throws IOException, InterruptedException {
     List<ServingNode> nodes = new ArrayList<>();
     leaders.forEach((group, address) -> nodes.add(new ServingNode(group, group, address)));
     synchronized (exclusive) {
@@ -181,7 +182,7 @@ final class PageClient implements Closeable {
    * Checks the sends before a time against the reads after it, and keeps both as {@code
    * history.jsonl}. An earlier read proves nothing: its messages may have been lost since.
    */
-  static ClusterState.ReadBack check(Path directory, long readNanos) throws IOException {
+  static ReadBack check(Path directory, long readNanos) throws IOException {
     Path file = directory.resolve("history.jsonl");
     Files.deleteIfExists(file);
     HistoryMerge log = HistoryMerge.open(List.of(directory), Collections.emptyIterator());
@@ -196,8 +197,7 @@ final class PageClient implements Closeable {
     CheckResult result =
         new DurabilityCheck().check(HistorySource.of(file), CheckBudget.standard());
     String trouble = result.verdict() == Verdict.UNKNOWN ? result.reason() : result.inconclusive();
-    return new ClusterState.ReadBack(
-        readNanos / 1_000_000, MessageCounts.of(result.counts()), trouble);
+    return new ReadBack(readNanos / 1_000_000, MessageCounts.of(result.counts()), trouble);
   }
 
   @Override

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.live.manual.ClusterState.ReadBack;
 import org.ordeal.workloads.client.SendOutcome;
 
 /**
@@ -24,7 +25,7 @@ final class SendStatistics {
   /** Rate of the steady traffic in messages a second, 0 for none. */
   volatile int perSecond;
 
-  volatile ClusterState.@Nullable ReadBack lastRead;
+  volatile @Nullable ReadBack lastRead;
 
   /** The reason of the last send that was not acknowledged. */
   volatile String lastFailure = "none";

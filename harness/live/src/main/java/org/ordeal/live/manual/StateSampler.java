@@ -19,6 +19,7 @@ import org.ordeal.cluster.RunningCluster;
 import org.ordeal.faults.NetworkLink;
 import org.ordeal.faults.NodeState;
 import org.ordeal.live.manual.ClusterState.NodeLink;
+import org.ordeal.live.manual.ClusterState.NodeView;
 import org.ordeal.runner.clock.RunClock;
 import org.ordeal.runner.nemesis.FaultStatus;
 import org.ordeal.runner.nemesis.RoleWatch;
@@ -189,10 +190,10 @@ final class StateSampler implements AutoCloseable {
         sent == null ? null : sent.messages(cluster.nanos()));
   }
 
-  private ClusterState.NodeView node(ClusterNode node) {
+  private NodeView node(ClusterNode node) {
     RoleReport report = roles.roles().of(node.name()).orElse(null);
 
-    return new ClusterState.NodeView(
+    return new NodeView(
         node.name(),
         node.member().kind().name().toLowerCase(Locale.ROOT),
         node.member().group(),

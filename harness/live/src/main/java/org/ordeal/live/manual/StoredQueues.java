@@ -14,6 +14,8 @@ import org.apache.rocketmq.common.topic.TopicValidator;
 import org.apache.rocketmq.remoting.exception.RemotingException;
 import org.apache.rocketmq.remoting.protocol.admin.OffsetWrapper;
 import org.apache.rocketmq.remoting.protocol.admin.TopicOffset;
+import org.ordeal.live.manual.ClusterState.QueueView;
+import org.ordeal.live.manual.ClusterState.TopicView;
 import org.ordeal.workloads.client.BrokerWire;
 
 /**
@@ -28,7 +30,7 @@ final class StoredQueues {
 
   private final BrokerWire wire;
   private final Map<String, ListedNames> names = new HashMap<>();
-  private final Map<String, Map<String, List<ClusterState.QueueView>>> queuesByGroup =
+  private final Map<String, Map<String, List<QueueView>>> queuesByGroup =
       new ConcurrentSkipListMap<>();
   private final Map<String, Long> ends = new HashMap<>();
   private final Map<String, List<ClusterState.Consumer>> consumers = new ConcurrentHashMap<>();
@@ -40,14 +42,14 @@ final class StoredQueues {
     this.wire = wire;
   }
 
-  List<ClusterState.TopicView> topics() {
-    Map<String, List<ClusterState.QueueView>> byTopic = new TreeMap<>();
-    for (Map<String, List<ClusterState.QueueView>> ofGroup : queuesByGroup.values()) {
+  List<TopicView> topics() {
+    Map<String, List<QueueView>> byTopic = new TreeMap<>();
+    for (Map<String, List<QueueView>> ofGroup : queuesByGroup.values()) {
       ofGroup.forEach(
           (topic, some) -> byTopic.computeIfAbsent(topic, _ -> new ArrayList<>()).addAll(some));
     }
     return byTopic.entrySet().stream()
-        .map(topic -> new ClusterState.TopicView(topic.getKey(), List.copyOf(topic.getValue())))
+        .map(topic -> new TopicView(topic.getKey(), List.copyOf(topic.getValue())))
         .toList();
   }
 
@@ -102,22 +104,22 @@ final class StoredQueues {
       names.put(group, known);
       consumers(group, address, known.groups());
     }
-    Map<String, List<ClusterState.QueueView>> queues = new TreeMap<>();
+    Map<String, List<QueueView>> queues = new TreeMap<>();
     long more = 0;
     for (String topic : known.topics()) {
-      List<ClusterState.QueueView> found = new ArrayList<>();
+      List<QueueView> found = new ArrayList<>();
       for (Map.Entry<MessageQueue, TopicOffset> end :
           wire.ends(address, topic, ASK_MILLIS).entrySet()) {
         MessageQueue queue = end.getKey();
         TopicOffset offsets = end.getValue();
         found.add(
-            new ClusterState.QueueView(
+            new QueueView(
                 group, queue.getQueueId(), offsets.getMinOffset(), offsets.getMaxOffset()));
         Long before =
             ends.put(group + "/" + topic + "/" + queue.getQueueId(), offsets.getMaxOffset());
         more += before == null ? 0 : Math.max(0, offsets.getMaxOffset() - before);
       }
-      found.sort(Comparator.comparingInt(ClusterState.QueueView::id));
+      found.sort(Comparator.comparingInt(QueueView::id));
       queues.put(topic, found);
     }
     queuesByGroup.put(group, queues);

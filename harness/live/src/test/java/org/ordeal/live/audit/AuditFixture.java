@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.io.TempDir;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.history.Results;
+import org.ordeal.live.audit.AuditRequest.AuditLoad;
+import org.ordeal.live.audit.AuditRequest.ClusterAddress;
 import org.ordeal.live.audit.FakeLiveCluster.Event;
 import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.store.RunDirectory;
@@ -74,15 +76,15 @@ abstract class AuditFixture {
     }
   }
 
-  static AuditRequest.ClusterAddress target() {
-    return new AuditRequest.ClusterAddress(List.of("ns:9876"), null, false, null);
+  static ClusterAddress target() {
+    return new ClusterAddress(List.of("ns:9876"), null, false, null);
   }
 
   AuditRequest request(Duration time, @Nullable Path log) {
     return new AuditRequest(
         List.of("ordeal", "audit"),
         target(),
-        new AuditRequest.AuditLoad(null, null, time, 50, Duration.ofSeconds(4)),
+        new AuditLoad(null, null, time, 50, Duration.ofSeconds(4)),
         new AuditRequest.Breaker(null, log),
         Requirement.DOCUMENTED,
         store);
@@ -92,7 +94,7 @@ abstract class AuditFixture {
     return new AuditRequest(
         List.of("ordeal", "audit"),
         target(),
-        new AuditRequest.AuditLoad(topic, null, Duration.ofMillis(10), 50, Duration.ofMinutes(1)),
+        new AuditLoad(topic, null, Duration.ofMillis(10), 50, Duration.ofMinutes(1)),
         new AuditRequest.Breaker(command, null),
         Requirement.DOCUMENTED,
         store);

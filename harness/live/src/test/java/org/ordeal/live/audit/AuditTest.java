@@ -18,6 +18,7 @@ import org.ordeal.checks.CheckBudget;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.Note;
+import org.ordeal.history.Note.NoteKind;
 import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
 import org.ordeal.live.audit.FakeLiveCluster.Event;
@@ -145,7 +146,7 @@ class AuditTest extends AuditFixture {
         judge(audit(() -> write(log, now() + " " + line + "\n"), request(Duration.ZERO, log)));
     assertThat(results.verdict()).as(results.reason()).isEqualTo(verdict);
     assertThat(results.faults()).hasSize(restart ? 1 : 0);
-    assertThat(results.notes()).extracting(Note::kind).containsExactly(Note.NoteKind.UNSEEN_FAULT);
+    assertThat(results.notes()).extracting(Note::kind).containsExactly(NoteKind.UNSEEN_FAULT);
   }
 
   @ParameterizedTest

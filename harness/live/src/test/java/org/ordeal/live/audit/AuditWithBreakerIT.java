@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.history.Note;
+import org.ordeal.history.Note.NoteKind;
 import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
 import org.ordeal.runner.clock.RunClock;
@@ -23,7 +24,7 @@ class AuditWithBreakerIT extends AuditFixture {
     String command = "date -u +'%FT%T.%3NZ latency' >$ORDEAL_FAULT_LOG; exit " + code;
     Results results = judge(audit(() -> {}, request("empty", command)));
     assertThat(results.verdict()).isEqualTo(Verdict.UNKNOWN);
-    assertThat(results.notes()).extracting(Note::kind).containsExactly(Note.NoteKind.UNSEEN_FAULT);
+    assertThat(results.notes()).extracting(Note::kind).containsExactly(NoteKind.UNSEEN_FAULT);
     assertThat(results.reason().contains("ended with exit code"))
         .as(results.reason())
         .isEqualTo(doubted);

@@ -21,6 +21,9 @@ import org.ordeal.history.InconclusiveReason;
 import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.messaging.Subscription;
+import org.ordeal.live.audit.AuditRequest.AuditLoad;
+import org.ordeal.live.audit.AuditRequest.ClusterAddress;
+import org.ordeal.live.audit.AuditedEndpoint.EndpointClient;
 import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.runner.clock.SimulatedClock;
@@ -50,9 +53,8 @@ class AuditedEndpointTest {
     AuditRequest request =
         new AuditRequest(
             List.of("ordeal", "audit"),
-            new AuditRequest.ClusterAddress(List.of(), null, false, null),
-            new AuditRequest.AuditLoad(
-                "t", "g", Duration.ofMillis(600), 400, Duration.ofMinutes(1)),
+            new ClusterAddress(List.of(), null, false, null),
+            new AuditLoad("t", "g", Duration.ofMillis(600), 400, Duration.ofMinutes(1)),
             new AuditRequest.Breaker(null, null),
             Requirement.DOCUMENTED,
             store);
@@ -133,7 +135,7 @@ class AuditedEndpointTest {
   }
 
   /** One queue in memory. Sends are numbered from 1, without the probes. */
-  private static final class Service implements ClientLibrary, AuditedEndpoint.EndpointClient {
+  private static final class Service implements ClientLibrary, EndpointClient {
     private final BlockingQueue<Popped> queue = new LinkedBlockingQueue<>();
     private final AtomicLong sends = new AtomicLong();
     long refused = -1;

@@ -11,6 +11,7 @@ import org.apache.rocketmq.client.exception.MQBrokerException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.ordeal.live.audit.ClusterSnapshot.BrokerStatus;
 import org.ordeal.model.failure.EnvironmentException;
 
 class ClusterSnapshotTest {
@@ -30,10 +31,10 @@ class ClusterSnapshotTest {
   @Test
   void shouldNotTakeABrokerForOneOfTheGroupThatHadItsAddress() {
     Properties settings = new Properties();
-    assertThat(new ClusterSnapshot.BrokerStatus(settings, Map.of(), null).mayBeOf("a")).isTrue();
+    assertThat(new BrokerStatus(settings, Map.of(), null).mayBeOf("a")).isTrue();
     settings.setProperty("brokerName", "b");
-    assertThat(new ClusterSnapshot.BrokerStatus(settings, Map.of(), null).mayBeOf("a")).isFalse();
-    assertThat(new ClusterSnapshot.BrokerStatus(settings, Map.of(), null).mayBeOf("b")).isTrue();
+    assertThat(new BrokerStatus(settings, Map.of(), null).mayBeOf("a")).isFalse();
+    assertThat(new BrokerStatus(settings, Map.of(), null).mayBeOf("b")).isTrue();
   }
 
   @Test

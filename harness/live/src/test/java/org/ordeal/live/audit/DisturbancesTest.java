@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.history.FaultRecord;
+import org.ordeal.live.audit.ClusterSnapshot.BrokerStatus;
 
 class DisturbancesTest {
 
@@ -131,7 +132,7 @@ class DisturbancesTest {
               name + ":10911",
               silent
                   ? null
-                  : new ClusterSnapshot.BrokerStatus(
+                  : new BrokerStatus(
                       settings,
                       Map.of("bootTimestamp", broker.substring(broker.length() - 1)),
                       null),

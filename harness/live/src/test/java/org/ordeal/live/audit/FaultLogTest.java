@@ -19,6 +19,7 @@ import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.FaultTraits;
 import org.ordeal.history.SampleFaults;
+import org.ordeal.live.audit.FaultLog.FaultLine;
 import org.ordeal.runner.plan.FaultCatalogue;
 
 class FaultLogTest {
@@ -29,7 +30,7 @@ class FaultLogTest {
   @TempDir private Path directory;
 
   private final List<ObservedFault> seen = new ArrayList<>(List.of(restart("a", 10, "n1")));
-  private final List<FaultLog.FaultLine> unseen = new ArrayList<>();
+  private final List<FaultLine> unseen = new ArrayList<>();
   private final List<String> unusable = new ArrayList<>();
 
   @Test

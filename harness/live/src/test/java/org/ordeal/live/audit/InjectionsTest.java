@@ -16,6 +16,8 @@ import org.ordeal.history.Results;
 import org.ordeal.history.Schedule;
 import org.ordeal.history.Verdict;
 import org.ordeal.live.audit.ClusterSnapshot.Broker;
+import org.ordeal.live.audit.Injector.ActiveFault;
+import org.ordeal.live.audit.Injector.HitLog;
 import org.ordeal.model.run.FaultRequest;
 import org.ordeal.runner.plan.Timetable;
 
@@ -43,14 +45,14 @@ class InjectionsTest extends AuditFixture {
       }
 
       @Override
-      public void inject(Schedule.Entry step, List<Injector.Member> brokers, Injector.HitLog log)
+      public void inject(Schedule.Entry step, List<Injector.Member> brokers, HitLog log)
           throws InterruptedException {
         way.inject(step, brokers, log);
       }
     };
   }
 
-  private static Injector.ActiveFault begin(Injector.HitLog log, String node) {
+  private static ActiveFault begin(HitLog log, String node) {
     return log.begin("kill", ENDS, FaultTarget.ONE, List.of(node));
   }
 
@@ -67,7 +69,7 @@ class InjectionsTest extends AuditFixture {
         kills(
             2,
             (_, _, log) -> {
-              Injector.ActiveFault hit = begin(log, "b" + cluster.victim);
+              ActiveFault hit = begin(log, "b" + cluster.victim);
               cluster.events.add(FakeLiveCluster.Event.RESTART);
               cluster.restarts++;
               clock.sleep(Duration.ofSeconds(2));

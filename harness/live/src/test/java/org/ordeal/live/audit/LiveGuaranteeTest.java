@@ -14,6 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.SampleFaults;
+import org.ordeal.live.audit.ClusterSnapshot.BrokerStatus;
 import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.run.Guarantee;
@@ -74,9 +75,8 @@ class LiveGuaranteeTest {
           settings.setProperty("flushDiskType", mode);
           settings.setProperty("brokerRole", "ASYNC_MASTER");
           settings.setProperty("flushIntervalCommitLog", "600000");
-          ClusterSnapshot.BrokerStatus answer =
-              new ClusterSnapshot.BrokerStatus(
-                  settings, Map.of("brokerVersionDesc", "V5_5_0"), null);
+          BrokerStatus answer =
+              new BrokerStatus(settings, Map.of("brokerVersionDesc", "V5_5_0"), null);
           brokers.add(
               new ClusterSnapshot.Broker(name, "group-of-" + name, name + ":1", answer, ""));
         });
@@ -198,11 +198,7 @@ class LiveGuaranteeTest {
       configure.accept(i, settings);
       all.add(
           new ClusterSnapshot.Broker(
-              "n" + i,
-              "g0",
-              "n" + i + ":10911",
-              new ClusterSnapshot.BrokerStatus(settings, Map.of(), null),
-              ""));
+              "n" + i, "g0", "n" + i + ":10911", new BrokerStatus(settings, Map.of(), null), ""));
     }
     return LiveGuarantee.of(new ClusterSnapshot(1, Map.of(), all));
   }

@@ -6,6 +6,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.live.manual.ClusterState.LeaderPeriod;
+import org.ordeal.live.manual.ClusterState.NodeView;
 import org.ordeal.model.failure.EnvironmentException;
 
 /** A cluster that is nothing but what it was told. */
@@ -28,11 +30,9 @@ final class FakeView implements LiveView, LiveView.Control {
         "single, SYNC_FLUSH",
         1_000,
         "",
-        List.of(
-            new ClusterState.NodeView(
-                "n0", "broker", "g0", "running", "leader", 3L, "127.1.0.10:1")),
+        List.of(new NodeView("n0", "broker", "g0", "running", "leader", 3L, "127.1.0.10:1")),
         List.of(),
-        List.of(new ClusterState.LeaderPeriod("g0", "n0", 3L, 10, null)),
+        List.of(new LeaderPeriod("g0", "n0", 3L, 10, null)),
         List.of(),
         List.of(),
         List.of(),

@@ -133,30 +133,30 @@ class ManualFaultsTest {
     }
 
     @Override
-    public Injection inject(FaultEnvironment environment, InjectionRequest order) {
-      orders.add(order);
-      return new NotedInjection(order, stays);
+    public Injection inject(FaultEnvironment environment, InjectionRequest request) {
+      orders.add(request);
+      return new NotedInjection(request, stays);
     }
   }
 
   private static final class NotedInjection implements Injection {
-    private final InjectionRequest order;
+    private final InjectionRequest request;
     private final boolean stays;
     private boolean healed;
 
-    NotedInjection(InjectionRequest order, boolean stays) {
-      this.order = order;
+    NotedInjection(InjectionRequest request, boolean stays) {
+      this.request = request;
       this.stays = stays;
     }
 
     @Override
     public List<String> nodes() {
-      return order.nodes().isEmpty() ? List.of("n0") : order.nodes();
+      return request.nodes().isEmpty() ? List.of("n0") : request.nodes();
     }
 
     @Override
     public Map<String, Object> attributes() {
-      return order.attributes();
+      return request.attributes();
     }
 
     @Override
@@ -224,7 +224,7 @@ class ManualFaultsTest {
     assertThat(faults.heal(0)).isEqualTo("Healed: slow of n0.");
     assertThat(faults.progress())
         .extracting(FaultStatus::stage)
-        .containsExactly(ClusterEvent.Stage.HEALED, ClusterEvent.Stage.IN_FORCE);
+        .containsExactly(ClusterEvent.Stage.HEALED, ClusterEvent.Stage.ACTIVE);
     assertThat(faults.heal(null)).isEqualTo("Healed: slow of n1.");
     assertThat(faults.heal(null)).isEqualTo("No fault is active.");
   }

@@ -9,6 +9,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.ordeal.cluster.RoleReport;
 import org.ordeal.history.BrokerRole;
+import org.ordeal.live.manual.ClusterState.LeaderPeriod;
 import org.ordeal.runner.nemesis.Roles;
 
 class RoleHistoryTest {
@@ -36,8 +37,8 @@ class RoleHistoryTest {
     assertThat(history.leader("g0")).hasValue("n1");
     assertThat(history.periods())
         .containsExactly(
-            new ClusterState.LeaderPeriod("g0", "n0", 1L, 100, 300L),
-            new ClusterState.LeaderPeriod("g0", "n1", 2L, 700, null));
+            new LeaderPeriod("g0", "n0", 1L, 100, 300L),
+            new LeaderPeriod("g0", "n1", 2L, 700, null));
   }
 
   @Test
@@ -48,8 +49,7 @@ class RoleHistoryTest {
     running.remove("n0");
     note(500, BrokerRole.DOWN, 1, BrokerRole.FOLLOWER, 1);
     assertThat(history.leader("g0")).isEmpty();
-    assertThat(history.periods())
-        .containsExactly(new ClusterState.LeaderPeriod("g0", "n0", 1L, 100, 300L));
+    assertThat(history.periods()).containsExactly(new LeaderPeriod("g0", "n0", 1L, 100, 300L));
   }
 
   @Test

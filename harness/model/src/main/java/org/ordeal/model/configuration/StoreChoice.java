@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
- * Broker properties of which a run's seed draws one set, so that a new store behaves within a
+ * Broker properties of which a run's seed chooses one set, so that a new store behaves within a
  * minute like an old one. No set may lose messages that the default keeps. Immutable.
  *
  * @param topologies in which the choice is made

@@ -22,8 +22,8 @@ import java.util.TreeSet;
  *     fault has to be prolonged for that
  * @param behaviours properties that a run has to allow for
  * @param unguaranteed what the system does not guarantee
- * @param storeChoices settings from which a run draws; with small files, brokers must take the age
- *     of a file from its modification time
+ * @param storeChoices settings from which a run chooses; with small files, brokers must take the
+ *     age of a file from its modification time
  */
 public record SystemTraits(
     String title,

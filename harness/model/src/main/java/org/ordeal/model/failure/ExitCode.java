@@ -7,7 +7,7 @@ public enum ExitCode {
   /** Every guarantee that was tested held. */
   PASS(0),
   /** A guarantee was violated. */
-  BROKEN(1),
+  VIOLATED(1),
   /** The run proves nothing, or was ended before it could. */
   INCONCLUSIVE(2),
   /** Unknown names, impossible combinations, input files that are missing or corrupt. */
@@ -32,7 +32,7 @@ public enum ExitCode {
   public static ExitCode of(Verdict verdict) {
     return switch (verdict) {
       case PASS -> PASS;
-      case FAIL -> BROKEN;
+      case FAIL -> VIOLATED;
       case UNKNOWN -> INCONCLUSIVE;
     };
   }

@@ -9,7 +9,7 @@ import java.util.Locale;
 /** Finds the known names that a misspelt one was probably meant to be. */
 public final class Suggestions {
 
-  private static final int MAX = 3;
+  private static final int MAX_SUGGESTIONS = 3;
 
   private Suggestions() {}
 
@@ -40,7 +40,7 @@ public final class Suggestions {
     }
     return scored.stream()
         .sorted(Comparator.comparingInt(Scored::distance).thenComparing(Scored::name))
-        .limit(MAX)
+        .limit(MAX_SUGGESTIONS)
         .map(Scored::name)
         .toList();
   }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param topic from which the messages were read last
  * @param groups the broker groups, by name
  * @param atRiskBeforeNanos messages acknowledged before this time of the audit may have been lost
- *     as permitted; 0 for none, null where the audit did not store it
+ *     as waived; 0 for none, null where the audit did not store it
  * @param resumed null unless this run only read the messages of an earlier one
  */
 public record AuditInfo(

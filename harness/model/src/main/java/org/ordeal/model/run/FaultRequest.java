@@ -46,13 +46,13 @@ public record FaultRequest(
    *
    * @throws UsageException for an empty word, an unknown target, or {@code none} beside a fault
    */
-  public static List<FaultRequest> parse(List<String> words) {
+  public static List<FaultRequest> parse(List<String> args) {
     List<FaultRequest> requests =
-        words.stream()
+        args.stream()
             .filter(word -> !word.strip().equals("none"))
             .map(word -> parse(word, List.of()).request())
             .toList();
-    if (!requests.isEmpty() && requests.size() < words.size()) {
+    if (!requests.isEmpty() && requests.size() < args.size()) {
       throw new UsageException(
           "--faults none means that nothing is injected, so it cannot stand beside "
               + requests.getFirst().fault()

@@ -9,8 +9,8 @@ import java.util.TreeSet;
  * Guarantee of a configuration under the faults of a run.
  *
  * @param keeps whether one lost acknowledged message is a failure
- * @param waived whether any loss is permitted, also one that no fault explains; never true if
- *     {@code keeps} is
+ * @param waived whether any loss is waived, also one that no fault explains; never true if {@code
+ *     keeps} is
  * @param losesTo positions in the schedule, from 0, of the faults under which messages may be lost;
  *     a loss that only other faults explain is a failure. Empty where all may cost messages. If
  *     {@code keeps} is true: the faults under which the configuration may lose messages, and was

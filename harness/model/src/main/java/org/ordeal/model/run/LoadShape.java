@@ -11,7 +11,7 @@ import org.ordeal.model.failure.UsageException;
  *
  * @param topics 1 to 16; null for the workload's own
  * @param queues of each topic in each broker group, 1 to 16; null for the workload's own
- * @param messageBytes length of a message's body, 64 to 4,000,000; null for drawn lengths
+ * @param messageBytes length of a message's body, 64 to 4,000,000; null for generated lengths
  * @param features of {@code application}, as {@code --features} names them; null for the seed's
  */
 public record LoadShape(
@@ -50,7 +50,7 @@ public record LoadShape(
   /**
    * Returns the options that tell a workload the length of its messages.
    *
-   * @param broker the settings of the brokers, which limit the lengths that are drawn
+   * @param broker the settings of the brokers, which limit the lengths that are generated
    */
   public Map<String, Object> workloadOptions(Map<String, String> broker) {
     if (messageBytes != null) {

@@ -118,14 +118,14 @@ public record RunEvidence(
    * @param firstFault position among the faults of the run
    * @param faults their number
    * @param guarantee under these faults alone
-   * @param reviewedNanos when every replica had been read after them, since the start of the run;
+   * @param roundReadNanos when every replica had been read after them, since the start of the run;
    *     null if the round did not get so far, and lasts to the end of the run
    */
   public record Round(
       int firstFault,
       int faults,
       @JsonProperty("promise") Guarantee guarantee,
-      @Nullable Long reviewedNanos) {
+      @JsonProperty("reviewedNanos") @Nullable Long roundReadNanos) {
 
     /** Returns the round's part of a list that has an element for each fault of the run. */
     public <T> List<T> of(List<T> all) {

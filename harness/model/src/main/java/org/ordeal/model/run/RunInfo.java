@@ -184,17 +184,17 @@ public record RunInfo(
    *
    * @param guarantee under the faults of the run, as its requirement has changed it
    * @param checks names of the checks that must hold
-   * @param floor number of sends in a phase below which nothing can be said of the phase
+   * @param minSamples number of sends in a phase below which nothing can be said of the phase
    * @param features those of the workload that were on; each must have been exercised
    */
   public record Criteria(
       @JsonProperty("promise") Guarantee guarantee,
       List<String> checks,
-      long floor,
+      @JsonProperty("floor") long minSamples,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> features) {
 
-    /** The floor of this version. */
-    public static final long FLOOR = 20;
+    /** The value of {@code minSamples} for new runs. */
+    public static final long MIN_SAMPLES = 20;
 
     public Criteria {
       checks = List.copyOf(checks);
@@ -202,13 +202,13 @@ public record RunInfo(
     }
 
     /** Makes the criteria of a workload without features. */
-    public Criteria(Guarantee guarantee, List<String> checks, long floor) {
-      this(guarantee, checks, floor, List.of());
+    public Criteria(Guarantee guarantee, List<String> checks, long minSamples) {
+      this(guarantee, checks, minSamples, List.of());
     }
 
-    /** Returns the criteria with the floor of this version. */
+    /** Returns the criteria with {@link #MIN_SAMPLES}. */
     public static Criteria of(Guarantee guarantee, List<String> checks) {
-      return new Criteria(guarantee, checks, FLOOR);
+      return new Criteria(guarantee, checks, MIN_SAMPLES);
     }
   }
 

@@ -66,7 +66,9 @@ public record RunSpec(
     return new RunSpec(system, cluster, load, faults, requirement, other);
   }
 
-  /** Returns the same run for another time, with a schedule of these faults drawn from the seed. */
+  /**
+   * Returns the same run for another time, with a schedule of these faults generated from the seed.
+   */
   public RunSpec withFaults(List<FaultRequest> requests, Duration time) {
     return withFaults(new FaultSpec(requests, null, faults.recovery)).withTime(time);
   }
@@ -204,8 +206,8 @@ public record RunSpec(
   /**
    * The faults of a run.
    *
-   * @param requests what to draw a schedule of, where there is none
-   * @param schedule exact times and targets; null to draw one from the seed
+   * @param requests what to generate a schedule of, where there is none
+   * @param schedule exact times and targets; null to generate one from the seed
    * @param recovery time that the cluster may take to come back after faults are healed
    * @param rounds position of each round's first fault; empty to find the rounds by the times
    * @param script rounds of steps, in place of requests and schedule; null for none
@@ -224,7 +226,7 @@ public record RunSpec(
     /** Throws {@link UsageException} if the parts contradict each other. */
     public FaultSpec {
       requests = List.copyOf(requests);
-      // Runs of earlier versions have neither.
+      // A file may omit both.
       pace = Objects.requireNonNullElse(pace, Pace.EXACT);
       rounds = List.copyOf(Objects.requireNonNullElse(rounds, List.of()));
       if (count != null && (count < 1 || count > 1_000)) {

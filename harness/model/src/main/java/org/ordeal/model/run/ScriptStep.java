@@ -33,7 +33,7 @@ public record ScriptStep(
   /** Throws {@link IllegalArgumentException} without a fault, or for an event of no step. */
   public ScriptStep {
     nodes = List.copyOf(Objects.requireNonNullElse(nodes, List.of()));
-    after = Objects.requireNonNullElse(after, Schedule.Event.IN_FORCE);
+    after = Objects.requireNonNullElse(after, Schedule.Event.ACTIVE);
     delayMillis = Objects.requireNonNullElse(delayMillis, "0");
     durationMillis = Objects.requireNonNullElse(durationMillis, "0");
     if (fault == null || !after.ofEntry()) {

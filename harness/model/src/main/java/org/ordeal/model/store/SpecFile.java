@@ -6,6 +6,7 @@ import java.util.List;
 import org.ordeal.model.configuration.Secrets;
 import org.ordeal.model.run.FaultRequest;
 import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.run.RunSpec.FaultSpec;
 
 /**
  * A {@link RunSpec} as a JSON file, described by {@code docs/schemas/spec.schema.json}. Ordeal
@@ -21,7 +22,7 @@ public final class SpecFile {
   public static RunSpec defaults() {
     RunSpec plain = RunSpec.of("application");
     return plain.withFaults(
-        new RunSpec.FaultSpec(
+        new FaultSpec(
             List.of(FaultRequest.MIXED),
             null,
             plain.faults().recovery(),

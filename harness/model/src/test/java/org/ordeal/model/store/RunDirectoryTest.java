@@ -24,6 +24,8 @@ import org.ordeal.model.run.Guarantee;
 import org.ordeal.model.run.LoadShape;
 import org.ordeal.model.run.RunInfo;
 import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.run.RunSpec.FaultSpec;
+import org.ordeal.model.run.RunSpec.LoadSpec;
 import org.ordeal.model.run.SampleRuns;
 
 class RunDirectoryTest {
@@ -38,9 +40,9 @@ class RunDirectoryTest {
             "rocketmq:5.5.0",
             new RunSpec.Servers(
                 Topology.SYNC_MASTER, Flush.ASYNC, 2, 2, 1, 0, "container", Map.of("a", "b")),
-            new RunSpec.LoadSpec(
+            new LoadSpec(
                 "log", Duration.ofSeconds(20), 300, 2, new LoadShape(null, 2, 100, null), false),
-            new RunSpec.FaultSpec(
+            new FaultSpec(
                 FaultRequest.parse(List.of("power-loss:all@keep=0.5", "kill")),
                 schedule,
                 Duration.ofSeconds(9)),

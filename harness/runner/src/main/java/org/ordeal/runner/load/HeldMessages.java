@@ -28,7 +28,7 @@ import org.ordeal.workloads.recorder.HistoryMerge;
 final class HeldMessages {
 
   /** More than the longest delay of a workload and the bound on lateness together. */
-  private static final Duration MIN = Duration.ofSeconds(30);
+  private static final Duration MIN_WAIT = Duration.ofSeconds(30);
 
   /** Time without any arrival after which a broker has no backlog: ten of its rounds of asking. */
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
@@ -54,7 +54,8 @@ final class HeldMessages {
       changed = left == before ? changed : now;
       before = left;
       if (now - changed > TIMEOUT.toNanos()
-          && now - start > (ofGroups > 0 ? Waiver.STALE_MEMBER.gracePeriod() : MIN).toNanos()) {
+          && now - start
+              > (ofGroups > 0 ? Waiver.STALE_MEMBER.gracePeriod() : MIN_WAIT).toNanos()) {
         return;
       }
     }

@@ -40,9 +40,9 @@ public final class StoreSearch {
   private static final long EARLY = 4 << 20;
 
   /** Maximum length of a value, with its checksum and colons. */
-  private static final int MAX = 256;
+  private static final int MAX_VALUE_LENGTH = 256;
 
-  private static final byte[] BLANK = new byte[CHUNK + MAX];
+  private static final byte[] BLANK = new byte[CHUNK + MAX_VALUE_LENGTH];
 
   /** The second field of a message in RocketMQ's encoding, in its two versions. */
   private static final Set<Integer> MAGICS = Set.of(0xDAA320A7, 0xDAA320AB);
@@ -161,7 +161,7 @@ public final class StoreSearch {
   static void scan(Path file, long from, long to, boolean untilBlank, Consumer<Location> found)
       throws IOException {
     try (RandomAccessFile in = new RandomAccessFile(file.toFile(), "r")) {
-      byte[] bytes = new byte[(int) Math.min(CHUNK, to - from) + MAX];
+      byte[] bytes = new byte[(int) Math.min(CHUNK, to - from) + MAX_VALUE_LENGTH];
       for (long position = from; position < Math.min(to, in.length()); position += CHUNK) {
         int length = (int) Math.min(bytes.length, in.length() - position);
         in.seek(position);
@@ -186,7 +186,7 @@ public final class StoreSearch {
   /** Returns the value at the beginning of a body or key; empty unless its checksum is right. */
   private static String valueAt(String bytes, int at) {
     int from = at + MessageBody.MAGIC.length();
-    int colon = bytes.indexOf(':', from, Math.min(bytes.length(), at + MAX));
+    int colon = bytes.indexOf(':', from, Math.min(bytes.length(), at + MAX_VALUE_LENGTH));
     byte[] text =
         bytes.substring(from, Math.max(from, colon)).getBytes(StandardCharsets.ISO_8859_1);
     String value = new String(text, StandardCharsets.UTF_8);

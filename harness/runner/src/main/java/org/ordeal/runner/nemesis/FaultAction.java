@@ -128,7 +128,7 @@ public final class FaultAction {
   /** Records that the fault is active. */
   public void injected(Injection result) {
     injection = result;
-    stage = Stage.IN_FORCE;
+    stage = Stage.ACTIVE;
   }
 
   /** Records that the fault could not be injected. */

@@ -15,8 +15,8 @@ import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.Injection;
 import org.ordeal.faults.InjectionRequest;
-import org.ordeal.history.ClusterEvent;
 import org.ordeal.history.ClusterEvent.FaultChanged;
+import org.ordeal.history.ClusterEvent.FaultInfo;
 import org.ordeal.history.ClusterEvent.Stage;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultTarget;
@@ -85,11 +85,12 @@ public final class Nemesis {
     for (int i = 0; i < schedule.faults().size(); i++) {
       Schedule.Entry entry = schedule.faults().get(i);
       Trigger when = entry.when();
-      // The seed draws the group: a leader that is hit under another fault is of that one's group.
+      // The seed chooses the group: a leader that is hit under another fault is of that one's
+      // group.
       boolean alike =
           entry.target() == FaultTarget.LEADER
               && when != null
-              && when.event() == Event.IN_FORCE
+              && when.event() == Event.ACTIVE
               && when.number() < i;
       long seed =
           alike && when != null
@@ -299,7 +300,7 @@ public final class Nemesis {
     Trigger when = inner.entry.when();
     if (when != null) {
       long delay = 0;
-      while (when != null && when.event() == Event.IN_FORCE && when.acknowledgements() == 0) {
+      while (when != null && when.event() == Event.ACTIVE && when.acknowledgements() == 0) {
         delay += when.delayMillis();
         if (when.number() == outer.number) {
           return delay < outer.entry.durationMillis();
@@ -332,7 +333,7 @@ public final class Nemesis {
     try {
       Fault fault = catalogue.named(entry.fault());
       List<String> hitByOthers = hitByOthers(action);
-      InjectionRequest order =
+      InjectionRequest request =
           new InjectionRequest(
               action.id(),
               entry.target(),
@@ -343,11 +344,11 @@ public final class Nemesis {
       // Asked now: a restart or a transfer returns only when another node leads.
       Set<String> leaders = binding.leaders();
       action.witness(environment);
-      Injection injection = fault.inject(environment, order);
+      Injection injection = fault.inject(environment, request);
       action.injected(injection);
       action.roles = binding.roles(entry, injection.nodes(), leaders);
-      events.entry(Event.IN_FORCE, action.number, injection.startNanos());
-      record(action, Stage.IN_FORCE, null);
+      events.entry(Event.ACTIVE, action.number, injection.startNanos());
+      record(action, Stage.ACTIVE, null);
     } catch (FaultException | RuntimeException failed) {
       action.refused(failed);
       record(action, Stage.REFUSED, action.trouble);
@@ -409,9 +410,9 @@ public final class Nemesis {
     }
   }
 
-  private ClusterEvent.FaultInfo described(FaultAction action) {
+  private FaultInfo described(FaultAction action) {
     Schedule.Entry entry = action.entry;
-    return new ClusterEvent.FaultInfo(
+    return new FaultInfo(
         entry.fault(),
         action.number,
         entry.traits(),

@@ -10,6 +10,9 @@ import java.util.Set;
 import java.util.function.LongSupplier;
 import org.ordeal.history.BrokerRole;
 import org.ordeal.history.ClusterEvent;
+import org.ordeal.history.ClusterEvent.FaultChanged;
+import org.ordeal.history.ClusterEvent.LogRead;
+import org.ordeal.history.ClusterEvent.RoleChanged;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
@@ -43,9 +46,9 @@ public final class NemesisJournal implements Closeable {
     keep(event.at(operations.size(), now()));
     turns +=
         switch (event) {
-          case ClusterEvent.RoleChanged change -> change.role() == BrokerRole.LEADER ? 1 : 0;
-          case ClusterEvent.FaultChanged change -> change.stage().over() ? 1 : 0;
-          case ClusterEvent.LogRead read -> read.afterLoss() ? 1 : 0;
+          case RoleChanged change -> change.role() == BrokerRole.LEADER ? 1 : 0;
+          case FaultChanged change -> change.stage().over() ? 1 : 0;
+          case LogRead read -> read.afterLoss() ? 1 : 0;
           default -> 0;
         };
   }

@@ -177,7 +177,7 @@ public final class RunEvents {
   Optional<Trigger> before(long atNanos) {
     long firstFault =
         occurrences.stream()
-            .filter(o -> o.event() == Event.IN_FORCE)
+            .filter(o -> o.event() == Event.ACTIVE)
             .mapToLong(ObservedEvent::nanos)
             .min()
             .orElse(Long.MAX_VALUE);

@@ -86,17 +86,17 @@ public final class LaggingReplicas {
       SeededRandom random,
       long loadMillis,
       List<Schedule.Entry> entries) {
-    List<String> drawn = random.shuffled(brokers);
+    List<String> shuffled = random.shuffled(brokers);
     Schedule.Entry fault = entry;
     if (entry.nodes().isEmpty()) {
       FaultRequest one = new FaultRequest(entry.fault(), FaultTarget.ONE, entry.attributes());
       fault =
-          Scheduler.step(one, drawn.subList(0, 1), entry.durationMillis())
+          Scheduler.step(one, shuffled.subList(0, 1), entry.durationMillis())
               .at(entry.atMillis())
               .declaring(entry.traits());
     }
     entries.add(fault);
-    List<String> others = new ArrayList<>(drawn);
+    List<String> others = new ArrayList<>(shuffled);
     others.removeAll(fault.nodes());
     int majority = brokers.size() / 2 + 1;
     int lagging =

@@ -144,7 +144,7 @@ record MixedFaults(
       boolean momentary = validator.catalogue().named(fault.fault()).momentary();
       Entry step = Scheduler.step(fault, List.of(), momentary ? 0 : random.between(1_500, 3_500));
       boolean follows = !steps.isEmpty() && !mayOverlap(steps.getLast(), step);
-      Event event = follows ? Event.HEALED : Event.IN_FORCE;
+      Event event = follows ? Event.HEALED : Event.ACTIVE;
       long delay = steps.isEmpty() ? 0 : random.between(0, 500);
       steps.add(validator.declare(step).when(new Trigger(event, steps.size() - 1, null, 0, delay)));
     }

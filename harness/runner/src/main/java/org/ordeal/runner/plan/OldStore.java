@@ -12,6 +12,7 @@ import org.ordeal.model.configuration.HarnessSetting;
 import org.ordeal.model.configuration.StoreChoice;
 import org.ordeal.model.run.RunInfo;
 import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.run.RunSpec.LoadSpec;
 
 /**
  * The settings of the store that a run's seed generates from the {@link StoreChoice}s of its
@@ -44,8 +45,8 @@ public record OldStore(Map<String, String> properties) {
   static OldStore of(RunSpec request, Schedule schedule) {
     List<StoreChoice> choices = Systems.traits(request.system()).storeChoices();
     Map<String, String> given = request.cluster().properties();
-    RunSpec.LoadSpec load = request.load();
-    Map<String, String> drawn = new TreeMap<>();
+    LoadSpec load = request.load();
+    Map<String, String> generated = new TreeMap<>();
     if (load.full()
         || schedule.durationMillis() < MIN_MILLIS
         || Objects.requireNonNullElse(load.rate(), 0) > MAX_PER_SECOND
@@ -54,27 +55,27 @@ public record OldStore(Map<String, String> properties) {
             .anyMatch(fault -> fault.traits().has(Trait.DAMAGES_FILES, Trait.ROLLS_BACK_FILES))
         || given.containsKey(Configuration.RESERVED_HOURS)
         || keys(choices).stream().anyMatch(given::containsKey)) {
-      return new OldStore(drawn);
+      return new OldStore(generated);
     }
     SeededRandom random = new SeededRandom(request.seed()).split("store");
     for (StoreChoice choice : choices) {
       if (choice.topologies().contains(request.cluster().topology())) {
-        drawn.putAll(random.pick(choice.alternatives()));
+        generated.putAll(random.pick(choice.alternatives()));
       }
     }
-    return new OldStore(drawn);
+    return new OldStore(generated);
   }
 
   /**
-   * Returns the repetition of a run with that run's store. Where the seed would now draw another,
+   * Returns the repetition of a run with that run's store. Where the seed would now choose another,
    * as for a shorter schedule, the settings become properties.
    */
   public static RunSpec asIn(RunInfo run, RunSpec repetition, Schedule schedule) {
     Map<String, String> recorded = new TreeMap<>(run.setup().brokerSettings());
     recorded.keySet().retainAll(keys(Systems.traits(repetition.system()).storeChoices()));
-    Map<String, String> drawn = of(repetition, schedule).properties;
+    Map<String, String> generated = of(repetition, schedule).properties;
     HarnessSetting files = HarnessSetting.COMMIT_LOG_FILES;
-    if (recorded.equals(drawn.isEmpty() ? Map.of(files.key(), files.value()) : drawn)) {
+    if (recorded.equals(generated.isEmpty() ? Map.of(files.key(), files.value()) : generated)) {
       return repetition;
     }
     recorded.putAll(repetition.cluster().properties());

@@ -30,7 +30,9 @@ import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.Guarantee;
 import org.ordeal.model.run.LoadShape;
 import org.ordeal.model.run.RunInfo;
+import org.ordeal.model.run.RunInfo.DiskTiming;
 import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.run.RunSpec.LoadSpec;
 import org.ordeal.verdict.guarantee.Guarantees;
 import org.ordeal.workloads.LoadDefaults;
 import org.ordeal.workloads.Workload;
@@ -71,7 +73,7 @@ public record RunPlan(
 
   private static final long SEND_TIMEOUT_MILLIS = 3_000;
   static final String DELETES_FOR_ROOM = "cleanFileForciblyEnable";
-  private static final Duration MAX = Duration.ofDays(7);
+  private static final Duration MAX_DURATION = Duration.ofDays(7);
   private static final Duration MIN_RECOVERY = Duration.ofSeconds(1);
 
   /**
@@ -104,13 +106,14 @@ public record RunPlan(
           "--rate %d is more than clients can send; give at most %d."
               .formatted(request.load().rate(), MAX_RATE));
     }
-    if (request.load().time().compareTo(MAX) > 0) {
+    if (request.load().time().compareTo(MAX_DURATION) > 0) {
       throw new UsageException(
           "A load of %d h is longer than a run can be; give at most %d h."
-              .formatted(request.load().time().toHours(), MAX.toHours()));
+              .formatted(request.load().time().toHours(), MAX_DURATION.toHours()));
     }
-    if (request.faults().recovery().compareTo(MAX) > 0) {
-      throw new UsageException("--recovery must be at most %d h.".formatted(MAX.toHours()));
+    if (request.faults().recovery().compareTo(MAX_DURATION) > 0) {
+      throw new UsageException(
+          "--recovery must be at most %d h.".formatted(MAX_DURATION.toHours()));
     }
     if (request.faults().recovery().compareTo(MIN_RECOVERY) < 0) {
       throw new UsageException(
@@ -170,7 +173,7 @@ public record RunPlan(
     }
   }
 
-  private static double rate(RunSpec.LoadSpec load, Workload workload) {
+  private static double rate(LoadSpec load, Workload workload) {
     if (load.rate() != null) {
       return load.rate();
     }
@@ -267,14 +270,14 @@ public record RunPlan(
             upgrade == null ? null : new RunInfo.Upgrade(upgrade.name(), upgrade.digest()),
             disks == null
                 ? null
-                : new RunInfo.DiskTiming(
+                : new DiskTiming(
                     disks.writeBack().metadata().label(),
                     disks.writeBack().dataAgeMillis(),
                     disks.writeBack().metadataAgeMillis(),
                     disks.linked()),
             null),
         new RunInfo.Criteria(
-            guarantee, workload.checks(), RunInfo.Criteria.FLOOR, workload.features()),
+            guarantee, workload.checks(), RunInfo.Criteria.MIN_SAMPLES, workload.features()),
         null);
   }
 
@@ -338,10 +341,11 @@ public record RunPlan(
         request.cluster().topology(), request.cluster().flush(), settings(spec));
   }
 
-  private static ClusterSpec spec(RunSpec request, Workload workload, Map<String, String> drawn) {
+  private static ClusterSpec spec(
+      RunSpec request, Workload workload, Map<String, String> generated) {
     LoadDefaults defaults = workload.defaults();
 
-    Map<String, String> properties = new LinkedHashMap<>(drawn);
+    Map<String, String> properties = new LinkedHashMap<>(generated);
     if (!workload.needsTimers()
         && !request.load().full()
         && Systems.traits(request.system()).lineage() == SystemTraits.Lineage.APACHE) {

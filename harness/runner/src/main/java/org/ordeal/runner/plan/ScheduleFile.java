@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import org.ordeal.history.Schedule;
 import org.ordeal.model.run.FaultScript;
-import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.run.RunSpec.FaultSpec;
 import org.ordeal.model.run.RunSpec.Pace;
 import org.ordeal.model.store.Documents;
 
@@ -37,14 +37,14 @@ public final class ScheduleFile {
    *
    * @throws UsageException if there is no such file, or it is not a schedule
    */
-  public static RunSpec.FaultSpec faults(Path file, Duration recovery, Pace pace) {
+  public static FaultSpec faults(Path file, Duration recovery, Pace pace) {
     JsonNode tree = Documents.read(file, JsonNode.class);
     if (tree.has("rounds")) {
       FaultScript script = Documents.strict(file.toString(), tree, FaultScript.class);
-      return RunSpec.FaultSpec.of(script, recovery, pace);
+      return FaultSpec.of(script, recovery, pace);
     }
     Schedule schedule = Documents.strict(file.toString(), tree, Schedule.class);
-    return new RunSpec.FaultSpec(List.of(), schedule, recovery, pace, List.of());
+    return new FaultSpec(List.of(), schedule, recovery, pace, List.of());
   }
 
   /** Returns one of Ordeal's own files, such as {@code events/kill}; it must exist. */

@@ -24,7 +24,9 @@ import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.FaultRequest;
 import org.ordeal.model.run.FaultScript;
 import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.run.RunSpec.FaultSpec;
 import org.ordeal.model.run.ScriptStep;
+import org.ordeal.model.run.ScriptStep.HoldCondition;
 import org.ordeal.verdict.guarantee.Guarantees;
 
 /**
@@ -84,7 +86,7 @@ final class Scheduler {
    *     cannot take, or a time too short for the faults
    */
   Timetable plan() {
-    RunSpec.FaultSpec faults = run.faults();
+    FaultSpec faults = run.faults();
     if (faults.schedule() != null) {
 
       return Timetable.of(validator.declare(faults.schedule()), faults.rounds());
@@ -194,7 +196,7 @@ final class Scheduler {
       List<Entry> steps = new ArrayList<>();
       for (ScriptStep step : round) {
         long millis = millis(step.durationMillis(), times);
-        if (step.until() == ScriptStep.HoldCondition.FAIL_OVER && failsOver) {
+        if (step.until() == HoldCondition.FAIL_OVER && failsOver) {
           millis = Math.max(millis, Math.max(longMillis, reactionMillis));
         }
         List<String> nodes = step.nodes().stream().map(n -> brokers.getOrDefault(n, n)).toList();

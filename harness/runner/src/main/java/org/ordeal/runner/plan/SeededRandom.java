@@ -9,7 +9,7 @@ import java.util.random.RandomGenerator;
  *
  * <p>The generator is SplitMix64 (Steele, Lea and Flood, "Fast splittable pseudorandom number
  * generators", OOPSLA 2014) with its golden-ratio increment. A named split hashes the name (FNV-1a,
- * 64 bits, over its UTF-16 units) into the seed, so that one more draw in one stream never shifts
+ * 64 bits, over its UTF-16 units) into the seed, so that one more number in one stream never shifts
  * another. Not safe for use by several threads.
  */
 public final class SeededRandom implements RandomGenerator {
@@ -56,7 +56,7 @@ public final class SeededRandom implements RandomGenerator {
     }
   }
 
-  // The interface's own bounded generates may change with the JDK; these may not.
+  // The interface's own bounded methods may change with the JDK; these may not.
 
   @Override
   public int nextInt(int bound) {

@@ -14,6 +14,7 @@ import org.ordeal.history.Schedule.Trigger;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.FaultRequest;
 import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.run.RunSpec.FaultSpec;
 import org.ordeal.model.run.RunSpec.Pace;
 import org.ordeal.verdict.guarantee.Guarantees;
 
@@ -74,7 +75,7 @@ public record Timetable(long seed, long durationMillis, List<FaultRound> rounds)
 
   /** Returns whether a fault begins under another, or in the recovery from it. */
   private static boolean joins(Trigger when) {
-    return when.event() == Event.IN_FORCE
+    return when.event() == Event.ACTIVE
         || (when.event() == Event.HEALED
             && when.acknowledgements() == 0
             && when.delayMillis() < MIN_GAP_MILLIS);
@@ -115,10 +116,9 @@ public record Timetable(long seed, long durationMillis, List<FaultRound> rounds)
 
   /** Returns a run with exactly these rounds, each as soon as the cluster is ready for it. */
   public RunSpec in(RunSpec run) {
-    RunSpec.FaultSpec faults = run.faults();
+    FaultSpec faults = run.faults();
     return run.withFaults(
-        new RunSpec.FaultSpec(
-            faults.requests(), schedule(), faults.recovery(), Pace.EAGER, starts()));
+        new FaultSpec(faults.requests(), schedule(), faults.recovery(), Pace.EAGER, starts()));
   }
 
   /** Returns the steps of all rounds in one list, as {@code schedule.json} has them. */
@@ -136,7 +136,7 @@ public record Timetable(long seed, long durationMillis, List<FaultRound> rounds)
   }
 
   /** Returns whether a run keeps all times, and so has no verdict before its end. */
-  boolean keepsTimes(RunSpec.FaultSpec faults) {
+  boolean keepsTimes(FaultSpec faults) {
     if (faults.pace() == Pace.EXACT || faults.namesRounds()) {
       return faults.pace() == Pace.EXACT;
     }

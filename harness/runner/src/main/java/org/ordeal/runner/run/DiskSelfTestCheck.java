@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.ordeal.faults.disk.daemon.DiskSelfTest;
+import org.ordeal.faults.disk.daemon.DiskSelfTest.SelfTestStep;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.Verdict;
 
@@ -31,7 +32,7 @@ final class DiskSelfTestCheck {
         }
         together |= selfTest.disks().containsAll(brokers);
       }
-      for (DiskSelfTest.SelfTestStep seen : selfTest.observations()) {
+      for (SelfTestStep seen : selfTest.observations()) {
         String message = String.join(", ", selfTest.disks()) + ": " + seen.message();
         observations.add(message);
         if (!seen.expected()) {

@@ -11,6 +11,7 @@ import java.util.TreeSet;
 import org.ordeal.cluster.ClusterNode;
 import org.ordeal.cluster.RunningCluster;
 import org.ordeal.faults.NetworkLink;
+import org.ordeal.faults.NetworkLink.ProbeResult;
 import org.ordeal.faults.NodeState;
 import org.ordeal.faults.disk.DiskControl;
 import org.ordeal.faults.disk.DiskException;
@@ -102,11 +103,11 @@ record FailureAnalysis(RunningCluster cluster, NemesisJournal journal, HostDisk 
 
   private static void ask(NetworkLink link, Map<String, Object> seen, List<String> blamed)
       throws InterruptedException {
-    NetworkLink.ProbeResult through = link.probe(0, PROBE_TIMEOUT);
+    ProbeResult through = link.probe(0, PROBE_TIMEOUT);
     for (int tries = 1; tries < TRIES && failed(through); tries++) {
       through = link.probe(0, PROBE_TIMEOUT);
     }
-    NetworkLink.ProbeResult past = failed(through) ? link.probeDirectly(PROBE_TIMEOUT) : through;
+    ProbeResult past = failed(through) ? link.probeDirectly(PROBE_TIMEOUT) : through;
     seen.put(link.label(), through.outcome().name());
     if (failed(through) && past.answered()) {
       blamed.add(
@@ -115,7 +116,7 @@ record FailureAnalysis(RunningCluster cluster, NemesisJournal journal, HostDisk 
     }
   }
 
-  private static boolean failed(NetworkLink.ProbeResult probe) {
-    return !probe.answered() && probe.outcome() != NetworkLink.ProbeResult.Outcome.NOT_PROBED;
+  private static boolean failed(ProbeResult probe) {
+    return !probe.answered() && probe.outcome() != ProbeResult.Outcome.NOT_PROBED;
   }
 }

@@ -69,7 +69,7 @@ record FinalReadStage(
    */
   boolean roundRead(boolean old) throws IOException, InterruptedException {
     Reply.ReadResult read = read(still(), old);
-    facts.reviewed(read);
+    facts.roundReadEnded(read);
     return read.complete();
   }
 
@@ -95,7 +95,7 @@ record FinalReadStage(
   boolean routes() throws IOException, InterruptedException {
     Reply.ReadResult routes =
         fleet.inspect(new Request.Inspect(everything(timeout()), Set.of(Part.ROUTES)));
-    facts.reviewed(routes);
+    facts.roundReadEnded(routes);
     return routes.complete();
   }
 
@@ -151,7 +151,7 @@ record FinalReadStage(
     // Nothing comes from a cluster that has taken no message for as long as a recovery may take.
     boolean dead = facts.unrecovered().containsAll(cluster.groups());
     Reply.ReadResult first = readOnce(dead ? secondWait() : timeout(), !dead);
-    facts.readToEnd(first);
+    facts.finalReadEnded(first);
     boolean healthy = first != null && first.complete() && facts.unrecovered().isEmpty();
     if (healthy) {
       inspect();
@@ -166,7 +166,7 @@ record FinalReadStage(
       searchFiles(history);
       recovery.restartBrokers(false); // consumers still run, and a kill would be a fault to them
       facts.recovered(recovery.await(timeout));
-      facts.readToEnd(readOnce(timeout, true));
+      facts.finalReadEnded(readOnce(timeout, true));
       return;
     }
     if (results.stream().anyMatch(WorkloadChecks::missesDeliveries)) {
@@ -198,7 +198,7 @@ record FinalReadStage(
     recovery.restartBrokers(!plan.configuration().forgetsWhenKilled());
     facts.recovered(recovery.await(timeout));
     if (facts.unrecovered().isEmpty()) {
-      facts.readToEnd(read(layout, true));
+      facts.finalReadEnded(read(layout, true));
     }
     if (facts.unrecovered().isEmpty()) {
       idleState();
@@ -251,7 +251,7 @@ record FinalReadStage(
       }
       return fleet.finalRead(plan.program(), layout, nodes, timeout);
     } catch (IOException ours) {
-      facts.inconclusive("The final read was aborted: %s".formatted(ours.getMessage()));
+      facts.addInconclusive("The final read was aborted: %s".formatted(ours.getMessage()));
       return null;
     } finally {
       cluster.openSlaves(false);

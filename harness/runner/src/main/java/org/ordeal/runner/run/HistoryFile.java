@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.HdrHistogram.Histogram;
 import org.ordeal.history.ClusterEvent;
+import org.ordeal.history.ClusterEvent.LoadCarried;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
@@ -58,7 +59,7 @@ public record HistoryFile(
         String host = operation.byNemesis() ? null : operation.node();
         writer.write(host == null ? operation : operation.withNode(names.apply(host)));
         if (operation.byNemesis()) {
-          if (ClusterEvent.of(operation) instanceof ClusterEvent.LoadCarried) {
+          if (ClusterEvent.of(operation) instanceof LoadCarried) {
             before.reset(); // a cold start is no saturation
           }
           continue;

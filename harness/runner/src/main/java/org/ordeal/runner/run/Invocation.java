@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.model.configuration.Secrets;
-import org.ordeal.model.run.RunInfo;
+import org.ordeal.model.run.RunInfo.JobLink;
 
 /**
  * The command that asks for a run, and the place for its directory.
@@ -12,7 +12,7 @@ import org.ordeal.model.run.RunInfo;
  * @param command the user's arguments; the values of secret properties are taken out
  * @param job null unless the run has its cluster to itself in a campaign
  */
-public record Invocation(List<String> command, Path store, RunInfo.@Nullable JobLink job) {
+public record Invocation(List<String> command, Path store, @Nullable JobLink job) {
   public Invocation {
     command = Secrets.hidden(command);
   }
@@ -22,7 +22,7 @@ public record Invocation(List<String> command, Path store, RunInfo.@Nullable Job
   }
 
   /** Returns the same command as the origin of a job's cluster. */
-  public Invocation forJob(RunInfo.JobLink link) {
+  public Invocation forJob(JobLink link) {
     return new Invocation(command, store, link);
   }
 }

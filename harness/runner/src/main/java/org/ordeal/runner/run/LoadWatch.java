@@ -1,7 +1,7 @@
 package org.ordeal.runner.run;
 
 import java.time.Duration;
-import org.ordeal.history.ClusterEvent;
+import org.ordeal.history.ClusterEvent.LoadCarried;
 import org.ordeal.runner.clock.RunClock;
 import org.ordeal.runner.load.Fleet;
 import org.ordeal.runner.nemesis.Nemesis;
@@ -58,7 +58,7 @@ final class LoadWatch {
       Reply.LoadProgress to = fleet.progress();
       facts.progress(to);
       if (carries(from, to)) {
-        journal.write(new ClusterEvent.LoadCarried());
+        journal.write(new LoadCarried());
         break;
       }
       startNanos = clock.nanos();

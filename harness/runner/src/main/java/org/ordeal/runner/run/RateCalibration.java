@@ -17,7 +17,7 @@ import org.ordeal.workloads.control.Layout;
  */
 public record RateCalibration(RunPlan plan, Fleet fleet, RunClock clock, Progress progress) {
 
-  private static final Duration MAX = Duration.ofSeconds(15);
+  private static final Duration MAX_DURATION = Duration.ofSeconds(15);
   private static final Duration SAMPLE_INTERVAL = Duration.ofMillis(250);
   private static final Duration STOP_GRACE = Duration.ofSeconds(5);
 
@@ -101,9 +101,10 @@ public record RateCalibration(RunPlan plan, Fleet fleet, RunClock clock, Progres
     fleet.setUp(plan.program(), apart, setUpTimeout);
     long seed = plan.request().seed();
     fleet.warmUp(
-        plan.load(apart, seed, plan.ratePerSecond(), processes, clock.nanos(), MAX.toMillis()));
+        plan.load(
+            apart, seed, plan.ratePerSecond(), processes, clock.nanos(), MAX_DURATION.toMillis()));
     SteadyRate rate = new SteadyRate();
-    long end = clock.nanos() + MAX.toNanos();
+    long end = clock.nanos() + MAX_DURATION.toNanos();
     while (!rate.steady() && clock.nanos() < end) {
       clock.sleep(SAMPLE_INTERVAL);
       long done = fleet.progress().ok();

@@ -25,6 +25,7 @@ import org.ordeal.runner.nemesis.Nemesis;
 import org.ordeal.runner.plan.FaultRound;
 import org.ordeal.runner.plan.RunPlan;
 import org.ordeal.runner.plan.Timetable;
+import org.ordeal.runner.run.Recovery.RecoveryResult;
 import org.ordeal.verdict.Rounds;
 import org.ordeal.workloads.control.Reply;
 import org.ordeal.workloads.recorder.HistoryMerge;
@@ -91,7 +92,7 @@ record RoundLoop(
       while (nemesis.busy()) {
         watch.look(LOOK_MILLIS, expectedEnd(round));
         if (eager && endsWithFailOver(faults)) {
-          nemesis.healAfterFailOver(first, RunInfo.Criteria.FLOOR, FLOW_NANOS);
+          nemesis.healAfterFailOver(first, RunInfo.Criteria.MIN_SAMPLES, FLOW_NANOS);
         }
       }
       String unfit = recoverAndRead(round, faults, reader);
@@ -134,7 +135,7 @@ record RoundLoop(
       facts.recovered(recovery.await(timeout()));
       return "a fault was not healed in time";
     }
-    Recovery.RecoveryResult back = recovery.await(timeout());
+    RecoveryResult back = recovery.await(timeout());
     facts.recovered(back);
     HistoryMerge.Tail sinceBack = HistoryMerge.fromNow(fleet.directories());
     long backNanos = clock.nanos();
@@ -153,7 +154,7 @@ record RoundLoop(
       facts.recovered(recovery.await(timeout())); // a node may have ended meanwhile
 
       String why = "the brokers made no progress with " + String.join(", ", stalled);
-      facts.inconclusive(
+      facts.addInconclusive(
           InconclusiveReason.Kind.NOT_SERVING, "With no fault active, %s.".formatted(why));
       return why;
     }
@@ -237,14 +238,14 @@ record RoundLoop(
     long deadline = Math.max(clock.nanos(), dueNanos) + timeout().toNanos() + 2 * FLOW_NANOS;
     Reply.LoadProgress begin = flow.begin();
     long before = fleet.progress().ok();
-    boolean flowed = before - begin.ok() >= RunInfo.Criteria.FLOOR;
+    boolean flowed = before - begin.ok() >= RunInfo.Criteria.MIN_SAMPLES;
     long flowsSince = flowed ? flow.nanos() : Long.MAX_VALUE;
     while (clock.nanos() < deadline) {
       long lookedNanos = clock.nanos();
       Reply.LoadProgress now = watch.look(LOOK_MILLIS, expectedEnd(round));
       if (now.ok() > before) {
         flowsSince = Math.min(flowsSince, lookedNanos);
-        if (now.acknowledged() - begin.acknowledged() >= RunInfo.Criteria.FLOOR
+        if (now.acknowledged() - begin.acknowledged() >= RunInfo.Criteria.MIN_SAMPLES
             && clock.nanos() >= Math.max(dueNanos, flowsSince + FLOW_NANOS)) {
           return true;
         }

@@ -18,6 +18,7 @@ import org.ordeal.history.CheckResult;
 import org.ordeal.history.InconclusiveReason;
 import org.ordeal.history.NodeKind;
 import org.ordeal.history.Note;
+import org.ordeal.history.Note.NoteKind;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.configuration.Secrets;
 import org.ordeal.model.failure.EnvironmentException;
@@ -38,8 +39,10 @@ import org.ordeal.runner.nemesis.NemesisJournal;
 import org.ordeal.runner.nemesis.RoleWatch;
 import org.ordeal.runner.nemesis.RunEvents;
 import org.ordeal.runner.plan.RunPlan;
+import org.ordeal.runner.run.Recovery.RecoveryResult;
 import org.ordeal.verdict.guarantee.Guarantees;
 import org.ordeal.workloads.ProcessLog;
+import org.ordeal.workloads.ProcessLog.AutoClosing;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Request;
 
@@ -153,7 +156,7 @@ public final class Run {
               .formatted(run.path(), unwritable),
           unwritable);
     }
-    try (ProcessLog.AutoClosing _ = ProcessLog.to(run.file("harness.log"))) {
+    try (AutoClosing _ = ProcessLog.to(run.file("harness.log"))) {
       return execute(run);
     }
   }
@@ -179,33 +182,33 @@ public final class Run {
     try {
       Documents.write(run.schedule(), plan.schedule());
       if (plan.request().faults().mixed() && plan.needs().disks() == null) {
-        facts.note(new Note(Note.NoteKind.NO_DISK_FAULTS, NO_DISKS));
+        facts.note(new Note(NoteKind.NO_DISK_FAULTS, NO_DISKS));
         progress.log(NO_DISKS);
       }
       progress.phase("start");
       try {
         onCluster(run, context.runtime().launch(launch(run)));
       } catch (InterruptedException ended) {
-        facts.inconclusive(ENDED);
+        facts.addInconclusive(ENDED);
       } catch (ClusterException failed) {
-        facts.inconclusive(String.valueOf(failed.getMessage()));
+        facts.addInconclusive(String.valueOf(failed.getMessage()));
       } catch (EnvironmentException refused) {
         if (!interruption.asked()) {
           throw refused;
         }
         // Not the machine's fault: what was under way was ended with the run.
-        facts.inconclusive(ENDED);
+        facts.addInconclusive(ENDED);
       } finally {
         eraseSecrets(run);
         plan.spec().members().forEach(one -> facts.readLogs(one.name(), run.node(one.name())));
       }
     } catch (OrdealException refused) {
-      facts.inconclusive(String.valueOf(refused.getMessage()));
+      facts.addInconclusive(String.valueOf(refused.getMessage()));
       interruption.done(Thread.currentThread());
       results.abandon(facts.history(clock.startMillis()), facts.evidence(), refused.exitCode());
       throw refused;
     } catch (IOException ours) {
-      facts.inconclusive("The run was aborted: %s.".formatted(ours.getMessage()));
+      facts.addInconclusive("The run was aborted: %s.".formatted(ours.getMessage()));
     }
     interruption.done(Thread.currentThread());
     // Files cannot be written by a thread that is interrupted.
@@ -287,7 +290,7 @@ public final class Run {
                     .toList(),
             List::isEmpty);
     if (!without.isEmpty()) {
-      facts.inconclusive(
+      facts.addInconclusive(
           InconclusiveReason.Kind.NOTHING_AT_STAKE,
           "The commit log of %s is not on its fault disk, where no message was found: a disk fault would hit nothing that counts."
               .formatted(String.join(", ", without)));
@@ -362,7 +365,7 @@ public final class Run {
         Documents.write(run.executed(), nemesis.executed());
         progress.phase("heal");
         facts.unhealed(nemesis.healAll(HEAL_TIMEOUT.toNanos()), nemesis.leftActive());
-        Recovery.RecoveryResult back = recovery.await(plan.request().faults().recovery());
+        RecoveryResult back = recovery.await(plan.request().faults().recovery());
         facts.recovered(back);
         if (back.unrecovered().isEmpty() && !plan.schedule().faults().isEmpty()) {
           loadAfterRecovery(cluster, fleet, order);
@@ -383,7 +386,7 @@ public final class Run {
           && watch.roles().leaderChanges() == 0) {
         facts.note(
             new Note(
-                Note.NoteKind.NO_FAIL_OVER,
+                NoteKind.NO_FAIL_OVER,
                 "No broker was seen to take the place of a leader, so no fail-over was tested."));
       }
     }

@@ -13,6 +13,7 @@ import org.ordeal.history.NodeKind;
 import org.ordeal.runner.load.ClientFleet;
 import org.ordeal.runner.load.Fleet;
 import org.ordeal.runner.plan.FaultCatalogue;
+import org.ordeal.runner.run.RunResults.ReportStep;
 
 /**
  * Components of a run. Immutable.
@@ -32,7 +33,7 @@ record RunContext(
     FaultCatalogue catalogue,
     Map<String, HistoryCheck> checks,
     Function<RunningCluster, Fleet> fleets,
-    List<RunResults.ReportStep> reports) {
+    List<ReportStep> reports) {
 
   RunContext {
     checks = Map.copyOf(checks);

@@ -15,6 +15,7 @@ import org.ordeal.history.CheckResult;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.InconclusiveReason;
 import org.ordeal.history.Note;
+import org.ordeal.history.Note.NoteKind;
 import org.ordeal.history.Operation;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.run.Guarantee;
@@ -22,6 +23,7 @@ import org.ordeal.model.run.RunEvidence;
 import org.ordeal.runner.load.Fleet;
 import org.ordeal.runner.nemesis.Nemesis;
 import org.ordeal.runner.nemesis.NemesisJournal;
+import org.ordeal.runner.run.Recovery.RecoveryResult;
 import org.ordeal.verdict.evidence.Phases;
 import org.ordeal.verdict.findings.Traces;
 import org.ordeal.workloads.control.Layout;
@@ -68,36 +70,36 @@ final class RunFacts {
   }
 
   /** Records that the harness or its machine failed. */
-  void inconclusive(String message) {
-    inconclusive(InconclusiveReason.Kind.HARNESS, message);
+  void addInconclusive(String message) {
+    addInconclusive(InconclusiveReason.Kind.HARNESS, message);
   }
 
-  void inconclusive(InconclusiveReason.Kind kind, String message) {
+  void addInconclusive(InconclusiveReason.Kind kind, String message) {
     inconclusive.add(new InconclusiveReason(kind, message));
   }
 
   /**
    * Records faults that could not be healed.
    *
-   * @param byUs whether any of them is active still: a cluster that stays down under it has broken
-   *     no guarantee
+   * @param byUs whether any of them is active still: a cluster that stays down under it has
+   *     violated no guarantee
    */
   void unhealed(List<String> messages, boolean byUs) {
-    messages.forEach(message -> inconclusive(InconclusiveReason.Kind.NOT_HEALED, message));
+    messages.forEach(message -> addInconclusive(InconclusiveReason.Kind.NOT_HEALED, message));
     heldDown = byUs;
   }
 
-  void recovered(Recovery.RecoveryResult outcome) {
+  void recovered(RecoveryResult outcome) {
     if (heldDown) {
-      outcome.reasons().forEach(this::inconclusive);
+      outcome.reasons().forEach(this::addInconclusive);
     } else {
       unrecovered.addAll(outcome.unrecovered());
       recoveryReasons.addAll(outcome.reasons());
       lastLogs.putAll(outcome.lastLogs());
     }
-    outcome.ended().forEach(message -> notes.add(new Note(Note.NoteKind.NODE_ENDED, message)));
+    outcome.ended().forEach(message -> notes.add(new Note(NoteKind.NODE_ENDED, message)));
     if (outcome.harness() != null) {
-      inconclusive(outcome.harness());
+      addInconclusive(outcome.harness());
     }
   }
 
@@ -108,8 +110,8 @@ final class RunFacts {
    */
   void blameHarness(List<String> messages) {
     if (!messages.isEmpty()) {
-      messages.forEach(this::inconclusive);
-      recoveryReasons.forEach(this::inconclusive);
+      messages.forEach(this::addInconclusive);
+      recoveryReasons.forEach(this::addInconclusive);
       unrecovered.clear();
       recoveryReasons.clear();
       readToEnd = false;
@@ -122,7 +124,7 @@ final class RunFacts {
   void proof(CheckResult result) {
     proofs.add(result);
     if (result.verdict() != Verdict.PASS) {
-      inconclusive(result.reason());
+      addInconclusive(result.reason());
     }
   }
 
@@ -152,7 +154,7 @@ final class RunFacts {
    */
   boolean roundEnds(long nanos) {
     if (inconclusive.stream()
-            .anyMatch(reason -> reason.kind() != InconclusiveReason.Kind.NOT_DRAINED)
+            .anyMatch(reason -> reason.kind() != InconclusiveReason.Kind.INCOMPLETE_READ)
         || (hostDisk != null && hostDisk.full().isPresent())) {
       return false;
     }
@@ -178,7 +180,7 @@ final class RunFacts {
     if (fault > 0 && left > 0 && why != null) {
       notes.add(
           new Note(
-              Note.NoteKind.SERIES_ENDED,
+              NoteKind.SERIES_ENDED,
               "Skipped the last %d of the planned faults on this cluster because %s."
                   .formatted(left, why)));
     }
@@ -190,12 +192,12 @@ final class RunFacts {
     if (disk != null) {
       disk.full()
           .or(() -> acknowledgedBefore + acknowledged == 0 ? disk.refused() : Optional.empty())
-          .ifPresent(this::inconclusive);
+          .ifPresent(this::addInconclusive);
     }
     if (skippedBefore + skipped > 0) {
       notes.add(
           new Note(
-              Note.NoteKind.LOAD_SHORT,
+              NoteKind.LOAD_SHORT,
               "%d operations were skipped because they had waited too long to begin. The load was lower than asked for."
                   .formatted(skippedBefore + skipped)));
     }
@@ -229,7 +231,7 @@ final class RunFacts {
     acknowledged = Math.max(acknowledged, now.acknowledged());
   }
 
-  void reviewed(Reply.ReadResult roundRead) {
+  void roundReadEnded(Reply.ReadResult roundRead) {
     timedOut =
         roundRead.nodes().stream().anyMatch(n -> n.outcome() == Reply.ReadStatus.UNRECOVERED);
   }
@@ -250,8 +252,8 @@ final class RunFacts {
   /**
    * Takes the result of a final read in place of that of an earlier one; null where it broke off.
    */
-  void readToEnd(Reply.@Nullable ReadResult finalRead) {
-    inconclusive.removeIf(reason -> reason.kind() == InconclusiveReason.Kind.NOT_DRAINED);
+  void finalReadEnded(Reply.@Nullable ReadResult finalRead) {
+    inconclusive.removeIf(reason -> reason.kind() == InconclusiveReason.Kind.INCOMPLETE_READ);
     readToEnd = finalRead != null && !finalRead.nodes().isEmpty();
     if (finalRead == null) {
       return;
@@ -260,8 +262,8 @@ final class RunFacts {
     finalRead.nodes().forEach(node -> silent.remove(node.node()));
     if (!silent.isEmpty()) {
       readToEnd = false;
-      inconclusive(
-          InconclusiveReason.Kind.NOT_DRAINED,
+      addInconclusive(
+          InconclusiveReason.Kind.INCOMPLETE_READ,
           "The final read skipped %s.".formatted(String.join(", ", silent)));
     }
     for (Reply.NodeRead node : finalRead.nodes()) {
@@ -272,7 +274,7 @@ final class RunFacts {
               "%s does not serve every queue to its end: %s".formatted(node.node(), node.reason());
           if (heldDown) {
             readToEnd = false;
-            inconclusive(InconclusiveReason.Kind.NOT_DRAINED, message);
+            addInconclusive(InconclusiveReason.Kind.INCOMPLETE_READ, message);
           } else {
             unrecovered.add(node.node());
             recoveryReasons.add(message);
@@ -280,8 +282,8 @@ final class RunFacts {
         }
         case ABORTED -> {
           readToEnd = false;
-          inconclusive(
-              InconclusiveReason.Kind.NOT_DRAINED,
+          addInconclusive(
+              InconclusiveReason.Kind.INCOMPLETE_READ,
               "The final read of %s did not reach the end: %s"
                   .formatted(node.node(), node.reason()));
         }
@@ -313,8 +315,9 @@ final class RunFacts {
   RunEvidence evidence() {
     if (!readToEnd
         && inconclusive.stream()
-            .noneMatch(reason -> reason.kind() == InconclusiveReason.Kind.NOT_DRAINED)) {
-      inconclusive(InconclusiveReason.Kind.NOT_DRAINED, "The queues were not read to their end.");
+            .noneMatch(reason -> reason.kind() == InconclusiveReason.Kind.INCOMPLETE_READ)) {
+      addInconclusive(
+          InconclusiveReason.Kind.INCOMPLETE_READ, "The queues were not read to their end.");
     }
     return new RunEvidence(
         faults(),

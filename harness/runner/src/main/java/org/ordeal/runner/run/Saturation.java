@@ -2,6 +2,7 @@ package org.ordeal.runner.run;
 
 import org.ordeal.history.InconclusiveReason;
 import org.ordeal.history.Note;
+import org.ordeal.history.Note.NoteKind;
 import org.ordeal.model.run.RunEvidence;
 
 /**
@@ -18,14 +19,14 @@ record Saturation(long medianMillis) {
   private static final long NOTED_MILLIS = 1_000;
 
   /** Median latency from which half of the sends time out, so that the run proves nothing. */
-  private static final long DOUBTED_MILLIS = 3_000;
+  private static final long INCONCLUSIVE_MILLIS = 3_000;
 
   boolean noted() {
     return medianMillis >= NOTED_MILLIS;
   }
 
-  boolean doubted() {
-    return medianMillis >= DOUBTED_MILLIS;
+  boolean inconclusive() {
+    return medianMillis >= INCONCLUSIVE_MILLIS;
   }
 
   /**
@@ -33,10 +34,10 @@ record Saturation(long medianMillis) {
    * cluster carried.
    */
   RunEvidence addTo(RunEvidence evidence) {
-    if (doubted()) {
+    if (inconclusive()) {
       return evidence.with(new InconclusiveReason(InconclusiveReason.Kind.SATURATED, message()));
     }
-    return noted() ? evidence.with(new Note(Note.NoteKind.SATURATED, message())) : evidence;
+    return noted() ? evidence.with(new Note(NoteKind.SATURATED, message())) : evidence;
   }
 
   String message() {

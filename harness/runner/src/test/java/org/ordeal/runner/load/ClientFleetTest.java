@@ -23,6 +23,8 @@ import org.ordeal.cluster.ClusterNode;
 import org.ordeal.faults.NodeState;
 import org.ordeal.workloads.control.ClientControl;
 import org.ordeal.workloads.control.ControlCodec;
+import org.ordeal.workloads.control.ControlCodec.NumberedReply;
+import org.ordeal.workloads.control.ControlCodec.NumberedRequest;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Reply;
 import org.ordeal.workloads.control.Request;
@@ -69,7 +71,7 @@ class ClientFleetTest {
         Scanner lines = new Scanner(socket.getInputStream(), UTF_8)) {
       heard.clear();
       while (lines.hasNextLine()) {
-        ControlCodec.NumberedRequest next = codec.readRequest(lines.nextLine());
+        NumberedRequest next = codec.readRequest(lines.nextLine());
         if (diesAtHold && next.request() instanceof Request.Hold) {
           return;
         }
@@ -81,7 +83,7 @@ class ClientFleetTest {
               default -> new Reply.Done();
             };
         codec.send(
-            new ControlCodec.NumberedReply(next.id(), reply),
+            new NumberedReply(next.id(), reply),
             new OutputStreamWriter(socket.getOutputStream(), UTF_8));
       }
     } catch (IOException ended) {

@@ -128,11 +128,11 @@ class NemesisTest {
     Fault then =
         new Wrapped(FakeFault.of("kill", FaultRequirement.PROCESS, "others")) {
           @Override
-          public Injection inject(FaultEnvironment environment, InjectionRequest order)
+          public Injection inject(FaultEnvironment environment, InjectionRequest request)
               throws FaultException, InterruptedException {
-            hitByOthers.addAll(order.hitByOthers());
+            hitByOthers.addAll(request.hitByOthers());
             injected.add(name());
-            return super.inject(environment, order);
+            return super.inject(environment, request);
           }
         };
     List<Schedule.Role> roles = recorded ? List.of(Schedule.Role.FOLLOWER) : List.of();
@@ -301,10 +301,10 @@ class NemesisTest {
   private Fault lingering(FakeFault fault) {
     return new Wrapped(fault) {
       @Override
-      public Injection inject(FaultEnvironment environment, InjectionRequest order)
+      public Injection inject(FaultEnvironment environment, InjectionRequest request)
           throws FaultException, InterruptedException {
         clock.sleep(LINGER);
-        Injection injection = super.inject(environment, order);
+        Injection injection = super.inject(environment, request);
         injected.add(name());
         return new Noticed(injection, healed);
       }
@@ -314,13 +314,13 @@ class NemesisTest {
   private Fault noted(FakeFault fault) {
     return new Wrapped(fault) {
       @Override
-      public Injection inject(FaultEnvironment environment, InjectionRequest order)
+      public Injection inject(FaultEnvironment environment, InjectionRequest request)
           throws FaultException, InterruptedException {
 
         injected.add(name());
         clock.sleep(LINGER);
         stillInForce = !healed.get();
-        return super.inject(environment, order);
+        return super.inject(environment, request);
       }
     };
   }
@@ -375,9 +375,9 @@ class NemesisTest {
     }
 
     @Override
-    public Injection inject(FaultEnvironment environment, InjectionRequest order)
+    public Injection inject(FaultEnvironment environment, InjectionRequest request)
         throws FaultException, InterruptedException {
-      return fault.inject(environment, order);
+      return fault.inject(environment, request);
     }
   }
 

@@ -23,9 +23,9 @@ class RunEventsTest {
   void shouldTellTheNearestEventBeforeAMomentAndTheDistance() throws Exception {
     events.loadStarted(0);
     assertThat(events.before(millis(700))).hasValue(after(Event.LOAD_STARTED, 0, null, 700));
-    events.entry(Event.IN_FORCE, 0, millis(1_000));
+    events.entry(Event.ACTIVE, 0, millis(1_000));
     assertThat(events.before(millis(700))).hasValue(after(Event.LOAD_STARTED, 0, null, 700));
-    assertThat(events.before(millis(1_250))).hasValue(after(Event.IN_FORCE, 0, null, 250));
+    assertThat(events.before(millis(1_250))).hasValue(after(Event.ACTIVE, 0, null, 250));
     elect("n0", 1, 1_100);
     elect("n1", 2, 2_000);
     assertThat(events.before(millis(2_120))).hasValue(after(Event.LEADER_ELECTED, 1, "g0", 120));

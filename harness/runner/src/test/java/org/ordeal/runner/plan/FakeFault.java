@@ -163,7 +163,7 @@ public record FakeFault(
   }
 
   @Override
-  public Injection inject(FaultEnvironment environment, InjectionRequest order)
+  public Injection inject(FaultEnvironment environment, InjectionRequest request)
       throws FaultException {
     if (conduct == Conduct.CANNOT_BE_INJECTED) {
       throw new FaultException("Nobody would hold still.");
@@ -172,8 +172,8 @@ public record FakeFault(
       throw new NotRecoveredException(List.of("n0"), "n0 did not come back.");
     }
     long start = environment.nanos();
-    List<String> nodes = order.nodes().isEmpty() ? List.of("n0") : order.nodes();
-    Map<String, Object> attributes = complete(order.attributes());
+    List<String> nodes = request.nodes().isEmpty() ? List.of("n0") : request.nodes();
+    Map<String, Object> attributes = complete(request.attributes());
     return new Injection() {
       private volatile boolean healed;
 

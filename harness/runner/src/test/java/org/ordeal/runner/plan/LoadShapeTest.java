@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.LoadShape;
 import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.run.RunSpec.LoadSpec;
 import org.ordeal.runner.run.FakeWorld;
 import org.ordeal.workloads.Workloads;
 import org.ordeal.workloads.control.Layout;
@@ -19,9 +20,7 @@ class LoadShapeTest {
   private static Layout layout(LoadShape shape) {
     RunSpec spec =
         RunSpec.of("durability")
-            .withLoad(
-                new RunSpec.LoadSpec(
-                    "durability", Duration.ofSeconds(5), null, null, shape, false));
+            .withLoad(new LoadSpec("durability", Duration.ofSeconds(5), null, null, shape, false));
     return RunPlan.of(
             spec,
             Workloads.all(),

@@ -32,6 +32,7 @@ import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.FaultRequest;
 import org.ordeal.model.run.Guarantee;
 import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.run.RunSpec.FaultSpec;
 import org.ordeal.verdict.guarantee.Guarantees;
 
 class MixedFaultsTest {
@@ -126,8 +127,8 @@ class MixedFaultsTest {
     for (long seed = 1; seed < 9; seed++) {
       Timetable timetable = planner(3, ALL).plan(Planner.run(seed, 60_000, "mixed"), SAFE);
       Schedule schedule = timetable.schedule();
-      RunSpec.FaultSpec planned =
-          new RunSpec.FaultSpec(List.of(), null, Duration.ZERO, RunSpec.Pace.PLANNED, List.of());
+      FaultSpec planned =
+          new FaultSpec(List.of(), null, Duration.ZERO, RunSpec.Pace.PLANNED, List.of());
 
       assertThat(schedule.faults())
           .anyMatch(entry -> entry.fault().endsWith("restart") && entry.target().hitsBrokers())
@@ -193,7 +194,7 @@ class MixedFaultsTest {
     }
 
     @Override
-    public Injection inject(FaultEnvironment environment, InjectionRequest order) {
+    public Injection inject(FaultEnvironment environment, InjectionRequest request) {
       throw new UnsupportedOperationException();
     }
   }

@@ -17,7 +17,7 @@ import org.ordeal.history.Schedule.Event;
 import org.ordeal.history.Schedule.Trigger;
 import org.ordeal.model.failure.ImpossibleException;
 import org.ordeal.model.failure.UsageException;
-import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.run.RunSpec.FaultSpec;
 import org.ordeal.model.run.RunSpec.Pace;
 
 /** Schedule files that have rounds of steps. */
@@ -42,7 +42,7 @@ class ScheduleFileTest {
     assertThat(timetable.starts()).containsExactly(0, 2);
     assertThat(steps.get(1).when())
         .isEqualTo(
-            new Trigger(Event.IN_FORCE, 0, null, 0, (steps.get(0).durationMillis() - 1000) / 2));
+            new Trigger(Event.ACTIVE, 0, null, 0, (steps.get(0).durationMillis() - 1000) / 2));
     assertThat(steps.get(2).when()).matches(when -> when.followsRecovery() && when.number() == 0);
     assertThat(steps.get(2).fault()).isIn("kill", "pause");
     assertThat(steps.get(2).nodes())
@@ -96,7 +96,7 @@ class ScheduleFileTest {
 
   private Timetable plan(int brokers, String text) throws IOException {
     Path file = Files.writeString(directory.resolve("rounds.json"), text.replace('\'', '"'));
-    RunSpec.FaultSpec faults = ScheduleFile.faults(file, Duration.ofMinutes(1), Pace.EAGER);
+    FaultSpec faults = ScheduleFile.faults(file, Duration.ofMinutes(1), Pace.EAGER);
     return Planner.of(brokers)
         .plan(Planner.RUN.withSystem("rocketmq:5.5.1").withFaults(faults), Planner.SAFE);
   }

@@ -313,7 +313,7 @@ class SchedulerTest {
         new Schedule.Entry(1_000, 1, "kill", FaultTarget.ONE, List.of("n1"), Map.of())
             .declaring(SampleFaults.traits("kill", Map.of()));
     assertRefused("only faults 0 to 0", entry.when(new Trigger(Event.HEALED, 1, null, 0, 0)));
-    assertRefused("waits for itself", entry.when(new Trigger(Event.IN_FORCE, 0, null, 0, 0)));
+    assertRefused("waits for itself", entry.when(new Trigger(Event.ACTIVE, 0, null, 0, 0)));
     List<Schedule.Entry> circle =
         List.of(
             entry.when(new Trigger(Event.HEALED, 1, null, 0, 0)),

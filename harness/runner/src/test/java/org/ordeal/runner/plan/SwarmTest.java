@@ -12,6 +12,7 @@ import org.ordeal.history.messaging.Feature;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.LoadShape;
 import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.run.RunSpec.LoadSpec;
 import org.ordeal.workloads.Workload;
 import org.ordeal.workloads.Workloads;
 
@@ -25,8 +26,7 @@ class SwarmTest {
 
   private static RunSpec wishing(String workload, String features) {
     LoadShape shape = new LoadShape(null, null, null, features);
-    return ALL.withLoad(
-        new RunSpec.LoadSpec(workload, Duration.ofSeconds(5), null, null, shape, false));
+    return ALL.withLoad(new LoadSpec(workload, Duration.ofSeconds(5), null, null, shape, false));
   }
 
   @Test

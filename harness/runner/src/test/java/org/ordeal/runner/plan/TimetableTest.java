@@ -20,6 +20,7 @@ import org.ordeal.history.Schedule.Trigger;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.FaultRequest;
 import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.run.RunSpec.FaultSpec;
 import org.ordeal.model.run.RunSpec.Pace;
 import org.ordeal.workloads.Workloads;
 
@@ -36,7 +37,7 @@ class TimetableTest {
   @Test
   void shouldKeepTogetherWhatOverlapsOrRefersToTheFaultBefore() {
     Entry others = new Entry(60_000, 1_000, "pause", FaultTarget.OTHERS, List.of(), Map.of());
-    Entry under = at(95_000).when(new Trigger(Event.IN_FORCE, 4, null, 0, 100));
+    Entry under = at(95_000).when(new Trigger(Event.ACTIVE, 4, null, 0, 100));
 
     assertThat(starts(Pace.EAGER, at(5_000), at(6_000), at(50_000), others, at(80_000), under))
         .containsExactly(0, 2, 4);
@@ -53,10 +54,9 @@ class TimetableTest {
 
   @Test
   void shouldJoinRoundsSoThatEachKeepsItsOwnEventsAndDistances() {
-    Entry second = at(8_000).when(new Trigger(Event.IN_FORCE, 0, null, 0, 1_000));
+    Entry second = at(8_000).when(new Trigger(Event.ACTIVE, 0, null, 0, 1_000));
     Schedule round = new Schedule(1, 20_000, List.of(at(7_000), second));
-    RunSpec.FaultSpec joined =
-        Timetable.join(List.of(round, round)).in(RunSpec.of("durability")).faults();
+    FaultSpec joined = Timetable.join(List.of(round, round)).in(RunSpec.of("durability")).faults();
     Timetable series = Timetable.of(Objects.requireNonNull(joined.schedule()), joined.rounds());
 
     assertThat(series.schedule().faults().getLast().when())
@@ -116,7 +116,7 @@ class TimetableTest {
 
   private static RunSpec counted(RunSpec run, int count) {
     return run.withFaults(
-        new RunSpec.FaultSpec(
+        new FaultSpec(
             run.faults().requests(),
             null,
             run.faults().recovery(),
@@ -135,7 +135,7 @@ class TimetableTest {
     Schedule schedule = new Schedule(1, 2_000_000, List.of(entries));
     Timetable timetable = Timetable.of(schedule, List.of());
     return timetable.keepsTimes(
-            new RunSpec.FaultSpec(List.of(), schedule, Duration.ofMinutes(1), pace, List.of()))
+            new FaultSpec(List.of(), schedule, Duration.ofMinutes(1), pace, List.of()))
         ? List.of()
         : timetable.starts();
   }

@@ -14,7 +14,7 @@ import org.ordeal.history.Explanation;
 import org.ordeal.history.LossCause;
 import org.ordeal.history.ObligationLog;
 import org.ordeal.history.ObligationLog.ObligationStatus;
-import org.ordeal.history.Obligations;
+import org.ordeal.history.Obligations.ObligationState;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationStream;
 import org.ordeal.history.OperationType;
@@ -87,7 +87,7 @@ final class FakeCheck implements HistoryCheck {
                     new Explanation.Copies("n0", List.of("n0"), List.of(), false))),
             List.of());
     ObligationStatus lost =
-        new ObligationStatus(Obligations.ObligationState.BROKEN, "lost", AnomalyKind.LOST, why);
+        new ObligationStatus(ObligationState.VIOLATED, "lost", AnomalyKind.LOST, why);
     return new CheckResult(
             name(),
             missing.isEmpty() ? Verdict.PASS : Verdict.FAIL,

@@ -27,6 +27,7 @@ import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.disk.DiskControl;
 import org.ordeal.faults.disk.DiskException;
 import org.ordeal.faults.disk.daemon.DiskSelfTest;
+import org.ordeal.faults.disk.daemon.DiskSelfTest.SelfTestStep;
 import org.ordeal.history.BrokerRole;
 import org.ordeal.history.NodeKind;
 
@@ -163,9 +164,7 @@ final class FakeCluster implements RunningCluster {
     return new DiskSelfTest(
         disks,
         trusted,
-        List.of(
-            new DiskSelfTest.SelfTestStep(
-                1, trusted, "The second page survived, and was not synced.")));
+        List.of(new SelfTestStep(1, trusted, "The second page survived, and was not synced.")));
   }
 
   @Override

@@ -73,9 +73,9 @@ class PlugInFaultTest {
     }
 
     @Override
-    public Injection inject(FaultEnvironment environment, InjectionRequest order)
+    public Injection inject(FaultEnvironment environment, InjectionRequest request)
         throws FaultException {
-      return FakeFault.of(PLUG_IN, FaultRequirement.DISK).inject(environment, order);
+      return FakeFault.of(PLUG_IN, FaultRequirement.DISK).inject(environment, request);
     }
   }
 

@@ -26,7 +26,7 @@ import org.ordeal.faults.FaultRequirement;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.FaultProof;
 import org.ordeal.history.FaultTarget;
-import org.ordeal.history.Note;
+import org.ordeal.history.Note.NoteKind;
 import org.ordeal.history.Results;
 import org.ordeal.history.Schedule;
 import org.ordeal.history.Verdict;
@@ -78,7 +78,7 @@ class RoundLoopTest {
     harm.put(0, log -> log.atEnd = () -> log.truncate(2));
     RunOutcome run = run("kill");
 
-    assertThat(run.results().broken()).containsExactly("gone-after-restart");
+    assertThat(run.results().violations()).containsExactly("gone-after-restart");
   }
 
   @Test
@@ -169,7 +169,7 @@ class RoundLoopTest {
     RunOutcome run = run("kill", "kill");
 
     assertThat(verdicts(run)).containsExactly(FAIL, FAIL);
-    assertThat(run.results().broken()).contains("lost", "unreadable");
+    assertThat(run.results().violations()).contains("lost", "unreadable");
     assertThat(run.results().failures())
         .filteredOn(failure -> failure.anomalies().containsKey(AnomalyKind.LOST))
         .hasSize(1);
@@ -223,7 +223,7 @@ class RoundLoopTest {
 
     assertThat(verdicts(run)).containsExactly(PASS, FAIL);
     assertThat(run.results().faults()).hasSize(2);
-    assertThat(run.results().notes()).anyMatch(note -> note.kind() == Note.NoteKind.SERIES_ENDED);
+    assertThat(run.results().notes()).anyMatch(note -> note.kind() == NoteKind.SERIES_ENDED);
   }
 
   @Test

@@ -20,6 +20,7 @@ import org.ordeal.checks.CheckBudget;
 import org.ordeal.faults.FaultRequirement;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.Note;
+import org.ordeal.history.Note.NoteKind;
 import org.ordeal.history.Results;
 import org.ordeal.history.SampleFaults;
 import org.ordeal.history.Schedule;
@@ -385,8 +386,8 @@ class RunTest {
             KILL,
             Requirement.DOCUMENTED,
             Flush.SYNC);
-    assertThat(outcome.exitCode()).isEqualTo(ExitCode.BROKEN);
-    assertThat(outcome.results().broken()).containsExactly("not-serving");
+    assertThat(outcome.exitCode()).isEqualTo(ExitCode.VIOLATED);
+    assertThat(outcome.results().violations()).containsExactly("not-serving");
     assertThat(outcome.results().notes())
         .extracting(Note::message)
         .anyMatch(note -> note.contains("n1 had ended by itself (exit code 3)"));
@@ -398,7 +399,7 @@ class RunTest {
       RunOutcome outcome =
           run(new FakeWorld(flaw), Conduct.TAKES, KILL, Requirement.DOCUMENTED, Flush.SYNC);
       assertThat(outcome.results().notes())
-          .filteredOn(note -> note.kind() == Note.NoteKind.NO_FAIL_OVER)
+          .filteredOn(note -> note.kind() == NoteKind.NO_FAIL_OVER)
           .hasSize(flaw == Flaw.NONE ? 1 : 0);
     }
   }

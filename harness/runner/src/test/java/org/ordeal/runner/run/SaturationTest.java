@@ -46,14 +46,14 @@ class SaturationTest {
   void shouldSayThatTheClusterWasSaturatedBeforeTheFirstFault() throws Exception {
     Phases noFault = new Phases(Long.MAX_VALUE, 0);
     Saturation slow = after(5.2, noFault);
-    assertThat(slow.doubted()).isTrue();
+    assertThat(slow.inconclusive()).isTrue();
     assertThat(slow.message()).contains("saturated").contains("5.2 s").contains("--rate");
-    assertThat(after(1.5, noFault)).matches(s -> s.noted() && !s.doubted());
+    assertThat(after(1.5, noFault)).matches(s -> s.noted() && !s.inconclusive());
   }
 
   @Test
   void shouldCountSendsThatTimedOut() throws Exception {
-    assertThat(after(0.5, new Phases(Long.MAX_VALUE, 0), 6).doubted()).isTrue();
+    assertThat(after(0.5, new Phases(Long.MAX_VALUE, 0), 6).inconclusive()).isTrue();
   }
 
   @Test

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.ordeal.cli.CommandRun;
 import org.ordeal.faults.disk.FuseSupport;
 import org.ordeal.faults.disk.daemon.StaleMounts;
-import org.ordeal.history.Note;
+import org.ordeal.history.Note.NoteKind;
 import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.store.RunDirectory;
@@ -54,7 +54,7 @@ class ReferenceRunChaosIT {
     assertThat(results.messages().lost()).as(results.reason()).isPositive();
     assertThat(results.unrecovered()).isEmpty();
     assertThat(results.notes())
-        .filteredOn(note -> note.kind() == Note.NoteKind.UNLIKE_FILES)
+        .filteredOn(note -> note.kind() == NoteKind.UNLIKE_FILES)
         .singleElement()
         .matches(note -> note.message().contains("reference broker"));
     assertThat(CommandRun.of("reproduce", "--once", run.path().toString(), "--dry-run").output())

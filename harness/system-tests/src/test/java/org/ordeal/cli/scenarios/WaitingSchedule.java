@@ -74,7 +74,7 @@ public final class WaitingSchedule {
     }
     Schedule.Entry other = before.get(last);
     return entry.atMillis() < end(other)
-        ? new Trigger(Event.IN_FORCE, last, null, 0, entry.atMillis() - other.atMillis())
+        ? new Trigger(Event.ACTIVE, last, null, 0, entry.atMillis() - other.atMillis())
         : new Trigger(Event.HEALED, last, null, ACKNOWLEDGEMENTS, PAUSE_MILLIS);
   }
 

@@ -22,7 +22,7 @@ class WaitingScheduleTest {
         .extracting(Schedule.Entry::when)
         .containsExactly(
             new Trigger(Event.LOAD_STARTED, 0, null, 40, 3_000),
-            new Trigger(Event.IN_FORCE, 0, null, 0, 1_000),
+            new Trigger(Event.ACTIVE, 0, null, 0, 1_000),
             new Trigger(Event.HEALED, 0, null, 40, 1_000));
   }
 

@@ -62,9 +62,9 @@ class ApacheInContainersIT {
       clock.shift(1_000, 0);
       await().atMost(TIMEOUT).until(() -> clock.shiftedReadings() > 0);
 
-      InjectionRequest order =
+      InjectionRequest request =
           new InjectionRequest("slow", FaultTarget.ONE, List.of("n0"), Map.of("latency_ms", 20), 1);
-      Injection slow = new SlowFsyncFault().inject(cluster, order);
+      Injection slow = new SlowFsyncFault().inject(cluster, request);
       assertThat(cluster.fillLogs(1)).as("messages are acknowledged").isTrue();
       slow.heal();
       assertThat(slow.tookEffect()).as("%s", slow.evidence()).isTrue();

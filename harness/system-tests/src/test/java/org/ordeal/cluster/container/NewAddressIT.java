@@ -77,9 +77,9 @@ class NewAddressIT {
   }
 
   private static Injection move(RunningCluster cluster, String... nodes) throws Exception {
-    InjectionRequest order =
+    InjectionRequest request =
         new InjectionRequest("move", FaultTarget.MAJORITY, List.of(nodes), Map.of(), 1);
-    Injection moved = new NewAddressFault().inject(cluster, order);
+    Injection moved = new NewAddressFault().inject(cluster, request);
     moved.heal();
     return moved;
   }

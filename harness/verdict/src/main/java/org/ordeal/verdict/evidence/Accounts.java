@@ -26,9 +26,16 @@ import org.ordeal.history.OperationType;
 import org.ordeal.history.messaging.MessageType;
 import org.ordeal.history.typed.History;
 import org.ordeal.history.typed.Op;
+import org.ordeal.history.typed.Op.AckOp;
+import org.ordeal.history.typed.Op.CommitOp;
+import org.ordeal.history.typed.Op.DecisionOp;
+import org.ordeal.history.typed.Op.GenericOp;
+import org.ordeal.history.typed.Op.LockOp;
+import org.ordeal.history.typed.Op.NameChangeOp;
 import org.ordeal.history.typed.Op.SendOp;
 import org.ordeal.history.typed.Sighting;
 import org.ordeal.verdict.guarantee.Ruling;
+import org.ordeal.verdict.guarantee.Ruling.RulingKind;
 import org.ordeal.verdict.guarantee.Waivers;
 
 /**
@@ -78,7 +85,7 @@ public final class Accounts {
   /** Begins with no obligation. */
   public Accounts(History history, Waivers waivers) {
     this.history = history;
-    this.transactional = history.all(Op.DecisionOp.class).anyMatch(told -> !told.asked());
+    this.transactional = history.all(DecisionOp.class).anyMatch(told -> !told.asked());
     this.waivers = waivers;
   }
 
@@ -89,11 +96,11 @@ public final class Accounts {
       case SendOp _ when transactional && MessageType.of(op.key()) != MessageType.DELAY ->
           Category.HALF_MESSAGE;
       case SendOp _ -> Category.DELAYED_SEND;
-      case Op.CommitOp _ -> Category.OFFSET_COMMIT;
-      case Op.AckOp _ -> Category.POP_ACKNOWLEDGEMENT;
-      case Op.LockOp lock when lock.granted() -> Category.LOCK;
-      case Op.NameChangeOp _ -> Category.NAME_CHANGE;
-      case Op.GenericOp(_, String name) when name.equals("write") || name.equals("cas") ->
+      case CommitOp _ -> Category.OFFSET_COMMIT;
+      case AckOp _ -> Category.POP_ACKNOWLEDGEMENT;
+      case LockOp lock when lock.granted() -> Category.LOCK;
+      case NameChangeOp _ -> Category.NAME_CHANGE;
+      case GenericOp(_, String name) when name.equals("write") || name.equals("cas") ->
           Category.WRITE;
       default -> null;
     };
@@ -134,7 +141,7 @@ public final class Accounts {
     }
   }
 
-  /** Returns the ending that a check gives an obligation, waived if its anomaly is permitted. */
+  /** Returns the status that a check gives an obligation, waived if its anomaly is waived. */
   private Optional<ObligationStatus> ruled(CheckResult check, Operation acknowledgement) {
     return Optional.ofNullable(check.statuses())
         .flatMap(statuses -> statuses.of(acknowledgement))
@@ -148,7 +155,7 @@ public final class Accounts {
               Ruling ruling =
                   rulings.computeIfAbsent(
                       List.of(check.check(), anomaly), _ -> waivers.rule(check, Set.of(anomaly)));
-              if (ruling.state() != Ruling.RulingKind.WAIVED && why != null) {
+              if (ruling.state() != RulingKind.WAIVED && why != null) {
                 ruling = rulings.computeIfAbsent(why, _ -> waivers.rule(why));
               }
               return switch (ruling.state()) {
@@ -156,7 +163,7 @@ public final class Accounts {
                     new ObligationStatus(ObligationState.WAIVED, status.reason(), anomaly, why);
                 case UNDECIDED ->
                     ObligationStatus.of(ObligationState.UNTESTED, "missing, and perhaps waived");
-                case BROKEN -> status;
+                case VIOLATED -> status;
               };
             });
   }
@@ -230,16 +237,17 @@ public final class Accounts {
 
   /**
    * Returns an inconclusive reason unless every message is decided, an obligation of each kind was
-   * met, and at least {@code floor} in all.
+   * satisfied, and at least {@code minSamples} in all.
    */
-  public Optional<InconclusiveReason> inconclusive(long minSamples) {
+  public Optional<InconclusiveReason> whyInconclusive(long minSamples) {
     Obligations all = obligations();
-    long met = all.count(ObligationState.MET);
+    long satisfied = all.count(ObligationState.SATISFIED);
     return all.counts().stream()
         .filter(
             count ->
                 (count.kind().isMessage() && count.state() == ObligationState.UNTESTED)
-                    || all.only(other -> other.kind() == count.kind()).count(ObligationState.MET)
+                    || all.only(other -> other.kind() == count.kind())
+                            .count(ObligationState.SATISFIED)
                         == 0)
         .findFirst()
         .map(
@@ -253,8 +261,8 @@ public final class Accounts {
             () ->
                 Optional.of(
                         "Only %d acknowledgements were seen to hold, fewer than the minimum of %d."
-                            .formatted(met, minSamples))
-                    .filter(_ -> met < minSamples))
+                            .formatted(satisfied, minSamples))
+                    .filter(_ -> satisfied < minSamples))
         .map(why -> new InconclusiveReason(InconclusiveReason.Kind.NOTHING_AT_STAKE, why));
   }
 }

@@ -21,8 +21,8 @@ import org.ordeal.history.Results.Failure;
 import org.ordeal.verdict.evidence.Accounts.Violation;
 
 /**
- * Groups the findings of failed checks by cause, a sentence each. What follows from a loss, such as
- * an offset that is given out again, gets no separate entry. Immutable.
+ * Groups the anomalies of failed checks by cause, a sentence each. What follows from a loss, such
+ * as an offset that is given out again, gets no separate entry. Immutable.
  */
 public record Causes(List<FaultRecord> faults, List<Violation> violations) {
 
@@ -103,7 +103,7 @@ public record Causes(List<FaultRecord> faults, List<Violation> violations) {
         explained.merge(kind, explained(check, kind), Math::max);
       }
       if (kinds.isEmpty()) {
-        failures.add(new Failure(check.check() + ": " + message(check.reason()), Map.of()));
+        failures.add(new Failure(check.check() + ": " + asSentence(check.reason()), Map.of()));
       }
     }
     failures.addAll(0, missing(found, explained, failed));
@@ -114,7 +114,7 @@ public record Causes(List<FaultRecord> faults, List<Violation> violations) {
             String message =
                 example == null
                     ? "%s was found %d times: %s".formatted(kind.id(), count, kind.meaning())
-                    : cause(kind) + message(example, count);
+                    : cause(kind) + describe(example, count);
             failures.add(new Failure(message, Map.of(kind, count)));
           }
         });
@@ -209,11 +209,11 @@ public record Causes(List<FaultRecord> faults, List<Violation> violations) {
         .sum();
   }
 
-  private String message(Anomaly example, long count) {
+  private String describe(Anomaly example, long count) {
     return "%s%s%s"
         .formatted(
             circumstances(example),
-            message(MISPLACED.matcher(example.summary()).replaceAll("$2 of another queue ($1)")),
+            asSentence(MISPLACED.matcher(example.summary()).replaceAll("$2 of another queue ($1)")),
             count > 1 ? " (%s: %d times.)".formatted(example.kind().id(), count) : "");
   }
 
@@ -241,7 +241,7 @@ public record Causes(List<FaultRecord> faults, List<Violation> violations) {
   }
 
   /** Returns words with a full stop at their end. */
-  public static String message(String text) {
+  public static String asSentence(String text) {
     return text.endsWith(".") ? text : text + ".";
   }
 }

@@ -15,7 +15,7 @@ public final class DiskFacts {
   private DiskFacts() {}
 
   /** Returns an inconclusive reason for each disk that did what no local disk does. */
-  public static List<InconclusiveReason> inconclusive(List<FaultRecord> faults) {
+  public static List<InconclusiveReason> inconclusiveReasons(List<FaultRecord> faults) {
     List<InconclusiveReason> inconclusive = new ArrayList<>();
     for (FaultRecord fault : faults) {
       for (FaultRecord.Evidence seen : fault.evidence()) {

@@ -12,6 +12,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.checks.explanation.RoleTimeline;
+import org.ordeal.checks.explanation.RoleTimeline.TakeOver;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.FaultProof;
 import org.ordeal.history.FaultProof.Hit;
@@ -31,9 +32,9 @@ import org.ordeal.history.text.Plurals;
  * The obligations that each fault of a run put at risk, and what the fault proved. For one thread.
  *
  * <p>A fault proves something if a group that it hit acknowledged during it or in the second before
- * it, and a floor of the exposed obligations was met. If the last second has too few, as under a
- * light load or a permitted loss, the exposure reaches further back, up to a broker's longest flush
- * interval.
+ * it, and enough of the exposed obligations were satisfied. If the last second has too few, as
+ * under a light load or a waived loss, the exposure reaches further back, up to a broker's longest
+ * flush interval.
  */
 public final class Proofs {
 
@@ -47,7 +48,7 @@ public final class Proofs {
 
   private final List<FaultRecord> acted;
   private final List<Exposure> exposures;
-  private final Set<RoleTimeline.TakeOver> attributed = new HashSet<>();
+  private final Set<TakeOver> attributed = new HashSet<>();
   private final FaultTimeline timeline;
   private final RoleTimeline roles;
   private final long minSamples;
@@ -56,7 +57,7 @@ public final class Proofs {
   /**
    * Begins with nothing exposed.
    *
-   * @param minSamples least number of met obligations for each fault
+   * @param minSamples least number of satisfied obligations for each fault
    * @param elects whether the topology replaces a leader by itself
    */
   public Proofs(List<FaultRecord> faults, FaultTimeline timeline, long minSamples, boolean elects) {
@@ -83,10 +84,10 @@ public final class Proofs {
     final Set<String> groups = new HashSet<>();
 
     final Map<Integer, Map<Count, Long>> byReach = new HashMap<>();
-    final Optional<RoleTimeline.TakeOver> takeOver;
+    final Optional<TakeOver> takeOver;
     final List<Integer> sizes;
 
-    /** The end of the earlier faults, and the obligations that were met since. */
+    /** The end of the earlier faults, and the obligations that were satisfied since. */
     final long faultFreeSince;
 
     long satisfiedSince;
@@ -143,7 +144,7 @@ public final class Proofs {
     /**
      * RoleTimeline are polled, so a named successor may be seen only after the next fault began.
      */
-    private Optional<RoleTimeline.TakeOver> leadershipTransfer(long from, long end) {
+    private Optional<TakeOver> leadershipTransfer(long from, long end) {
       if (hitLeader() || !fault.traits().effects().equals(Set.of(Trait.DEPOSES_LEADER))) {
         return Optional.empty();
       }
@@ -154,7 +155,7 @@ public final class Proofs {
     }
 
     /** A fault that hit no broker gets only what no earlier fault explains. */
-    private Optional<RoleTimeline.TakeOver> election(long from, long until) {
+    private Optional<TakeOver> election(long from, long until) {
       boolean bystander = hits.stream().allMatch(hit -> hit.role() == NodeRole.NO_BROKER);
       return roles.takeOvers().stream()
           .filter(change -> groups.contains(change.group()))
@@ -176,7 +177,7 @@ public final class Proofs {
       boolean own = (group == null || groups.contains(group)) && nanos <= fault.lastNanos();
       atStake |= own && dangerFrom <= nanos && nanos <= dangerTo;
       satisfiedSince +=
-          own && one.state() == ObligationState.MET && faultFreeSince < nanos && nanos < start
+          own && one.state() == ObligationState.SATISFIED && faultFreeSince < nanos && nanos < start
               ? 1
               : 0;
       for (int reach : REACHES) {
@@ -190,7 +191,7 @@ public final class Proofs {
 
     int reach() {
       return REACHES.stream()
-          .filter(reach -> exposed(reach).count(ObligationState.MET) >= minSamples)
+          .filter(reach -> exposed(reach).count(ObligationState.SATISFIED) >= minSamples)
           .findFirst()
           .orElse(REACHES.getLast());
     }
@@ -205,10 +206,10 @@ public final class Proofs {
 
     /** Returns why the fault proves nothing, though it took. */
     Optional<String> lack() {
-      long met = exposed(reach()).count(ObligationState.MET);
+      long satisfied = exposed(reach()).count(ObligationState.SATISFIED);
       if (fault.traits().has(Trait.LOSES_DISK) && sizes.equals(List.of(1))) {
-        // Nothing can outlast the only disk: the permitted loss is all that there is to see.
-        met += exposed(reach()).count(ObligationState.WAIVED);
+        // Nothing can outlast the only disk: the waived loss is all that there is to see.
+        satisfied += exposed(reach()).count(ObligationState.WAIVED);
       }
       if (!atStake) {
         return Optional.of(
@@ -216,10 +217,10 @@ public final class Proofs {
                 ? "Nothing unsynced was at stake, so it proves nothing."
                 : "Nothing was acknowledged during it or in the second before, so it proves nothing.");
       }
-      if (met < minSamples) {
+      if (satisfied < minSamples) {
         return Optional.of(
             "Only %d acknowledgements of that time were seen to hold, fewer than the minimum of %d."
-                .formatted(met, minSamples));
+                .formatted(satisfied, minSamples));
       }
       return Optional.of("It can do nothing but replace a leader, so it proves nothing.")
           .filter(
@@ -246,7 +247,7 @@ public final class Proofs {
 
     FaultProof proof(int number, Verdict verdict) {
       Obligations exposed =
-          verdict == Verdict.FAIL ? exposed(reach()) : exposed(reach()).inconclusive();
+          verdict == Verdict.FAIL ? exposed(reach()) : exposed(reach()).withoutVerdict();
       String outcome =
           "Of what was acknowledged during it or up to %d s before, %s"
               .formatted(reach(), outcome(exposed, sizes));
@@ -278,19 +279,19 @@ public final class Proofs {
     List<String> parts = new ArrayList<>();
     // A workload with many kinds of acknowledgement would fill lines with what went well.
     Predicate<Count> other =
-        one -> one.state() == ObligationState.MET && one.kind() != Obligations.Category.SEND;
+        one -> one.state() == ObligationState.SATISFIED && one.kind() != Obligations.Category.SEND;
     Obligations others = obligations.only(other);
     boolean summed = others.counts().size() > 2;
     for (Count count : obligations.only(one -> !summed || !other.test(one)).counts()) {
       String some = count.kind().describe(count.count()) + (count.count() == 1 ? " is " : " are ");
       switch (count.state()) {
-        case MET ->
+        case SATISFIED ->
             parts.add(
                 some
                     + (!count.reason().isEmpty()
                         ? count.reason()
                         : count.kind().isMessage() ? stored : "kept"));
-        case WAIVED, BROKEN -> parts.add(some + undone(count));
+        case WAIVED, VIOLATED -> parts.add(some + undone(count));
         case EXPIRED, UNTESTED -> {}
       }
     }
@@ -311,10 +312,10 @@ public final class Proofs {
 
   /**
    * Returns an inconclusive reason for each fault that proves nothing. A fault that came while the
-   * cluster was still down from another is no doubt, unless no fault that drops unsynced data
-   * proves anything.
+   * cluster was still down from another gives no such reason, unless no fault that drops unsynced
+   * data proves anything.
    */
-  public List<InconclusiveReason> inconclusive() {
+  public List<InconclusiveReason> inconclusiveReasons() {
     List<Exposure> all = exposures.stream().filter(one -> one.fault.tookEffect()).toList();
     boolean dropped =
         all.stream().anyMatch(one -> one.fault.traits().dropsUnsynced() && one.lack().isEmpty());
@@ -334,7 +335,7 @@ public final class Proofs {
    *
    * @param failedAt the times at which guarantees were seen to break that are no obligations; each
    *     is attributed to the last fault before it
-   * @param valid whether nothing puts the whole run in doubt
+   * @param valid whether nothing makes the whole run inconclusive
    */
   public List<FaultProof> proven(boolean failed, List<Long> failedAt, boolean valid) {
     Set<FaultRecord> last = new HashSet<>();
@@ -348,7 +349,8 @@ public final class Proofs {
     for (Exposure one : exposures) {
       Verdict verdict =
           valid && one.fault.tookEffect() && one.lack().isEmpty() ? Verdict.PASS : Verdict.UNKNOWN;
-      if (one.exposed(one.reach()).count(ObligationState.BROKEN) > 0 || last.contains(one.fault)) {
+      if (one.exposed(one.reach()).count(ObligationState.VIOLATED) > 0
+          || last.contains(one.fault)) {
         verdict = failed ? Verdict.FAIL : Verdict.UNKNOWN;
       }
       proofs.add(one.proof(proofs.size(), verdict));

@@ -112,8 +112,8 @@ public record CheckRequest(
     for (Convention convention : Convention.values()) {
       history = conventions.contains(convention) ? convention.resolve(history) : history;
     }
-    if (QueueFinalReads.MODELS.contains(model)) {
-      history = QueueFinalReads.expand(history);
+    if (JepsenDrains.MODELS.contains(model)) {
+      history = JepsenDrains.expand(history);
     }
     List<CheckResult> results = new ArrayList<>();
     try {

@@ -19,8 +19,8 @@ import org.ordeal.model.store.Documents;
  * @param run finds the anomaly, on whichever system; null if a case shows the bug
  * @param answer null if a run shows the bug
  * @param anomaly its name; {@code wrong answer} for a case
- * @param broken a system that has the bug
- * @param sound a system that has not; null where no release is known
+ * @param affected a system that has the bug
+ * @param fixed a system that has not; null where no release is known
  * @param note condition or limit that the reader has to know; may be empty
  */
 public record KnownBug(
@@ -29,15 +29,15 @@ public record KnownBug(
     @Nullable RunSpec run,
     @JsonProperty("case") @Nullable WrongAnswer answer,
     String anomaly,
-    String broken,
-    @Nullable String sound,
+    @JsonProperty("broken") String affected,
+    @JsonProperty("sound") @Nullable String fixed,
     String note) {
 
   public KnownBug {
     if ((run == null) == (answer == null)) {
       throw new IllegalArgumentException(name + " needs either a run or a case.");
     }
-    run = run == null ? null : run.withSystem(broken);
+    run = run == null ? null : run.withSystem(affected);
     anomaly = run == null ? "wrong answer" : anomaly;
     note = Objects.requireNonNullElse(note, "");
   }
@@ -68,9 +68,9 @@ public record KnownBug(
             + (answer.properties.isEmpty() ? "" : " with " + new TreeMap<>(answer.properties));
   }
 
-  /** Returns the systems to compare, the broken one first. */
+  /** Returns the systems to compare, the affected one first. */
   public List<String> systems() {
-    return sound == null ? List.of(broken) : List.of(broken, sound);
+    return fixed == null ? List.of(affected) : List.of(affected, fixed);
   }
 
   /** Returns the address of the issue. */

@@ -26,10 +26,10 @@ import org.ordeal.model.store.SpecFile;
 import org.ordeal.verdict.guarantee.FaultImpact;
 import org.yaml.snakeyaml.Yaml;
 
-/** The one list of known findings. Thread-safe. */
+/** The one list of known defects. Thread-safe. */
 public final class KnownDefects {
 
-  /** Prefix by which {@code ordeal run --spec} names the run of a finding or a bug. */
+  /** Prefix by which {@code ordeal run --spec} names the run of a defect or a bug. */
   public static final String SCHEME = "defect:";
 
   private static final String FILE = "findings.yaml";
@@ -66,7 +66,7 @@ public final class KnownDefects {
   }
 
   /**
-   * Returns the run that shows a finding or a published bug.
+   * Returns the run that shows a defect or a published bug.
    *
    * @throws UsageException if there is no such id, or no single run shows it
    */
@@ -78,12 +78,12 @@ public final class KnownDefects {
         .orElseThrow(() -> UsageException.unknownName("defect with a run", id, runs.keySet()));
   }
 
-  /** Returns all findings, in the order of {@code docs/findings.md}. */
+  /** Returns all defects, in the order of {@code docs/findings.md}. */
   public static List<KnownDefect> all() {
     return ALL;
   }
 
-  /** Finds a finding by its id. */
+  /** Finds a defect by its id. */
   public static Optional<KnownDefect> named(String id) {
     return ALL.stream().filter(defect -> defect.id().equals(id)).findAny();
   }
@@ -103,8 +103,8 @@ public final class KnownDefects {
   }
 
   /**
-   * Returns the same results, in which each failure names the first finding whose signature fits
-   * it. Every failure of a run with an upgrade is new: it is not known which release caused it.
+   * Returns the same results, in which each failure names the first defect whose signature fits it.
+   * Every failure of a run with an upgrade is new: it is not known which release caused it.
    *
    * @param nodes has the lines of the nodes' own logs
    */

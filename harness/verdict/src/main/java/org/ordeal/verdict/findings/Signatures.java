@@ -16,6 +16,7 @@ import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.FaultProof;
+import org.ordeal.history.FaultProof.NodeRole;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.Operation;
@@ -82,7 +83,7 @@ public record Signatures(List<RunFailure> runs, List<ImageFailure> images) {
           && run.checks().values().stream()
               .filter(result -> result.verdict() == Verdict.FAIL)
               .allMatch(result -> fits(result, kinds))
-          && (beside == null || run.broken().contains(beside.id()))
+          && (beside == null || run.violations().contains(beside.id()))
           && (most == null || failure.anomalies().values().stream().allMatch(n -> n <= most))
           && !(keepsSynced && info.flush() == Flush.SYNC && run.followerOnly() > 0)
           && (log == null || logged(run, nodes).containsAll(failure.unrecovered()))
@@ -231,8 +232,7 @@ public record Signatures(List<RunFailure> runs, List<ImageFailure> images) {
 
     private boolean fits(FaultProof proof, Failure failure, Results run) {
       FaultRecord fault = run.faults().get(proof.number());
-      long brokers =
-          proof.nodes().stream().filter(hit -> hit.role() != FaultProof.NodeRole.NO_BROKER).count();
+      long brokers = proof.nodes().stream().filter(hit -> hit.role() != NodeRole.NO_BROKER).count();
       return fault.tookEffect()
           && effects.stream().anyMatch(fault.traits().effects()::contains)
           && (fact == null || !fault.seen(fact).isEmpty())

@@ -14,17 +14,18 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.ordeal.verdict.findings.Signatures.RunFailure;
 
 /** The words that known defects leave in the log files of a node. Thread-safe. */
 public final class Traces {
 
-  private static final int MAX = 1000;
+  private static final int MAX_MATCHES = 1000;
 
   private Traces() {}
 
   /**
-   * Returns the first match of each signature's trace, or up to {@value #MAX} of one with named
-   * groups. A log that cannot be read has none.
+   * Returns the first match of each signature's trace, or up to {@value #MAX_MATCHES} of one with
+   * named groups. A log that cannot be read has none.
    *
    * @param node its directory
    */
@@ -34,16 +35,16 @@ public final class Traces {
 
   /** Returns whether the logs of a broker show a defect by which it ends. */
   public static boolean explainEnd(Path node) {
-    return !in(node, Signatures.RunFailure::endsBroker).isEmpty();
+    return !in(node, RunFailure::endsBroker).isEmpty();
   }
 
-  private static List<String> in(Path node, Predicate<Signatures.RunFailure> wanted) {
+  private static List<String> in(Path node, Predicate<RunFailure> wanted) {
     List<Pattern> sought =
         new ArrayList<>(
             KnownDefects.all().stream()
                 .flatMap(defect -> defect.signatures().runs().stream())
                 .filter(wanted)
-                .map(Signatures.RunFailure::trace)
+                .map(RunFailure::trace)
                 .filter(Objects::nonNull)
                 .toList());
     Set<String> found = new TreeSet<>();
@@ -65,6 +66,6 @@ public final class Traces {
     if (matches) {
       found.add(trace.group());
     }
-    return matches && (trace.namedGroups().isEmpty() || found.size() >= MAX);
+    return matches && (trace.namedGroups().isEmpty() || found.size() >= MAX_MATCHES);
   }
 }

@@ -5,7 +5,7 @@ import org.ordeal.model.configuration.Configuration;
 /**
  * A row of the table of guarantees: what an acknowledgement means in one configuration. What a
  * fault may cost follows from it. The table is that of the documentation; where a system does less,
- * that is a finding and no new row.
+ * that is a defect and no new row.
  *
  * @param replicas size of the group
  * @param inMemory replicas that have a message when it is acknowledged

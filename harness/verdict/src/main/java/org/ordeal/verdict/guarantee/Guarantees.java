@@ -102,8 +102,8 @@ public final class Guarantees {
           case DISK_ERROR_MANY, POWER_MANY, DISK_LOST_MANY -> row.replicas();
           default -> 1;
         };
-    List<String> words = fault == FaultImpact.NONE ? List.of() : List.of(fault.describe());
-    return guarantee(configuration, row.keeps(fault, hit), circumstances(words));
+    List<String> phrases = fault == FaultImpact.NONE ? List.of() : List.of(fault.describe());
+    return guarantee(configuration, row.keeps(fault, hit), circumstances(phrases));
   }
 
   /** Returns the guarantee that {@code --require} asks for. */
@@ -153,8 +153,8 @@ public final class Guarantees {
         costly.isEmpty()
             ? Stream.concat(survived.stream().map(FaultImpact::describe), others.stream())
             : costly.stream().map(FaultImpact::describe);
-    Guarantee promise = guarantee(configuration, costly.isEmpty(), circumstances(under.toList()));
-    return new Guarantee(promise.keeps(), false, losesTo, promise.message());
+    Guarantee worstCase = guarantee(configuration, costly.isEmpty(), circumstances(under.toList()));
+    return new Guarantee(worstCase.keeps(), false, losesTo, worstCase.message());
   }
 
   /** Returns whether the fault at a position may cost messages by a cause. */
@@ -242,10 +242,10 @@ public final class Guarantees {
   }
 
   /** Lists one or more words, the last behind "and". */
-  public static String and(List<String> words) {
-    return words.size() == 1
-        ? words.getFirst()
-        : String.join(", ", words.subList(0, words.size() - 1)) + " and " + words.getLast();
+  public static String and(List<String> phrases) {
+    return phrases.size() == 1
+        ? phrases.getFirst()
+        : String.join(", ", phrases.subList(0, phrases.size() - 1)) + " and " + phrases.getLast();
   }
 
   private static String circumstances(List<String> impacts) {

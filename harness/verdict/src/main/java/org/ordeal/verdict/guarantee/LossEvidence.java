@@ -13,6 +13,7 @@ import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultRecord.Fact;
 import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.LossCause;
+import org.ordeal.verdict.guarantee.Ruling.RulingKind;
 
 /**
  * The condition of {@link Waiver#UNGUARANTEED_LOSS}: the configuration gives no guarantee under the
@@ -46,12 +47,12 @@ record LossEvidence(
     Optional<FaultRecord> known = candidate.among(faults).filter(FaultRecord::tookEffect);
     if (known.filter(fault -> fault.traits().has(Trait.UNKNOWN)).isPresent()) {
       return new Ruling(
-          Ruling.RulingKind.UNDECIDED,
+          RulingKind.UNDECIDED,
           "The run does not say what the fault %s can do to data, so it is not known whether this is waived. Declare the fault's traits and run again."
               .formatted(candidate.fault()));
     }
     if (known.filter(fault -> costly.test(faults.indexOf(fault), candidate.cause())).isEmpty()) {
-      return new Ruling(Ruling.RulingKind.BROKEN, "");
+      return new Ruling(RulingKind.VIOLATED, "");
     }
     Copies copies = candidate.copies();
     String successor = candidate.cause() == LossCause.UNREPLICATED ? copies.leader() : null;
@@ -60,11 +61,11 @@ record LossEvidence(
     if (copies.leaderHolds() || replicas - copies.holding().size() < reliedOn) {
       String fact =
           "%s, the log of %s had what is missing.".formatted(when, names(copies.holding()));
-      return new Ruling(Ruling.RulingKind.BROKEN, copies.assumed() ? "" : fact);
+      return new Ruling(RulingKind.VIOLATED, copies.assumed() ? "" : fact);
     }
     if (!copies.leaderLacks() || copies.lacking().size() < reliedOn) {
       return new Ruling(
-          Ruling.RulingKind.UNDECIDED,
+          RulingKind.UNDECIDED,
           "The history does not tell %s after %s, so it is not known whether this is waived."
               .formatted(
                   copies.leader() == null ? "which broker led" : "what the brokers' logs held",
@@ -77,7 +78,7 @@ record LossEvidence(
       return byDisk(known.orElseThrow(), String.valueOf(copies.leader()), when);
     }
     return new Ruling(
-        Ruling.RulingKind.WAIVED,
+        RulingKind.WAIVED,
         (copies.assumed()
                 ? "%s, %s may have lacked what is missing: an assumption from its time, since no files were read for it."
                 : "%s, the log of %s lacked what is missing, as read in the files.")
@@ -91,14 +92,14 @@ record LossEvidence(
     String disk = "%s, the disk of %s ".formatted(when, leader);
     if (seen.test(Fact.DROPPED_UNSYNCED) || seen.test(Fact.DROPPED_BY_FAILED_SYNC)) {
       return new Ruling(
-          Ruling.RulingKind.WAIVED,
+          RulingKind.WAIVED,
           disk
               + "had dropped unsynced data; that what is missing was among it is an assumption from its time.");
     }
     return seen.test(Fact.DROPPED_NOTHING)
-        ? new Ruling(Ruling.RulingKind.BROKEN, disk + "had dropped nothing.")
+        ? new Ruling(RulingKind.VIOLATED, disk + "had dropped nothing.")
         : new Ruling(
-            Ruling.RulingKind.UNDECIDED,
+            RulingKind.UNDECIDED,
             disk + "was not seen to drop anything, so it is not known whether this is waived.");
   }
 

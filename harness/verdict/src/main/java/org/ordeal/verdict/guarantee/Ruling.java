@@ -14,7 +14,7 @@ public record Ruling(RulingKind state, String fact, Map<String, Long> waived) {
     WAIVED,
     /** A fact is missing on which a waiver would rest. */
     UNDECIDED,
-    BROKEN
+    VIOLATED
   }
 
   Ruling(RulingKind state, String fact) {

@@ -91,7 +91,7 @@ public record Waivers(
       if (reason.state() != RulingKind.WAIVED) {
         Ruling loss = byGuarantee(result, anomaly, facts);
         reason =
-            loss.state().compareTo(reason.state()) < 0 || reason.state() == RulingKind.BROKEN
+            loss.state().compareTo(reason.state()) < 0 || reason.state() == RulingKind.VIOLATED
                 ? loss
                 : reason;
       }
@@ -106,7 +106,7 @@ public record Waivers(
   /** Decides whether the occurrences that an explanation counts are waived. */
   public Ruling rule(Explanation explanation) {
     if (required == Requirement.KEEPS) {
-      return new Ruling(RulingKind.BROKEN, "");
+      return new Ruling(RulingKind.VIOLATED, "");
     }
     if (run.audit() != null) {
       // The groups of an audit may differ: rely on the leader alone, of any number of replicas.
@@ -153,7 +153,7 @@ public record Waivers(
     boolean undecided =
         !anomaly.causes().isEmpty()
             && open - unrequired <= ruled.getOrDefault(RulingKind.UNDECIDED, 0L);
-    return new Ruling(undecided ? RulingKind.UNDECIDED : RulingKind.BROKEN, "", waived);
+    return new Ruling(undecided ? RulingKind.UNDECIDED : RulingKind.VIOLATED, "", waived);
   }
 
   /** Returns the rows of the system's limitations that concern a check. */
@@ -186,7 +186,7 @@ public record Waivers(
                 "No master was hit or replaced, so it is not known whether this is waived.");
       }
     }
-    return new Ruling(RulingKind.BROKEN, "");
+    return new Ruling(RulingKind.VIOLATED, "");
   }
 
   /**
@@ -264,7 +264,7 @@ public record Waivers(
     Map<String, Long> waived = Map.of(row.id(), gone);
     String reason = "%s This is waived: %s".formatted(result.reason(), row.reason());
     return switch (again.verdict()) {
-      case PASS -> result.with(Verdict.PASS, reason).inconclusive(null).withWaived(waived);
+      case PASS -> result.with(Verdict.PASS, reason).withInconclusive(null).withWaived(waived);
       case FAIL -> again.withWaived(waived);
       case UNKNOWN -> lag.anomalies().containsAll(result.violations()) ? again : result;
     };

@@ -1,5 +1,5 @@
 /**
- * Guarantees of acknowledgements, and the findings that violate no guarantee.
+ * Guarantees of acknowledgements, and the anomalies that violate no guarantee.
  *
  * <p>{@link org.ordeal.verdict.guarantee.AckQuorum} is the table of guarantees, and {@link
  * org.ordeal.verdict.guarantee.Waiver} the table of waivers. "Keeps" is a guarantee: one lost

@@ -152,7 +152,7 @@ class CausesTest {
   /** Just after a restart, a client may not know which node it sends to. */
   @Test
   void shouldExplainALossWhoseBrokerIsUnknown() {
-    Count count = new Count(Category.SEND, ObligationState.BROKEN, "unreadable", 1);
+    Count count = new Count(Category.SEND, ObligationState.VIOLATED, "unreadable", 1);
     var violation =
         new Accounts.Violation(
             count, AnomalyKind.UNREADABLE, 30 * SECOND, null, failing(), false, false);
@@ -234,7 +234,7 @@ class CausesTest {
             send ->
                 Optional.of(
                     new ObligationStatus(
-                        ObligationState.BROKEN,
+                        ObligationState.VIOLATED,
                         kind.id(),
                         kind,
                         send.time() > 20 * SECOND ? why : null)));
@@ -243,7 +243,7 @@ class CausesTest {
     Waivers none = Waivers.of(SampleRuns.audit(new Guarantee(true, "It keeps.")), faults);
     Accounts accounts = new Accounts(History.of(history), none);
     accounts.add(
-        List.of(check.status(statuses)),
+        List.of(check.withStatuses(statuses)),
         new Proofs(faults, FaultTimeline.of(History.of(history)), 1, false));
     return new Causes(faults, accounts.violations()).of(List.of(check));
   }

@@ -25,6 +25,7 @@ import org.ordeal.history.CheckResult;
 import org.ordeal.history.HistoryFormatException;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.format.HistorySource;
+import org.ordeal.verdict.file.CheckRequest.CheckEngine;
 
 class CheckRequestTest {
 
@@ -58,7 +59,7 @@ class CheckRequestTest {
         List.of(files),
         "log",
         null,
-        CheckRequest.CheckEngine.NATIVE,
+        CheckEngine.NATIVE,
         Set.of(),
         CheckBudget.ofTime(Duration.ofSeconds(10)),
         null);
@@ -145,7 +146,7 @@ class CheckRequestTest {
               List.of(file),
               "register",
               null,
-              CheckRequest.CheckEngine.NATIVE,
+              CheckEngine.NATIVE,
               independent ? Set.of(Convention.INDEPENDENT) : Set.of(),
               CheckBudget.standard(),
               null);

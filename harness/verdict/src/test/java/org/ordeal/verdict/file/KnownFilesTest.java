@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.linearizability.search.ModelMismatchException;
 import org.ordeal.history.Verdict;
+import org.ordeal.verdict.file.CheckRequest.CheckEngine;
 
 /** History files of other tools that were once refused, or judged wrongly. */
 class KnownFilesTest {
@@ -31,7 +32,7 @@ class KnownFilesTest {
             List.of(file),
             model,
             initial,
-            CheckRequest.CheckEngine.NATIVE,
+            CheckEngine.NATIVE,
             Set.of(conventions),
             CheckBudget.standard(),
             null)

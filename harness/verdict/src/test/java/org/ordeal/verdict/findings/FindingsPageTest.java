@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.ordeal.model.configuration.Topology;
+import org.ordeal.verdict.findings.KnownDefect.DefectScope;
 
 /** Generates the parts of the findings' pages that lie between marks, and notices a stale page. */
 class FindingsPageTest {
@@ -59,7 +60,7 @@ class FindingsPageTest {
     }
 
     String row(KnownDefect defect) {
-      KnownDefect.DefectScope scope = defect.configuration();
+      DefectScope scope = defect.configuration();
       List<String> conditions = new ArrayList<>();
       if (scope.topologies() != null) {
         conditions.add(

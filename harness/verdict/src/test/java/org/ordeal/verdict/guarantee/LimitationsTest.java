@@ -32,6 +32,7 @@ import org.ordeal.model.run.Guarantee;
 import org.ordeal.model.run.RunInfo;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.run.SampleRuns;
+import org.ordeal.verdict.guarantee.Ruling.RulingKind;
 
 /** Tests what no guarantee covers, by anomaly and by system. */
 class LimitationsTest {
@@ -85,7 +86,7 @@ class LimitationsTest {
     "log, STALE_READ, WAIVED"
   })
   void shouldNotWaiveWhatAMasterForgotByAFaultOfItsSlave(
-      String check, AnomalyKind kind, Ruling.RulingKind state) {
+      String check, AnomalyKind kind, RulingKind state) {
     List<Anomaly> found = List.of(anomaly(kind, 11));
     assertThat(waived("rocketmq:5.5.0", false, check, found)).isTrue();
     spared = List.of(KILL);
@@ -95,12 +96,12 @@ class LimitationsTest {
   @ParameterizedTest
   @CsvSource({
     "pops, true, 11, WAIVED",
-    "pops, true, 9, BROKEN",
+    "pops, true, 9, VIOLATED",
     "pops, false, 11, UNDECIDED",
     "deliveries, true, 11, UNDECIDED"
   })
   void shouldWaiveRepeatedPopsIfTheMasterWaitsForEverySlave(
-      String check, String waits, int second, Ruling.RulingKind state) {
+      String check, String waits, int second, RulingKind state) {
     cluster =
         RunSpec.Servers.of(Topology.CONTROLLER, Flush.SYNC)
             .withProperties(Map.of("allAckInSyncStateSet", waits));
@@ -204,10 +205,10 @@ class LimitationsTest {
 
   private boolean waived(
       String system, boolean everything, String check, List<Anomaly> anomalies, FaultRecord fault) {
-    return state(system, everything, check, anomalies, fault) == Ruling.RulingKind.WAIVED;
+    return state(system, everything, check, anomalies, fault) == RulingKind.WAIVED;
   }
 
-  private Ruling.RulingKind state(
+  private RulingKind state(
       String system, boolean everything, String check, List<Anomaly> anomalies, FaultRecord fault) {
     OccurrenceTimes times = new OccurrenceTimes();
     Map<String, Long> counts = new HashMap<>();
@@ -293,7 +294,7 @@ class LimitationsTest {
                           List.of())
                       .rule(stuck, Set.of(kind))
                       .state()
-                  == Ruling.RulingKind.WAIVED)
+                  == RulingKind.WAIVED)
           .isEqualTo(require == Requirement.NONE);
     }
   }

@@ -25,6 +25,10 @@ import org.ordeal.checks.explanation.RiskInterval;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.BrokerRole;
 import org.ordeal.history.ClusterEvent;
+import org.ordeal.history.ClusterEvent.BrokersRestarted;
+import org.ordeal.history.ClusterEvent.FaultChanged;
+import org.ordeal.history.ClusterEvent.FaultInfo;
+import org.ordeal.history.ClusterEvent.RoleChanged;
 import org.ordeal.history.ClusterEvent.Stage;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.FaultTraits;
@@ -113,15 +117,12 @@ class WaiverTest {
       case DISK_LOSS -> fault(script, Trait.LOSES_DISK);
       case DISK_FAILURE -> fault(script, Trait.FILLS_DISK);
       case ROLE_CHANGE -> {
-        event(
-            script,
-            new ClusterEvent.RoleChanged(SUBJECT, "g0", BrokerRole.LEADER, OptionalLong.empty()));
+        event(script, new RoleChanged(SUBJECT, "g0", BrokerRole.LEADER, OptionalLong.empty()));
         event(
             script.at(12_000),
-            new ClusterEvent.RoleChanged(SUBJECT, "g0", BrokerRole.DOWN, OptionalLong.empty()));
+            new RoleChanged(SUBJECT, "g0", BrokerRole.DOWN, OptionalLong.empty()));
       }
-      case RECOVERY, NEMESIS_EVENT ->
-          event(script.at(12_000), new ClusterEvent.BrokersRestarted(true));
+      case RECOVERY, NEMESIS_EVENT -> event(script.at(12_000), new BrokersRestarted(true));
       case SEND_TIMEOUT -> script.invoke(1, "send", "m").at(12_000).info(1, "m", "timeout");
       case SLOW_SEND -> script.invoke(1, "send", "m").at(12_000).ok(1, "m");
       case REBALANCE -> script.invoke(1, "leave", null).at(12_000).ok(1, null);
@@ -131,7 +132,7 @@ class WaiverTest {
 
   private static void fault(Script script, Trait trait) {
     var fault =
-        new ClusterEvent.FaultInfo(
+        new FaultInfo(
             "any",
             0,
             FaultTraits.of(trait),
@@ -139,8 +140,8 @@ class WaiverTest {
             List.of(SUBJECT),
             Map.of("offset_ms", 0),
             null);
-    event(script, new ClusterEvent.FaultChanged(fault, Stage.BEGINNING, null));
-    event(script.at(12_000), new ClusterEvent.FaultChanged(fault, Stage.HEALED, null));
+    event(script, new FaultChanged(fault, Stage.BEGINNING, null));
+    event(script.at(12_000), new FaultChanged(fault, Stage.HEALED, null));
   }
 
   private static void event(Script script, ClusterEvent event) {

@@ -14,6 +14,8 @@ import org.ordeal.checks.delivery.Script;
 import org.ordeal.history.Anomaly;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.ClusterEvent;
+import org.ordeal.history.ClusterEvent.MessagesExpired;
+import org.ordeal.history.ClusterEvent.ThreadsDumped;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.Verdict;
@@ -90,8 +92,7 @@ class DelayCheckTest {
 
   @Test
   void shouldLetNoNoteOfTheHarnessWaiveLateness() {
-    for (ClusterEvent note :
-        List.of(new ClusterEvent.ThreadsDumped("n0"), new ClusterEvent.MessagesExpired(0, "old"))) {
+    for (ClusterEvent note : List.of(new ThreadsDumped("n0"), new MessagesExpired(0, "old"))) {
       Operation written = note.at(0, 0);
       Script script = sent().at(LATE).nemesis(written.type(), written.f(), written.value());
 

@@ -17,6 +17,10 @@ import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.ClusterEvent;
+import org.ordeal.history.ClusterEvent.BrokersRestarted;
+import org.ordeal.history.ClusterEvent.FaultChanged;
+import org.ordeal.history.ClusterEvent.FaultInfo;
+import org.ordeal.history.ClusterEvent.MessagesExpired;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.FaultTraits;
 import org.ordeal.history.LogOperations;
@@ -76,8 +80,8 @@ class FinalStateCheckTest {
     keeps = guaranteed;
     add(LogOperations.IDLE_STATE, Map.of(what, 32L), null);
     add(
-        new ClusterEvent.FaultChanged(
-            new ClusterEvent.FaultInfo(
+        new FaultChanged(
+            new FaultInfo(
                 "f", 0, FaultTraits.of(trait), FaultTarget.ONE, List.of("n0"), Map.of(), null),
             ClusterEvent.Stage.BEGINNING,
             null));
@@ -149,8 +153,8 @@ class FinalStateCheckTest {
   void shouldWaiveASearchByTimeAfterAWrongClockOnly(FaultTraits.Trait trait, Verdict verdict)
       throws IOException {
     add(
-        new ClusterEvent.FaultChanged(
-            new ClusterEvent.FaultInfo(
+        new FaultChanged(
+            new FaultInfo(
                 "f", 0, FaultTraits.of(trait), FaultTarget.ONE, List.of("n0"), Map.of(), null),
             ClusterEvent.Stage.BEGINNING,
             null));
@@ -183,7 +187,7 @@ class FinalStateCheckTest {
 
   @Test
   void shouldLetOnlyTheHeadOfAQueueExpire() throws IOException {
-    add(new ClusterEvent.MessagesExpired(0, ""));
+    add(new MessagesExpired(0, ""));
     drainAndRestart();
     read(LogOperations.ROUND_READ, 1, "b");
     assertThat(result().count(AnomalyKind.GONE_AFTER_RESTART)).isEqualTo(1);
@@ -194,7 +198,7 @@ class FinalStateCheckTest {
   void shouldLetOnlyOldMessagesExpireAtTheRestart(long beforeSeconds, int gone) throws IOException {
     history.add(new Operation(0, 0, 2, OperationType.INVOKE, "send", "a", "q0", "n0", null));
     history.add(new Operation(1, 1, 2, OperationType.INFO, "send", "a", "q0", "n0", null));
-    add(new ClusterEvent.MessagesExpired(beforeSeconds * 1_000_000_000, ""));
+    add(new MessagesExpired(beforeSeconds * 1_000_000_000, ""));
     drainAndRestart();
     read(LogOperations.ROUND_READ, 1, "bc");
     assertThat(result().count(AnomalyKind.GONE_AFTER_RESTART)).isEqualTo(gone);
@@ -215,8 +219,8 @@ class FinalStateCheckTest {
 
   private void drainAndRestart() {
     read(LogOperations.FINAL_READ, 0, "abc");
-    add(new ClusterEvent.BrokersRestarted(false));
-    add(new ClusterEvent.BrokersRestarted(true));
+    add(new BrokersRestarted(false));
+    add(new BrokersRestarted(true));
   }
 
   private void read(String f, long first, String values) {

@@ -5,14 +5,16 @@ import org.jspecify.annotations.Nullable;
 /** Values as text, short enough for one line. */
 public final class Values {
 
-  private static final int MAX = 80;
+  private static final int MAX_LENGTH = 80;
 
   private Values() {}
 
   public static String show(@Nullable Object value) {
     String text = value instanceof String string ? "\"" + string + "\"" : String.valueOf(value);
-    return text.length() <= MAX
+    return text.length() <= MAX_LENGTH
         ? text
-        : text.substring(0, MAX / 2 - 2) + "..." + text.substring(text.length() - MAX / 2);
+        : text.substring(0, MAX_LENGTH / 2 - 2)
+            + "..."
+            + text.substring(text.length() - MAX_LENGTH / 2);
   }
 }

@@ -25,12 +25,12 @@ import org.ordeal.history.typed.OpSpan;
  * a test. Otherwise they are concurrent, which is weaker: no order among them is known to the
  * moments of the others.
  */
-final class QueueFinalReads {
+final class JepsenDrains {
 
   /** The models that have no drain of their own. */
   static final Set<String> MODELS = Set.of("fifo-queue", "unordered-queue");
 
-  private static final String FINAL_READ = "drain";
+  private static final String DRAIN = "drain";
 
   /** Process numbers of the dequeues that a drain is made of. */
   private static final int FIRST_PROCESS = 1 << 30;
@@ -38,44 +38,44 @@ final class QueueFinalReads {
   private final HistorySource history;
 
   /** By index of a drain's invocation: its two events. Read when the first drain is met. */
-  private final Map<Long, OpSpan> finalReads = new HashMap<>();
+  private final Map<Long, OpSpan> drains = new HashMap<>();
 
   /** By process of an open drain: the completions of its dequeues. */
   private final Map<Integer, List<Operation>> pending = new HashMap<>();
 
   private int nextProcess = FIRST_PROCESS;
 
-  private QueueFinalReads(HistorySource history) {
+  private JepsenDrains(HistorySource history) {
     this.history = history;
   }
 
   /** Returns a history without drains. */
   static HistorySource expand(HistorySource history) {
-    return new MappedHistory(history, () -> new QueueFinalReads(history)::replace);
+    return new MappedHistory(history, () -> new JepsenDrains(history)::replace);
   }
 
   private List<Operation> replace(Operation line) {
-    if (!line.f().equals(FINAL_READ) || line.byNemesis()) {
+    if (!line.f().equals(DRAIN) || line.byNemesis()) {
       return List.of(line);
     }
     if (line.type() != OperationType.INVOKE) {
       return Objects.requireNonNullElse(pending.remove(line.process()), List.of());
     }
-    if (finalReads.isEmpty()) {
+    if (drains.isEmpty()) {
       findDrains();
     }
-    OpSpan finalRead = finalReads.get(line.index());
-    if (finalRead == null || finalRead.completion().type() == OperationType.INFO) {
+    OpSpan drain = drains.get(line.index());
+    if (drain == null || drain.completion().type() == OperationType.INFO) {
       throw new ModelMismatchException(
           "the drain at index %d never completed, so that nobody knows how many values it took; leave it out together with what follows it"
               .formatted(line.index()));
     }
     List<Operation> now = new ArrayList<>();
     List<Operation> later = new ArrayList<>();
-    for (Object value : values(finalRead.completion())) {
+    for (Object value : values(drain.completion())) {
       now.add(dequeue(line, nextProcess, null));
-      boolean alone = finalRead.completedAt() == finalRead.invokedAt() + 1;
-      (alone ? now : later).add(dequeue(finalRead.completion(), nextProcess++, value));
+      boolean alone = drain.completedAt() == drain.invokedAt() + 1;
+      (alone ? now : later).add(dequeue(drain.completion(), nextProcess++, value));
     }
     pending.put(line.process(), later);
     return now;
@@ -87,8 +87,8 @@ final class QueueFinalReads {
       for (int at = 0; lines.hasNext(); at++) {
         Operation line = lines.next();
         if (open.remove(line.process()) instanceof OpSpan(var invocation, int invokedAt, _, _)) {
-          finalReads.put(invocation.index(), new OpSpan(invocation, invokedAt, line, at));
-        } else if (line.f().equals(FINAL_READ)) {
+          drains.put(invocation.index(), new OpSpan(invocation, invokedAt, line, at));
+        } else if (line.f().equals(DRAIN)) {
           open.put(line.process(), new OpSpan(line, at, line, at));
         }
       }
@@ -114,7 +114,7 @@ final class QueueFinalReads {
     return values;
   }
 
-  private static Operation dequeue(Operation finalRead, int process, @Nullable Object value) {
-    return finalRead.withName("dequeue").withValue(value).by(process, finalRead.time());
+  private static Operation dequeue(Operation drain, int process, @Nullable Object value) {
+    return drain.withName("dequeue").withValue(value).by(process, drain.time());
   }
 }
