@@ -1,5 +1,9 @@
 package org.ordeal.reports;
 
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.joining;
+
 import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.io.IOException;
@@ -8,7 +12,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import org.ordeal.history.Verdict;
 import org.ordeal.reports.html.Templates;
 
@@ -204,11 +207,11 @@ public record ConformanceReport(
   public String versions() {
     return with(CaseStatus.SAME).stream()
         .flatMap(each -> each.comparison().like().stream())
-        .collect(Collectors.groupingBy(version -> version, TreeMap::new, Collectors.counting()))
+        .collect(groupingBy(version -> version, TreeMap::new, counting()))
         .entrySet()
         .stream()
         .map(like -> "Like %s in %d.".formatted(like.getKey(), like.getValue()))
-        .collect(Collectors.joining(" "));
+        .collect(joining(" "));
   }
 
   /** Returns a pass where no case has ever differed; unknown where one is flaky or unrecorded. */

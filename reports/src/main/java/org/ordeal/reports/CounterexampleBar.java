@@ -1,9 +1,10 @@
 package org.ordeal.reports;
 
+import static java.util.stream.Collectors.summarizingLong;
+
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Objects;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.Anomaly;
@@ -66,7 +67,7 @@ record CounterexampleBar(
         all.stream()
             .flatMap(bar -> Stream.of(bar.invokedAtNanos, bar.completedAtNanos))
             .filter(Objects::nonNull)
-            .collect(Collectors.summarizingLong(Long::longValue));
+            .collect(summarizingLong(Long::longValue));
     return all.stream().map(bar -> placed(bar, order, times)).toList();
   }
 

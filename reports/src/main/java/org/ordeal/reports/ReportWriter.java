@@ -1,12 +1,13 @@
 package org.ordeal.reports;
 
+import static java.util.stream.Collectors.joining;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ordeal.history.CheckResult;
 import org.ordeal.reports.html.Templates;
@@ -56,7 +57,7 @@ public final class ReportWriter {
         "suite",
         Stream.of("ordeal", info.workload(), info.system(), info.topology() + "-" + info.flush())
             .map(part -> part.replace('.', '_'))
-            .collect(Collectors.joining(".")));
+            .collect(joining(".")));
     model.put(
         "seconds",
         run.results().checks().values().stream().mapToDouble(CheckResult::seconds).sum());

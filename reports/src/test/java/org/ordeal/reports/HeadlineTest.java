@@ -11,6 +11,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.MessageCounts;
 import org.ordeal.history.Obligations;
+import org.ordeal.history.Obligations.Category;
 import org.ordeal.history.Obligations.ObligationState;
 import org.ordeal.history.Results;
 import org.ordeal.history.Results.Failure;
@@ -51,8 +52,7 @@ final class HeadlineTest {
   void shouldTellAPermittedLossAfterTheFailure() {
     Obligations waived =
         new Obligations(
-            List.of(
-                new Obligations.Count(Obligations.Category.SEND, ObligationState.WAIVED, "", 5)));
+            List.of(new Obligations.Count(Category.SEND, ObligationState.WAIVED, "", 5)));
     Failure failure = new Failure("", Map.of(AnomalyKind.DIVERGENCE, 1L));
     assertThat(Headline.all(results(Verdict.FAIL, Map.of("lost", 5L), waived, failure)))
         .extracting(Headline::what)
@@ -68,10 +68,7 @@ final class HeadlineTest {
     assertThat(pass(Map.of("unreadable", 2L), Obligations.NONE)).contains("cannot be read");
     var waived =
         new Obligations.Count(
-            Obligations.Category.OFFSET_COMMIT,
-            ObligationState.WAIVED,
-            "group-offset-regression",
-            2);
+            Category.OFFSET_COMMIT, ObligationState.WAIVED, "group-offset-regression", 2);
     assertThat(pass(Map.of(), new Obligations(List.of(waived))))
         .isEqualTo("A consumer group lost its committed offset 2 times, as these settings permit");
   }

@@ -19,6 +19,7 @@ import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.FaultRecord;
+import org.ordeal.history.FaultRecord.Evidence;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.MessageCounts;
 import org.ordeal.history.Obligations;
@@ -342,9 +343,8 @@ record SampleRun(Verdict verdict, int ratePerSecond, int seconds, String text) {
             22 * SECOND,
             true,
             List.of(
-                new FaultRecord.Evidence(
-                    15_031_000_000L, or("n0"), or("process 4711 is gone, exit code 137")),
-                new FaultRecord.Evidence(22 * SECOND, "n0", "process 4822 answers on port 10911"))),
+                new Evidence(15_031_000_000L, or("n0"), or("process 4711 is gone, exit code 137")),
+                new Evidence(22 * SECOND, "n0", "process 4822 answers on port 10911"))),
         new FaultRecord(
             "partition",
             SampleFaults.traits("partition", Map.of(or("direction"), or("n1->n2"))),
@@ -356,12 +356,11 @@ record SampleRun(Verdict verdict, int ratePerSecond, int seconds, String text) {
             partitionTook,
             partitionTook
                 ? List.of(
-                    new FaultRecord.Evidence(
+                    new Evidence(
                         34_400_000_000L,
                         "n1->n2",
                         "a probe got no answer within 300 ms; 18 342 bytes were swallowed"),
-                    new FaultRecord.Evidence(
-                        42_050_000_000L, "n1->n2", "a probe was answered in 1 ms"))
+                    new Evidence(42_050_000_000L, "n1->n2", "a probe was answered in 1 ms"))
                 : List.of()));
   }
 

@@ -27,6 +27,7 @@ import org.ordeal.workloads.client.Operations;
 import org.ordeal.workloads.client.QueueFollower;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Request;
+import org.ordeal.workloads.control.Request.FinalRead;
 import org.ordeal.workloads.features.CommittingConsumer;
 import org.ordeal.workloads.features.LockRivals;
 import org.ordeal.workloads.features.MetadataChurn;
@@ -111,8 +112,8 @@ final class ApplicationProgram implements ClientProgram {
 
   /** The last leader, too, is asked for offsets and for what exists. */
   @Override
-  public void settle(Request.FinalRead finalRead) throws InterruptedException {
-    long millis = Math.min(Request.FinalRead.SETTLING.toMillis(), 3 * finalRead.timeoutMillis());
+  public void settle(FinalRead finalRead) throws InterruptedException {
+    long millis = Math.min(FinalRead.SETTLING.toMillis(), 3 * finalRead.timeoutMillis());
     long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
     if (features.contains(Feature.OFFSETS)) {
       committing.settle(

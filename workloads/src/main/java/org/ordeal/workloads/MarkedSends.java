@@ -13,6 +13,7 @@ import org.ordeal.workloads.client.ClientProgram.LaneStep;
 import org.ordeal.workloads.client.ClusterAccess;
 import org.ordeal.workloads.client.Operations;
 import org.ordeal.workloads.client.Sender;
+import org.ordeal.workloads.client.Sender.Sent;
 import org.ordeal.workloads.client.WholeMessage;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Request;
@@ -50,7 +51,7 @@ public final class MarkedSends extends QueueTraffic {
      *
      * @param dueNanos when the send was due, on the clock of the operation log
      */
-    Sender.Sent send(Layout.Queue queue, WholeMessage message, long dueNanos);
+    Sent send(Layout.Queue queue, WholeMessage message, long dueNanos);
 
     /** Returns the path through Apache's classic client. */
     static SendPath of(Sender sender) {

@@ -5,7 +5,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.random.RandomGenerator;
-import org.ordeal.workloads.client.ClientProgram;
+import org.ordeal.workloads.client.ClientProgram.Background;
+import org.ordeal.workloads.client.ClientProgram.Traffic;
 import org.ordeal.workloads.client.MessageSizes;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Request;
@@ -15,7 +16,7 @@ import org.ordeal.workloads.control.Request;
  * easiest start for a new one. A subclass generates steps with {@link #random} alone, so that the
  * same seed gives the same steps.
  */
-public abstract class QueueTraffic implements ClientProgram.Traffic {
+public abstract class QueueTraffic implements Traffic {
 
   /** Option: length of every message's body in bytes; without it, lengths are generated. */
   static final String BODY_BYTES = "bodyBytes";
@@ -74,11 +75,11 @@ public abstract class QueueTraffic implements ClientProgram.Traffic {
    *
    * @param name how the names of their threads begin
    */
-  protected final Map<String, ClientProgram.Background> oneReaderPerQueue(
-      String name, java.util.function.Function<Layout.Queue, ClientProgram.Background> reader) {
+  protected final Map<String, Background> oneReaderPerQueue(
+      String name, java.util.function.Function<Layout.Queue, Background> reader) {
     int index = options.integer(CLIENT_INDEX, 0);
     int count = options.integer(CLIENT_COUNT, 1);
-    Map<String, ClientProgram.Background> readers = new HashMap<>();
+    Map<String, Background> readers = new HashMap<>();
     for (int i = 0; i < queues.size(); i++) {
       if (i % count == index % count) {
         Layout.Queue queue = queues.get(i);

@@ -11,6 +11,7 @@ import org.apache.rocketmq.remoting.exception.RemotingException;
 import org.ordeal.workloads.client.BrokerWire;
 import org.ordeal.workloads.client.ClientEnvironment;
 import org.ordeal.workloads.client.ClientProgram;
+import org.ordeal.workloads.client.ClientProgram.Background;
 import org.ordeal.workloads.client.ClientProgram.LaneStep;
 import org.ordeal.workloads.client.MasterRoute;
 import org.ordeal.workloads.client.MasterRoute.MasterCall;
@@ -139,7 +140,7 @@ public final class RegisterWorkload extends DescribedWorkload {
     }
 
     @Override
-    public Map<String, ClientProgram.Background> background() {
+    public Map<String, Background> background() {
       return Map.of("create-registers", _ -> createRegisters());
     }
 

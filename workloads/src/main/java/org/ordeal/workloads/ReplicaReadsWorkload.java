@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import org.ordeal.workloads.client.ClientEnvironment;
 import org.ordeal.workloads.client.ClientProgram;
+import org.ordeal.workloads.client.ClientProgram.Background;
 import org.ordeal.workloads.client.QueueFollower;
 
 /** Consumers that turn to the other replicas of a group while its master is down. */
@@ -24,7 +25,7 @@ public final class ReplicaReadsWorkload extends DescribedWorkload {
         new SendTraffic(environment, load, random) {
 
           @Override
-          public Map<String, ClientProgram.Background> background() {
+          public Map<String, Background> background() {
             return oneReaderPerQueue(
                 "follow", queue -> QueueFollower.ofAnyReplica(operations, queue));
           }

@@ -3,7 +3,7 @@ package org.ordeal.workloads;
 import java.util.Map;
 import java.util.random.RandomGenerator;
 import org.ordeal.workloads.client.ClientEnvironment;
-import org.ordeal.workloads.client.ClientProgram;
+import org.ordeal.workloads.client.ClientProgram.Background;
 import org.ordeal.workloads.client.ClientProgram.LaneStep;
 import org.ordeal.workloads.client.Operations;
 import org.ordeal.workloads.client.QueueFollower;
@@ -31,7 +31,7 @@ class SendTraffic extends QueueTraffic {
   }
 
   @Override
-  public Map<String, ClientProgram.Background> background() {
+  public Map<String, Background> background() {
     return oneReaderPerQueue("follow", queue -> QueueFollower.of(operations, queue));
   }
 }

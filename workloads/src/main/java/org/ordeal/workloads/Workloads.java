@@ -1,9 +1,10 @@
 package org.ordeal.workloads;
 
+import static java.util.stream.Collectors.toSet;
+
 import java.util.Comparator;
 import java.util.List;
 import java.util.ServiceLoader;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ordeal.history.messaging.Feature;
 
@@ -35,7 +36,7 @@ public final class Workloads {
   public static Workload named(String name) {
     if (name.startsWith(ApplicationWorkload.NAME + ":")) {
       return ApplicationWorkload.of(
-          Stream.of(name.split(":")).skip(1).map(Feature::named).collect(Collectors.toSet()));
+          Stream.of(name.split(":")).skip(1).map(Feature::named).collect(toSet()));
     }
     List<Workload> all = all();
     return all.stream()

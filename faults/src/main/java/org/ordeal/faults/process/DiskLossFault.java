@@ -11,6 +11,7 @@ import org.ordeal.faults.TargetNode;
 import org.ordeal.faults.TargetOption;
 import org.ordeal.faults.disk.DiskControl;
 import org.ordeal.faults.disk.DiskException;
+import org.ordeal.faults.process.KillFault.Killing;
 import org.ordeal.history.FaultTraits;
 import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.NodeKind;
@@ -37,7 +38,7 @@ public final class DiskLossFault extends ProcessFault {
   @Override
   public Injection inject(FaultEnvironment environment, InjectionRequest request)
       throws FaultException, InterruptedException {
-    return new KillFault.Killing(environment, resolve(environment, request)) {
+    return new Killing(environment, resolve(environment, request)) {
 
       // The fault shows only if every node had something to lose.
       @Override

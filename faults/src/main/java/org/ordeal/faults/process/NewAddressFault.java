@@ -9,6 +9,7 @@ import org.ordeal.faults.Selection;
 import org.ordeal.faults.TargetNode;
 import org.ordeal.faults.TargetOption;
 import org.ordeal.faults.disk.DiskException;
+import org.ordeal.faults.process.KillFault.Killing;
 import org.ordeal.history.FaultTraits;
 import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.NodeKind;
@@ -45,7 +46,7 @@ public final class NewAddressFault extends ProcessFault {
   @Override
   public Injection inject(FaultEnvironment environment, InjectionRequest request)
       throws FaultException, InterruptedException {
-    return new KillFault.Killing(environment, resolve(environment, request)) {
+    return new Killing(environment, resolve(environment, request)) {
 
       @Override
       protected boolean crash() throws FaultException, DiskException, InterruptedException {

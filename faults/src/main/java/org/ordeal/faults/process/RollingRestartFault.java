@@ -7,6 +7,7 @@ import org.ordeal.faults.Injection;
 import org.ordeal.faults.InjectionRequest;
 import org.ordeal.faults.Selection;
 import org.ordeal.faults.TargetOption;
+import org.ordeal.faults.process.RestartFault.Restarting;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.FaultTraits;
 import org.ordeal.history.FaultTraits.Trait;
@@ -39,6 +40,6 @@ public final class RollingRestartFault extends ProcessFault {
   @Override
   public Injection inject(FaultEnvironment environment, InjectionRequest request)
       throws FaultException, InterruptedException {
-    return new RestartFault.Restarting(environment, resolve(environment, request)).apply(true);
+    return new Restarting(environment, resolve(environment, request)).apply(true);
   }
 }

@@ -15,6 +15,7 @@ import org.ordeal.faults.NotRecoveredException;
 import org.ordeal.faults.Selection;
 import org.ordeal.faults.TargetNode;
 import org.ordeal.faults.TargetOption;
+import org.ordeal.faults.process.RestartFault.Restarting;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.FaultTraits;
 import org.ordeal.history.FaultTraits.Trait;
@@ -81,7 +82,7 @@ public final class UpgradeFault extends ProcessFault {
     return new Upgrading(environment, resolve(environment, request)).activated();
   }
 
-  private static final class Upgrading extends RestartFault.Restarting {
+  private static final class Upgrading extends Restarting {
 
     /** Nodes that do not run their own version, in the order of their upgrade. */
     private final List<TargetNode> upgraded = new ArrayList<>();

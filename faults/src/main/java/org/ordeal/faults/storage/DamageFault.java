@@ -1,10 +1,12 @@
 package org.ordeal.faults.storage;
 
+import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.toUnmodifiableMap;
+
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.faults.Attribute;
 import org.ordeal.faults.FaultEnvironment;
@@ -110,9 +112,7 @@ abstract class DamageFault extends DiskFault {
           places.put(
               node.name(),
               report.damages().stream()
-                  .collect(
-                      Collectors.toUnmodifiableMap(
-                          DamagedRange::path, DamagedRange::offset, Math::min)));
+                  .collect(toUnmodifiableMap(DamagedRange::path, DamagedRange::offset, Math::min)));
           log.add(node.name(), message(report.damages()));
         }
         damaged = true;
@@ -137,7 +137,7 @@ abstract class DamageFault extends DiskFault {
       return damages.stream()
           .limit(NAMED)
           .map(one -> "%s at %d: %s".formatted(one.path(), one.offset(), one.description()))
-          .collect(Collectors.joining("; ", head, damages.size() > NAMED ? " and more" : ""));
+          .collect(joining("; ", head, damages.size() > NAMED ? " and more" : ""));
     }
 
     @Override

@@ -1,9 +1,10 @@
 package org.ordeal.faults.storage;
 
+import static java.util.stream.Collectors.toMap;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import org.ordeal.faults.EvidenceLog;
 import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultException;
@@ -65,7 +66,7 @@ public final class Downtime {
       Map<String, Long> dropped =
           loss.files().stream()
               .filter(file -> file.firstLostByte() >= 0)
-              .collect(Collectors.toMap(FileLoss::path, FileLoss::firstLostByte, Math::min));
+              .collect(toMap(FileLoss::path, FileLoss::firstLostByte, Math::min));
       environment.holds().dropped(loss.disk(), dropped);
       log.add(
           loss.disk(),

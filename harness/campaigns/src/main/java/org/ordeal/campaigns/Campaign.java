@@ -22,7 +22,7 @@ import org.ordeal.history.Results;
 import org.ordeal.history.Schedule;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.run.RunInfo.JobLink;
-import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.run.RunSpec.Pace;
 import org.ordeal.runner.plan.RunPlan;
 import org.ordeal.runner.plan.Timetable;
 import org.ordeal.runner.run.Invocation;
@@ -285,8 +285,7 @@ public final class Campaign<R> {
       int begun = testbed.roundsBegun(run);
       List<Schedule> rest = begun == 0 ? List.of() : next.timetable().from(begun);
       // A run of a given length has its answer with the first failure.
-      boolean answered =
-          plan.request().faults().pace() == RunSpec.Pace.PLANNED && verdict == Verdict.FAIL;
+      boolean answered = plan.request().faults().pace() == Pace.PLANNED && verdict == Verdict.FAIL;
       if (rest.isEmpty()
           || answered
           || (testbed.interrupted() && worst.results().verdict() != Verdict.PASS)) {

@@ -30,6 +30,7 @@ import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.FaultRequest;
 import org.ordeal.model.run.RunInfo.JobLink;
 import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.run.RunSpec.Servers;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.runner.plan.RunPlan;
 import org.ordeal.runner.run.Interruption;
@@ -136,7 +137,7 @@ class CampaignTest {
   @Test
   void shouldShareAClusterAmongLikeRunsAndGiveTheNextOneWhatIsLeft() throws Exception {
     List<Job<Verdict>> jobs = new ArrayList<>(seeds(5));
-    jobs.add(job(KILL.withCluster(RunSpec.Servers.of(Topology.DLEDGER, Flush.ASYNC))));
+    jobs.add(job(KILL.withCluster(Servers.of(Topology.DLEDGER, Flush.ASYNC))));
 
     assertThat(campaign(PASS).sharingClusters(9, Campaign::mayShare).run(jobs)).hasSize(6);
     assertThat(clusters)

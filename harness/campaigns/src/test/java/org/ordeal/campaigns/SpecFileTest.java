@@ -34,6 +34,8 @@ import org.ordeal.model.run.LoadShape;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.run.RunSpec.FaultSpec;
 import org.ordeal.model.run.RunSpec.LoadSpec;
+import org.ordeal.model.run.RunSpec.Pace;
+import org.ordeal.model.run.RunSpec.Servers;
 import org.ordeal.model.store.Documents;
 import org.ordeal.model.store.SpecFile;
 import org.ordeal.runner.plan.RunPlan;
@@ -66,7 +68,7 @@ class SpecFileTest {
     RunSpec spec =
         new RunSpec(
             any("rocketmq:5.5.1", "rocketmq:5.1.0"),
-            new RunSpec.Servers(
+            new Servers(
                 any(Topology.DLEDGER, Topology.CONTROLLER, Topology.SYNC_MASTER),
                 any(Flush.values()),
                 maybe(3),
@@ -94,7 +96,7 @@ class SpecFileTest {
                         List.of("throttle@share=0.25", "pause"))),
                 null,
                 Duration.ofMillis(random.nextInt(1_000, 99_000)),
-                any(RunSpec.Pace.values()),
+                any(Pace.values()),
                 List.of()),
             any(Requirement.values()),
             random.nextLong(1L << 48));
@@ -104,8 +106,7 @@ class SpecFileTest {
       case 2 -> Timetable.join(Collections.nCopies(2, Testbed.plan(spec).schedule())).in(spec);
       case 3 ->
           spec.withFaults(
-              FaultSpec.of(
-                  ScheduleFile.builtIn("events/kill"), Duration.ofSeconds(9), RunSpec.Pace.EAGER));
+              FaultSpec.of(ScheduleFile.builtIn("events/kill"), Duration.ofSeconds(9), Pace.EAGER));
       case 4 -> spec.withFaults(List.of(), spec.load().time());
       default -> spec;
     };

@@ -24,6 +24,7 @@ import org.ordeal.workloads.client.ClientNode;
 import org.ordeal.workloads.control.ClientControl;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Reply;
+import org.ordeal.workloads.control.Reply.LoadProgress;
 import org.ordeal.workloads.control.Request;
 
 /**
@@ -113,7 +114,7 @@ public final class CacheTraining {
           Reply.Done.class,
           ANSWER);
       control.ask(new Request.Probe(layout.groups(), ATTEMPT_MILLIS), Reply.Probed.class, ANSWER);
-      control.ask(new Request.Stop(ATTEMPT_MILLIS), Reply.LoadProgress.class, ANSWER);
+      control.ask(new Request.Stop(ATTEMPT_MILLIS), LoadProgress.class, ANSWER);
     }
   }
 }

@@ -9,6 +9,7 @@ import org.ordeal.cluster.container.ContainerDoctor;
 import org.ordeal.cluster.container.ContainerRuntime;
 import org.ordeal.cluster.process.ProcessRuntime;
 import org.ordeal.cluster.runtime.Doctor;
+import org.ordeal.cluster.runtime.Doctor.Diagnosis;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.store.Documents;
 import picocli.CommandLine.Command;
@@ -30,14 +31,14 @@ final class DoctorCommand extends Subcommand {
     PrintWriter err = err();
     ProcessRuntime.sweep(json ? err::println : out::println);
     ContainerRuntime.sweep(json ? err::println : out::println);
-    List<Doctor.Diagnosis> diagnoses = new ArrayList<>(Doctor.examine());
+    List<Diagnosis> diagnoses = new ArrayList<>(Doctor.examine());
     diagnoses.addAll(ContainerDoctor.examine());
-    boolean fit = diagnoses.stream().noneMatch(Doctor.Diagnosis::hinders);
+    boolean fit = diagnoses.stream().noneMatch(Diagnosis::hinders);
     if (json) {
       out.println(Documents.text(Map.of("fit", fit, "findings", diagnoses)));
       return (fit ? ExitCode.PASS : ExitCode.ENVIRONMENT).number();
     }
-    for (Doctor.Diagnosis diagnosis : diagnoses) {
+    for (Diagnosis diagnosis : diagnoses) {
       out.printf(
           "%-8s %-18s %s%n", diagnosis.state().label(), diagnosis.subject(), diagnosis.message());
     }

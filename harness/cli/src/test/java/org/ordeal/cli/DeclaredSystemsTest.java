@@ -7,7 +7,7 @@ import java.io.StringWriter;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.cluster.Systems;
-import org.ordeal.model.configuration.SystemTraits;
+import org.ordeal.model.configuration.SystemTraits.Lineage;
 
 /** The commands plan by what a system declares, and download nothing for that. */
 class DeclaredSystemsTest {
@@ -51,8 +51,7 @@ class DeclaredSystemsTest {
     "image:no/such:1, APACHE, no/such:1",
     "exec:./no-such-broker, UNDECLARED, ./no-such-broker"
   })
-  void shouldDeclareTraitsFromTheNameAlone(
-      String system, SystemTraits.Lineage lineage, String title) {
+  void shouldDeclareTraitsFromTheNameAlone(String system, Lineage lineage, String title) {
     assertThat(Systems.traits(system).lineage()).isEqualTo(lineage);
     assertThat(Systems.traits(system).title()).contains(title);
   }

@@ -1,5 +1,7 @@
 package org.ordeal.conformance;
 
+import static java.util.stream.Collectors.toMap;
+
 import java.lang.module.ModuleDescriptor;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -9,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.ordeal.cluster.Systems;
 import org.ordeal.conformance.CaseFiles.Area;
 import org.ordeal.model.configuration.SystemTraits.Lineage;
@@ -50,7 +51,7 @@ final class AnswerComparison {
   /** Returns the comparison for a system: only the reference broker has chosen differences. */
   static AnswerComparison of(List<Area> areas, String system) {
     return new AnswerComparison(
-        areas.stream().map(Area::name).collect(Collectors.toMap(name -> name, RecordedAnswers::of)),
+        areas.stream().map(Area::name).collect(toMap(name -> name, RecordedAnswers::of)),
         !system.isEmpty() && Systems.traits(system).lineage() == Lineage.REFERENCE
             ? chosen()
             : Map.of());

@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 import java.util.zip.CRC32;
 import org.ordeal.cluster.wire.LenientJson;
 import org.ordeal.cluster.wire.WireAnswer;
+import org.ordeal.conformance.Observation.Reaction;
 import org.ordeal.conformance.RequestTemplates.BodyKind;
 
 /**
@@ -52,7 +53,7 @@ final class AnswerView {
   static Map<String, String> of(
       Observation observation, BodyKind kind, String about, UnaryOperator<String> names) {
     AnswerView view = new AnswerView(names);
-    if (observation.outcome() != Observation.Reaction.ANSWERED) {
+    if (observation.outcome() != Reaction.ANSWERED) {
       view.put("outcome", observation.outcome().name().toLowerCase(Locale.ROOT));
     }
     observation.command().ifPresent(answer -> view.answer(answer, kind, about));

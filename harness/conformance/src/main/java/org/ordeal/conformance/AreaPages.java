@@ -1,5 +1,7 @@
 package org.ordeal.conformance;
 
+import static java.util.stream.Collectors.joining;
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -8,7 +10,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import org.ordeal.conformance.CaseFiles.Area;
 import org.ordeal.conformance.CaseFiles.CaseEntry;
 import org.ordeal.reports.ConformanceReport.Difference;
@@ -98,7 +99,7 @@ final class AreaPages {
               .filter(version -> !version.getKey().equals(AnswerComparison.REFERENCE))
               .map(version -> codes(version.getValue(), seen))
               .distinct()
-              .collect(Collectors.joining(" / "));
+              .collect(joining(" / "));
       rows.computeIfAbsent(codes, equal -> new ArrayList<>()).add(entry.row(each));
     }
     if (rows.size() == 1) {
@@ -107,10 +108,10 @@ final class AreaPages {
     return rows.entrySet().stream()
         .map(
             row ->
-                row.getValue().stream().map(AreaPages::code).collect(Collectors.joining(", "))
+                row.getValue().stream().map(AreaPages::code).collect(joining(", "))
                     + ": "
                     + row.getKey())
-        .collect(Collectors.joining("; "));
+        .collect(joining("; "));
   }
 
   private static String codes(Answers answers, Set<String> seen) {
@@ -131,7 +132,7 @@ final class AreaPages {
     return codes.entrySet().stream()
         .filter(code -> seen.contains(code.getKey()))
         .map(code -> code.getKey() + " " + code.getValue())
-        .collect(Collectors.joining("; ", "Codes: ", "."));
+        .collect(joining("; ", "Codes: ", "."));
   }
 
   /** A value that differs, and what each side has. */

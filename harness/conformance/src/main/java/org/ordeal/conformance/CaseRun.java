@@ -19,14 +19,17 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.ordeal.cluster.wire.WireAnswer;
 import org.ordeal.cluster.wire.WireConnection;
+import org.ordeal.cluster.wire.WireConnection.Incoming;
 import org.ordeal.cluster.wire.WireFormat;
 import org.ordeal.conformance.Brokers.SharedStep;
+import org.ordeal.conformance.Observation.Reaction;
 import org.ordeal.conformance.RequestTemplates.BodyKind;
 import org.ordeal.conformance.RequestTemplates.Receiver;
 import org.ordeal.conformance.RequestTemplates.Template;
 import org.ordeal.conformance.RequestWriter.WireRequest;
 import org.ordeal.conformance.Step.AnswerTiming;
 import org.ordeal.conformance.Transcript.StepResult;
+import org.ordeal.conformance.Transcript.Timing;
 import org.ordeal.faults.FaultException;
 
 /**
@@ -113,7 +116,7 @@ final class CaseRun implements AutoCloseable {
     /** Returns the result of a step that is no request, and has printed a text. */
     static Seen success(String printed, BodyKind kind) {
       WireAnswer answer = WireAnswer.success(printed.getBytes(StandardCharsets.UTF_8));
-      return new Seen(new Observation(Observation.Reaction.ANSWERED, answer), kind);
+      return new Seen(new Observation(Reaction.ANSWERED, answer), kind);
     }
 
     int bodyBytes() {
@@ -233,12 +236,10 @@ final class CaseRun implements AutoCloseable {
     }
     long ended = System.nanoTime();
     if (ended - firstStepNanos < window.notBeforeMillis() * 1_000_000L) {
-      return entry.came(Transcript.Timing.TOO_EARLY);
+      return entry.came(Timing.TOO_EARLY);
     }
     boolean late = ended - begun > window.withinMillis() * 1_000_000L;
-    return late && entry.timing() == Transcript.Timing.IN_TIME
-        ? entry.came(Transcript.Timing.TOO_LATE)
-        : entry;
+    return late && entry.timing() == Timing.IN_TIME ? entry.came(Timing.TOO_LATE) : entry;
   }
 
   private StepResult take(Step step, int number)
@@ -253,7 +254,7 @@ final class CaseRun implements AutoCloseable {
               seen.observation(),
               seen.kind(),
               names.resolve(step.options().about()),
-              Transcript.Timing.IN_TIME);
+              Timing.IN_TIME);
       Map<String, String> values = entry.values(UnaryOperator.identity());
       Map<String, String> all =
           AnswerView.of(seen.observation(), seen.kind(), entry.about(), UnaryOperator.identity());
@@ -275,7 +276,7 @@ final class CaseRun implements AutoCloseable {
       names.remember(step.options().label(), all);
       if (held || !repeatable || System.nanoTime() > deadline) {
         awaitVisible(step, all, deadline);
-        return held ? entry : entry.came(Transcript.Timing.NEVER);
+        return held ? entry : entry.came(Timing.NEVER);
       }
       Thread.sleep(REPEAT_MILLIS);
     }
@@ -382,7 +383,7 @@ final class CaseRun implements AutoCloseable {
       Thread.sleep(
           racing ? Duration.ofNanos(Math.max(0, headStart)) : Duration.ofMillis(HOLD_MILLIS));
       pending.put(step.options().label(), new OpenRequest(connection, number, template.answer()));
-      return new Seen(new Observation(Observation.Reaction.BEGUN, null), template.answer());
+      return new Seen(new Observation(Reaction.BEGUN, null), template.answer());
     }
     return new OpenRequest(connection, number, template.answer()).await(timeout);
   }
@@ -404,13 +405,13 @@ final class CaseRun implements AutoCloseable {
   private Observation fenced(WireConnection connection, int number) throws InterruptedException {
     int fence = opaque.incrementAndGet();
     connection.send(plainFrame(UNSERVED, fence, 0, new byte[0]));
-    WireConnection.Incoming behind = connection.answer(fence, timeout);
+    Incoming behind = connection.answer(fence, timeout);
     // A server may refuse the fence at once, and answer the other request from a worker thread.
-    WireConnection.Incoming answer = connection.answer(number, Duration.ofMillis(HOLD_MILLIS));
+    Incoming answer = connection.answer(number, Duration.ofMillis(HOLD_MILLIS));
     if (answer.command().isPresent() || behind.command().isEmpty()) {
       return Observation.of(answer);
     }
-    return new Observation(Observation.Reaction.IGNORED, null);
+    return new Observation(Reaction.IGNORED, null);
   }
 
   private Seen pushed(Step step) throws IOException, InterruptedException {

@@ -3,7 +3,7 @@ package org.ordeal.conformance;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.wire.WireAnswer;
-import org.ordeal.cluster.wire.WireConnection;
+import org.ordeal.cluster.wire.WireConnection.Incoming;
 
 /**
  * Result of one step: what the server did.
@@ -27,7 +27,7 @@ record Observation(Reaction outcome, @Nullable WireAnswer answer) {
     SILENT
   }
 
-  static Observation of(WireConnection.Incoming arrival) {
+  static Observation of(Incoming arrival) {
     return new Observation(
         arrival.command().isPresent()
             ? Reaction.ANSWERED

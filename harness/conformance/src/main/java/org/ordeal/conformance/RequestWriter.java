@@ -1,5 +1,7 @@
 package org.ordeal.conformance;
 
+import static java.util.stream.Collectors.joining;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.ByteArrayOutputStream;
@@ -9,7 +11,6 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import org.ordeal.cluster.wire.WireFormat;
 import org.ordeal.conformance.RequestTemplates.Template;
 
@@ -90,7 +91,7 @@ record RequestWriter(PassNames names) {
       return CaseFiles.map(map).entrySet().stream()
           .filter(property -> !(property.getValue() instanceof CaseFiles.Absent))
           .map(property -> property.getKey() + VALUE + field(property.getValue()) + END)
-          .collect(Collectors.joining());
+          .collect(joining());
     }
     return value instanceof Map<?, ?>
         ? new String(bytes(value), StandardCharsets.UTF_8)

@@ -18,6 +18,7 @@ import java.util.concurrent.Future;
 import java.util.function.UnaryOperator;
 import org.ordeal.cluster.Systems;
 import org.ordeal.cluster.wire.WireConnection;
+import org.ordeal.cluster.wire.WireConnection.Incoming;
 import org.ordeal.conformance.Brokers.SharedStep;
 import org.ordeal.conformance.RequestTemplates.BodyKind;
 import org.ordeal.conformance.RequestTemplates.Receiver;
@@ -96,7 +97,7 @@ final class SequenceRun implements Transport {
         reply(connection.request(CHECK_TRANSACTION_STATE, answerTimeout), BodyKind.MESSAGES);
   }
 
-  private static Optional<Response> reply(WireConnection.Incoming arrival, BodyKind kind) {
+  private static Optional<Response> reply(Incoming arrival, BodyKind kind) {
     try {
       return arrival
           .command()

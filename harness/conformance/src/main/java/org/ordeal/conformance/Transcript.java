@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import org.ordeal.cluster.wire.WireAnswer;
+import org.ordeal.conformance.Observation.Reaction;
 import org.ordeal.conformance.RequestTemplates.BodyKind;
 
 /**
@@ -77,7 +78,7 @@ record Transcript(
     }
 
     boolean mistimed() {
-      return timing != Timing.IN_TIME || observation.outcome() == Observation.Reaction.SILENT;
+      return timing != Timing.IN_TIME || observation.outcome() == Reaction.SILENT;
     }
 
     /** Returns the names and values that are compared. */

@@ -8,8 +8,10 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.ordeal.cluster.wire.WireAnswer;
+import org.ordeal.conformance.Observation.Reaction;
 import org.ordeal.conformance.RequestTemplates.BodyKind;
 import org.ordeal.conformance.Transcript.StepResult;
+import org.ordeal.conformance.Transcript.Timing;
 import org.ordeal.reports.ConformanceReport.CaseStatus;
 
 /** Verdicts on a case of two steps, by the codes of its answers. */
@@ -43,11 +45,10 @@ class AnswerComparisonTest {
           new StepResult(
               Step.read("ask"),
               new Observation(
-                  Observation.Reaction.ANSWERED,
-                  new WireAnswer(code, 1, 1, false, "", Map.of(), new byte[0])),
+                  Reaction.ANSWERED, new WireAnswer(code, 1, 1, false, "", Map.of(), new byte[0])),
               BodyKind.NONE,
               "",
-              Transcript.Timing.IN_TIME));
+              Timing.IN_TIME));
     }
     PassNames names =
         new PassNames(new Target("", NOWHERE, NOWHERE, "none:1", "b", "c", null), "abcdef", 0);

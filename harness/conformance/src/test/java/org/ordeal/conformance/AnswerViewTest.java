@@ -11,6 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.cluster.wire.LenientJson;
 import org.ordeal.cluster.wire.WireAnswer;
+import org.ordeal.conformance.Observation.Reaction;
 import org.ordeal.conformance.RequestTemplates.BodyKind;
 
 /** Names and values of an answer: what a comparison can see. */
@@ -19,7 +20,7 @@ class AnswerViewTest {
   private static Map<String, String> view(Map<String, String> fields, boolean binary, String body) {
     return AnswerView.of(
         new Observation(
-            Observation.Reaction.ANSWERED,
+            Reaction.ANSWERED,
             new WireAnswer(0, 1, 1, binary, "", fields, body.getBytes(StandardCharsets.UTF_8))),
         BodyKind.JSON,
         "",

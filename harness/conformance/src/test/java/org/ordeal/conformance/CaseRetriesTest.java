@@ -13,8 +13,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.cluster.wire.WireAnswer;
 import org.ordeal.conformance.CaseRetries.CasePass;
+import org.ordeal.conformance.Observation.Reaction;
 import org.ordeal.conformance.RequestTemplates.BodyKind;
 import org.ordeal.conformance.Transcript.StepResult;
+import org.ordeal.conformance.Transcript.Timing;
 import org.ordeal.history.Verdict;
 import org.ordeal.reports.ConformanceReport;
 import org.ordeal.reports.ConformanceReport.Case;
@@ -69,10 +71,10 @@ class CaseRetriesTest {
         List.of(
             new StepResult(
                 Step.read("ask"),
-                new Observation(Observation.Reaction.ANSWERED, answer),
+                new Observation(Reaction.ANSWERED, answer),
                 BodyKind.NONE,
                 "",
-                Transcript.Timing.IN_TIME)),
+                Timing.IN_TIME)),
         "",
         0);
   }

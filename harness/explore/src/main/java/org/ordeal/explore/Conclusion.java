@@ -7,7 +7,7 @@ import org.ordeal.explore.results.ExplorationResults.Effort;
 import org.ordeal.explore.results.FailureGroup;
 import org.ordeal.explore.results.FailureGroup.Confirmation;
 import org.ordeal.history.AnomalyKind;
-import org.ordeal.history.Obligations;
+import org.ordeal.history.Obligations.Category;
 import org.ordeal.history.Obligations.ObligationState;
 import org.ordeal.history.Verdict;
 
@@ -42,10 +42,7 @@ record Conclusion(Verdict verdict, String reason) {
         .filter(group -> group.standing() == Confirmation.PROPOSED && !group.anomaly().waived())
         .forEach(group -> open.add("No process has tried this proposal: " + group.message()));
     long served =
-        effort
-            .obligations()
-            .only(c -> c.kind() == Obligations.Category.SEND)
-            .count(ObligationState.SATISFIED);
+        effort.obligations().only(c -> c.kind() == Category.SEND).count(ObligationState.SATISFIED);
     if (effort.images() < MIN_IMAGES || served < MIN_MESSAGES || effort.byProcess() == 0) {
       open.add(
           "Too little was recovered: %d images, %d starts of a process, %d messages served. Give more --time."

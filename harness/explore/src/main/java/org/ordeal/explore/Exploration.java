@@ -56,6 +56,7 @@ import org.ordeal.history.Obligations;
 import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.Secrets;
 import org.ordeal.model.configuration.SystemTraits;
+import org.ordeal.model.configuration.SystemTraits.Lineage;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.UsageException;
@@ -145,7 +146,7 @@ public final class Exploration {
    * ones.
    */
   public static MetadataMode defaultMetadata(String system) {
-    return Systems.traits(system).lineage() == SystemTraits.Lineage.REFERENCE
+    return Systems.traits(system).lineage() == Lineage.REFERENCE
         ? MetadataMode.STRICT
         : MetadataMode.EXT4;
   }
@@ -253,7 +254,7 @@ public final class Exploration {
       throws InterruptedException {
     ImageResult intact = process(broker, ledger, fixture).inspect(Moment.END);
     Set<AnomalyKind> lacking =
-        traits.lineage() == SystemTraits.Lineage.REFERENCE ? Set.of() : intact.lackingFeatures();
+        traits.lineage() == Lineage.REFERENCE ? Set.of() : intact.lackingFeatures();
     for (ImageAnomaly anomaly : intact.anomalies()) {
       if (!lacking.contains(anomaly.kind())) {
         inconclusive.add(

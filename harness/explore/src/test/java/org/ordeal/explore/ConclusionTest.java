@@ -17,10 +17,12 @@ import org.ordeal.explore.results.ExplorationResults.ExploredBroker;
 import org.ordeal.explore.results.ExplorationSpec;
 import org.ordeal.explore.results.FailureGroup;
 import org.ordeal.explore.results.FailureGroup.Confirmation;
+import org.ordeal.explore.results.FailureGroup.Story;
 import org.ordeal.explore.results.Timeline;
 import org.ordeal.faults.disk.MetadataMode;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Obligations;
+import org.ordeal.history.Obligations.Category;
 import org.ordeal.history.Obligations.ObligationState;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.anomaly.AnomalyDetails;
@@ -37,15 +39,13 @@ class ConclusionTest {
   private static Effort effort(long images, long byProcess, long served) {
     Obligations met =
         new Obligations(
-            List.of(
-                new Obligations.Count(
-                    Obligations.Category.SEND, ObligationState.SATISFIED, "", served)));
+            List.of(new Obligations.Count(Category.SEND, ObligationState.SATISFIED, "", served)));
     return new Effort(images, byProcess, 1000, List.of(), met);
   }
 
   private static FailureGroup group(AnomalyKind kind, boolean waived, Confirmation standing) {
     Timeline timeline = new Timeline(0, 1, 0, List.of(new Timeline.Lane(HOSTILE, List.of())));
-    FailureGroup.Story story = new FailureGroup.Story(HOSTILE, List.of(HOSTILE), timeline);
+    Story story = new Story(HOSTILE, List.of(HOSTILE), timeline);
     return new FailureGroup(
         new ImageAnomaly(kind, waived, HOSTILE, -1, AnomalyDetails.NONE),
         standing,

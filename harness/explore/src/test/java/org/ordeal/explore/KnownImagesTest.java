@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.explore.check.ImageAnomaly;
 import org.ordeal.explore.results.FailureGroup;
 import org.ordeal.explore.results.FailureGroup.Confirmation;
+import org.ordeal.explore.results.FailureGroup.Story;
 import org.ordeal.explore.results.Timeline;
 import org.ordeal.faults.disk.FileClass;
 import org.ordeal.history.AnomalyKind;
@@ -84,7 +85,7 @@ class KnownImagesTest {
             List.of(),
             1,
             true,
-            new FailureGroup.Story("", List.of(), new Timeline(0, 1, 0, List.of())),
+            new Story("", List.of(), new Timeline(0, 1, 0, List.of())),
             "",
             null);
     Configuration member = new Configuration(topology, Flush.SYNC, Map.of());

@@ -1,5 +1,8 @@
 package org.ordeal.history;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_EMPTY;
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
+
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
@@ -39,8 +42,8 @@ public record CheckResult(
     Map<String, Object> details,
     List<Explanation> explanations,
     List<Occurrences> occurrences,
-    @JsonProperty("doubt") @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String inconclusive,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Long> waived,
+    @JsonProperty("doubt") @JsonInclude(NON_NULL) @Nullable String inconclusive,
+    @JsonInclude(NON_EMPTY) Map<String, Long> waived,
     @JsonIgnore @Nullable ObligationLog statuses) {
 
   public CheckResult {

@@ -1,5 +1,7 @@
 package org.ordeal.history;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_EMPTY;
+
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.Comparator;
 import java.util.List;
@@ -20,7 +22,7 @@ public record Explanation(
     AnomalyKind anomaly,
     long count,
     List<Suspect> faults,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<List<Suspect>> alsoNeeded) {
+    @JsonInclude(NON_EMPTY) List<List<Suspect>> alsoNeeded) {
 
   public Explanation {
     faults = List.copyOf(faults);

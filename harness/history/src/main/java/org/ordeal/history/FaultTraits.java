@@ -1,5 +1,8 @@
 package org.ordeal.history;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
+import static java.util.stream.Collectors.toSet;
+
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.Arrays;
@@ -8,7 +11,6 @@ import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.text.Labeled;
 
@@ -23,8 +25,7 @@ import org.ordeal.history.text.Labeled;
  *     {during}}, {@code {its}}, {@code {target}}, {@code {fault}} and the names of attributes in
  *     braces
  */
-public record FaultTraits(
-    Set<Trait> effects, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String wording) {
+public record FaultTraits(Set<Trait> effects, @JsonInclude(NON_NULL) @Nullable String wording) {
 
   /** Traits of a fault that has declared none. A loss under such a fault has no verdict. */
   public static final FaultTraits UNKNOWN = of(Trait.UNKNOWN);
@@ -108,7 +109,7 @@ public record FaultTraits(
   /** Reads the form of {@link #labels}. */
   public static FaultTraits ofLabels(Collection<?> labels) {
     return new FaultTraits(
-        labels.stream().map(String::valueOf).map(Trait::read).collect(Collectors.toSet()), null);
+        labels.stream().map(String::valueOf).map(Trait::read).collect(toSet()), null);
   }
 
   /** Returns the effects as the events of a history spell them. */

@@ -1,11 +1,13 @@
 package org.ordeal.history;
 
+import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.toMap;
+
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import org.ordeal.history.text.Labeled;
 import org.ordeal.history.text.Plurals;
 
@@ -102,7 +104,7 @@ public record Obligations(@JsonValue List<Count> counts) {
   public Obligations {
     counts =
         counts.stream()
-            .collect(Collectors.toMap(one -> one.times(0), Count::count, Long::sum))
+            .collect(toMap(one -> one.times(0), Count::count, Long::sum))
             .entrySet()
             .stream()
             .filter(sum -> sum.getValue() > 0)
@@ -145,9 +147,7 @@ public record Obligations(@JsonValue List<Count> counts) {
         .map(
             some ->
                 some.counts.get(0).kind.describe(some.opened())
-                    + some.counts.stream()
-                        .map(Count::describe)
-                        .collect(Collectors.joining(", ", ": ", "")))
+                    + some.counts.stream().map(Count::describe).collect(joining(", ", ": ", "")))
         .toList();
   }
 

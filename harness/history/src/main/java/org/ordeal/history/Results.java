@@ -1,5 +1,8 @@
 package org.ordeal.history;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_DEFAULT;
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
+
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
@@ -150,10 +153,7 @@ public record Results(
      * @param toNanos completion of the next that succeeded, or the end of the load
      * @param unended whether nothing succeeded until the end of the load
      */
-    public record Window(
-        long fromNanos,
-        long toNanos,
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean unended) {
+    public record Window(long fromNanos, long toNanos, @JsonInclude(NON_DEFAULT) boolean unended) {
 
       /** Makes one that a success has ended. */
       public Window(long fromNanos, long toNanos) {
@@ -182,7 +182,7 @@ public record Results(
       @JsonProperty("sentence") String message,
       Map<AnomalyKind, Long> anomalies,
       List<String> unrecovered,
-      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Span acknowledged,
+      @JsonInclude(NON_NULL) @Nullable Span acknowledged,
       @Nullable DefectMatch known) {
 
     /**

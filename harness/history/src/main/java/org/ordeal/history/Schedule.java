@@ -1,5 +1,9 @@
 package org.ordeal.history;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_DEFAULT;
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_EMPTY;
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
+
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
@@ -94,8 +98,8 @@ public record Schedule(
       FaultTarget target,
       List<String> nodes,
       Map<String, Object> attributes,
-      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Trigger when,
-      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Role> roles,
+      @JsonInclude(NON_NULL) @Nullable Trigger when,
+      @JsonInclude(NON_EMPTY) List<Role> roles,
       FaultTraits traits) {
 
     public Entry {
@@ -216,10 +220,10 @@ public record Schedule(
   public record Trigger(
       Event event,
       int number,
-      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String group,
-      @JsonInclude(JsonInclude.Include.NON_DEFAULT) long acknowledgements,
+      @JsonInclude(NON_NULL) @Nullable String group,
+      @JsonInclude(NON_DEFAULT) long acknowledgements,
       long delayMillis,
-      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean inferred) {
+      @JsonInclude(NON_DEFAULT) boolean inferred) {
 
     /** Makes a moment that was asked for. */
     public Trigger(

@@ -1,5 +1,7 @@
 package org.ordeal.junit;
 
+import static java.util.stream.Collectors.joining;
+
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.github.dockerjava.api.command.CreateContainerCmd;
@@ -19,7 +21,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.testcontainers.containers.ContainerLaunchException;
@@ -131,7 +132,7 @@ public final class OrdealContainer extends GenericContainer<OrdealContainer> {
     String addresses =
         IntStream.rangeClosed(PAGE_PORT + 1, LAST_PORT)
             .mapToObj(port -> outside(port) + "\n")
-            .collect(Collectors.joining());
+            .collect(joining());
     copyFileToContainer(Transferable.of(addresses), PORTS_FILE);
   }
 

@@ -1,5 +1,8 @@
 package org.ordeal.junit;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.joining;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
@@ -25,7 +28,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /**
  * A running cluster that a test uses with its own clients, and breaks. Thread-safe.
@@ -298,7 +300,7 @@ public final class TestCluster implements AutoCloseable {
     Map<String, List<JsonNode>> stored =
         read(topic).stream()
             .sorted(Comparator.comparingLong(message -> message.path("bornMillis").asLong()))
-            .collect(Collectors.groupingBy(key));
+            .collect(groupingBy(key));
     Map<String, Integer> used = new HashMap<>();
     List<JsonNode> found = new ArrayList<>();
     List<String> lost = new ArrayList<>();
@@ -313,8 +315,7 @@ public final class TestCluster implements AutoCloseable {
     }
     found.forEach(message -> matched.add(id(message)));
     if (!lost.isEmpty()) {
-      String after =
-          faults.stream().map(InjectedFault::description).collect(Collectors.joining(", "));
+      String after = faults.stream().map(InjectedFault::description).collect(joining(", "));
       throw new AssertionError(
           "%,d of %,d acknowledged messages of the topic %s are lost%s: %s%s"
               .formatted(
@@ -322,7 +323,7 @@ public final class TestCluster implements AutoCloseable {
                   acknowledged.size(),
                   topic,
                   after.isEmpty() ? "" : " after " + after,
-                  lost.stream().distinct().limit(MAX_SHOWN).collect(Collectors.joining(", ")),
+                  lost.stream().distinct().limit(MAX_SHOWN).collect(joining(", ")),
                   Set.copyOf(lost).size() > MAX_SHOWN ? ", ..." : ""));
     }
     return found;

@@ -1,5 +1,7 @@
 package org.ordeal.detection;
 
+import static java.util.stream.Collectors.joining;
+
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -11,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
@@ -65,7 +66,7 @@ public final class MutantBuild {
                       "-d",
                       classes.toString(),
                       "-cp",
-                      classPath.stream().map(Path::toString).collect(Collectors.joining(":"))),
+                      classPath.stream().map(Path::toString).collect(joining(":"))),
                   null,
                   files.getJavaFileObjectsFromPaths(sources))
               .call();
@@ -131,7 +132,7 @@ public final class MutantBuild {
         Pattern.compile(
             Arrays.stream(edit.find().strip().split("\\s+"))
                 .map(Pattern::quote)
-                .collect(Collectors.joining("\\s+")));
+                .collect(joining("\\s+")));
     List<MatchResult> matches = find.matcher(text).results().toList();
     if (matches.size() != 1) {
       throw new UsageException(

@@ -1,9 +1,11 @@
 package org.ordeal.detection;
 
+import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.toCollection;
+
 import java.util.Comparator;
 import java.util.List;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /**
  * Outcome of all runs of one mutant or control.
@@ -59,10 +61,10 @@ public record Score(Subject subject, List<Trial> trials) {
             outcome().describe(),
             trials.stream()
                 .flatMap(trial -> trial.anomalies().stream())
-                .collect(Collectors.toCollection(TreeSet::new))
+                .collect(toCollection(TreeSet::new))
                 .stream()
                 .map(name -> "`" + name + "`")
-                .collect(Collectors.joining(", ")),
+                .collect(joining(", ")),
             trials.size(),
             trials.stream().mapToDouble(Trial::seconds).sum());
   }

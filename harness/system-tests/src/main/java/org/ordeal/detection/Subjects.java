@@ -15,6 +15,7 @@ import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.run.RunSpec.Servers;
 import org.ordeal.model.store.Documents;
 import org.ordeal.model.store.SpecFile;
 import org.yaml.snakeyaml.LoaderOptions;
@@ -27,7 +28,7 @@ public final class Subjects {
   /** The defaults of a subject's {@code run}: a small cluster, under the load that it carries. */
   private static final RunSpec DEFAULTS =
       RunSpec.of("durability")
-          .withCluster(RunSpec.Servers.of(Topology.DLEDGER, Flush.SYNC).withNameServers(1))
+          .withCluster(Servers.of(Topology.DLEDGER, Flush.SYNC).withNameServers(1))
           .withClients(1)
           .withFullLoad(true);
 

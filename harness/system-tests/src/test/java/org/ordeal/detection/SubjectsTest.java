@@ -22,6 +22,7 @@ import org.ordeal.history.FaultTarget;
 import org.ordeal.history.Schedule;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.run.RunSpec.Pace;
 
 class SubjectsTest {
 
@@ -111,7 +112,7 @@ class SubjectsTest {
   void shouldRunTheScheduleOfAMutantExactlyAndWithEachSeed() {
     RunSpec run = MutantRuns.request(Subjects.named("ack-before-fsync"), 5);
 
-    assertThat(run.faults().pace()).isEqualTo(RunSpec.Pace.EXACT);
+    assertThat(run.faults().pace()).isEqualTo(Pace.EXACT);
     assertThat(run.load().full()).isTrue();
     assertThat(run.faults().schedule())
         .isEqualTo(

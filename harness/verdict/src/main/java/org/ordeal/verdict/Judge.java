@@ -1,5 +1,11 @@
 package org.ordeal.verdict;
 
+import static org.ordeal.history.InconclusiveReason.Kind.FAULT_WITHOUT_EVIDENCE;
+import static org.ordeal.history.InconclusiveReason.Kind.HARNESS;
+import static org.ordeal.history.InconclusiveReason.Kind.INCOMPLETE_READ;
+import static org.ordeal.history.InconclusiveReason.Kind.NOTHING_AT_STAKE;
+import static org.ordeal.history.InconclusiveReason.Kind.NOT_SERVING;
+
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,6 +42,7 @@ import org.ordeal.model.run.RunEvidence;
 import org.ordeal.model.run.RunInfo;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.verdict.evidence.Accounts;
+import org.ordeal.verdict.evidence.Accounts.Violation;
 import org.ordeal.verdict.evidence.Proofs;
 import org.ordeal.verdict.findings.KnownDefects;
 import org.ordeal.verdict.guarantee.WaiverTally;
@@ -84,8 +91,7 @@ public final class Judge {
 
   private static RunEvidence unfinished() {
     String why = "The run has no evidence.json: it ended before its queues were read.";
-    return RunEvidence.of(
-        List.of(), List.of(new InconclusiveReason(InconclusiveReason.Kind.INCOMPLETE_READ, why)));
+    return RunEvidence.of(List.of(), List.of(new InconclusiveReason(INCOMPLETE_READ, why)));
   }
 
   /**
@@ -100,9 +106,7 @@ public final class Judge {
       List<InconclusiveReason> inconclusive = new ArrayList<>(evidence.inconclusive());
       String why =
           unreadable instanceof OutOfMemoryError ? History.TOO_LARGE : unreadable.getMessage();
-      inconclusive.add(
-          new InconclusiveReason(
-              InconclusiveReason.Kind.HARNESS, "The history cannot be read: " + why));
+      inconclusive.add(new InconclusiveReason(HARNESS, "The history cannot be read: " + why));
       Judgement judgement =
           Judgement.of(
               Waivers.of(info, evidence.faults()),
@@ -199,7 +203,7 @@ public final class Judge {
     // A stall is the cluster's doing: unlike the other inconclusive reasons, it must waive no
     // failure.
     List<InconclusiveReason> stalls =
-        inconclusive.stream().filter(d -> d.kind() == InconclusiveReason.Kind.NOT_SERVING).toList();
+        inconclusive.stream().filter(d -> d.kind() == NOT_SERVING).toList();
     inconclusive.removeAll(stalls);
     Map<String, String> unrouted = inconclusive.isEmpty() ? finalState.unrouted() : Map.of();
     unrecovered.addAll(unrouted.keySet());
@@ -248,14 +252,14 @@ public final class Judge {
     List<Long> failedAt = judgement.failedBeside(accounts.violations());
     List<InconclusiveReason> ofRun = new ArrayList<>(judgement.inconclusive());
     ofRun.removeAll(ofFaults);
-    ofRun.removeIf(reason -> reason.kind() == InconclusiveReason.Kind.FAULT_WITHOUT_EVIDENCE);
+    ofRun.removeIf(reason -> reason.kind() == FAULT_WITHOUT_EVIDENCE);
     List<FaultProof> proven =
         proofs.proven(
             judgement.verdict() == Verdict.FAIL,
             failedAt,
             ofRun.isEmpty()
                 && failedAt.isEmpty()
-                && accounts.violations().stream().allMatch(Accounts.Violation::attributed));
+                && accounts.violations().stream().allMatch(Violation::attributed));
     MessageCounts messages = accounts.messages(found.values());
     return results(
         judgement,
@@ -315,8 +319,7 @@ public final class Judge {
     String why =
         "These features were on and never exercised: %s. Give a longer --time, or leave them out with --features."
             .formatted(String.join(", ", idle));
-    return Optional.of(new InconclusiveReason(InconclusiveReason.Kind.NOTHING_AT_STAKE, why))
-        .filter(_ -> !idle.isEmpty());
+    return Optional.of(new InconclusiveReason(NOTHING_AT_STAKE, why)).filter(_ -> !idle.isEmpty());
   }
 
   /** Says which features were on, if the workload has a choice. */

@@ -1,5 +1,10 @@
 package org.ordeal.verdict;
 
+import static org.ordeal.history.InconclusiveReason.Kind.FAULT_WITHOUT_EVIDENCE;
+import static org.ordeal.history.InconclusiveReason.Kind.INCOMPLETE_HISTORY;
+import static org.ordeal.history.InconclusiveReason.Kind.INCOMPLETE_READ;
+import static org.ordeal.history.InconclusiveReason.Kind.UNDECIDED_CHECK;
+
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.LinkedHashSet;
@@ -15,7 +20,7 @@ import org.ordeal.history.Obligations.ObligationState;
 import org.ordeal.history.Operation;
 import org.ordeal.history.Results.Failure;
 import org.ordeal.history.Verdict;
-import org.ordeal.verdict.evidence.Accounts;
+import org.ordeal.verdict.evidence.Accounts.Violation;
 import org.ordeal.verdict.evidence.Causes;
 import org.ordeal.verdict.evidence.DiskFacts;
 import org.ordeal.verdict.guarantee.Ruling;
@@ -56,8 +61,7 @@ public record Judgement(
           AnomalyKind.NEVER_ASKED);
 
   private static final Set<InconclusiveReason.Kind> NOT_READ =
-      EnumSet.of(
-          InconclusiveReason.Kind.INCOMPLETE_READ, InconclusiveReason.Kind.INCOMPLETE_HISTORY);
+      EnumSet.of(INCOMPLETE_READ, INCOMPLETE_HISTORY);
 
   public Judgement {
     checks = Map.copyOf(checks);
@@ -81,15 +85,14 @@ public record Judgement(
       Waivers waivers,
       Map<String, CheckResult> results,
       List<String> unrecovered,
-      List<Accounts.Violation> violations,
+      List<Violation> violations,
       List<InconclusiveReason> ofHarness) {
     Map<String, CheckResult> checks = new TreeMap<>();
     List<CheckResult> failed = new ArrayList<>();
     List<CheckResult> waived = new ArrayList<>();
     Set<String> reasons = new LinkedHashSet<>();
     Set<String> facts = new LinkedHashSet<>();
-    // The harness's own inconclusive reasons come first: those of checks are
-    // often their consequence.
+    // The harness's own inconclusive reasons come first: those of checks often follow from them.
     List<InconclusiveReason> inconclusive = new ArrayList<>(ofHarness);
     boolean read =
         inconclusive.stream().map(InconclusiveReason::kind).noneMatch(NOT_READ::contains);
@@ -120,8 +123,7 @@ public record Judgement(
       } else if (judged.verdict() == Verdict.UNKNOWN) {
         inconclusive.add(
             new InconclusiveReason(
-                InconclusiveReason.Kind.UNDECIDED_CHECK,
-                name + ": " + Causes.asSentence(judged.reason())));
+                UNDECIDED_CHECK, name + ": " + Causes.asSentence(judged.reason())));
       }
       checks.put(name, judged.withStatuses(null));
     }
@@ -130,8 +132,7 @@ public record Judgement(
         .filter(fault -> !fault.tookEffect())
         .forEach(fault -> inconclusive.add(withoutEvidence(fault)));
     if (checks.isEmpty() && inconclusive.isEmpty()) {
-      inconclusive.add(
-          new InconclusiveReason(InconclusiveReason.Kind.UNDECIDED_CHECK, "No check was run."));
+      inconclusive.add(new InconclusiveReason(UNDECIDED_CHECK, "No check was run."));
     }
     Causes causes = new Causes(faults, violations);
     // Anomalies about messages come first: an unrecovered node may be their consequence.
@@ -152,9 +153,7 @@ public record Judgement(
         && violations.stream()
             .anyMatch(violation -> violation.count().state() == ObligationState.VIOLATED)) {
       inconclusive.add(
-          new InconclusiveReason(
-              InconclusiveReason.Kind.UNDECIDED_CHECK,
-              "An obligation is broken, and no check failed."));
+          new InconclusiveReason(UNDECIDED_CHECK, "An obligation is broken, and no check failed."));
     }
     if (!inconclusive.isEmpty()) {
       return new Judgement(
@@ -179,7 +178,7 @@ public record Judgement(
   }
 
   /** Returns when each failure showed that broke no obligation; the end of time if not known. */
-  List<Long> failedBeside(List<Accounts.Violation> violations) {
+  List<Long> failedBeside(List<Violation> violations) {
     return failures.stream()
         .filter(
             failure ->
@@ -236,7 +235,7 @@ public record Judgement(
             ? ""
             : " (" + fault.evidence().getLast().observation().replaceAll("\\.$", "") + ")";
     return new InconclusiveReason(
-        InconclusiveReason.Kind.FAULT_WITHOUT_EVIDENCE,
+        FAULT_WITHOUT_EVIDENCE,
         "There is no evidence that the planned fault %s:%s took effect%s."
             .formatted(fault.fault(), fault.target(), seen));
   }

@@ -30,7 +30,7 @@ import org.ordeal.history.typed.Op.ScanOp;
 import org.ordeal.history.typed.Op.SendOp;
 import org.ordeal.history.typed.ReadPath;
 import org.ordeal.history.typed.Sighting;
-import org.ordeal.model.run.RunEvidence;
+import org.ordeal.model.run.RunEvidence.Round;
 
 /**
  * One round of a series: the range of the history that ends with the round's read of the queues.
@@ -42,7 +42,7 @@ final class RoundRange {
   final long untilNanos;
   private final History whole;
   private final long afterNanos;
-  private final RunEvidence.Round round;
+  private final Round round;
 
   /** The operations of the range that a check of logs needs. */
   private final History own;
@@ -65,7 +65,7 @@ final class RoundRange {
   RoundRange(
       History whole,
       long afterNanos,
-      RunEvidence.Round round,
+      Round round,
       Map<String, NavigableMap<Long, IndexedMessage>> served) {
     this.whole = whole;
     this.afterNanos = afterNanos;

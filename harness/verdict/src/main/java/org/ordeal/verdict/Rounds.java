@@ -1,5 +1,11 @@
 package org.ordeal.verdict;
 
+import static java.util.stream.Collectors.joining;
+import static org.ordeal.history.InconclusiveReason.Kind.INCOMPLETE_HISTORY;
+import static org.ordeal.history.InconclusiveReason.Kind.INCOMPLETE_READ;
+import static org.ordeal.history.InconclusiveReason.Kind.SATURATED;
+import static org.ordeal.history.InconclusiveReason.Kind.UNDECIDED_CHECK;
+
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -12,7 +18,6 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.HistoryCheck;
@@ -22,13 +27,17 @@ import org.ordeal.history.FaultProof;
 import org.ordeal.history.InconclusiveReason;
 import org.ordeal.history.MessageCounts;
 import org.ordeal.history.Obligations;
+import org.ordeal.history.Obligations.Category;
 import org.ordeal.history.Operation;
 import org.ordeal.history.Results;
+import org.ordeal.history.Results.Failure;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.typed.History;
 import org.ordeal.history.typed.IndexedMessage;
 import org.ordeal.model.run.RunEvidence;
+import org.ordeal.model.run.RunEvidence.Round;
 import org.ordeal.model.run.RunInfo;
+import org.ordeal.model.run.RunInfo.Criteria;
 
 /**
  * The verdicts of the rounds of a series. The {@link Judge} judges the messages of each round as a
@@ -45,8 +54,7 @@ public record Rounds(
   private static final String ONLY_MEASURES = "availability";
 
   /** Inconclusive reasons about the whole run that hold for a round that had ended before, too. */
-  private static final Set<InconclusiveReason.Kind> SHARED =
-      Set.of(InconclusiveReason.Kind.SATURATED, InconclusiveReason.Kind.INCOMPLETE_HISTORY);
+  private static final Set<InconclusiveReason.Kind> SHARED = Set.of(SATURATED, INCOMPLETE_HISTORY);
 
   /** Returns the results of the last round; empty if the workload's checks need the whole run. */
   public Optional<Results> last() throws IOException {
@@ -57,7 +65,7 @@ public record Rounds(
   History withoutRoundReads() {
     long last =
         evidence.rounds().stream()
-            .map(RunEvidence.Round::roundReadNanos)
+            .map(Round::roundReadNanos)
             .filter(Objects::nonNull)
             .reduce(-1L, Math::max);
     return history.only(op -> op.startNanos() > last || !op.isRoundRead());
@@ -69,7 +77,7 @@ public record Rounds(
         round.proven().stream().filter(proof -> proof.verdict() == round.verdict()).toList();
     return decisive.isEmpty() || round.verdict() == Verdict.UNKNOWN
         ? round.reason()
-        : decisive.stream().map(FaultProof::message).collect(Collectors.joining(" "));
+        : decisive.stream().map(FaultProof::message).collect(joining(" "));
   }
 
   /** Judges the rounds from one on, each alone; none if no check of the workload can. */
@@ -86,11 +94,10 @@ public record Rounds(
     Map<String, NavigableMap<Long, IndexedMessage>> served = new HashMap<>();
     long after = Long.MIN_VALUE;
     for (int i = 0; i < evidence.rounds().size(); i++) {
-      RunEvidence.Round round = evidence.rounds().get(i);
+      Round round = evidence.rounds().get(i);
       RoundRange range = new RoundRange(logs, after, round, served);
       if (i >= from) {
-        RunInfo alone =
-            info.with(info.spec(), new RunInfo.Criteria(round.guarantee(), names, minSamples));
+        RunInfo alone = info.with(info.spec(), new Criteria(round.guarantee(), names, minSamples));
         WorkloadChecks checks = new WorkloadChecks(names, known);
         judged.add(new Judge(alone, evidence(round), range.asRun(), checks).judge(budget));
       }
@@ -99,7 +106,7 @@ public record Rounds(
     return judged;
   }
 
-  private RunEvidence evidence(RunEvidence.Round round) {
+  private RunEvidence evidence(Round round) {
     boolean last = round.roundReadNanos() == null;
     return new RunEvidence(
         round.of(evidence.faults()),
@@ -134,10 +141,9 @@ public record Rounds(
     // failed.
     boolean notReadToEnd =
         whole.unrecovered().isEmpty()
-            && whole.inconclusive().stream()
-                .anyMatch(cause -> cause.kind() == InconclusiveReason.Kind.INCOMPLETE_READ);
+            && whole.inconclusive().stream().anyMatch(cause -> cause.kind() == INCOMPLETE_READ);
     List<Results> rounds = new ArrayList<>();
-    for (RunEvidence.Round round : evidence.rounds()) {
+    for (Round round : evidence.rounds()) {
       Results own = alone.isEmpty() ? null : alone.get(rounds.size());
       List<FaultProof> proofs = whole.proven().isEmpty() ? List.of() : round.of(whole.proven());
       List<Verdict> told = proofs.stream().map(FaultProof::verdict).toList();
@@ -180,17 +186,13 @@ public record Rounds(
 
   /** A round does not judge messages that brokers hold back. */
   private static boolean isGone(Obligations.Count count) {
-    return count.kind() == Obligations.Category.SEND
+    return count.kind() == Category.SEND
         && Set.of(AnomalyKind.LOST.id(), AnomalyKind.UNREADABLE.id()).contains(count.reason());
   }
 
   /** Returns the results of a round whose verdict the whole history has given. */
   private Results part(
-      Results base,
-      RunEvidence.Round round,
-      List<FaultProof> proofs,
-      Verdict verdict,
-      String reason) {
+      Results base, Round round, List<FaultProof> proofs, Verdict verdict, String reason) {
     long gone = 0;
     long exposed = 0;
     for (FaultProof proof : proofs) {
@@ -217,7 +219,7 @@ public record Rounds(
         round.of(evidence.faults()),
         verdict == Verdict.FAIL ? base.failures() : List.of(),
         verdict == Verdict.UNKNOWN
-            ? List.of(new InconclusiveReason(InconclusiveReason.Kind.UNDECIDED_CHECK, reason))
+            ? List.of(new InconclusiveReason(UNDECIDED_CHECK, reason))
             : List.of(),
         List.of());
   }
@@ -234,7 +236,7 @@ public record Rounds(
         .forEach(proof -> proven.add(proof.with(proven.size(), proof.verdict(), proof.message())));
     whole.proven().stream().skip(proven.size()).forEach(proven::add);
     Results worst = whole;
-    Map<List<?>, Results.Failure> failures = new LinkedHashMap<>();
+    Map<List<?>, Failure> failures = new LinkedHashMap<>();
     whole.failures().forEach(one -> failures.merge(identity(one, whole), one, Rounds::either));
     Set<InconclusiveReason> inconclusive = new LinkedHashSet<>(whole.inconclusive());
     for (int i = 0; i < rounds.size(); i++) {
@@ -274,7 +276,7 @@ public record Rounds(
   }
 
   /** Returns the facts in which two accounts of one failure agree: what, how often, and when. */
-  private static List<?> identity(Results.Failure failure, Results of) {
+  private static List<?> identity(Failure failure, Results of) {
     var worst = failure.anomalies().entrySet().stream().min(Map.Entry.comparingByKey());
     Object when =
         failure.acknowledged() != null
@@ -292,10 +294,10 @@ public record Rounds(
   }
 
   /** Joins two accounts of one failure, whose messages must not be counted twice. */
-  private static Results.Failure either(Results.Failure one, Results.Failure other) {
+  private static Failure either(Failure one, Failure other) {
     Map<AnomalyKind, Long> all = new HashMap<>(one.anomalies());
     other.anomalies().forEach((kind, count) -> all.merge(kind, count, Math::max));
-    return new Results.Failure(
+    return new Failure(
         one.message(),
         all,
         one.unrecovered(),

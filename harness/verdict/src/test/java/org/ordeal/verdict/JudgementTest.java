@@ -144,7 +144,7 @@ class JudgementTest {
       nullValues = "none",
       value = {"none, PASS", "The time of 30 s was used up., UNKNOWN"})
   void shouldWaiveNothingThatACheckDidNotJudge(@Nullable String reason, Verdict verdict) {
-    CheckResult check = check(Map.of("lost", 3L), Map.of("lost", 3L)).inconclusive(reason);
+    CheckResult check = check(Map.of("lost", 3L), Map.of("lost", 3L)).withInconclusive(reason);
     Judgement judgement = judgement(MAY, check, List.of(), List.of(CUT));
     assertThat(judgement.verdict()).as(judgement.reason()).isEqualTo(verdict);
     assertThat(judgement(KEEPS, check, List.of(), List.of(CUT)).verdict()).isEqualTo(Verdict.FAIL);

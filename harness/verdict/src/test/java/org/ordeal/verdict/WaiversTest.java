@@ -31,6 +31,7 @@ import org.ordeal.history.ClusterEvent.RoleChanged;
 import org.ordeal.history.ClusterEvent.RolesUnknown;
 import org.ordeal.history.ClusterEvent.Stage;
 import org.ordeal.history.FaultRecord;
+import org.ordeal.history.FaultRecord.Evidence;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
@@ -45,6 +46,7 @@ import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.Guarantee;
 import org.ordeal.model.run.RunEvidence;
 import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.run.RunSpec.Servers;
 import org.ordeal.model.run.SampleRuns;
 import org.ordeal.model.store.RunDirectory;
 
@@ -65,7 +67,7 @@ class WaiversTest {
   private String key = "ordeal0-g0-0";
   private String leader = "n0";
   private String check = "durability";
-  private List<FaultRecord.Evidence> seen = List.of();
+  private List<Evidence> seen = List.of();
   private int nodes;
   private int sent;
   private long nanos;
@@ -269,7 +271,7 @@ class WaiversTest {
   void shouldWaiveATopicOnlyIfTheDiskOfItsMasterDroppedSomething(
       String node, FaultRecord.Fact fact, Verdict verdict, String why) throws IOException {
     check = "existence";
-    seen = List.of(new FaultRecord.Evidence(0, node, "", fact));
+    seen = List.of(new Evidence(0, node, "", fact));
     begin("async-master", "async", 2, "");
     call("create", "t", "t", "n0");
     takeDown("power-loss", Map.of("n0", 100, "n1", 100));
@@ -307,8 +309,8 @@ class WaiversTest {
 
   private void begin(String topology, String flush, int size, String properties)
       throws IOException {
-    RunSpec.Servers cluster =
-        new RunSpec.Servers(
+    Servers cluster =
+        new Servers(
             UsageException.parse("topology", Topology.class, topology),
             UsageException.parse("flush", Flush.class, flush),
             size,

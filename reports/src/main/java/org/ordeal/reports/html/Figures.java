@@ -1,9 +1,10 @@
 package org.ordeal.reports.html;
 
+import static java.util.stream.Collectors.joining;
+
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Verdict;
 
@@ -25,7 +26,7 @@ public final class Figures {
                     (one.getKey() instanceof AnomalyKind kind ? kind.id() : one.getKey())
                         + " "
                         + count(one.getValue()))
-            .collect(Collectors.joining(", "));
+            .collect(joining(", "));
   }
 
   /** A rate or another number in three digits: 12.3, 950, 4.2k. */

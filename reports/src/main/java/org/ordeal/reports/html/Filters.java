@@ -1,5 +1,8 @@
 package org.ordeal.reports.html;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toList;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.pebbletemplates.pebble.extension.AbstractExtension;
@@ -23,7 +26,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -94,9 +96,7 @@ final class Filters extends AbstractExtension {
   /** Groups elements by a property, in the order in which its values come. */
   private static Map<Object, List<Object>> groupBy(List<Object> all, String property) {
     return all.stream()
-        .collect(
-            Collectors.groupingBy(
-                one -> property(one, property), LinkedHashMap::new, Collectors.toList()));
+        .collect(groupingBy(one -> property(one, property), LinkedHashMap::new, toList()));
   }
 
   /** Returns the elements for which a condition holds, such as {@code outcome=BROKEN}. */

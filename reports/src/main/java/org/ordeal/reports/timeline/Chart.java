@@ -1,11 +1,12 @@
 package org.ordeal.reports.timeline;
 
+import static java.util.stream.Collectors.joining;
+
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.LongSummaryStatistics;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.ordeal.reports.html.Figures;
@@ -37,7 +38,7 @@ public record Chart(List<Curve> curves, List<Level> levels) {
                           "%.1f %.2f",
                           Math.clamp(point.x, 0, 1) * 1000,
                           height(point.share)))
-              .collect(Collectors.joining("L", "M", points.isEmpty() ? "0 0" : "")));
+              .collect(joining("L", "M", points.isEmpty() ? "0 0" : "")));
     }
 
     /**

@@ -44,7 +44,7 @@ import org.ordeal.workloads.application.OrderedPops.PopSource;
 import org.ordeal.workloads.client.ClientEnvironment;
 import org.ordeal.workloads.client.Outcomes;
 import org.ordeal.workloads.client.SendOutcome;
-import org.ordeal.workloads.client.Sender;
+import org.ordeal.workloads.client.Sender.Sent;
 import org.ordeal.workloads.client.WholeMessage;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Request;
@@ -111,7 +111,7 @@ public final class ClassicLibrary implements ClientLibrary {
   }
 
   @Override
-  public Sender.Sent send(Layout.Queue queue, List<WholeMessage> messages) {
+  public Sent send(Layout.Queue queue, List<WholeMessage> messages) {
     List<Message> batch = messages.stream().map(message -> message.to(queue.topic())).toList();
     return batch.size() == 1
         ? environment.sender().send(queue, batch.getFirst(), load.sendTimeoutMillis())
@@ -119,8 +119,7 @@ public final class ClassicLibrary implements ClientLibrary {
   }
 
   @Override
-  public Sender.Sent sendLater(
-      Layout.Queue queue, WholeMessage whole, long delayMillis, int level) {
+  public Sent sendLater(Layout.Queue queue, WholeMessage whole, long delayMillis, int level) {
     Message message = whole.to(queue.topic());
     if (level > 0) {
       message.setDelayTimeLevel(level);

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.history.messaging.Subscription;
 import org.ordeal.workloads.client.ClientEnvironment;
 import org.ordeal.workloads.client.SendOutcome;
-import org.ordeal.workloads.client.Sender;
+import org.ordeal.workloads.client.Sender.Sent;
 import org.ordeal.workloads.client.WholeMessage;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Request;
@@ -53,14 +53,14 @@ public interface ClientLibrary extends AutoCloseable {
   record Received(String topic, String place, long offset, String value, int retries) {}
 
   /** Sends one message, or several as a batch. Those for one queue of a FIFO topic are in order. */
-  Sender.Sent send(Layout.Queue queue, List<WholeMessage> messages);
+  Sent send(Layout.Queue queue, List<WholeMessage> messages);
 
   /**
    * Sends a delayed message.
    *
    * @param level the delay level that means this delay; 0 for a timer
    */
-  Sender.Sent sendLater(Layout.Queue queue, WholeMessage message, long delayMillis, int level);
+  Sent sendLater(Layout.Queue queue, WholeMessage message, long delayMillis, int level);
 
   /**
    * Sends a half message and, if it is acknowledged, tells the broker what {@code local} decides.

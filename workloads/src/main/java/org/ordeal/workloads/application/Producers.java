@@ -14,7 +14,8 @@ import org.ordeal.workloads.application.ClientLibrary.Received;
 import org.ordeal.workloads.client.MessageSizes;
 import org.ordeal.workloads.client.Operations;
 import org.ordeal.workloads.client.SendOutcome;
-import org.ordeal.workloads.client.Sender;
+import org.ordeal.workloads.client.SendOutcome.Certainty;
+import org.ordeal.workloads.client.Sender.Sent;
 import org.ordeal.workloads.client.WholeMessage;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.recorder.RecordedProcess;
@@ -65,14 +66,12 @@ public final class Producers {
               queue.key(),
               sizes.inBatchOf(size).message(BatchCheck.value(batch, i, size))));
     }
-    Sender.Sent sent = library.send(queue, messages);
+    Sent sent = library.send(queue, messages);
     Long start = sent.offset();
     for (int i = 0; i < size; i++) {
       Long offset = start == null || start < 0 ? start : Long.valueOf(start + i);
       Operations.complete(
-          processes.get(i),
-          messages.get(i).value(),
-          new Sender.Sent(sent.outcome(), offset, sent.node()));
+          processes.get(i), messages.get(i).value(), new Sent(sent.outcome(), offset, sent.node()));
     }
     idle.addAll(processes.subList(1, size));
   }
@@ -81,8 +80,8 @@ public final class Producers {
   public void sendLater(RecordedProcess process, Layout.Queue queue, long delayMillis, int level) {
     WholeMessage message =
         begin(process, queue.key(), sizes.message(delayMillis + "ms-" + process.uniqueValue()));
-    Sender.Sent sent = library.sendLater(queue, message, delayMillis, level);
-    if (sent.outcome().kind() == SendOutcome.Certainty.ACKNOWLEDGED) {
+    Sent sent = library.sendLater(queue, message, delayMillis, level);
+    if (sent.outcome().kind() == Certainty.ACKNOWLEDGED) {
       process.ok(sent.node(), message.value());
     } else {
       Operations.complete(process, message.value(), sent);
@@ -114,7 +113,7 @@ public final class Producers {
     if (decided[0]) {
       process.ok(null, told); // It is on its way; nobody is told whether it arrives.
     } else {
-      Operations.complete(process, value, new Sender.Sent(outcome, null, null));
+      Operations.complete(process, value, new Sent(outcome, null, null));
     }
   }
 

@@ -15,11 +15,15 @@ import org.apache.rocketmq.client.exception.MQClientException;
 import org.apache.rocketmq.common.MQVersion;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.messaging.DeliveryOperations;
+import org.ordeal.workloads.client.ClientProgram.Traffic;
 import org.ordeal.workloads.control.ClientControl;
 import org.ordeal.workloads.control.ControlServer;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Reply;
+import org.ordeal.workloads.control.Reply.LoadProgress;
 import org.ordeal.workloads.control.Request;
+import org.ordeal.workloads.control.Request.FinalRead;
+import org.ordeal.workloads.control.Request.RoundRead;
 import org.ordeal.workloads.recorder.RecordedProcess;
 import org.ordeal.workloads.recorder.Recorder;
 
@@ -140,11 +144,11 @@ public final class ClientNode implements AutoCloseable {
           running().hold(hold.held());
           yield new Reply.Done();
         }
-        case Request.RoundRead roundRead ->
+        case RoundRead roundRead ->
             new FinalReader(wire, recorder, topics, marks.next(roundRead.old()))
                 .finalRead(roundRead.finalRead());
         case Request.Follow follow -> follow(follow.layout());
-        case Request.FinalRead finalRead -> {
+        case FinalRead finalRead -> {
           endFollowing();
           program(finalRead.workload()).settle(finalRead);
           yield new FinalReader(wire, recorder, topics, null).finalRead(finalRead);
@@ -223,8 +227,7 @@ public final class ClientNode implements AutoCloseable {
     return new Reply.Done();
   }
 
-  private ClientProgram.Traffic traffic(Request.Load wanted, ClientProgram program)
-      throws Exception {
+  private Traffic traffic(Request.Load wanted, ClientProgram program) throws Exception {
     SplittableRandom random = new SplittableRandom(wanted.seed() * 31 + config.name().hashCode());
     return program.traffic(wanted, random);
   }
@@ -246,7 +249,7 @@ public final class ClientNode implements AutoCloseable {
   }
 
   private Reply stopLoad(long graceMillis) throws InterruptedException, IOException {
-    Reply.LoadProgress progress = running().stop(graceMillis);
+    LoadProgress progress = running().stop(graceMillis);
     endWarmUp();
     return progress;
   }

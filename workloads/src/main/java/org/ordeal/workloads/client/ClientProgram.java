@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.random.RandomGenerator;
 import org.ordeal.workloads.control.Request;
+import org.ordeal.workloads.control.Request.FinalRead;
 import org.ordeal.workloads.recorder.RecordedProcess;
 
 /**
@@ -42,7 +43,7 @@ public interface ClientProgram {
    * Waits, bounded, until the system has nothing left to do; called after the load and the recovery
    * and before the final read, on one client node. What {@link #traffic} began goes on meanwhile.
    */
-  default void settle(Request.FinalRead finalRead) throws Exception {}
+  default void settle(FinalRead finalRead) throws Exception {}
 
   /** Ends what outlives a load. A client node keeps one program for all loads of a run. */
   default void close() {}

@@ -5,6 +5,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.rocketmq.client.exception.MQBrokerException;
 import org.apache.rocketmq.remoting.exception.RemotingException;
+import org.ordeal.workloads.client.BrokerWire.Pulled;
 import org.ordeal.workloads.client.QueueReader.PullSource;
 
 /**
@@ -36,7 +37,7 @@ final class DeadOffsets implements PullSource {
   }
 
   @Override
-  public BrokerWire.Pulled pull(long offset, int messages)
+  public Pulled pull(long offset, int messages)
       throws RemotingException, MQBrokerException, InterruptedException {
     for (int failures = 0; !dead.contains(offset); ) {
       int asked = offset < singlyUntil ? 1 : messages;
@@ -53,6 +54,6 @@ final class DeadOffsets implements PullSource {
         }
       }
     }
-    return new BrokerWire.Pulled(0, offset + 1, 0, 0, List.of(), null);
+    return new Pulled(0, offset + 1, 0, 0, List.of(), null);
   }
 }

@@ -1,5 +1,8 @@
 package org.ordeal.workloads.client;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.toList;
 import static org.ordeal.workloads.client.BrokerCalls.inParallel;
 import static org.ordeal.workloads.client.BrokerCalls.retrying;
 
@@ -10,16 +13,19 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import org.apache.rocketmq.client.exception.MQBrokerException;
 import org.apache.rocketmq.common.message.MessageExt;
 import org.apache.rocketmq.remoting.exception.RemotingException;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.LogOperations;
+import org.ordeal.workloads.client.EndWatch.Ends;
 import org.ordeal.workloads.client.EndWatch.UncertainEnd;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Reply;
-import org.ordeal.workloads.control.Request;
+import org.ordeal.workloads.control.Reply.NodeRead;
+import org.ordeal.workloads.control.Reply.ReadResult;
+import org.ordeal.workloads.control.Reply.ReadStatus;
+import org.ordeal.workloads.control.Request.FinalRead;
 import org.ordeal.workloads.control.ServingNode;
 import org.ordeal.workloads.recorder.RecordedProcess;
 import org.ordeal.workloads.recorder.Recorder;
@@ -31,8 +37,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>First the end must be an end: a probe is acknowledged by each group, so that whatever its log
  * held before is decided, and then all nodes of a group must name the same end of every queue (see
- * {@link EndWatch}). A node that never gets there is told as {@link Reply.ReadStatus#UNRECOVERED},
- * and is read as far as it can be.
+ * {@link EndWatch}). A node that never gets there is told as {@link ReadStatus#UNRECOVERED}, and is
+ * read as far as it can be.
  *
  * <p>In the history: {@code drain} operations (key: the queue, node: the node that was read, ok
  * value: a list of {@code [offset, value]}), and behind the last of them one {@code drain-end}. Its
@@ -74,24 +80,20 @@ final class FinalReader {
   }
 
   /** Reads all groups to their ends, in parallel. */
-  Reply.ReadResult finalRead(Request.FinalRead request) throws InterruptedException {
+  ReadResult finalRead(FinalRead request) throws InterruptedException {
     Map<String, List<ServingNode>> groups =
-        request.nodes().stream()
-            .collect(Collectors.groupingBy(ServingNode::group, TreeMap::new, Collectors.toList()));
-    Map<String, Reply.NodeRead> reads = new ConcurrentHashMap<>();
+        request.nodes().stream().collect(groupingBy(ServingNode::group, TreeMap::new, toList()));
+    Map<String, NodeRead> reads = new ConcurrentHashMap<>();
     inParallel(
         groups.entrySet(), group -> readGroup(request, group.getKey(), group.getValue(), reads));
-    return new Reply.ReadResult(
+    return new ReadResult(
         request.nodes().stream()
             .map(node -> reads.getOrDefault(node.node(), aborted(node, 0, INTERRUPTED)))
             .toList());
   }
 
   private void readGroup(
-      Request.FinalRead request,
-      String group,
-      List<ServingNode> nodes,
-      Map<String, Reply.NodeRead> reads) {
+      FinalRead request, String group, List<ServingNode> nodes, Map<String, NodeRead> reads) {
     List<Layout.Queue> queues =
         request.layout().queues().stream().filter(queue -> queue.group().equals(group)).toList();
     long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(request.timeoutMillis());
@@ -125,7 +127,7 @@ final class FinalReader {
     }
     EndWatch watch = new EndWatch();
     while (true) {
-      Map<String, Map<String, EndWatch.Ends>> told = new HashMap<>();
+      Map<String, Map<String, Ends>> told = new HashMap<>();
       Map<String, String> silent = new HashMap<>();
       for (ServingNode node : nodes) {
         try {
@@ -146,24 +148,24 @@ final class FinalReader {
     }
   }
 
-  private Map<String, EndWatch.Ends> endsOf(ServingNode node, List<Layout.Queue> queues)
+  private Map<String, Ends> endsOf(ServingNode node, List<Layout.Queue> queues)
       throws RemotingException, MQBrokerException, InterruptedException {
-    Map<String, EndWatch.Ends> ends = new HashMap<>();
+    Map<String, Ends> ends = new HashMap<>();
     for (Layout.Queue queue : queues) {
       ends.put(queue.key(), endsOf(node, queue));
     }
     return ends;
   }
 
-  private EndWatch.Ends endsOf(ServingNode node, Layout.Queue queue)
+  private Ends endsOf(ServingNode node, Layout.Queue queue)
       throws RemotingException, MQBrokerException, InterruptedException {
     long max = Math.max(0, wire.maxOffset(node.address(), queue, REQUEST_MILLIS));
     // A node that has no consume queue file yet names a first offset of -1 or 0.
     long min = Math.max(0, wire.minOffset(node.address(), queue, REQUEST_MILLIS));
     try {
-      return new EndWatch.Ends(min, max, new QueueReader(source(node, queue)).servedEnd(min, max));
+      return new Ends(min, max, new QueueReader(source(node, queue)).servedEnd(min, max));
     } catch (RemotingException | MQBrokerException ofThisQueue) {
-      return new EndWatch.Ends(min, max, max); // its own final read will fail, and no other
+      return new Ends(min, max, max); // its own final read will fail, and no other
     }
   }
 
@@ -175,7 +177,7 @@ final class FinalReader {
                 (at, maximum) -> wire.pull(node.address(), queue, at, maximum, REQUEST_MILLIS)));
   }
 
-  private Reply.NodeRead readNode(
+  private NodeRead readNode(
       ServingNode node, List<Layout.Queue> queues, UncertainEnds uncertainEnds, long deadline) {
     RecordedProcess process = recorder.newProcess();
     long messages = 0;
@@ -204,9 +206,9 @@ final class FinalReader {
           messages,
           "The final read of %s failed: %s".formatted(node.node(), Outcomes.text(e)));
     }
-    return new Reply.NodeRead(
+    return new NodeRead(
         node.node(),
-        reason == null ? Reply.ReadStatus.COMPLETE : Reply.ReadStatus.UNRECOVERED,
+        reason == null ? ReadStatus.COMPLETE : ReadStatus.UNRECOVERED,
         messages,
         reason);
   }
@@ -234,7 +236,7 @@ final class FinalReader {
                 retrying(
                     deadline,
                     () -> wire.pull(node.address(), queue, tag, at, maximum, REQUEST_MILLIS)));
-    EndWatch.Ends ends = retrying(deadline, () -> endsOf(node, queue));
+    Ends ends = retrying(deadline, () -> endsOf(node, queue));
     long first = Math.max(ends.min(), marks == null ? 0 : marks.start(queue));
     long offset = first;
     long named = ends.named();
@@ -255,7 +257,7 @@ final class FinalReader {
         if (skipped.isEmpty()) {
           process.ok(node.node(), pairs(found, queue));
         } else {
-          String offsets = skipped.stream().map(String::valueOf).collect(Collectors.joining(" "));
+          String offsets = skipped.stream().map(String::valueOf).collect(joining(" "));
           process.ok(node.node(), pairs(found, queue), LogOperations.SKIPPED_BY_TAG + offsets);
         }
         if (marks != null) {
@@ -295,7 +297,7 @@ final class FinalReader {
     return pairs;
   }
 
-  private static Reply.NodeRead aborted(ServingNode node, long messages, String reason) {
-    return new Reply.NodeRead(node.node(), Reply.ReadStatus.ABORTED, messages, reason);
+  private static NodeRead aborted(ServingNode node, long messages, String reason) {
+    return new NodeRead(node.node(), ReadStatus.ABORTED, messages, reason);
   }
 }

@@ -15,7 +15,7 @@ import org.apache.rocketmq.remoting.protocol.subscription.SubscriptionGroupConfi
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.anomaly.AnomalyDetails.MetadataKind;
 import org.ordeal.workloads.control.Layout;
-import org.ordeal.workloads.control.Request;
+import org.ordeal.workloads.control.Request.FinalRead;
 import org.ordeal.workloads.control.ServingNode;
 import org.ordeal.workloads.recorder.RecordedProcess;
 
@@ -23,7 +23,7 @@ import org.ordeal.workloads.recorder.RecordedProcess;
  * Records {@link LogOperations#IDLE_STATE} of each broker. The load writes its own state again and
  * again, and so repairs what a checkpoint or a snapshot leaves out; nothing repairs this.
  */
-record IdleState(BrokerWire wire, RecordedProcess process, Request.FinalRead cluster) {
+record IdleState(BrokerWire wire, RecordedProcess process, FinalRead cluster) {
 
   private static final long REQUEST_MILLIS = 3_000;
   private static final int TRIES = 3;

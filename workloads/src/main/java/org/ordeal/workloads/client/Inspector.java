@@ -27,10 +27,13 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.LogOperations.Lookup;
 import org.ordeal.history.messaging.Feature;
+import org.ordeal.workloads.client.BrokerWire.Pulled;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Leadership;
-import org.ordeal.workloads.control.Reply;
-import org.ordeal.workloads.control.Request;
+import org.ordeal.workloads.control.Reply.NodeRead;
+import org.ordeal.workloads.control.Reply.ReadResult;
+import org.ordeal.workloads.control.Reply.ReadStatus;
+import org.ordeal.workloads.control.Request.FinalRead;
 import org.ordeal.workloads.control.ServingNode;
 import org.ordeal.workloads.recorder.RecordedProcess;
 
@@ -57,7 +60,7 @@ final class Inspector {
 
   private final BrokerWire wire;
   private final RecordedProcess process;
-  private final Request.FinalRead cluster;
+  private final FinalRead cluster;
   private long indexedNanos;
 
   /**
@@ -65,16 +68,16 @@ final class Inspector {
    *
    * @param wire one that has no connection yet
    */
-  Inspector(BrokerWire wire, RecordedProcess process, Request.FinalRead cluster) {
+  Inspector(BrokerWire wire, RecordedProcess process, FinalRead cluster) {
     this.wire = wire;
     this.process = process;
     this.cluster = cluster;
   }
 
   /** Waits, within the request's bound, until each NameServer has every route. */
-  Reply.ReadResult routes(List<String> nameServers) throws InterruptedException {
+  ReadResult routes(List<String> nameServers) throws InterruptedException {
     long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(cluster.timeoutMillis());
-    List<Reply.NodeRead> answers = new ArrayList<>();
+    List<NodeRead> answers = new ArrayList<>();
     for (String address : nameServers) {
       String node = ClientEnvironment.nodeAt(address);
       process.invoke(LogOperations.ROUTES, null, node, null);
@@ -96,11 +99,10 @@ final class Inspector {
         }
         Thread.sleep(process.isOpen() ? RETRY_MILLIS : 0);
       }
-      Reply.ReadStatus outcome =
-          problem == null ? Reply.ReadStatus.COMPLETE : Reply.ReadStatus.UNRECOVERED;
-      answers.add(new Reply.NodeRead(node, outcome, 0, problem));
+      ReadStatus outcome = problem == null ? ReadStatus.COMPLETE : ReadStatus.UNRECOVERED;
+      answers.add(new NodeRead(node, outcome, 0, problem));
     }
-    return new Reply.ReadResult(answers);
+    return new ReadResult(answers);
   }
 
   /** Names a topic of a leader that a NameServer does not route to that group's leader. */
@@ -236,7 +238,7 @@ final class Inspector {
       throws RemotingException, MQBrokerException, InterruptedException {
     long offset = 0;
     for (int tries = 0; tries < TRIES; tries++) {
-      BrokerWire.Pulled pulled = wire.pull(node.address(), queue, offset, 1, REQUEST_MILLIS);
+      Pulled pulled = wire.pull(node.address(), queue, offset, 1, REQUEST_MILLIS);
       if (!pulled.messages().isEmpty()) {
         return pulled.messages().getFirst().getQueueOffset();
       }

@@ -12,7 +12,8 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.workloads.client.ClientProgram.LaneStep;
 import org.ordeal.workloads.client.ClientProgram.LoadStep;
-import org.ordeal.workloads.control.Reply;
+import org.ordeal.workloads.client.ClientProgram.Traffic;
+import org.ordeal.workloads.control.Reply.LoadProgress;
 import org.ordeal.workloads.control.Request;
 import org.ordeal.workloads.control.RunningLoad;
 import org.ordeal.workloads.recorder.RecordedProcess;
@@ -48,7 +49,7 @@ public final class LoadGenerator implements RunningLoad {
 
   private final Recorder recorder;
   private final Request.Load load;
-  private final ClientProgram.Traffic traffic;
+  private final Traffic traffic;
   private final boolean closed;
 
   /** Operations that a closed load has yet to hand to its processes. */
@@ -64,8 +65,7 @@ public final class LoadGenerator implements RunningLoad {
   private volatile boolean stopped;
   private volatile boolean held;
 
-  private LoadGenerator(
-      Recorder recorder, Request.Load load, ClientProgram.Traffic traffic, boolean closed) {
+  private LoadGenerator(Recorder recorder, Request.Load load, Traffic traffic, boolean closed) {
     this.recorder = recorder;
     this.load = load;
     this.traffic = traffic;
@@ -75,14 +75,12 @@ public final class LoadGenerator implements RunningLoad {
   }
 
   /** Starts a load at its rate. */
-  public static LoadGenerator start(
-      Recorder recorder, Request.Load load, ClientProgram.Traffic traffic) {
+  public static LoadGenerator start(Recorder recorder, Request.Load load, Traffic traffic) {
     return start(new LoadGenerator(recorder, load, traffic, false));
   }
 
   /** Starts a load that goes as fast as the system carries it. */
-  static LoadGenerator startWarmUp(
-      Recorder recorder, Request.Load load, ClientProgram.Traffic traffic) {
+  static LoadGenerator startWarmUp(Recorder recorder, Request.Load load, Traffic traffic) {
     return start(new LoadGenerator(recorder, load, traffic, true));
   }
 
@@ -90,8 +88,8 @@ public final class LoadGenerator implements RunningLoad {
    * Runs a number of operations as fast as the system carries them, and returns their counts. The
    * load's rate is ignored.
    */
-  public static Reply.LoadProgress burst(
-      Recorder recorder, Request.Load load, ClientProgram.Traffic traffic, int operations)
+  public static LoadProgress burst(
+      Recorder recorder, Request.Load load, Traffic traffic, int operations)
       throws InterruptedException {
     LoadGenerator generator = new LoadGenerator(recorder, load, traffic, true);
     generator.remaining = operations;
@@ -112,7 +110,7 @@ public final class LoadGenerator implements RunningLoad {
   }
 
   private static LoadGenerator start(LoadGenerator generator) {
-    ClientProgram.Traffic traffic = generator.traffic;
+    Traffic traffic = generator.traffic;
     List<Integer> processes = traffic.lanes();
     for (int lane = 0; lane < processes.size(); lane++) {
       BlockingQueue<Due> queue =
@@ -224,13 +222,13 @@ public final class LoadGenerator implements RunningLoad {
   }
 
   @Override
-  public Reply.LoadProgress progress() {
+  public LoadProgress progress() {
     long waiting = lanes.stream().mapToLong(BlockingQueue::size).sum();
     return tally.progress(pacing, waiting, skipped.sum());
   }
 
   @Override
-  public Reply.LoadProgress stop(long graceMillis) throws InterruptedException {
+  public LoadProgress stop(long graceMillis) throws InterruptedException {
     stopped = true;
     LockSupport.unpark(pacer);
     pacer.join();

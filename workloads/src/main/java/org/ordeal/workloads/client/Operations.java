@@ -11,10 +11,12 @@ import org.apache.rocketmq.remoting.exception.RemotingException;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.LogOperations;
+import org.ordeal.workloads.client.BrokerWire.Pulled;
 import org.ordeal.workloads.client.BrokerWire.QueueEnd;
 import org.ordeal.workloads.client.MasterRoute.MasterCall;
 import org.ordeal.workloads.client.MasterRoute.OnFailure;
 import org.ordeal.workloads.client.MasterRoute.UnusableAnswer;
+import org.ordeal.workloads.client.Sender.Sent;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.recorder.RecordedProcess;
 
@@ -58,7 +60,7 @@ public final class Operations {
   }
 
   /** Records what became of a send; returns the offset where it was acknowledged. */
-  public static @Nullable Long complete(RecordedProcess process, String value, Sender.Sent sent) {
+  public static @Nullable Long complete(RecordedProcess process, String value, Sent sent) {
     SendOutcome outcome = sent.outcome();
     switch (outcome.kind()) {
       case ACKNOWLEDGED -> {
@@ -113,7 +115,7 @@ public final class Operations {
   }
 
   /** A slave answers PULL_RETRY_IMMEDIATELY instead: not the word of a leader. */
-  private static boolean beyondTheEnd(BrokerWire.Pulled pulled, long offset) {
+  private static boolean beyondTheEnd(Pulled pulled, long offset) {
     return (pulled.code() == ResponseCode.PULL_NOT_FOUND
             || pulled.code() == ResponseCode.PULL_OFFSET_MOVED)
         && offset >= pulled.max();
@@ -212,7 +214,7 @@ public final class Operations {
     String node = ClientEnvironment.nodeAt(address);
     process.invoke(LogOperations.POLL, queue.key(), node, offset);
     try {
-      BrokerWire.Pulled pulled =
+      Pulled pulled =
           environment
               .wire()
               .pull(address, queue, offset, BrokerWire.PULL_MESSAGES, pullTimeoutMillis);

@@ -3,6 +3,7 @@ package org.ordeal.workloads.client;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import org.ordeal.workloads.client.ClientProgram.Background;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.recorder.RecordedProcess;
 
@@ -14,7 +15,7 @@ public final class QueueFollower {
   private QueueFollower() {}
 
   /** A reader that asks the master of the queue's group. */
-  public static ClientProgram.Background of(Operations operations, Layout.Queue queue) {
+  public static Background of(Operations operations, Layout.Queue queue) {
     return following((process, offset) -> operations.poll(process, queue, offset));
   }
 
@@ -23,7 +24,7 @@ public final class QueueFollower {
    * reads an older message again: while no master takes messages, an empty answer would not show
    * that anybody serves the queue.
    */
-  public static ClientProgram.Background ofAnyReplica(Operations operations, Layout.Queue queue) {
+  public static Background ofAnyReplica(Operations operations, Layout.Queue queue) {
     return following(
         (process, offset) -> {
           long next = operations.pollAnyReplica(process, queue, offset);
@@ -37,7 +38,7 @@ public final class QueueFollower {
   /**
    * Returns a reader that follows a queue on each replica but the master, also a deposed master.
    */
-  public static ClientProgram.Background ofFollowers(
+  public static Background ofFollowers(
       ClientEnvironment environment, Operations operations, Layout.Queue queue) {
     Map<String, Long> offsets = new ConcurrentHashMap<>();
     return process -> {
@@ -55,7 +56,7 @@ public final class QueueFollower {
     long from(RecordedProcess process, long offset) throws InterruptedException;
   }
 
-  private static ClientProgram.Background following(Poll poll) {
+  private static Background following(Poll poll) {
     AtomicLong offset = new AtomicLong();
     return process -> {
       long next = poll.from(process, offset.get());

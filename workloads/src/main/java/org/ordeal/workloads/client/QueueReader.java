@@ -10,6 +10,7 @@ import java.util.concurrent.Future;
 import org.apache.rocketmq.client.exception.MQBrokerException;
 import org.apache.rocketmq.common.message.MessageExt;
 import org.apache.rocketmq.remoting.exception.RemotingException;
+import org.ordeal.workloads.client.BrokerWire.Pulled;
 
 /**
  * Reads one queue of one node, past offsets at which the node serves nothing.
@@ -24,7 +25,7 @@ public final class QueueReader {
   @FunctionalInterface
   public interface PullSource {
     /** Pulls at most so many messages, beginning at an offset. */
-    BrokerWire.Pulled pull(long offset, int messages)
+    Pulled pull(long offset, int messages)
         throws RemotingException, MQBrokerException, InterruptedException;
   }
 
@@ -124,7 +125,7 @@ public final class QueueReader {
     return end;
   }
 
-  private static long firstOf(BrokerWire.Pulled pulled, long from, long end) {
+  private static long firstOf(Pulled pulled, long from, long end) {
     return pulled.messages().stream()
         .mapToLong(MessageExt::getQueueOffset)
         .filter(offset -> offset >= from && offset < end)

@@ -1,10 +1,12 @@
 package org.ordeal.workloads.client;
 
+import static java.util.stream.Collectors.toMap;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import java.util.stream.Collectors;
+import org.ordeal.workloads.client.ClientProgram.Background;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.recorder.RecordedProcess;
 import org.ordeal.workloads.recorder.Recorder;
@@ -25,7 +27,7 @@ public final class Readers implements AutoCloseable {
   private volatile boolean stopped;
 
   /** Starts readers, given by the names of their threads. */
-  Readers(Recorder recorder, Map<String, ClientProgram.Background> readers) {
+  Readers(Recorder recorder, Map<String, Background> readers) {
     threads =
         readers.entrySet().stream()
             .map(
@@ -38,15 +40,12 @@ public final class Readers implements AutoCloseable {
 
   /** Starts one reader for each queue, for {@link ClientProgram#settle}. */
   public static Readers ofQueues(
-      Recorder recorder,
-      List<Layout.Queue> queues,
-      Function<Layout.Queue, ClientProgram.Background> reader) {
+      Recorder recorder, List<Layout.Queue> queues, Function<Layout.Queue, Background> reader) {
     return new Readers(
-        recorder,
-        queues.stream().collect(Collectors.toMap(queue -> "settle-" + queue.key(), reader)));
+        recorder, queues.stream().collect(toMap(queue -> "settle-" + queue.key(), reader)));
   }
 
-  private void repeat(ClientProgram.Background reader, RecordedProcess process) {
+  private void repeat(Background reader, RecordedProcess process) {
     while (!stopped && LoadGenerator.attempt(reader::run, process)) {}
   }
 

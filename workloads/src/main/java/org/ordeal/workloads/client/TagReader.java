@@ -7,6 +7,7 @@ import java.util.TreeSet;
 import org.apache.rocketmq.client.exception.MQBrokerException;
 import org.apache.rocketmq.common.message.MessageExt;
 import org.apache.rocketmq.remoting.exception.RemotingException;
+import org.ordeal.workloads.client.BrokerWire.Pulled;
 
 /**
  * Reads messages of one queue of one node again, as the consumers of their tags do. A broker
@@ -23,7 +24,7 @@ record TagReader(TagSource source) {
   /** Pulls with a subscription; see {@link BrokerWire#pull}. */
   @FunctionalInterface
   interface TagSource {
-    BrokerWire.Pulled pull(String subscription, long offset, int messages)
+    Pulled pull(String subscription, long offset, int messages)
         throws RemotingException, MQBrokerException, InterruptedException;
   }
 

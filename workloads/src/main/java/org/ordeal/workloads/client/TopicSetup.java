@@ -14,6 +14,8 @@ import org.apache.rocketmq.remoting.exception.RemotingException;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
 import org.apache.rocketmq.remoting.protocol.route.QueueData;
 import org.ordeal.history.messaging.MessageType;
+import org.ordeal.workloads.client.SendOutcome.Certainty;
+import org.ordeal.workloads.client.Sender.Sent;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Reply;
 import org.ordeal.workloads.control.Request;
@@ -163,13 +165,13 @@ record TopicSetup(
   private void probe(String group, Duration timeout, Map<String, String> refused) {
     long start = System.nanoTime();
     while (true) {
-      Sender.Sent sent =
+      Sent sent =
           sender.send(
               new Layout.Queue(access.probeTopic(), group, access.probeQueue()),
               new Message(access.probeTopic(), MessageBody.of(Request.Probe.VALUE, 0)),
               REQUEST_MILLIS);
 
-      if (sent.outcome().kind() == SendOutcome.Certainty.ACKNOWLEDGED) {
+      if (sent.outcome().kind() == Certainty.ACKNOWLEDGED) {
 
         return;
       }

@@ -1,6 +1,7 @@
 package org.ordeal.workloads.control;
 
 import java.io.IOException;
+import org.ordeal.workloads.control.Reply.LoadProgress;
 
 /** A load that has started, in this process or in a client node. Used by one thread. */
 public interface RunningLoad {
@@ -9,7 +10,7 @@ public interface RunningLoad {
    *
    * @throws IOException if the client itself has failed
    */
-  Reply.LoadProgress progress() throws IOException, InterruptedException;
+  LoadProgress progress() throws IOException, InterruptedException;
 
   /**
    * Begins no more operations, waits for those under way, and returns the final counts.
@@ -17,5 +18,5 @@ public interface RunningLoad {
    * @param graceMillis how long to wait; what has not ended then stays open
    * @throws IOException if the client itself has failed
    */
-  Reply.LoadProgress stop(long graceMillis) throws IOException, InterruptedException;
+  LoadProgress stop(long graceMillis) throws IOException, InterruptedException;
 }

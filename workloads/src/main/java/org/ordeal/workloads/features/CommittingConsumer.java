@@ -9,7 +9,7 @@ import org.ordeal.history.messaging.DeliveryOperations;
 import org.ordeal.history.messaging.Feature;
 import org.ordeal.workloads.client.BrokerWire;
 import org.ordeal.workloads.client.ClientEnvironment;
-import org.ordeal.workloads.client.ClientProgram;
+import org.ordeal.workloads.client.ClientProgram.Background;
 import org.ordeal.workloads.client.Operations;
 import org.ordeal.workloads.client.Outcomes;
 import org.ordeal.workloads.client.Readers;
@@ -33,7 +33,7 @@ public record CommittingConsumer(ClientEnvironment environment, Operations opera
   private static final int STEADY = 2;
 
   /** Returns the reader of one queue. */
-  public ClientProgram.Background of(Layout.Queue queue) {
+  public Background of(Layout.Queue queue) {
     return process -> {
       consume(process, queue);
       Thread.sleep(IDLE_MILLIS);

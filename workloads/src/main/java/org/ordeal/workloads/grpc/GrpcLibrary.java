@@ -1,5 +1,7 @@
 package org.ordeal.workloads.grpc;
 
+import static java.util.stream.Collectors.toMap;
+
 import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
@@ -12,7 +14,6 @@ import java.util.concurrent.FutureTask;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.apache.rocketmq.client.apis.ClientConfiguration;
 import org.apache.rocketmq.client.apis.ClientConfigurationBuilder;
 import org.apache.rocketmq.client.apis.ClientException;
@@ -44,7 +45,8 @@ import org.ordeal.workloads.application.GrpcEndpoint;
 import org.ordeal.workloads.client.ClusterAccess.Credentials;
 import org.ordeal.workloads.client.Outcomes;
 import org.ordeal.workloads.client.SendOutcome;
-import org.ordeal.workloads.client.Sender;
+import org.ordeal.workloads.client.SendOutcome.Certainty;
+import org.ordeal.workloads.client.Sender.Sent;
 import org.ordeal.workloads.client.WholeMessage;
 import org.ordeal.workloads.control.Layout;
 
@@ -61,8 +63,7 @@ public final class GrpcLibrary implements ClientLibrary {
   private static final Duration POLL = Duration.ofSeconds(5);
 
   private static final Duration RECONNECT = Duration.ofSeconds(1);
-  private static final SendOutcome ACKNOWLEDGED =
-      new SendOutcome(SendOutcome.Certainty.ACKNOWLEDGED, "OK");
+  private static final SendOutcome ACKNOWLEDGED = new SendOutcome(Certainty.ACKNOWLEDGED, "OK");
 
   private final ClientServiceProvider provider = new ClientServiceProviderImpl();
   private final ClientConfiguration configuration;
@@ -117,7 +118,7 @@ public final class GrpcLibrary implements ClientLibrary {
   }
 
   @Override
-  public Sender.Sent send(Layout.Queue queue, List<WholeMessage> messages) {
+  public Sent send(Layout.Queue queue, List<WholeMessage> messages) {
     if (messages.size() != 1) {
       throw new IllegalArgumentException("The gRPC client sends no batches.");
     }
@@ -127,18 +128,17 @@ public final class GrpcLibrary implements ClientLibrary {
   }
 
   @Override
-  public Sender.Sent sendLater(
-      Layout.Queue queue, WholeMessage message, long delayMillis, int level) {
+  public Sent sendLater(Layout.Queue queue, WholeMessage message, long delayMillis, int level) {
     long due = System.currentTimeMillis() + delayMillis;
     return send(message(queue.topic(), message).setDeliveryTimestamp(due));
   }
 
-  private Sender.Sent send(MessageBuilder message) {
+  private Sent send(MessageBuilder message) {
     try {
       SendReceiptImpl receipt = (SendReceiptImpl) producer.get().send(message.build());
-      return new Sender.Sent(ACKNOWLEDGED, receipt.getOffset(), null);
+      return new Sent(ACKNOWLEDGED, receipt.getOffset(), null);
     } catch (NotStarted | ClientException | RuntimeException e) {
-      return new Sender.Sent(outcome(e), null, null);
+      return new Sent(outcome(e), null, null);
     }
   }
 
@@ -147,7 +147,7 @@ public final class GrpcLibrary implements ClientLibrary {
       Thread.currentThread().interrupt();
     }
     return failure instanceof NotStarted
-        ? new SendOutcome(SendOutcome.Certainty.FAILED, String.valueOf(failure.getMessage()))
+        ? new SendOutcome(Certainty.FAILED, String.valueOf(failure.getMessage()))
         : Outcomes.ofGrpc(failure);
   }
 
@@ -214,7 +214,7 @@ public final class GrpcLibrary implements ClientLibrary {
         .setConsumerGroup(subscription.group())
         .setSubscriptionExpressions(
             subscription.topics().stream()
-                .collect(Collectors.toMap(topic -> topic, _ -> filter(subscription))))
+                .collect(toMap(topic -> topic, _ -> filter(subscription))))
         .setConsumptionThreadCount(LISTENER_THREADS)
         .setMessageListener(
             view -> listener.test(received(view)) ? ConsumeResult.SUCCESS : ConsumeResult.FAILURE)

@@ -2,7 +2,7 @@ package org.ordeal.workloads.recorder;
 
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.OperationType;
-import org.ordeal.workloads.control.Reply;
+import org.ordeal.workloads.control.Reply.LoadProgress;
 
 /** Counts operations by how they ended. Thread-safe. */
 public final class Tally {
@@ -25,9 +25,9 @@ public final class Tally {
   }
 
   /** Returns the counts of one moment, with those parts of a progress that only the load knows. */
-  public synchronized Reply.LoadProgress progress(boolean running, long waiting, long skipped) {
+  public synchronized LoadProgress progress(boolean running, long waiting, long skipped) {
     long outstanding = attempted - ok - failed - indeterminate;
-    return new Reply.LoadProgress(
+    return new LoadProgress(
         running, attempted, ok, acknowledged, failed, indeterminate, outstanding, waiting, skipped);
   }
 }

@@ -29,7 +29,12 @@ import org.ordeal.workloads.control.ControlCodec.NumberedRequest;
 import org.ordeal.workloads.control.ControlServer;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Reply;
+import org.ordeal.workloads.control.Reply.LoadProgress;
+import org.ordeal.workloads.control.Reply.NodeRead;
+import org.ordeal.workloads.control.Reply.ReadResult;
+import org.ordeal.workloads.control.Reply.ReadStatus;
 import org.ordeal.workloads.control.Request;
+import org.ordeal.workloads.control.Request.FinalRead;
 import org.ordeal.workloads.control.ServingNode;
 
 class ControlTest {
@@ -47,7 +52,7 @@ class ControlTest {
             "log", LAYOUT, 7, 12.5, 8, 99, 1000, 3000, Map.of("reads", 0.5, "bodyBytes", 64)),
         new Request.GetProgress(),
         new Request.Stop(5),
-        new Request.FinalRead("log", LAYOUT, nodes, 1000),
+        new FinalRead("log", LAYOUT, nodes, 1000),
         new Request.Shutdown());
   }
 
@@ -65,9 +70,8 @@ class ControlTest {
         new Reply.Ready("c0", 12, "V5_5_0"),
         new Reply.Done(),
         new Reply.Probed(Map.of("b1", "no answer")),
-        new Reply.LoadProgress(true, 1, 2, 3, 4, 5, 6, 7, 8),
-        new Reply.ReadResult(
-            List.of(new Reply.NodeRead("n0", Reply.ReadStatus.UNRECOVERED, 7, "no answer"))),
+        new LoadProgress(true, 1, 2, 3, 4, 5, 6, 7, 8),
+        new ReadResult(List.of(new NodeRead("n0", ReadStatus.UNRECOVERED, 7, "no answer"))),
         new Reply.Failed("no"));
   }
 
@@ -124,8 +128,7 @@ class ControlTest {
                 });
         ClientControl control = ClientControl.dial("c0", addressOf(server), TIMEOUT)) {
 
-      assertThatThrownBy(
-              () -> control.ask(new Request.GetProgress(), Reply.LoadProgress.class, TIMEOUT))
+      assertThatThrownBy(() -> control.ask(new Request.GetProgress(), LoadProgress.class, TIMEOUT))
           .isInstanceOf(IOException.class)
           .hasMessageContaining("c0")
           .hasMessageContaining("no load was ever started");

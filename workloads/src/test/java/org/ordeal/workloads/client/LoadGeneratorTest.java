@@ -17,8 +17,9 @@ import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 import org.ordeal.workloads.client.ClientProgram.LaneStep;
 import org.ordeal.workloads.client.ClientProgram.LoadStep;
+import org.ordeal.workloads.client.ClientProgram.Traffic;
 import org.ordeal.workloads.control.Layout;
-import org.ordeal.workloads.control.Reply;
+import org.ordeal.workloads.control.Reply.LoadProgress;
 import org.ordeal.workloads.control.Request;
 import org.ordeal.workloads.recorder.HistoryMerge;
 import org.ordeal.workloads.recorder.Recorder;
@@ -36,9 +37,9 @@ class LoadGeneratorTest {
         "test", new Layout(List.of("t"), List.of("b"), 2), 1, rate, 1, 0, millis, 1_000, Map.of());
   }
 
-  private static ClientProgram.Traffic traffic(LoadStep even, LoadStep odd) {
+  private static Traffic traffic(LoadStep even, LoadStep odd) {
     AtomicInteger count = new AtomicInteger();
-    return new ClientProgram.Traffic() {
+    return new Traffic() {
       @Override
       public List<Integer> lanes() {
         return List.of(1, 1);
@@ -76,13 +77,13 @@ class LoadGeneratorTest {
                     free.incrementAndGet();
                   }));
       await().until(() -> free.get() >= 50);
-      Reply.LoadProgress during = generator.progress();
+      LoadProgress during = generator.progress();
       assertThat(during.outstanding()).isPositive();
       assertThat(during.waiting()).isPositive();
       assertThat(stalled).hasValue(0);
       stall.countDown();
       await().until(() -> stalled.get() >= 40);
-      Reply.LoadProgress stopped = generator.stop(5_000);
+      LoadProgress stopped = generator.stop(5_000);
       assertThat(stopped.outstanding()).isZero();
       assertThat(stopped.attempted()).isEqualTo(stopped.ok());
     }
@@ -127,7 +128,7 @@ class LoadGeneratorTest {
                   thrown.get() >= 2
                       && generator.progress().outstanding() >= 1
                       && generator.progress().indeterminate() >= 2);
-      Reply.LoadProgress stopped = generator.stop(2_000);
+      LoadProgress stopped = generator.stop(2_000);
       assertThat(stopped.outstanding()).isEqualTo(1);
       assertThat(stopped.indeterminate()).isGreaterThanOrEqualTo(2);
 
@@ -149,7 +150,7 @@ class LoadGeneratorTest {
             process.invoke("send", "k", null, "v");
             process.ok("n", "v");
           };
-      Reply.LoadProgress counts =
+      LoadProgress counts =
           LoadGenerator.burst(recorder, load(1, 3_600_000), traffic(step, step), 101);
       assertThat(counts.acknowledged() + counts.skipped()).isEqualTo(101);
     }
@@ -166,7 +167,7 @@ class LoadGeneratorTest {
       LoadGenerator generator = LoadGenerator.start(recorder, load(100, 200), traffic(step, step));
 
       await().until(() -> !generator.progress().running());
-      Reply.LoadProgress stopped = generator.stop(5_000);
+      LoadProgress stopped = generator.stop(5_000);
 
       assertThat(stopped.attempted() + stopped.skipped()).isEqualTo(20);
     }

@@ -14,6 +14,7 @@ import org.apache.rocketmq.common.message.MessageExt;
 import org.apache.rocketmq.remoting.exception.RemotingTimeoutException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.ordeal.workloads.client.BrokerWire.Pulled;
 import org.ordeal.workloads.client.QueueReader.PullSource;
 
 @Timeout(60)
@@ -32,7 +33,7 @@ class QueueReaderTest {
         message.setQueueOffset(at);
         found.add(message);
       }
-      return new BrokerWire.Pulled(0, offset, 0, 0, found, null);
+      return new Pulled(0, offset, 0, 0, found, null);
     };
   }
 
@@ -101,7 +102,7 @@ class QueueReaderTest {
     QueueReader reader =
         new QueueReader(
             (offset, _) -> {
-              BrokerWire.Pulled one = small.pull(offset, 1);
+              Pulled one = small.pull(offset, 1);
               one.messages().getFirst().setBody(new byte[1 << 20]);
               return one;
             });

@@ -10,6 +10,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.ordeal.workloads.client.ClientProgram.Background;
 import org.ordeal.workloads.recorder.Recorder;
 
 class ReadersTest {
@@ -33,7 +34,7 @@ class ReadersTest {
     }
   }
 
-  private void runAndClose(ClientProgram.Background reader) throws IOException {
+  private void runAndClose(Background reader) throws IOException {
     try (Recorder recorder = Recorder.open(directory, 0, 10, System.nanoTime());
         Readers _ = new Readers(recorder, Map.of("reader", reader))) {
       waiting.join();

@@ -8,6 +8,7 @@ import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
 import org.apache.rocketmq.common.message.MessageExt;
 import org.junit.jupiter.api.Test;
+import org.ordeal.workloads.client.BrokerWire.Pulled;
 import org.ordeal.workloads.client.TagReader.TagSource;
 
 class TagReaderTest {
@@ -38,7 +39,7 @@ class TagReaderTest {
                               || (tag.equals(m.getTags()) && intact.test(m.getQueueOffset())))
                   .limit(max)
                   .toList();
-          return new BrokerWire.Pulled(0, from, 0, queue.size(), found, null);
+          return new Pulled(0, from, 0, queue.size(), found, null);
         };
     return new TagReader(node).skipped(queue);
   }

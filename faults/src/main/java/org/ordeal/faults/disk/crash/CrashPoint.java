@@ -1,5 +1,7 @@
 package org.ordeal.faults.disk.crash;
 
+import static java.util.stream.Collectors.groupingBy;
+
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
@@ -16,7 +18,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.ordeal.faults.disk.crash.CrashImage.Tear;
 import org.ordeal.faults.disk.crash.CrashStore.StoreEntry;
@@ -351,7 +352,7 @@ public final class CrashPoint {
     SortedMap<String, StoreEntry> entries() {
       SortedMap<String, StoreEntry> entries = new TreeMap<>();
       Map<Long, List<Map.Entry<Name, Long>>> directories =
-          names.entrySet().stream().collect(Collectors.groupingBy(e -> e.getKey().directory()));
+          names.entrySet().stream().collect(groupingBy(e -> e.getKey().directory()));
       collect(Volume.ROOT, "", directories, entries);
       return entries;
     }

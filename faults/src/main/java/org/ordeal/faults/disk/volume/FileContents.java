@@ -8,6 +8,7 @@ import org.ordeal.faults.disk.libc.ErrnoException;
 import org.ordeal.faults.disk.libc.Libc;
 import org.ordeal.faults.disk.trace.DiskOp;
 import org.ordeal.faults.disk.trace.TraceWriter;
+import org.ordeal.faults.disk.volume.PagePool.Reservation;
 
 /**
  * Contents and attributes of files as their users see them: nothing here is durable before {@link
@@ -138,7 +139,7 @@ public record FileContents(Volume volume) {
     allocate(inode, volume.toxics.any() ? data.unallocated(offset, offset + length) : 0, growth);
     int slots = (int) ((offset + length - 1) / PagePool.PAGE - offset / PagePool.PAGE + 1);
     boolean journaled;
-    try (PagePool.Reservation reserved = volume.writeBack().reserve(slots)) {
+    try (Reservation reserved = volume.writeBack().reserve(slots)) {
       journaled = data.write(offset, length, from, System.nanoTime(), reserved);
     }
     if (journaled) {

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import org.ordeal.faults.disk.trace.DiskState;
 import org.ordeal.faults.disk.trace.Page;
+import org.ordeal.faults.disk.volume.PagePool.Reservation;
 import org.ordeal.faults.disk.volume.PowerCut.PagePart;
 
 /**
@@ -130,7 +131,7 @@ final class FileData {
    * @return whether something of it is to be committed with the metadata
    */
   synchronized boolean write(
-      long offset, int length, MemorySegment from, long now, PagePool.Reservation reserved)
+      long offset, int length, MemorySegment from, long now, Reservation reserved)
       throws IOException {
     long end = offset + length;
     boolean journaled = pendingSize.grow(size, offset, end, backing, started.size());
@@ -148,7 +149,7 @@ final class FileData {
   }
 
   /** The slot of a page that is about to be written. */
-  private int slotToWrite(long page, int bytes, PagePool.Reservation reserved) throws IOException {
+  private int slotToWrite(long page, int bytes, Reservation reserved) throws IOException {
     int slot = pages.slot(page);
     if (slot < 0) {
       slot = bytes < PAGE ? takeFilled(page, reserved) : reserved.take();
@@ -157,7 +158,7 @@ final class FileData {
   }
 
   /** A slot that holds what is durable of a page. */
-  private int takeFilled(long page, PagePool.Reservation reserved) throws IOException {
+  private int takeFilled(long page, Reservation reserved) throws IOException {
     int slot = reserved.take();
     try {
       backing.read(page * PAGE, PAGE, pool.memory().asSlice((long) slot * PAGE, PAGE));

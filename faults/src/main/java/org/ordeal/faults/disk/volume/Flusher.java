@@ -11,6 +11,7 @@ import org.ordeal.faults.disk.libc.Errno;
 import org.ordeal.faults.disk.libc.ErrnoException;
 import org.ordeal.faults.disk.toxic.Toxics;
 import org.ordeal.faults.disk.trace.DiskOp;
+import org.ordeal.faults.disk.volume.PagePool.Reservation;
 
 /**
  * Writes dirty pages back by age and under pressure, and commits metadata by age, as a kernel's
@@ -135,12 +136,12 @@ final class Flusher implements AutoCloseable {
    * Sets pages aside for a writer, who waits for write-back if there are none. No lock but the
    * epoch's may be held.
    */
-  PagePool.Reservation reserve(int pages) throws IOException {
+  Reservation reserve(int pages) throws IOException {
     if (pages > volume.pool.capacity()) {
       throw new ErrnoException(Errno.EFBIG, "a write larger than all memory for dirty pages");
     }
     boolean waited = false;
-    PagePool.Reservation reserved;
+    Reservation reserved;
     while ((reserved = volume.pool.reserve(pages)) == null) {
       if (!waited) {
         volume.counters.throttled.increment();

@@ -7,6 +7,7 @@ import java.lang.foreign.MemorySegment;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.LongPredicate;
+import org.ordeal.faults.disk.volume.PagePool.Reservation;
 
 /**
  * A flush that began when the file was closed or renamed over another one. The next commit of the
@@ -60,7 +61,7 @@ final class StartedFlush {
    * @param slot of the page, or for it if it is not in memory
    * @return the slot to write to: the old one stays as it is if the flush has to write it
    */
-  int written(long page, int slot, DirtyPages pages, PagePool.Reservation reserved) {
+  int written(long page, int slot, DirtyPages pages, Reservation reserved) {
     if (pages.slot(page) < 0 || pages.isAbandoned(page)) {
       writtenSince.put(page, NONE);
       return slot;

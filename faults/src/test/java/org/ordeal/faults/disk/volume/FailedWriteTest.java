@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.ordeal.faults.disk.MetadataMode;
 import org.ordeal.faults.disk.libc.PathBytes;
+import org.ordeal.faults.disk.volume.PagePool.Reservation;
 import org.ordeal.faults.disk.volume.Volume.VolumeSettings;
 
 /** A write that the host fails in the midst of it: no slot is counted twice or lost. */
@@ -37,7 +38,7 @@ class FailedWriteTest {
 
       // The first page is whole; of the second a part, which the host cannot read.
       data.detach();
-      try (PagePool.Reservation reserved = Objects.requireNonNull(volume.pool.reserve(2))) {
+      try (Reservation reserved = Objects.requireNonNull(volume.pool.reserve(2))) {
         assertThatThrownBy(() -> data.write(0, PAGE + 10, bytes, 1, reserved))
             .isInstanceOf(IOException.class);
       }

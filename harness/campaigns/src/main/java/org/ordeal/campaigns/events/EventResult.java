@@ -10,6 +10,7 @@ import org.ordeal.history.FaultProof;
 import org.ordeal.history.Obligations.ObligationState;
 import org.ordeal.history.Results;
 import org.ordeal.history.Results.DefectMatch;
+import org.ordeal.history.Results.Failure;
 import org.ordeal.history.Verdict;
 import org.ordeal.reports.Headline;
 import org.ordeal.reports.WritesAfterFault;
@@ -129,7 +130,7 @@ public record EventResult(
       writes.add("no other broker took over");
     }
     Map<String, String> remedy = new TreeMap<>();
-    for (Results.Failure failure : round.failures()) {
+    for (Failure failure : round.failures()) {
       if (failure.known() != null) {
         remedy.putAll(failure.known().properties());
       }

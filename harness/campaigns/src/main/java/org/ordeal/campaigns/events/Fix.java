@@ -1,17 +1,19 @@
 package org.ordeal.campaigns.events;
 
+import static java.util.stream.Collectors.joining;
+
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import org.ordeal.campaigns.Testbed;
 import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.run.RunSpec.Servers;
 import org.ordeal.runner.plan.RunPlan;
 import org.ordeal.verdict.findings.KnownDefects;
 
@@ -92,12 +94,12 @@ public record Fix(Map<String, String> settings) {
 
   /** Returns a run with the change. */
   public RunSpec apply(RunSpec run) {
-    RunSpec.Servers old = run.cluster();
+    Servers old = run.cluster();
     Map<String, String> properties = new TreeMap<>(old.properties());
     properties.putAll(settings);
     properties.keySet().removeAll(Set.of(ROLE, FLUSH));
     return run.withCluster(
-        new RunSpec.Servers(
+        new Servers(
             settings.containsKey(ROLE) ? Topology.SYNC_MASTER : old.topology(),
             settings.containsKey(FLUSH) ? Flush.SYNC : old.flush(),
             old.nodes(),
@@ -110,7 +112,6 @@ public record Fix(Map<String, String> settings) {
 
   /** Returns the settings in a line, sorted. */
   public String describe() {
-    return new TreeMap<>(settings)
-        .entrySet().stream().map(Object::toString).collect(Collectors.joining(", "));
+    return new TreeMap<>(settings).entrySet().stream().map(Object::toString).collect(joining(", "));
   }
 }

@@ -11,6 +11,7 @@ import org.ordeal.model.failure.ImpossibleException;
 import org.ordeal.model.run.FaultScript;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.run.RunSpec.FaultSpec;
+import org.ordeal.model.run.RunSpec.Pace;
 import org.ordeal.runner.plan.RunPlan;
 import org.ordeal.runner.plan.ScheduleFile;
 import org.ordeal.verdict.findings.KnownDefect;
@@ -65,7 +66,7 @@ public enum TestEvent {
             || Integer.valueOf(1).equals(cluster.cluster().nodes());
     FaultScript script =
         ScheduleFile.builtIn("events/" + this + (this == CUT_OFF && alone ? "-alone" : ""));
-    FaultSpec faults = FaultSpec.of(script, cluster.faults().recovery(), RunSpec.Pace.EAGER);
+    FaultSpec faults = FaultSpec.of(script, cluster.faults().recovery(), Pace.EAGER);
     return Testbed.plan(cluster.withFaults(faults).withTime(LOAD));
   }
 

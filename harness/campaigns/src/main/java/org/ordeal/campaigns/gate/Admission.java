@@ -1,11 +1,17 @@
 package org.ordeal.campaigns.gate;
 
+import static java.util.stream.Collectors.joining;
+import static org.ordeal.history.InconclusiveReason.Kind.FAULT_WITHOUT_EVIDENCE;
+import static org.ordeal.history.InconclusiveReason.Kind.INCOMPLETE_READ;
+import static org.ordeal.history.InconclusiveReason.Kind.NOTHING_AT_STAKE;
+import static org.ordeal.history.InconclusiveReason.Kind.NOT_HEALED;
+import static org.ordeal.history.InconclusiveReason.Kind.UNDECIDED_CHECK;
+
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ordeal.campaigns.gate.Gate.RuleResult;
 import org.ordeal.explore.results.ExplorationResults;
@@ -26,11 +32,7 @@ record Admission(Policy policy, LocalDate today, BuildResults release, BuildResu
 
   private static final Set<InconclusiveReason.Kind> OF_NODES_THAT_STAY_DOWN =
       Set.of(
-          InconclusiveReason.Kind.NOTHING_AT_STAKE,
-          InconclusiveReason.Kind.NOT_HEALED,
-          InconclusiveReason.Kind.INCOMPLETE_READ,
-          InconclusiveReason.Kind.UNDECIDED_CHECK,
-          InconclusiveReason.Kind.FAULT_WITHOUT_EVIDENCE);
+          NOTHING_AT_STAKE, NOT_HEALED, INCOMPLETE_READ, UNDECIDED_CHECK, FAULT_WITHOUT_EVIDENCE);
 
   private static final Set<AnomalyKind> LOSSES =
       Set.of(AnomalyKind.LOST, AnomalyKind.NEVER_DELIVERED, AnomalyKind.COMMITTED_MISSING);
@@ -152,7 +154,7 @@ record Admission(Policy policy, LocalDate today, BuildResults release, BuildResu
   }
 
   private static String ids(List<String> ids) {
-    return ids.stream().distinct().collect(Collectors.joining(", ", " Known: ", "."));
+    return ids.stream().distinct().collect(joining(", ", " Known: ", "."));
   }
 
   /**

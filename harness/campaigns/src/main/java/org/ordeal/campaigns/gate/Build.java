@@ -1,11 +1,13 @@
 package org.ordeal.campaigns.gate;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toList;
+
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.ordeal.cluster.systems.Digests;
 import org.ordeal.history.text.Plurals;
 import org.ordeal.model.failure.UsageException;
@@ -37,7 +39,7 @@ public record Build(String system, String digest, String from, String to, int ru
   static List<Build> all(Collection<StoredRun> runs) {
     return runs.stream()
         .sorted(Comparator.comparing(Build::started).reversed())
-        .collect(Collectors.groupingBy(Build::identity, LinkedHashMap::new, Collectors.toList()))
+        .collect(groupingBy(Build::identity, LinkedHashMap::new, toList()))
         .values()
         .stream()
         .map(Build::of)

@@ -1,10 +1,11 @@
 package org.ordeal.campaigns.gate;
 
+import static java.util.stream.Collectors.joining;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import org.ordeal.campaigns.gate.Gate.RuleResult;
 import org.ordeal.campaigns.gate.Work.OfConformance;
 import org.ordeal.conformance.CaseFiles;
@@ -71,7 +72,7 @@ record ConformanceRule(Scope scope, List<String> areas) implements PolicyRule {
         .flatMap(report -> report.untested().stream())
         .distinct()
         .map(" "::concat)
-        .collect(Collectors.joining());
+        .collect(joining());
   }
 
   /** An area that the policy names is demanded even where it cannot be run. */

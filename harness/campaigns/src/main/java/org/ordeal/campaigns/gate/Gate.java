@@ -1,5 +1,7 @@
 package org.ordeal.campaigns.gate;
 
+import static java.util.stream.Collectors.toSet;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +19,6 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.campaigns.Campaign;
@@ -28,7 +29,7 @@ import org.ordeal.cluster.Systems;
 import org.ordeal.cluster.systems.Digests;
 import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
-import org.ordeal.model.configuration.SystemTraits;
+import org.ordeal.model.configuration.SystemTraits.Lineage;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.RunInfo;
@@ -108,7 +109,7 @@ public final class Gate {
 
   /** Returns the text of a first policy for a system. */
   public static String firstPolicy(String system) {
-    boolean reference = Systems.traits(system).lineage() == SystemTraits.Lineage.REFERENCE;
+    boolean reference = Systems.traits(system).lineage() == Lineage.REFERENCE;
     return Documents.resource(Gate.class, "policy.yaml")
         .replace("TOPOLOGY", (reference ? Topology.DLEDGER : Topology.CONTROLLER).label());
   }
@@ -255,7 +256,7 @@ public final class Gate {
 
   /** Returns the named baseline, or else the build in its store. No run is in both. */
   private BuildResults baseline(BuildResults release, ResultStore earlier) {
-    Set<RunInfo> own = release.runs().stream().map(JudgedRun::info).collect(Collectors.toSet());
+    Set<RunInfo> own = release.runs().stream().map(JudgedRun::info).collect(toSet());
     List<StoredRun> runs = earlier.runs().stream().filter(r -> !own.contains(r.info())).toList();
     String system = named.baseline();
     ResultStore others =

@@ -1,5 +1,6 @@
 package org.ordeal.campaigns.gate;
 
+import static java.util.stream.Collectors.joining;
 import static org.ordeal.history.text.Plurals.counted;
 
 import java.util.ArrayList;
@@ -9,7 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.ordeal.campaigns.Binomial;
 import org.ordeal.campaigns.gate.Gate.RuleResult;
@@ -152,7 +152,7 @@ record GuaranteeRule(
                 why ->
                     ". Not counted, %s: %s"
                         .formatted(counted(why.getValue(), "time"), why.getKey()))
-            .collect(Collectors.joining());
+            .collect(joining());
     List<RuleResult> ruleResults = new ArrayList<>();
     ruleResults.add(
         scope.atLeast(

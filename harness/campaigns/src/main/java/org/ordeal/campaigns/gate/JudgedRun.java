@@ -8,6 +8,7 @@ import org.ordeal.history.FaultRecord;
 import org.ordeal.history.MessageCounts;
 import org.ordeal.history.Obligations.ObligationState;
 import org.ordeal.history.Results;
+import org.ordeal.history.Results.Failure;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.run.RunInfo;
 import org.ordeal.verdict.guarantee.Waivers;
@@ -44,7 +45,7 @@ record JudgedRun(StoredRun stored, Results results) {
    */
   long otherAnomalies() {
     return results.failures().stream()
-        .map(Results.Failure::anomalies)
+        .map(Failure::anomalies)
         .filter(
             all -> !all.containsKey(AnomalyKind.LOST) && !all.containsKey(AnomalyKind.UNREADABLE))
         .flatMap(all -> all.values().stream())

@@ -1,5 +1,7 @@
 package org.ordeal.campaigns.gate;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toList;
 import static org.ordeal.history.text.Plurals.counted;
 
 import java.util.ArrayList;
@@ -9,7 +11,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.campaigns.Median;
@@ -72,7 +73,7 @@ record Limits(
   List<RuleResult> evaluate(Scope scope, List<JudgedRun> runs, List<JudgedRun> baseline) {
     List<RuleResult> ruleResults = new ArrayList<>();
     runs.stream()
-        .collect(Collectors.groupingBy(Limits::kind, TreeMap::new, Collectors.toList()))
+        .collect(groupingBy(Limits::kind, TreeMap::new, toList()))
         .forEach(
             (kind, like) -> {
               RunGroup group = new RunGroup(scope, kind, like);

@@ -1,5 +1,6 @@
 package org.ordeal.campaigns.gate;
 
+import static java.util.stream.Collectors.joining;
 import static org.ordeal.campaigns.gate.PolicyEntry.among;
 
 import java.time.Duration;
@@ -7,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ordeal.campaigns.gate.Gate.RuleResult;
 import org.ordeal.cluster.ClusterRuntime;
@@ -21,6 +21,7 @@ import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.RunInfo;
 import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.run.RunSpec.Servers;
 import org.ordeal.model.store.SpecFile;
 import org.ordeal.workloads.Workload;
 import org.ordeal.workloads.Workloads;
@@ -98,8 +99,8 @@ record Scope(
   RunSpec run(long times) {
     boolean mixed = faults.stream().anyMatch(RequiredFault::isMixed);
     RunSpec usual = SpecFile.defaults();
-    RunSpec.Servers cluster =
-        RunSpec.Servers.of(
+    Servers cluster =
+        Servers.of(
             topology.orElse(usual.cluster().topology()), flush.orElse(usual.cluster().flush()));
     RunSpec run =
         RunSpec.of(workload.orElse(mixed ? "application" : "durability"))
@@ -129,8 +130,8 @@ record Scope(
         Stream.of(workload, Optional.of(system).filter(s -> !s.isEmpty()), topology, flush, runtime)
             .flatMap(Optional::stream)
             .map(String::valueOf)
-            .collect(Collectors.joining(" "));
-    String under = faults.stream().map(String::valueOf).collect(Collectors.joining(", "));
+            .collect(joining(" "));
+    String under = faults.stream().map(String::valueOf).collect(joining(", "));
     return (configuration.isEmpty() ? "any run" : configuration)
         + (under.isEmpty() ? "" : " under " + under);
   }

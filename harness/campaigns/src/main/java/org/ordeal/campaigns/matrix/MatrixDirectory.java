@@ -1,5 +1,7 @@
 package org.ordeal.campaigns.matrix;
 
+import static java.util.stream.Collectors.toMap;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -14,7 +16,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BinaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.campaigns.ResultJournal;
@@ -161,7 +162,7 @@ public record MatrixDirectory(Path path) {
     Map<MatrixRun, MatrixEntry> own =
         allEntries().stream()
             .filter(entry -> entry.configuration().equals(plan.configuration()))
-            .collect(Collectors.toMap(MatrixEntry::of, entry -> entry));
+            .collect(toMap(MatrixEntry::of, entry -> entry));
     return plan.share().stream().map(own::get).filter(Objects::nonNull).toList();
   }
 

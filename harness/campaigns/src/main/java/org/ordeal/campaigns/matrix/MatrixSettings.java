@@ -1,11 +1,12 @@
 package org.ordeal.campaigns.matrix;
 
+import static java.util.stream.Collectors.joining;
+
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import org.ordeal.model.configuration.Secrets;
 
 /**
@@ -26,6 +27,6 @@ public record MatrixSettings(boolean hardened, Map<String, String> properties, L
   public String label() {
     return Secrets.hidden(properties).entrySet().stream()
         .map(property -> ", " + property)
-        .collect(Collectors.joining("", hardened ? "hardened" : "default", ""));
+        .collect(joining("", hardened ? "hardened" : "default", ""));
   }
 }

@@ -12,14 +12,16 @@ import org.ordeal.cluster.Systems;
 import org.ordeal.history.FaultTraits;
 import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.Results;
+import org.ordeal.history.Results.Failure;
 import org.ordeal.history.Schedule;
 import org.ordeal.history.Verdict;
-import org.ordeal.model.configuration.SystemTraits;
+import org.ordeal.model.configuration.SystemTraits.Behaviour;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.ImpossibleException;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.FaultRequest;
 import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.run.RunSpec.Servers;
 import org.ordeal.model.store.RunCost;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.model.store.SpecFile;
@@ -44,7 +46,7 @@ public record MatrixSpecs(RunSpec common, MatrixSettings settings, Path director
    * @param harness see {@link Testbed#harnessDigest}
    */
   public String configuration(SystemUnderTest sut, String version, String harness) {
-    RunSpec.Servers cluster = common.cluster();
+    Servers cluster = common.cluster();
     String size =
         "%d x %d brokers, %d NameServers, "
             .formatted(cluster.groups(), cluster.nodes(), cluster.nameServers());
@@ -137,7 +139,7 @@ public record MatrixSpecs(RunSpec common, MatrixSettings settings, Path director
     String system = common.system();
     RunSpec request = request(cell, seed);
     for (FaultRequest fault : request.faults().requests()) {
-      if (Systems.traits(system).has(SystemTraits.Behaviour.MAPPED_LOG)
+      if (Systems.traits(system).has(Behaviour.MAPPED_LOG)
           && FaultCatalogue.ofClassPath()
               .traits()
               .getOrDefault(fault.fault(), FaultTraits.UNKNOWN)
@@ -177,7 +179,7 @@ public record MatrixSpecs(RunSpec common, MatrixSettings settings, Path director
         relative(run.path()),
         RunCost.of(run, results),
         results.failures().stream()
-            .map(Results.Failure::known)
+            .map(Failure::known)
             .map(known -> known == null ? "new" : known.id())
             .distinct()
             .toList());
@@ -187,9 +189,9 @@ public record MatrixSpecs(RunSpec common, MatrixSettings settings, Path director
     // One controller alone could not fail over.
     int nameServers = cell.topology() == Topology.CONTROLLER ? 3 : 1;
     Map<String, String> given = settings.properties();
-    RunSpec.Servers cluster =
+    Servers cluster =
         settings.like().isEmpty()
-            ? RunSpec.Servers.of(cell.topology(), cell.flush()).withNameServers(nameServers)
+            ? Servers.of(cell.topology(), cell.flush()).withNameServers(nameServers)
             : common.cluster();
     return common
         .withCluster(

@@ -1,5 +1,8 @@
 package org.ordeal.campaigns.matrix;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toMap;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,7 +12,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ordeal.campaigns.Binomial;
 import org.ordeal.history.Verdict;
@@ -59,7 +61,7 @@ public final class MatrixSummary {
     List<MatrixRun> planned = plan.share();
     List<MatrixEntry> found = directory.entries(plan);
     Map<MatrixCell, List<MatrixEntry>> entries =
-        found.stream().collect(Collectors.groupingBy(MatrixEntry::cell));
+        found.stream().collect(groupingBy(MatrixEntry::cell));
     List<String> faults = ordered(planned.stream().map(run -> run.cell().fault()));
     String settings = found.isEmpty() ? "" : found.getFirst().settings();
     List<Configuration> configurations =
@@ -143,7 +145,7 @@ public final class MatrixSummary {
   private static Map<String, String> events(List<String> faults) {
     return faults.stream()
         .filter(fault -> event(fault) < EVENTS.size())
-        .collect(Collectors.toMap(fault -> fault, fault -> EVENTS.get(event(fault)).getKey()));
+        .collect(toMap(fault -> fault, fault -> EVENTS.get(event(fault)).getKey()));
   }
 
   private static Cell cell(long planned, List<MatrixEntry> entries) {

@@ -1,7 +1,8 @@
 package org.ordeal.campaigns.reproduce;
 
+import static java.util.stream.Collectors.joining;
+
 import java.util.List;
-import java.util.stream.Collectors;
 import org.ordeal.history.Schedule;
 import org.ordeal.history.Schedule.Event;
 import org.ordeal.history.Schedule.Trigger;
@@ -17,7 +18,7 @@ final class ScheduleText {
         ? "No fault"
         : schedule.faults().stream()
             .map(entry -> name(entry) + " " + moment(entry, schedule.faults()))
-            .collect(Collectors.joining(", "));
+            .collect(joining(", "));
   }
 
   private static String name(Schedule.Entry entry) {

@@ -7,6 +7,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.ordeal.history.Schedule;
 import org.ordeal.history.Schedule.Event;
+import org.ordeal.history.Schedule.Trigger;
 
 /** Ways to make a run smaller that leave its faults in place. */
 final class Simplifications {
@@ -44,7 +45,7 @@ final class Simplifications {
 
   private static Schedule.Entry earlier(Schedule.Entry entry, long millis) {
     Schedule.Entry moved = entry.at(entry.atMillis() - millis);
-    Schedule.Trigger when = entry.when();
+    Trigger when = entry.when();
     return when == null || when.event() != Event.LOAD_STARTED
         ? moved
         : moved.when(when.after(when.acknowledgements(), Math.max(0, when.delayMillis() - millis)));

@@ -10,6 +10,7 @@ import org.ordeal.history.FaultTraits;
 import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.Schedule;
 import org.ordeal.history.Schedule.Event;
+import org.ordeal.history.Schedule.Trigger;
 import org.ordeal.runner.plan.LaggingReplicas;
 
 /**
@@ -43,7 +44,7 @@ public record Variants(List<String> brokers) implements Function<Candidate, List
     }
     List<Schedule> schedules = new ArrayList<>();
     Schedule.Entry last = schedule.faults().getLast();
-    Schedule.Trigger when = last.when();
+    Trigger when = last.when();
     if (when != null && when.event() != Event.LOAD_STARTED) {
       // The cluster must have acknowledged something under a new leader that it can lose.
       long acknowledgements = when.event() == Event.LEADER_ELECTED ? 1 : when.acknowledgements();

@@ -22,11 +22,13 @@ import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.MessageCounts;
 import org.ordeal.history.Obligations;
 import org.ordeal.history.Results;
+import org.ordeal.history.Results.Failure;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.run.RunSpec.Servers;
 import org.ordeal.model.store.Documents;
 import org.ordeal.runner.plan.Timetable;
 
@@ -156,7 +158,7 @@ class EventsTest {
     return RunSpec.of("durability")
         .withSystem("rocketmq:5.5.1")
         .withClients(2)
-        .withCluster(RunSpec.Servers.of(topology, Flush.ASYNC));
+        .withCluster(Servers.of(topology, Flush.ASYNC));
   }
 
   private static TestReport report(boolean broken, EventResult... results) {
@@ -186,7 +188,7 @@ class EventsTest {
         Map.of(),
         List.of(),
         verdict == Verdict.FAIL
-            ? List.of(new Results.Failure("lost", Map.of(AnomalyKind.LOST, lost)))
+            ? List.of(new Failure("lost", Map.of(AnomalyKind.LOST, lost)))
             : List.of(),
         List.of(),
         List.of());

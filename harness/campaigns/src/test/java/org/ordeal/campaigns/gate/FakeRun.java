@@ -47,8 +47,11 @@ import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.FaultRequest;
 import org.ordeal.model.run.Guarantee;
 import org.ordeal.model.run.RunInfo;
+import org.ordeal.model.run.RunInfo.Criteria;
 import org.ordeal.model.run.RunInfo.JobLink;
+import org.ordeal.model.run.RunInfo.Origin;
 import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.run.RunSpec.Servers;
 import org.ordeal.model.run.SampleRuns;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.model.store.SpecFile;
@@ -331,12 +334,11 @@ final class FakeRun {
   private RunInfo info() {
     Requirement requirement = UsageException.parse("requirement", Requirement.class, require);
     return new RunInfo(
-        new RunInfo.Origin(
-            List.of("ordeal", "run"), "1", "25", started, Map.of("processors", "2"), job),
+        new Origin(List.of("ordeal", "run"), "1", "25", started, Map.of("processors", "2"), job),
         RunSpec.of(mixed ? "application" : "durability")
             .withSystem(system)
             .withCluster(
-                RunSpec.Servers.of(
+                Servers.of(
                         UsageException.parse("topology", Topology.class, topology),
                         UsageException.parse("flush mode", Flush.class, flush))
                     .withNodes(nodes))
@@ -349,7 +351,7 @@ final class FakeRun {
         digest,
         SampleRuns.traits(system),
         RunInfo.Setup.of(Map.of()),
-        RunInfo.Criteria.of(
+        Criteria.of(
             new Guarantee(
                 keeps,
                 requirement == Requirement.NONE,

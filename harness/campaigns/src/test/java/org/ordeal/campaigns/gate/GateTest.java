@@ -32,6 +32,7 @@ import org.ordeal.explore.results.ExplorationResults.ExploredBroker;
 import org.ordeal.explore.results.ExplorationSpec;
 import org.ordeal.explore.results.FailureGroup;
 import org.ordeal.explore.results.FailureGroup.Confirmation;
+import org.ordeal.explore.results.FailureGroup.Story;
 import org.ordeal.explore.results.Timeline;
 import org.ordeal.faults.disk.MetadataMode;
 import org.ordeal.history.Anomaly;
@@ -137,7 +138,7 @@ class GateTest {
 
   private static FailureGroup group(
       AnomalyKind symptom, Confirmation standing, @Nullable DefectMatch known) {
-    var story = new FailureGroup.Story("", List.of(), new Timeline(0, 0, 0, List.of()));
+    var story = new Story("", List.of(), new Timeline(0, 0, 0, List.of()));
     return new FailureGroup(
         new ImageAnomaly(symptom, false, "", -1, AnomalyDetails.NONE),
         standing,

@@ -1,5 +1,11 @@
 package org.ordeal.checks.availability;
 
+import static org.ordeal.history.InconclusiveReason.Kind.HARNESS;
+import static org.ordeal.history.InconclusiveReason.Kind.INCOMPLETE_HISTORY;
+import static org.ordeal.history.InconclusiveReason.Kind.INCOMPLETE_READ;
+import static org.ordeal.history.InconclusiveReason.Kind.NOTHING_AT_STAKE;
+import static org.ordeal.history.InconclusiveReason.Kind.NOT_SERVING;
+
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -352,9 +358,7 @@ public final class LivenessCheck {
   public List<InconclusiveReason> gaps(long acknowledged, Collection<String> excepted) {
     List<InconclusiveReason> inconclusive = new ArrayList<>();
     Consumer<String> lacks =
-        why ->
-            inconclusive.add(
-                new InconclusiveReason(InconclusiveReason.Kind.INCOMPLETE_HISTORY, why));
+        why -> inconclusive.add(new InconclusiveReason(INCOMPLETE_HISTORY, why));
     if (writes.succeeded < acknowledged) {
       lacks.accept(
           "The history has %d acknowledged sends, and the clients had counted %d: some were not recorded."
@@ -365,12 +369,10 @@ public final class LivenessCheck {
     unread.removeIf(node -> finalReads.containsKey(node) || excepted.contains(node));
     if (!unread.isEmpty()) {
       String why = "The history has no final read of %s.".formatted(String.join(", ", unread));
-      inconclusive.add(new InconclusiveReason(InconclusiveReason.Kind.INCOMPLETE_READ, why));
+      inconclusive.add(new InconclusiveReason(INCOMPLETE_READ, why));
     }
     if (!faults.isEmpty() && (firstFaultNanos == Long.MAX_VALUE || groups.isEmpty())) {
-      inconclusive.add(
-          new InconclusiveReason(
-              InconclusiveReason.Kind.HARNESS, "The history has no faults, or no roles."));
+      inconclusive.add(new InconclusiveReason(HARNESS, "The history has no faults, or no roles."));
     }
     history.truncated().map("The history was cut short: %s."::formatted).ifPresent(lacks);
     return inconclusive;
@@ -390,7 +392,7 @@ public final class LivenessCheck {
     if (!created.isEmpty() && finalReads.size() + excepted.size() < brokers) {
       String why =
           "The history has final reads of %d of %d brokers.".formatted(finalReads.size(), brokers);
-      return Optional.of(new InconclusiveReason(InconclusiveReason.Kind.INCOMPLETE_READ, why));
+      return Optional.of(new InconclusiveReason(INCOMPLETE_READ, why));
     }
     Set<String> keys = new TreeSet<>(created);
     finalReads.values().forEach(ends -> keys.addAll(ends.keySet()));
@@ -403,7 +405,7 @@ public final class LivenessCheck {
             && !excepted.contains(node)
             && (end == null || end.outcome() == OperationType.INVOKE)) {
           String why = "The history has no final read of %s on %s.".formatted(key, node);
-          return Optional.of(new InconclusiveReason(InconclusiveReason.Kind.INCOMPLETE_READ, why));
+          return Optional.of(new InconclusiveReason(INCOMPLETE_READ, why));
         }
       }
     }
@@ -419,9 +421,7 @@ public final class LivenessCheck {
   public List<InconclusiveReason> inconclusiveReasons(long minSamples, boolean consumes) {
     List<String> reasons = new ArrayList<>();
     if (writes.succeeded + attempts("cas").succeeded == 0) {
-      return List.of(
-          new InconclusiveReason(
-              InconclusiveReason.Kind.NOTHING_AT_STAKE, "Not one message was acknowledged."));
+      return List.of(new InconclusiveReason(NOTHING_AT_STAKE, "Not one message was acknowledged."));
     }
     anomalies.forEach(anomaly -> reasons.add(anomaly.summary()));
     for (FaultFreeInterval interval : intervals) {
@@ -475,8 +475,6 @@ public final class LivenessCheck {
           .limit(1)
           .forEach(requests -> reasons.add(requests.message()));
     }
-    return reasons.stream()
-        .map(reason -> new InconclusiveReason(InconclusiveReason.Kind.NOT_SERVING, reason))
-        .toList();
+    return reasons.stream().map(reason -> new InconclusiveReason(NOT_SERVING, reason)).toList();
   }
 }

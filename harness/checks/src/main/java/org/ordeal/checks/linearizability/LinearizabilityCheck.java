@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.HistoryCheck;
 import org.ordeal.checks.explanation.OccurrenceTimes;
+import org.ordeal.checks.linearizability.BarPicture.Bar;
+import org.ordeal.checks.linearizability.BarPicture.Constraint;
 import org.ordeal.checks.linearizability.search.Counterexample;
 import org.ordeal.checks.linearizability.search.Decision;
 import org.ordeal.checks.linearizability.search.Decision.SearchState;
@@ -281,7 +283,7 @@ public class LinearizabilityCheck implements HistoryCheck {
   }
 
   private Anomaly anomaly(Partition partition, Counterexample counterexample, Witnesses witnesses) {
-    List<BarPicture.Bar> bars = new ArrayList<>();
+    List<Bar> bars = new ArrayList<>();
     List<Operation> operations = new ArrayList<>();
     BitSet rows = counterexample.rows();
     Operation failing = null;
@@ -293,16 +295,14 @@ public class LinearizabilityCheck implements HistoryCheck {
       if (completion != null) {
         operations.add(completion);
       }
-      BarPicture.Constraint standing =
+      Constraint standing =
           row == counterexample.failing()
-              ? BarPicture.Constraint.FAILING
-              : counterexample.kept().get(row)
-                  ? BarPicture.Constraint.KEPT
-                  : BarPicture.Constraint.LOOSENED;
-      if (standing == BarPicture.Constraint.FAILING) {
+              ? Constraint.FAILING
+              : counterexample.kept().get(row) ? Constraint.KEPT : Constraint.LOOSENED;
+      if (standing == Constraint.FAILING) {
         failing = completion;
       }
-      bars.add(new BarPicture.Bar(invocation, completion, standing));
+      bars.add(new Bar(invocation, completion, standing));
     }
     operations.sort(Comparator.comparingLong(Operation::index));
     Map<String, Object> details = new LinkedHashMap<>();

@@ -13,6 +13,7 @@ import org.ordeal.checks.explanation.AnomalyCollector;
 import org.ordeal.checks.explanation.Disappearance;
 import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.checks.explanation.Suspects;
+import org.ordeal.checks.log.PossibleConsequences.Consequence;
 import org.ordeal.checks.log.QueueLog.ReplicaRead;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.LogOperations;
@@ -316,7 +317,7 @@ final class LogPass {
       Supplier<String> summary) {
     int position = read.completedAt();
     consequences.add(
-        new PossibleConsequences.Consequence(
+        new Consequence(
             kind,
             queue(read).key,
             queue(read).latestValue(offset),

@@ -5,6 +5,7 @@ import java.util.Map;
 import org.ordeal.checks.explanation.AnomalyCollector;
 import org.ordeal.checks.explanation.Disappearance;
 import org.ordeal.checks.explanation.Suspects;
+import org.ordeal.checks.log.PossibleConsequences.Consequence;
 import org.ordeal.checks.log.QueueLog.ReplicaRead;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.anomaly.AnomalyDetails;
@@ -87,7 +88,7 @@ final class LogVerdict {
     EndProof proof = EndProof.beyond(queue.proof, served);
     if (proof != null) {
       pass.consequences.add(
-          new PossibleConsequences.Consequence(
+          new Consequence(
               AnomalyKind.END_OFFSET_REGRESSION,
               queue.key,
               queue.latestValue(served),
@@ -201,7 +202,7 @@ final class LogVerdict {
     int toldAt = acknowledged ? values.endedAt[value] : values.seenAt[value];
     int storedAt = values.endedAt[before];
     pass.consequences.add(
-        new PossibleConsequences.Consequence(
+        new Consequence(
             AnomalyKind.NONMONOTONIC_OFFSET,
             queue.key,
             before,

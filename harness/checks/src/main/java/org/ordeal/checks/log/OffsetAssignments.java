@@ -6,6 +6,7 @@ import org.ordeal.checks.explanation.AnomalyCollector;
 import org.ordeal.checks.explanation.Disappearance;
 import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.checks.explanation.Suspects;
+import org.ordeal.checks.log.PossibleConsequences.Consequence;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.anomaly.AnomalyDetails;
 
@@ -79,7 +80,7 @@ record OffsetAssignments(
       int position,
       Suspects explaining) {
     consequences.add(
-        new PossibleConsequences.Consequence(
+        new Consequence(
             AnomalyKind.INCONSISTENT_OFFSET,
             queue.key,
             first,

@@ -1,5 +1,8 @@
 package org.ordeal.checks.metadata;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toCollection;
+
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -7,7 +10,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.DescribedCheck;
@@ -58,9 +60,7 @@ public final class ExistenceCheck extends DescribedCheck {
 
     // By broker group: the changes that must still show, and the invocation of the last listing.
     Map<String, List<NameChangeOp>> pending =
-        history
-            .ok(NameChangeOp.class)
-            .collect(Collectors.groupingBy(Op::key, Collectors.toCollection(ArrayList::new)));
+        history.ok(NameChangeOp.class).collect(groupingBy(Op::key, toCollection(ArrayList::new)));
     Map<String, Integer> listedAt = new HashMap<>();
     for (ListNamesOp listing : history.ok(ListNamesOp.class).toList()) {
       Set<String> known = new HashSet<>(listing.names());

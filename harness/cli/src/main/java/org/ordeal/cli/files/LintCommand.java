@@ -1,9 +1,10 @@
 package org.ordeal.cli.files;
 
+import static java.util.stream.Collectors.joining;
+
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Collectors;
 import org.ordeal.cli.console.Subcommand;
 import org.ordeal.cluster.Systems;
 import org.ordeal.cluster.systems.RocketmqProvider;
@@ -85,9 +86,7 @@ public final class LintCommand extends Subcommand {
                                 system.isEmpty()
                                     ? RocketmqProvider.nameOf(KnownKeys.load().newest())
                                     : system,
-                                named.stream()
-                                    .map(LintCommand::argument)
-                                    .collect(Collectors.joining(" ")))));
+                                named.stream().map(LintCommand::argument).collect(joining(" ")))));
       }
     }
     out.flush();

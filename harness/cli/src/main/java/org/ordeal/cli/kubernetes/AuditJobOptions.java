@@ -20,6 +20,7 @@ import org.ordeal.kubernetes.audit.PodInjector;
 import org.ordeal.kubernetes.audit.Survey;
 import org.ordeal.kubernetes.job.JobPlan;
 import org.ordeal.kubernetes.job.JobRun;
+import org.ordeal.kubernetes.job.JobRun.Uploads;
 import org.ordeal.kubernetes.job.Namespace;
 import org.ordeal.kubernetes.job.PodMain;
 import org.ordeal.live.audit.AuditRequest;
@@ -135,7 +136,7 @@ public final class AuditJobOptions extends JobOptions {
         new JobRun(
             where,
             job,
-            new JobRun.Uploads(Map.of(), account, survey.images(), _ -> store, false),
+            new Uploads(Map.of(), account, survey.images(), _ -> store, false),
             terminal(command, console, true));
     console.log(where.describe());
     survey.describe().forEach(console::log);

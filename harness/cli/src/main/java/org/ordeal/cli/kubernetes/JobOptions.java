@@ -11,7 +11,7 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.cli.console.Console;
-import org.ordeal.kubernetes.job.JobRun;
+import org.ordeal.kubernetes.job.JobRun.Terminal;
 import org.ordeal.kubernetes.job.Namespace;
 import org.ordeal.kubernetes.job.PodMain;
 import org.ordeal.model.failure.UsageException;
@@ -141,9 +141,9 @@ abstract class JobOptions {
     return args;
   }
 
-  static JobRun.Terminal terminal(CommandSpec command, Console console, boolean resultIsFinal) {
+  static Terminal terminal(CommandSpec command, Console console, boolean resultIsFinal) {
     var err = command.commandLine().getErr();
-    return new JobRun.Terminal(
+    return new Terminal(
         err::println,
         resultIsFinal ? console::result : err::println,
         console.interruption()::asked);

@@ -1,5 +1,7 @@
 package org.ordeal.cli.kubernetes;
 
+import static java.util.stream.Collectors.toSet;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -10,7 +12,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntFunction;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.ordeal.cli.console.Console;
@@ -20,6 +21,7 @@ import org.ordeal.cluster.systems.CarriedSystem;
 import org.ordeal.cluster.systems.ReferenceProvider;
 import org.ordeal.kubernetes.job.JobPlan;
 import org.ordeal.kubernetes.job.JobRun;
+import org.ordeal.kubernetes.job.JobRun.Uploads;
 import org.ordeal.kubernetes.job.Namespace;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.failure.UsageException;
@@ -102,8 +104,7 @@ public final class ShardOptions extends JobOptions {
     Map<String, Path> files = new HashMap<>();
     Stream<String> replaced = campaign.arguments().stream().map(word -> word.split("=", -1)[0]);
     List<String> arguments =
-        arguments(
-            command, Stream.concat(OWN.stream(), replaced).collect(Collectors.toSet()), files);
+        arguments(command, Stream.concat(OWN.stream(), replaced).collect(toSet()), files);
     arguments.addAll(campaign.arguments());
     JobPlan.Needs needs = new JobPlan.Needs(cpu, memory, campaign.faultDisks());
     JobPlan job = new JobPlan(image(), arguments, shards, needs, List.of());
@@ -120,7 +121,7 @@ public final class ShardOptions extends JobOptions {
             new JobRun(
                 where,
                 job,
-                new JobRun.Uploads(files, Map.of(), List.of(), folder, campaign.resumes()),
+                new Uploads(files, Map.of(), List.of(), folder, campaign.resumes()),
                 terminal(command, console, false));
         console.log(
             "%d shard(s) in %s%s"

@@ -15,7 +15,7 @@ import java.util.Optional;
 import org.ordeal.cli.options.StoreOption;
 import org.ordeal.cluster.Systems;
 import org.ordeal.live.manual.ClusterFile;
-import org.ordeal.model.configuration.SystemTraits;
+import org.ordeal.model.configuration.SystemTraits.Lineage;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.ExitCode;
@@ -65,7 +65,7 @@ final class ClusterDirectory {
         "%s cluster of %s"
             .formatted(
                 topology.label(),
-                Systems.traits(system).lineage() == SystemTraits.Lineage.REFERENCE
+                Systems.traits(system).lineage() == Lineage.REFERENCE
                     ? "the reference broker"
                     : "RocketMQ");
     Path file = Files.createDirectories(path()).resolve("cluster.kind");

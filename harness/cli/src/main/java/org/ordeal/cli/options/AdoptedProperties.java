@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.ordeal.lint.deployment.Deployment;
+import org.ordeal.lint.deployment.Deployment.Component;
 import org.ordeal.model.configuration.Secrets;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.runner.plan.GivenProperties;
@@ -147,7 +148,7 @@ public record AdoptedProperties(
   /** Returns what a run assumes because the files do not say it, a sentence each. */
   public static List<String> assumptions(Deployment files) {
     List<String> assumed = new ArrayList<>(files.assumptions());
-    if (files.features().contains(Deployment.Component.PASSING_STORE)) {
+    if (files.features().contains(Component.PASSING_STORE)) {
       assumed.add(
           "Your stores are deleted with their pods; here a killed broker keeps its own. The fault disk-loss is like that.");
     }

@@ -10,10 +10,13 @@ import java.util.TreeMap;
 import org.ordeal.cluster.ClusterSpec;
 import org.ordeal.cluster.Systems;
 import org.ordeal.lint.deployment.Deployment;
+import org.ordeal.lint.deployment.Deployment.Component;
 import org.ordeal.lint.rules.LintIssue;
+import org.ordeal.lint.rules.LintIssue.Severity;
 import org.ordeal.model.configuration.HarnessSetting;
 import org.ordeal.model.configuration.Secrets;
 import org.ordeal.model.configuration.SystemTraits;
+import org.ordeal.model.configuration.SystemTraits.Lineage;
 import org.ordeal.model.configuration.UntestedFeature;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.runner.plan.RunPlan;
@@ -70,7 +73,7 @@ record ConfigDiff(
     // A run has as many NameServers as controllers, whose number decides what they survive.
     int servers = files.controllerCount() > 0 ? files.controllerCount() : files.nameServers();
     List<String> caveats = new ArrayList<>();
-    if (system.lineage() == SystemTraits.Lineage.REFERENCE) {
+    if (system.lineage() == Lineage.REFERENCE) {
       caveats.add(
           "This is Ordeal's reference broker, which keeps more than Apache RocketMQ; a system such as rocketmq:5.5.0 is closer to yours.");
     }
@@ -84,7 +87,7 @@ record ConfigDiff(
       }
     }
     caveats.addAll(otherSizes(files, size.nameServers));
-    if (files.features().contains(Deployment.Component.PROXY)) {
+    if (files.features().contains(Component.PROXY)) {
       size.proxies =
           grpc && size.groups == 1 && !given.hasMatchedOption("--proxies") ? 1 : size.proxies;
       caveats.add(
@@ -119,7 +122,7 @@ record ConfigDiff(
         if (setting == HarnessSetting.COMMIT_LOG_FILES) {
           properties.put(setting.key(), setting.value()); // So the seed chooses no store.
         }
-      } else if (system.lineage() == SystemTraits.Lineage.APACHE) {
+      } else if (system.lineage() == Lineage.APACHE) {
         properties.put(setting.key(), setting.apacheDefault());
       }
     }
@@ -193,7 +196,7 @@ record ConfigDiff(
   /** Returns the errors that a run would hide, since it replaces names, addresses and paths. */
   private static Optional<String> errors(List<Path> paths, String release) {
     return LikeOption.lint(paths, release)
-        .filter(issue -> issue.severity() == LintIssue.Severity.ERROR)
+        .filter(issue -> issue.severity() == Severity.ERROR)
         .map(LintIssue::key)
         .distinct()
         .reduce((some, other) -> some + ", " + other)

@@ -14,6 +14,7 @@ import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.FaultRequest;
 import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.run.RunSpec.Pace;
 import org.ordeal.model.store.Documents;
 import org.ordeal.model.store.SpecFile;
 import org.ordeal.runner.plan.ScheduleFile;
@@ -181,7 +182,7 @@ public final class RunOptions {
     if (file == null) {
       RunSpec run = SpecFile.defaults();
       if (schedule != null) {
-        run = run.withFaults(ScheduleFile.faults(schedule, trial.recovery, RunSpec.Pace.EAGER));
+        run = run.withFaults(ScheduleFile.faults(schedule, trial.recovery, Pace.EAGER));
       }
       return run.withSeed(
           run.faults().schedule() != null

@@ -2,7 +2,7 @@ package org.ordeal.cli.options;
 
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.run.RunSpec.Servers;
 import picocli.CommandLine.Option;
 
 /** The options that say how many nodes a cluster has. */
@@ -28,9 +28,8 @@ public final class SizeOptions {
   public int proxies;
 
   /** Returns a cluster of this size. */
-  public RunSpec.Servers cluster(
-      SystemOptions tested, String runtime, Map<String, String> properties) {
-    return new RunSpec.Servers(
+  public Servers cluster(SystemOptions tested, String runtime, Map<String, String> properties) {
+    return new Servers(
         tested.topology, tested.flush, nodes, groups, nameServers, proxies, runtime, properties);
   }
 }

@@ -40,6 +40,7 @@ import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.run.RunSpec.Servers;
 import org.ordeal.model.store.Documents;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -201,7 +202,7 @@ public final class MatrixCommand extends Subcommand {
     Shard share = Shard.parse(shard);
     console.seed(firstSeed, Systems.traits(system));
     RunSpec usual = RunSpec.of(workload).withSystem(system).withSeed(firstSeed);
-    RunSpec.Servers cluster =
+    Servers cluster =
         like.files.isEmpty() ? usual.cluster().withProperties(properties) : adopt(console);
     RunSpec common =
         usual
@@ -233,7 +234,7 @@ public final class MatrixCommand extends Subcommand {
   }
 
   /** Returns the cluster of {@code --like}, and makes it the only row. */
-  private RunSpec.Servers adopt(Console console) {
+  private Servers adopt(Console console) {
     SystemOptions tested = new SystemOptions();
     tested.system = system;
     tested.single = properties;

@@ -1,9 +1,10 @@
 package org.ordeal.cli.run;
 
+import static java.util.stream.Collectors.joining;
+
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
-import java.util.stream.Collectors;
 import org.ordeal.campaigns.Campaign;
 import org.ordeal.campaigns.Job;
 import org.ordeal.campaigns.JobOutcome;
@@ -72,6 +73,6 @@ record SingleRun(
   private static String describe(Map<String, String> settings) {
     return Secrets.hidden(settings).entrySet().stream()
         .map(setting -> setting.getKey() + "=" + setting.getValue())
-        .collect(Collectors.joining(", "));
+        .collect(joining(", "));
   }
 }

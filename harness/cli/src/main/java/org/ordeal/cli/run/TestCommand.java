@@ -1,5 +1,7 @@
 package org.ordeal.cli.run;
 
+import static java.util.stream.Collectors.joining;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -10,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ordeal.campaigns.Testbed;
 import org.ordeal.campaigns.events.EventSuite;
@@ -29,7 +30,9 @@ import org.ordeal.cli.options.TrialOptions;
 import org.ordeal.cluster.systems.RocketmqProvider;
 import org.ordeal.history.text.Plurals;
 import org.ordeal.lint.deployment.Deployment;
+import org.ordeal.lint.deployment.Deployment.Component;
 import org.ordeal.lint.rules.LintIssue;
+import org.ordeal.lint.rules.LintIssue.Severity;
 import org.ordeal.model.configuration.Secrets;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.run.RunSpec;
@@ -123,7 +126,7 @@ public final class TestCommand extends Subcommand {
         like.files.isEmpty()
             || !Deployment.read(like.files, plan.traits().release())
                 .features()
-                .contains(Deployment.Component.PASSING_STORE);
+                .contains(Component.PASSING_STORE);
     Function<RunSpec, SuiteResult> test =
         one -> volumes ? runs.run(one, events) : runs.run(one, events).withoutVolumes();
     return console.interruptible(
@@ -147,7 +150,7 @@ public final class TestCommand extends Subcommand {
     String release = plan.traits().release();
     List<LintIssue> mistakes =
         LikeOption.lint(like.files, release)
-            .filter(issue -> issue.severity() != LintIssue.Severity.NOTE)
+            .filter(issue -> issue.severity() != Severity.NOTE)
             .toList();
     List<String> caveats = new ArrayList<>(mistakes.stream().map(LintIssue::text).toList());
     testbed.notes(plan).forEach(note -> caveats.add(note.message()));
@@ -164,14 +167,12 @@ public final class TestCommand extends Subcommand {
                 tested.flush.property(),
                 like.files.isEmpty()
                     ? ""
-                    : like.files.stream()
-                        .map(Path::toString)
-                        .collect(Collectors.joining(" ", " (", ")"))),
+                    : like.files.stream().map(Path::toString).collect(joining(" ", " (", ")"))),
         Secrets.hidden(commandLine()).stream()
             .filter(word -> !word.equals("--fix"))
             .map(ShellWords::quoted)
-            .collect(Collectors.joining(" ")),
-        mistakes.stream().anyMatch(issue -> issue.severity() == LintIssue.Severity.ERROR),
+            .collect(joining(" ")),
+        mistakes.stream().anyMatch(issue -> issue.severity() == Severity.ERROR),
         caveats);
   }
 

@@ -36,6 +36,7 @@ import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.run.LoadShape;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.run.RunSpec.LoadSpec;
+import org.ordeal.model.run.RunSpec.Servers;
 import org.ordeal.model.store.SpecFile;
 import org.ordeal.runner.plan.ScheduleFile;
 
@@ -61,7 +62,7 @@ class ReproduceCommandTest {
       new ReproductionReport(
           RunSpec.of("durability")
               .withCluster(
-                  RunSpec.Servers.of(Topology.DLEDGER, Flush.SYNC)
+                  Servers.of(Topology.DLEDGER, Flush.SYNC)
                       .withNameServers(1)
                       .withNodes(3)
                       .withProperties(Map.of("maxMessageSize", "65536")))

@@ -1,5 +1,7 @@
 package org.ordeal.cluster.image;
 
+import static java.util.stream.Collectors.joining;
+
 import com.google.cloud.tools.jib.api.Jib;
 import com.google.cloud.tools.jib.api.JibContainerBuilder;
 import com.google.cloud.tools.jib.api.buildplan.AbsoluteUnixPath;
@@ -11,7 +13,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.ordeal.cluster.image.RuntimeLayer.Extent;
@@ -171,7 +172,7 @@ public record Images(Path cache) {
   public static String classPath(List<Path> jars) {
     return IntStream.range(0, jars.size())
         .mapToObj(index -> place(index, jars.get(index)))
-        .collect(Collectors.joining(":"));
+        .collect(joining(":"));
   }
 
   private static String place(int index, Path entry) {

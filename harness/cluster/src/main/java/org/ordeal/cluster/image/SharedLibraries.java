@@ -1,5 +1,7 @@
 package org.ordeal.cluster.image;
 
+import static java.util.stream.Collectors.toCollection;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -14,7 +16,6 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.ordeal.model.store.FileTree;
@@ -56,7 +57,7 @@ final class SharedLibraries {
         .matcher(new String(ldd.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
         .results()
         .map(found -> Path.of(found.group(1)))
-        .collect(Collectors.toCollection(TreeSet::new));
+        .collect(toCollection(TreeSet::new));
   }
 
   /**

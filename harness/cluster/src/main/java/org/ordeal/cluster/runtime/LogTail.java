@@ -1,5 +1,7 @@
 package org.ordeal.cluster.runtime;
 
+import static java.util.stream.Collectors.toMap;
+
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -11,7 +13,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Properties;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ordeal.model.configuration.Secrets;
 
@@ -61,7 +62,7 @@ public final class LogTail {
     }
     return Secrets.of(
         settings.stringPropertyNames().stream()
-            .collect(Collectors.toMap(name -> name, settings::getProperty)));
+            .collect(toMap(name -> name, settings::getProperty)));
   }
 
   private static List<String> tail(Path file, int maxLines) {

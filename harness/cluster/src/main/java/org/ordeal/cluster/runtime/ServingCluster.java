@@ -1,5 +1,8 @@
 package org.ordeal.cluster.runtime;
 
+import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.toSet;
+
 import eu.rekawek.toxiproxy.Proxy;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -21,7 +24,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.Addresses;
 import org.ordeal.cluster.ClusterException;
@@ -225,9 +227,7 @@ public final class ServingCluster implements RunningCluster {
 
   @Override
   public String nameServerAddresses() {
-    return spec().members(NodeKind.NAMESERVER).stream()
-        .map(this::named)
-        .collect(Collectors.joining(";"));
+    return spec().members(NodeKind.NAMESERVER).stream().map(this::named).collect(joining(";"));
   }
 
   @Override
@@ -344,7 +344,7 @@ public final class ServingCluster implements RunningCluster {
         reports.stream()
             .filter(report -> report.role() == BrokerRole.LEADER)
             .map(RoleReport::node)
-            .collect(Collectors.toSet());
+            .collect(toSet());
     return namedLeader(group).filter(claimants::contains);
   }
 

@@ -15,6 +15,7 @@ import org.ordeal.cluster.Addresses;
 import org.ordeal.cluster.ClusterSpec;
 import org.ordeal.cluster.NodeProgram;
 import org.ordeal.cluster.Port;
+import org.ordeal.cluster.Port.Protocol;
 import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.cluster.runtime.Machine;
 import org.ordeal.cluster.runtime.NodeClock;
@@ -44,13 +45,13 @@ record ApacheSystem(
     implements SystemUnderTest {
 
   /** DLedger's peers are told each other's ports in files, which can name proxies. */
-  private static final ApachePorts SHARED = new ApachePorts(true, Port.Protocol.REMOTING);
+  private static final ApachePorts SHARED = new ApachePorts(true, Protocol.REMOTING);
 
   /**
    * Brokers announce the HA port that they listen on, so proxies must have the same numbers. HA and
    * controller servers ignore {@code bindAddress}: {@link NodeClock#binding} keeps them apart.
    */
-  private static final ApachePorts ANNOUNCED = new ApachePorts(false, Port.Protocol.REMOTING);
+  private static final ApachePorts ANNOUNCED = new ApachePorts(false, Protocol.REMOTING);
 
   private static final List<String> FLAGS =
       List.of(

@@ -1,10 +1,11 @@
 package org.ordeal.cluster.systems;
 
+import static java.util.stream.Collectors.joining;
+
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import org.ordeal.cluster.Addresses;
 import org.ordeal.cluster.ClusterSpec;
 import org.ordeal.cluster.Port;
@@ -190,7 +191,7 @@ record BrokerProperties(ApachePorts ports, boolean plain, boolean apache) {
   private String nameServers(ClusterSpec spec, PlannedNode from, Addresses addresses) {
     return spec.members(NodeKind.NAMESERVER).stream()
         .map(server -> address(from, server, ports.nameServer(), addresses))
-        .collect(Collectors.joining(";"));
+        .collect(joining(";"));
   }
 
   /** Returns a DLedger member list, {@code n0-n0:40911;n1-n1:40911}; ids must begin with n. */
@@ -198,7 +199,7 @@ record BrokerProperties(ApachePorts ports, boolean plain, boolean apache) {
       List<PlannedNode> members, PlannedNode self, Port port, Addresses addresses) {
     return members.stream()
         .map(peer -> dledgerId(peer) + "-" + address(self, peer, port, addresses))
-        .collect(Collectors.joining(";"));
+        .collect(joining(";"));
   }
 
   private static String dledgerId(PlannedNode node) {

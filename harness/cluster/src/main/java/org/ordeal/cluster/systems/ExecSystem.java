@@ -9,6 +9,7 @@ import org.ordeal.cluster.Addresses;
 import org.ordeal.cluster.ClusterSpec;
 import org.ordeal.cluster.NodeProgram;
 import org.ordeal.cluster.Port;
+import org.ordeal.cluster.Port.Protocol;
 import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.history.NodeKind;
@@ -28,7 +29,7 @@ import org.ordeal.model.configuration.Topology;
 record ExecSystem(String name, String digest, List<String> command, List<Path> nameServer)
     implements SystemUnderTest {
 
-  private static final ApachePorts PORTS = new ApachePorts(false, Port.Protocol.OPAQUE);
+  private static final ApachePorts PORTS = new ApachePorts(false, Protocol.OPAQUE);
   private static final BrokerProperties PROPERTIES = new BrokerProperties(PORTS, true, false);
   private static final String FILE = "broker.conf";
 

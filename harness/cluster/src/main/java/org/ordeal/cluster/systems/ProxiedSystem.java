@@ -14,6 +14,7 @@ import org.ordeal.cluster.Addresses;
 import org.ordeal.cluster.ClusterSpec;
 import org.ordeal.cluster.NodeProgram;
 import org.ordeal.cluster.Port;
+import org.ordeal.cluster.Port.Protocol;
 import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.faults.GroupCommands;
 import org.ordeal.faults.PlannedNode;
@@ -26,11 +27,11 @@ import org.ordeal.model.store.Documents;
 public record ProxiedSystem(SystemUnderTest system, List<Path> jars) implements SystemUnderTest {
 
   private static final Port GRPC =
-      new Port("grpc", 8081, Port.Protocol.GRPC, Set.of(NodeKind.CLIENT), Port.Binding.ADDRESS);
+      new Port("grpc", 8081, Protocol.GRPC, Set.of(NodeKind.CLIENT), Port.Binding.ADDRESS);
 
   /** No node dials it, but the proxy always opens it. */
   private static final Port REMOTING =
-      new Port("remoting", 8080, Port.Protocol.REMOTING, Set.of(), Port.Binding.ADDRESS);
+      new Port("remoting", 8080, Protocol.REMOTING, Set.of(), Port.Binding.ADDRESS);
 
   /**
    * Times that are 5 to 60 s by default, so that a run would measure nothing else: until a proxy

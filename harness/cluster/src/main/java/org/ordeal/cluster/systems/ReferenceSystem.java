@@ -1,5 +1,7 @@
 package org.ordeal.cluster.systems;
 
+import static java.util.stream.Collectors.joining;
+
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -9,11 +11,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
-import java.util.stream.Collectors;
 import org.ordeal.cluster.Addresses;
 import org.ordeal.cluster.ClusterSpec;
 import org.ordeal.cluster.NodeProgram;
 import org.ordeal.cluster.Port;
+import org.ordeal.cluster.Port.Protocol;
 import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.faults.GroupCommands;
 import org.ordeal.faults.PlannedNode;
@@ -33,7 +35,7 @@ import org.ordeal.model.configuration.Topology;
 record ReferenceSystem(String name, String digest, List<Path> classPath, Path aotCache)
     implements SystemUnderTest {
 
-  private static final ApachePorts PORTS = new ApachePorts(false, Port.Protocol.BOLT);
+  private static final ApachePorts PORTS = new ApachePorts(false, Protocol.BOLT);
   private static final Set<Topology> TOPOLOGIES = EnumSet.of(Topology.SINGLE, Topology.DLEDGER);
 
   ReferenceSystem {
@@ -49,7 +51,7 @@ record ReferenceSystem(String name, String digest, List<Path> classPath, Path ao
         "The system reference has no topology %s; it has %s."
             .formatted(
                 spec.topology().label(),
-                TOPOLOGIES.stream().map(Topology::label).collect(Collectors.joining(" and "))));
+                TOPOLOGIES.stream().map(Topology::label).collect(joining(" and "))));
   }
 
   @Override

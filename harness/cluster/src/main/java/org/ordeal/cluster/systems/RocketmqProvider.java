@@ -1,11 +1,12 @@
 package org.ordeal.cluster.systems;
 
+import static java.util.stream.Collectors.joining;
+
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.eclipse.aether.resolution.DependencyResolutionException;
 import org.eclipse.aether.resolution.VersionRangeResolutionException;
@@ -133,7 +134,7 @@ public final class RocketmqProvider implements SystemProvider {
       try {
         return central.resolve(artifacts).stream()
             .map(jar -> jar.toAbsolutePath().toString())
-            .collect(Collectors.joining("\n"));
+            .collect(joining("\n"));
       } catch (DependencyResolutionException e) {
         throw unresolved(central, version, e);
       }

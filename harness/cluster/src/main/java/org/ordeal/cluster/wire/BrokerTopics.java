@@ -1,5 +1,7 @@
 package org.ordeal.cluster.wire;
 
+import static java.util.stream.Collectors.joining;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
@@ -9,7 +11,6 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 
 /**
  * Asks brokers which topics they know, and copies topics from a master to its slaves.
@@ -110,7 +111,7 @@ public final class BrokerTopics {
         "attributes",
         settings.path("attributes").properties().stream()
             .map(attribute -> "+" + attribute.getKey() + "=" + attribute.getValue().asText())
-            .collect(Collectors.joining(",")));
+            .collect(joining(",")));
     return fields;
   }
 }

@@ -1,5 +1,7 @@
 package org.ordeal.cluster.wire;
 
+import static java.util.stream.Collectors.joining;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -11,7 +13,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * Reads JSON as fastjson writes it: keys may be numbers or whole objects, which no other parser
@@ -97,7 +98,7 @@ public final class LenientJson {
         ? new TreeMap<>(map)
             .entrySet().stream()
                 .map(entry -> entry.getKey() + "=" + entry.getValue())
-                .collect(Collectors.joining(",", "{", "}"))
+                .collect(joining(",", "{", "}"))
         : String.valueOf(value);
   }
 

@@ -15,7 +15,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.ordeal.cluster.Port;
+import org.ordeal.cluster.Port.Protocol;
 import org.ordeal.faults.NetworkLink.ProbeResult;
 import org.ordeal.faults.NetworkLink.ProbeResult.Outcome;
 import org.ordeal.workloads.client.ClusterAccess;
@@ -50,7 +50,7 @@ public final class Probes {
    * @param timeout limit on dial and wait, each
    */
   public static ProbeResult probe(
-      InetSocketAddress address, Port.Protocol protocol, int payloadBytes, Duration timeout) {
+      InetSocketAddress address, Protocol protocol, int payloadBytes, Duration timeout) {
     long start = System.nanoTime();
     Outcome outcome;
     try {

@@ -11,6 +11,7 @@ import org.ordeal.cluster.Addresses;
 import org.ordeal.cluster.ClusterSpec;
 import org.ordeal.cluster.NodeProgram;
 import org.ordeal.cluster.Port;
+import org.ordeal.cluster.Port.Protocol;
 import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.history.NodeKind;
@@ -47,16 +48,15 @@ record ToySystem(String broken) implements SystemUnderTest {
     return switch (node.kind()) {
       case BROKER ->
           List.of(
-              new Port("listen", 10911, Port.Protocol.REMOTING, EVERYBODY, Port.Binding.ADDRESS),
+              new Port("listen", 10911, Protocol.REMOTING, EVERYBODY, Port.Binding.ADDRESS),
               new Port(
                   "raft",
                   40911,
-                  Port.Protocol.REMOTING,
+                  Protocol.REMOTING,
                   Set.of(NodeKind.BROKER),
                   Port.Binding.WILDCARD));
       case NAMESERVER ->
-          List.of(
-              new Port("listen", 9876, Port.Protocol.REMOTING, EVERYBODY, Port.Binding.ADDRESS));
+          List.of(new Port("listen", 9876, Protocol.REMOTING, EVERYBODY, Port.Binding.ADDRESS));
       case CONTROLLER, PROXY, CLIENT -> List.of();
     };
   }

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.ordeal.conformance.sequence.Session.RequestBuilder;
+import org.ordeal.conformance.sequence.Topics.Topic;
 
 /** Offsets of groups that pull: committed, reset, copied, and deleted with their group. */
 final class Offsets extends ModelPart {
@@ -99,7 +100,7 @@ final class Offsets extends ModelPart {
 
   /** Resets all queues of a topic to their beginning, or to their end. */
   private void resetByTime() throws InterruptedException {
-    Topics.Topic topic = topics.generate();
+    Topic topic = topics.generate();
     String group = random.among(groups);
     boolean toEnd = random.oneIn(2);
     RequestBuilder reset =
@@ -155,7 +156,7 @@ final class Offsets extends ModelPart {
   }
 
   private void copy() throws InterruptedException {
-    Topics.Topic topic = topics.generate();
+    Topic topic = topics.generate();
     String from = groups.getFirst();
     String to = groups.get(1 + random.below(2));
     // Brokers differ in what becomes of an offset that only the destination has.

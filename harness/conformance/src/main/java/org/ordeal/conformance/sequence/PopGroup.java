@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.conformance.sequence.Session.RequestBuilder;
+import org.ordeal.conformance.sequence.Topics.Topic;
 
 /**
  * A group that pops one topic. Each selected message comes until it is acknowledged, and never
@@ -25,7 +26,7 @@ final class PopGroup extends ModelPart {
   /** Apache's broker sets its timer a second early, and timers fire early too. */
   private static final long EARLY_MILLIS = 2 * Sends.TIMER_PRECISION_MILLIS;
 
-  private final Topics.Topic topic;
+  private final Topic topic;
   private final boolean ordered;
   private final Selector filter;
 
@@ -54,8 +55,7 @@ final class PopGroup extends ModelPart {
     }
   }
 
-  PopGroup(
-      Session session, RandomSource random, Topics.Topic topic, Selector filter, boolean ordered) {
+  PopGroup(Session session, RandomSource random, Topic topic, Selector filter, boolean ordered) {
     super(session, random);
     this.topic = topic;
     this.ordered = ordered;

@@ -15,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.conformance.sequence.Session.RequestBuilder;
+import org.ordeal.conformance.sequence.Topics.Topic;
 
 /** Wrong answers, and their right neighbours. {@code ConformanceSuiteChaosIT} has a real broker. */
 class ModelTest {
@@ -23,7 +24,7 @@ class ModelTest {
   private final Session session = broker.session(Duration.ZERO);
   private final RandomSource random = new RandomSource(new SplittableRandom(1));
   private final Topics topics;
-  private final Topics.Topic topic;
+  private final Topic topic;
   private final MessageQueue queue;
   private final Message sent = Message.generate(random, 8);
 

@@ -1,5 +1,7 @@
 package org.ordeal.explore.check;
 
+import static java.util.stream.Collectors.toMap;
+
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -8,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Collectors;
 import org.apache.rocketmq.common.message.MessageDecoder;
 import org.apache.rocketmq.common.message.MessageExt;
 import org.ordeal.explore.check.Ledger.LoadRequest;
@@ -49,7 +50,7 @@ final class Deliveries {
   private final Map<MessageBytes, Served> cached = new ConcurrentHashMap<>();
 
   Deliveries(Collection<LoadRequest> messages) {
-    sent = messages.stream().collect(Collectors.toMap(LoadRequest::name, request -> request));
+    sent = messages.stream().collect(toMap(LoadRequest::name, request -> request));
   }
 
   /** Returns the messages in the body of an answer. */

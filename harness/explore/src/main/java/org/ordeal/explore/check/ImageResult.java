@@ -1,12 +1,14 @@
 package org.ordeal.explore.check;
 
+import static java.util.stream.Collectors.toSet;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Obligations;
+import org.ordeal.history.Obligations.Category;
 import org.ordeal.history.Obligations.ObligationState;
 import org.ordeal.history.anomaly.AnomalyDetails;
 
@@ -50,9 +52,7 @@ public record ImageResult(
    */
   public Set<AnomalyKind> lackingFeatures() {
     boolean noKeys =
-        obligations
-                .only(count -> count.kind() == Obligations.Category.SEND)
-                .count(ObligationState.SATISFIED)
+        obligations.only(count -> count.kind() == Category.SEND).count(ObligationState.SATISFIED)
             == 0;
     return anomalies.stream()
         .map(ImageAnomaly::kind)
@@ -61,6 +61,6 @@ public record ImageResult(
                 kind == AnomalyKind.EARLY_DELIVERY
                     || kind == AnomalyKind.UNCOMMITTED_VISIBLE
                     || (kind == AnomalyKind.NOT_FOUND_BY_KEY && noKeys))
-        .collect(Collectors.toSet());
+        .collect(toSet());
   }
 }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.ordeal.history.AnomalyKind;
-import org.ordeal.history.Obligations;
+import org.ordeal.history.Obligations.Category;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.store.Documents;
 import org.ordeal.workloads.client.WholeMessage;
@@ -34,20 +34,20 @@ public record Ledger(List<LedgerEntry> entries, Set<AnomalyKind> untested, int f
 
   /** The kinds of request. */
   public enum RequestType {
-    SEND(Obligations.Category.SEND),
+    SEND(Category.SEND),
     /** A message with an exact time of delivery. */
-    TIMER(Obligations.Category.DELAYED_SEND),
+    TIMER(Category.DELAYED_SEND),
     /** A message with a delay level. */
-    DELAY(Obligations.Category.DELAYED_SEND),
-    HALF(Obligations.Category.HALF_MESSAGE),
-    COMMIT(Obligations.Category.HALF_MESSAGE),
-    ROLLBACK(Obligations.Category.HALF_MESSAGE),
-    OFFSET(Obligations.Category.OFFSET_COMMIT),
-    TOPIC(Obligations.Category.NAME_CHANGE);
+    DELAY(Category.DELAYED_SEND),
+    HALF(Category.HALF_MESSAGE),
+    COMMIT(Category.HALF_MESSAGE),
+    ROLLBACK(Category.HALF_MESSAGE),
+    OFFSET(Category.OFFSET_COMMIT),
+    TOPIC(Category.NAME_CHANGE);
 
-    final Obligations.Category kind;
+    final Category kind;
 
-    RequestType(Obligations.Category kind) {
+    RequestType(Category kind) {
       this.kind = kind;
     }
   }

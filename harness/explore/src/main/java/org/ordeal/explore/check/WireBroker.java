@@ -17,6 +17,7 @@ import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
 import org.ordeal.cluster.wire.WireAnswer;
 import org.ordeal.cluster.wire.WireConnection;
+import org.ordeal.cluster.wire.WireConnection.Incoming;
 import org.ordeal.cluster.wire.WireFormat;
 import org.ordeal.explore.check.Ledger.SendReceipt;
 import org.ordeal.explore.check.MessageAccess.FullAccess;
@@ -152,7 +153,7 @@ public final class WireBroker implements FullAccess, AutoCloseable {
     Map<String, Object> header = new HashMap<>(Map.of("code", code, "opaque", ++opaque, "flag", 0));
     header.putAll(Map.of("language", "JAVA", "version", CLIENT_VERSION, "extFields", texts));
     connection.send(WireFormat.frame(header, body, false));
-    WireConnection.Incoming arrival = connection.answer(opaque, timeout);
+    Incoming arrival = connection.answer(opaque, timeout);
     return arrival
         .command()
         .orElseThrow(

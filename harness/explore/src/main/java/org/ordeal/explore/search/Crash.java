@@ -1,5 +1,7 @@
 package org.ordeal.explore.search;
 
+import static java.util.stream.Collectors.toSet;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -8,7 +10,6 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ordeal.explore.check.ImageAnomaly;
 import org.ordeal.explore.check.Ledger;
@@ -204,7 +205,7 @@ record Crash(Recording recording, CrashPoint point, CrashImage image) implements
         lostWrites().stream()
             .filter(write -> files.test(write.path()) && (page < 0 || write.page() == page))
             .map(UnsyncedWrite::event)
-            .collect(Collectors.toSet());
+            .collect(toSet());
     List<Tick> ticks = new ArrayList<>();
     for (int number = from; number < image.point(); number++) {
       DiskEvent event = recording.events().get(number);

@@ -16,6 +16,7 @@ import org.ordeal.explore.check.ImageResult;
 import org.ordeal.explore.recovery.Recoverer;
 import org.ordeal.explore.results.FailureGroup;
 import org.ordeal.explore.results.FailureGroup.Confirmation;
+import org.ordeal.explore.results.FailureGroup.Story;
 import org.ordeal.explore.search.Image.MissingWrite;
 import org.ordeal.explore.search.Shrinker.Shrunk;
 
@@ -63,7 +64,7 @@ public final class FailingImages {
     }
 
     FailureGroup told(String directory) {
-      FailureGroup.Story story = smallest.image().story(anomaly());
+      Story story = smallest.image().story(anomaly());
       List<String> cause =
           smallest.image().losses().stream()
               .map(MissingWrite::describe)

@@ -4,7 +4,7 @@ import java.util.List;
 import org.ordeal.explore.check.ImageAnomaly;
 import org.ordeal.explore.check.Moment;
 import org.ordeal.explore.recovery.Recoverer.StoreFiles;
-import org.ordeal.explore.results.FailureGroup;
+import org.ordeal.explore.results.FailureGroup.Story;
 import org.ordeal.faults.disk.FileClass;
 import org.ordeal.history.anomaly.LostWrite;
 
@@ -49,5 +49,5 @@ public interface Image extends StoreFiles {
   Image with(List<MissingWrite> losses);
 
   /** Tells how the crash led to an anomaly. */
-  FailureGroup.Story story(ImageAnomaly anomaly);
+  Story story(ImageAnomaly anomaly);
 }

@@ -1,9 +1,10 @@
 package org.ordeal.explore.search;
 
+import static java.util.stream.Collectors.toMap;
+
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.faults.disk.FileClass;
 import org.ordeal.faults.disk.StoreLayout;
@@ -30,7 +31,7 @@ public final class Recording {
         record.events().stream()
             .map(DiskEvent::path)
             .distinct()
-            .collect(Collectors.toMap(Function.identity(), path -> classOf(layout, path)));
+            .collect(toMap(Function.identity(), path -> classOf(layout, path)));
     this.knowsLog = classes.containsValue(FileClass.COMMIT_LOG);
   }
 

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.explore.check.ImageResult;
 import org.ordeal.explore.recovery.Recoverer;
 import org.ordeal.explore.results.ExplorationResults.Effort;
+import org.ordeal.explore.search.ImageGenerator.Generated;
 import org.ordeal.history.Obligations;
 import org.ordeal.runner.run.Progress;
 
@@ -175,7 +176,7 @@ public final class Search {
   private void byHelper(Recoverer helper) throws IOException, InterruptedException {
     try {
       while (wantsImages()) {
-        Optional<ImageGenerator.Generated> next = images.next();
+        Optional<Generated> next = images.next();
         if (next.isEmpty()) {
           return;
         }
@@ -215,8 +216,8 @@ public final class Search {
   }
 
   private void sample(@Nullable Recoverer helper) throws IOException, InterruptedException {
-    Optional<ImageGenerator.Generated> next = helper == null ? images.next() : Optional.empty();
-    ImageGenerator.Generated generated = next.orElseGet(images::nextForProcess);
+    Optional<Generated> next = helper == null ? images.next() : Optional.empty();
+    Generated generated = next.orElseGet(images::nextForProcess);
     ImageResult outcome = process.recover(generated.image(), generated.image().moment());
     count(generated, outcome, true);
     failures.shown(generated.image(), outcome);
@@ -236,8 +237,7 @@ public final class Search {
     starts.incrementAndGet();
   }
 
-  private synchronized void count(
-      ImageGenerator.Generated generated, ImageResult outcome, boolean byProcess) {
+  private synchronized void count(Generated generated, ImageResult outcome, boolean byProcess) {
     images.judged(generated, byProcess);
     millis = (System.nanoTime() - begun) / 1_000_000;
     failing.addAndGet(outcome.passed() ? 0 : 1);

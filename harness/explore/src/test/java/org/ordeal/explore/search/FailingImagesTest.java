@@ -14,6 +14,7 @@ import org.ordeal.explore.check.Moment;
 import org.ordeal.explore.recovery.Recoverer;
 import org.ordeal.explore.results.FailureGroup;
 import org.ordeal.explore.results.FailureGroup.Confirmation;
+import org.ordeal.explore.results.FailureGroup.Story;
 import org.ordeal.explore.results.Timeline;
 import org.ordeal.explore.search.Image.MissingWrite;
 import org.ordeal.faults.disk.FileClass;
@@ -67,9 +68,9 @@ class FailingImagesTest {
     }
 
     @Override
-    public FailureGroup.Story story(ImageAnomaly anomaly) {
+    public Story story(ImageAnomaly anomaly) {
       List<String> writes = losses.stream().map(loss -> "" + loss.write()).toList();
-      return new FailureGroup.Story("", writes, new Timeline(0, 0, 0, List.of()));
+      return new Story("", writes, new Timeline(0, 0, 0, List.of()));
     }
 
     @Override

@@ -1,10 +1,11 @@
 package org.ordeal.history.format;
 
+import static java.util.stream.Collectors.joining;
+
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,13 +22,13 @@ public final class CanonicalText {
       return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
     }
     if (value instanceof List<?> list) {
-      return list.stream().map(CanonicalText::of).collect(Collectors.joining(" ", "[", "]"));
+      return list.stream().map(CanonicalText::of).collect(joining(" ", "[", "]"));
     }
     if (value instanceof Map<?, ?> map) {
       return new TreeMap<>(map)
           .entrySet().stream()
               .map(entry -> of(entry.getKey()) + " " + of(entry.getValue()))
-              .collect(Collectors.joining(" ", "{", "}"));
+              .collect(joining(" ", "{", "}"));
     }
     return String.valueOf(value);
   }

@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.ClusterEvent;
 import org.ordeal.history.LogOperations;
+import org.ordeal.history.LogOperations.Lookup;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.messaging.Subscription;
 
@@ -156,11 +157,10 @@ public sealed interface Op extends Recorded {
   record RoutesOp(OpSpan span) implements Op {}
 
   /** A lookup of a message by a key or an id. A lookup that failed has no path. */
-  record LookupOp(
-      OpSpan span, LogOperations.@Nullable Lookup path, String wanted, List<String> found)
+  record LookupOp(OpSpan span, @Nullable Lookup path, String wanted, List<String> found)
       implements Op {}
 
-  /** A successful lookup by store time, in milliseconds: see {@link LogOperations.Lookup#TIME}. */
+  /** A successful lookup by store time, in milliseconds: see {@link Lookup#TIME}. */
   record TimeLookupOp(OpSpan span, long wanted, List<Long> found) implements Op {}
 
   /** A request for the state of a node that no client changes, by description. */

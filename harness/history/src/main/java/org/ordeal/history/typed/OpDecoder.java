@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.history.ClusterEvent;
 import org.ordeal.history.HistoryFormatException;
 import org.ordeal.history.LogOperations;
+import org.ordeal.history.LogOperations.Lookup;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.messaging.DeliveryOperations;
@@ -166,9 +167,9 @@ final class OpDecoder {
   }
 
   private static Op lookup(OpSpan span, RawValue result) {
-    LogOperations.Lookup path = result.part(0, 3).constant(LogOperations.Lookup.class);
+    Lookup path = result.part(0, 3).constant(Lookup.class);
     RawValue wanted = result.part(1, 3);
-    return path == LogOperations.Lookup.TIME
+    return path == Lookup.TIME
         ? new TimeLookupOp(span, wanted.number(), result.part(2, 3).each(RawValue::number))
         : new LookupOp(span, path, wanted.text(), result.part(2, 3).each(RawValue::text));
   }

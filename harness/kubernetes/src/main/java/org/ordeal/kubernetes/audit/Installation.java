@@ -1,5 +1,7 @@
 package org.ordeal.kubernetes.audit;
 
+import static java.util.stream.Collectors.joining;
+
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.OwnerReference;
@@ -10,7 +12,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.FaultTarget;
@@ -206,6 +207,6 @@ record Installation(List<ServerPod> servers, List<Service> services) {
   }
 
   static String names(List<ServerPod> servers) {
-    return servers.stream().map(ServerPod::name).collect(Collectors.joining(", "));
+    return servers.stream().map(ServerPod::name).collect(joining(", "));
   }
 }

@@ -1,5 +1,7 @@
 package org.ordeal.kubernetes.job;
 
+import static java.util.stream.Collectors.joining;
+
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvFromSourceBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -14,7 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.ordeal.model.configuration.Secrets;
 import org.ordeal.model.failure.UsageException;
 
@@ -148,6 +149,6 @@ public record JobPlan(
     all.forEach(object -> object.getMetadata().setNamespace(namespace.name()));
     return all.stream()
         .map(namespace.client().getKubernetesSerialization()::asYaml)
-        .collect(Collectors.joining());
+        .collect(joining());
   }
 }

@@ -17,6 +17,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.ordeal.kubernetes.job.JobRun.Terminal;
+import org.ordeal.kubernetes.job.JobRun.Uploads;
 
 @EnableKubernetesMockClient(crud = true, https = false)
 @SuppressWarnings("NullAway.Init") // the extensions set the fields
@@ -43,8 +45,8 @@ class JobRunTest {
     return new JobRun(
         namespace(),
         plan(false, true),
-        new JobRun.Uploads(Map.of(), Map.of(), List.of(), _ -> folder, false),
-        new JobRun.Terminal(_ -> {}, _ -> {}, () -> false));
+        new Uploads(Map.of(), Map.of(), List.of(), _ -> folder, false),
+        new Terminal(_ -> {}, _ -> {}, () -> false));
   }
 
   @Test

@@ -1,8 +1,9 @@
 package org.ordeal.lint.container;
 
+import static java.util.stream.Collectors.joining;
+
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * The way in which a container starts its broker. Immutable.
@@ -141,7 +142,7 @@ public record BrokerLaunch(
     String options =
         JAVA_OPTIONS.stream()
             .map(name -> container.environment().getOrDefault(name, ""))
-            .collect(Collectors.joining(" "))
+            .collect(joining(" "))
             .replaceAll("[\"']", "");
     String named = last(HOME, options);
     if (container.hasMoreVariables() || PropertyValues.isPlaceholder(options)) {

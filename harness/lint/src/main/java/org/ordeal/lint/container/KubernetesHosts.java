@@ -1,10 +1,11 @@
 package org.ordeal.lint.container;
 
+import static java.util.stream.Collectors.joining;
+
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -137,6 +138,6 @@ public record KubernetesHosts(
                 found.getFirst().ports.stream()
                     .sorted()
                     .map(String::valueOf)
-                    .collect(Collectors.joining(", "))));
+                    .collect(joining(", "))));
   }
 }

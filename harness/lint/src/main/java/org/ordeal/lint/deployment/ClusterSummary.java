@@ -2,6 +2,7 @@ package org.ordeal.lint.deployment;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.ordeal.lint.deployment.Deployment.Component;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.verdict.guarantee.FaultImpact;
@@ -23,7 +24,7 @@ public final class ClusterSummary {
     if (cluster.master().has("other-queues")) {
       messages.add("From 5.2.0 on, a leader that was killed may serve wrong messages.");
     }
-    if (cluster.features().contains(Deployment.Component.PASSING_STORE)) {
+    if (cluster.features().contains(Component.PASSING_STORE)) {
       messages.add(
           "That holds only on persistent volumes: here a broker loses all its messages when its container is replaced.");
     }

@@ -1,5 +1,8 @@
 package org.ordeal.lint.deployment;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toList;
+
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -7,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ordeal.model.configuration.KnownKeys.ServerKind;
 
@@ -103,7 +105,7 @@ public final class Clusters {
   private static Stream<PropertyLines> byComposeFile(PropertyLines file) {
     return file.pods().stream().anyMatch(BrokerPods::inCompose)
         ? file.pods().stream()
-            .collect(Collectors.groupingBy(BrokerPods::manifest, TreeMap::new, Collectors.toList()))
+            .collect(groupingBy(BrokerPods::manifest, TreeMap::new, toList()))
             .values()
             .stream()
             .map(file::readBy)

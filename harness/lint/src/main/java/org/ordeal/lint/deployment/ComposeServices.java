@@ -1,5 +1,7 @@
 package org.ordeal.lint.deployment;
 
+import static java.util.stream.Collectors.toSet;
+
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -13,7 +15,6 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ordeal.lint.container.BrokerLaunch;
 import org.ordeal.lint.container.CommandArgs;
@@ -159,10 +160,7 @@ final class ComposeServices {
             data(service),
             hosts(name, service));
     Set<String> sources =
-        mounts.stream()
-            .map(FileMount::source)
-            .filter(s -> !s.isEmpty())
-            .collect(Collectors.toSet());
+        mounts.stream().map(FileMount::source).filter(s -> !s.isEmpty()).collect(toSet());
     manifest.mention(container);
     manifest.add(
         new Reader(manifest, pods, sources, mounts, Set.of(), container.command().toList()),
@@ -271,7 +269,7 @@ final class ComposeServices {
     }
     return new ComposeService(
         name,
-        names.stream().map(one -> one.toLowerCase(Locale.ROOT)).collect(Collectors.toSet()),
+        names.stream().map(one -> one.toLowerCase(Locale.ROOT)).collect(toSet()),
         networks,
         ports,
         published);

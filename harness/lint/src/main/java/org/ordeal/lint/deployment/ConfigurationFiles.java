@@ -1,5 +1,7 @@
 package org.ordeal.lint.deployment;
 
+import static java.util.stream.Collectors.joining;
+
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
@@ -14,7 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.ordeal.lint.container.Container;
 import org.ordeal.lint.container.PropertyValues;
 import org.ordeal.lint.deployment.PropertyLines.Property;
@@ -116,7 +117,7 @@ final class ConfigurationFiles {
                     ? "The folder %s has no configuration of RocketMQ: no .conf, .properties, .json or .yaml file with its keys."
                     : "Cannot lint %s: it has no ConfigMap with a configuration of RocketMQ, and no broker of a Compose file.")
                 .formatted(path)
-            + leftOut.stream().map(" "::concat).collect(Collectors.joining()));
+            + leftOut.stream().map(" "::concat).collect(joining()));
   }
 
   private static Path shortened(Path absolute) {
@@ -181,7 +182,7 @@ final class ConfigurationFiles {
           file.entries().stream()
               .filter(entry -> entry.line() > 0 && PropertyValues.isPlaceholder(entry.value()))
               .map(Property::key)
-              .collect(Collectors.joining(", "));
+              .collect(joining(", "));
       if (!open.isEmpty()) {
         unread.add(
             "%s has placeholders for %s: give the rendered file to have them checked."

@@ -1,5 +1,9 @@
 package org.ordeal.lint.deployment;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toList;
+import static java.util.stream.Collectors.toSet;
+
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -12,7 +16,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.ordeal.lint.container.PropertyValues;
@@ -167,9 +170,7 @@ public record Deployment(
     Map<String, List<PropertyLines>> groups =
         files.stream()
             .filter(file -> file.kind() == ServerKind.BROKER)
-            .collect(
-                Collectors.groupingBy(
-                    Deployment::replicasOf, LinkedHashMap::new, Collectors.toList()));
+            .collect(groupingBy(Deployment::replicasOf, LinkedHashMap::new, toList()));
     if (groups.isEmpty()) {
       return Optional.empty();
     }
@@ -218,7 +219,7 @@ public record Deployment(
             .flatMap(List::stream)
             .filter(broker -> topology.elects() || !broker.mayLead())
             .map(slave -> slave.isTrue(reads))
-            .collect(Collectors.toSet());
+            .collect(toSet());
     Master master = weakest;
     if (differing.contains(reads) && !served.isEmpty()) {
       master = weakest.with(reads, Boolean.toString(!served.contains(false)));

@@ -1,5 +1,7 @@
 package org.ordeal.lint.deployment;
 
+import static java.util.stream.Collectors.joining;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -8,7 +10,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ordeal.model.failure.UsageException;
 
@@ -66,7 +67,7 @@ public record FolderListing(List<Path> files, List<Path> closed) {
 
   /** Returns a sentence on the closed folders; none where all can be read. */
   public List<String> unread() {
-    String names = closed.stream().map(Path::toString).collect(Collectors.joining(", "));
+    String names = closed.stream().map(Path::toString).collect(joining(", "));
     return closed.isEmpty()
         ? List.of()
         : List.of("You may not read %s; no broker's file is assumed to be there.".formatted(names));

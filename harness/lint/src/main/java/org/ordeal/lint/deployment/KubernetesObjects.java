@@ -1,5 +1,7 @@
 package org.ordeal.lint.deployment;
 
+import static java.util.stream.Collectors.toSet;
+
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -7,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ordeal.lint.container.BrokerLaunch;
 import org.ordeal.lint.container.Container;
@@ -92,7 +93,7 @@ final class KubernetesObjects {
             .each("port")
             .filter(port -> port.matches("\\d{1,5}"))
             .map(Integer::valueOf)
-            .collect(Collectors.toSet());
+            .collect(toSet());
     boolean direct =
         spec.at("clusterIP").text().equals("None") || spec.at("externalName").isPresent();
     services.add(new KubeService(name, namespace, ports, direct));
@@ -207,11 +208,11 @@ final class KubernetesObjects {
         pods,
         names(Stream.concat(volumes.each("configMap", "name"), projected))
             .map(FileMount::inMap)
-            .collect(Collectors.toSet()),
+            .collect(toSet()),
         container.at("volumeMounts").items().stream()
             .flatMap(mount -> files(mount, volumes))
             .toList(),
-        names(container.at("envFrom").each("configMapRef", "name")).collect(Collectors.toSet()),
+        names(container.at("envFrom").each("configMapRef", "name")).collect(toSet()),
         hints(container, volumes));
   }
 

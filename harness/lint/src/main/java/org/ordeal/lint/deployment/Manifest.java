@@ -1,5 +1,7 @@
 package org.ordeal.lint.deployment;
 
+import static java.util.stream.Collectors.toMap;
+
 import java.io.StringReader;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -13,7 +15,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ordeal.lint.container.Container;
 import org.ordeal.lint.container.FileMount;
@@ -106,7 +107,7 @@ final class Manifest {
     keysByVariable =
         keys.names(ServerKind.BROKER).stream()
             .sorted()
-            .collect(Collectors.toMap(Manifest::normalize, key -> key, (first, _) -> first));
+            .collect(toMap(Manifest::normalize, key -> key, (first, _) -> first));
     objects = new KubernetesObjects(this);
     LoaderOptions options = new LoaderOptions();
     options.setMaxAliasesForCollections(MAX_ALIASES);

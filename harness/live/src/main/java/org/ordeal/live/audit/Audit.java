@@ -16,7 +16,7 @@ import org.ordeal.runner.run.RunResults;
 import org.ordeal.workloads.MarkedSends;
 import org.ordeal.workloads.ProcessLog;
 import org.ordeal.workloads.ProcessLog.AutoClosing;
-import org.ordeal.workloads.control.Reply;
+import org.ordeal.workloads.control.Reply.LoadProgress;
 import org.ordeal.workloads.control.RunningLoad;
 
 /**
@@ -83,7 +83,7 @@ record Audit(AuditRequest request, Progress progress, Interruption interruption,
     try {
       for (long beforeRecovery = 0; ; clock.sleep(POLL_INTERVAL)) {
         // First: the command must not start until an observation has followed enough messages.
-        Reply.LoadProgress now = sends.progress();
+        LoadProgress now = sends.progress();
         AuditedState state = subject.observe(now);
         boolean healthy = state != AuditedState.DISTURBED;
         Duration elapsed = Duration.ofNanos(clock.nanos() - start);
@@ -118,7 +118,7 @@ record Audit(AuditRequest request, Progress progress, Interruption interruption,
     }
   }
 
-  private void tick(Duration elapsed, Reply.LoadProgress now, boolean healthy) {
+  private void tick(Duration elapsed, LoadProgress now, boolean healthy) {
     double seconds = elapsed.toMillis() / 1e3;
     double total = Math.max(seconds, request.load().time().toMillis() / 1e3);
     double rate = now.attempted() / Math.max(1, seconds);

@@ -11,7 +11,10 @@ import org.ordeal.workloads.client.ClientNode;
 import org.ordeal.workloads.client.ClusterAccess;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Reply;
+import org.ordeal.workloads.control.Reply.LoadProgress;
+import org.ordeal.workloads.control.Reply.ReadResult;
 import org.ordeal.workloads.control.Request;
+import org.ordeal.workloads.control.Request.FinalRead;
 import org.ordeal.workloads.control.RunningLoad;
 import org.ordeal.workloads.control.ServingNode;
 
@@ -45,21 +48,20 @@ record AuditClient(Function<Request, Reply> node, Closeable end) implements Runn
   }
 
   @Override
-  public Reply.LoadProgress progress() throws IOException, InterruptedException {
-    return ask(new Request.GetProgress(), Reply.LoadProgress.class);
+  public LoadProgress progress() throws IOException, InterruptedException {
+    return ask(new Request.GetProgress(), LoadProgress.class);
   }
 
   @Override
-  public Reply.LoadProgress stop(long graceMillis) throws IOException, InterruptedException {
-    return ask(new Request.Stop(graceMillis), Reply.LoadProgress.class);
+  public LoadProgress stop(long graceMillis) throws IOException, InterruptedException {
+    return ask(new Request.Stop(graceMillis), LoadProgress.class);
   }
 
   /** Reads every queue to its end from each node, into the operation log. */
-  Reply.ReadResult finalRead(Layout layout, List<ServingNode> nodes, Duration timeout)
+  ReadResult finalRead(Layout layout, List<ServingNode> nodes, Duration timeout)
       throws IOException, InterruptedException {
     return ask(
-        new Request.FinalRead(MarkedSends.WORKLOAD, layout, nodes, timeout.toMillis()),
-        Reply.ReadResult.class);
+        new FinalRead(MarkedSends.WORKLOAD, layout, nodes, timeout.toMillis()), ReadResult.class);
   }
 
   <T extends Reply> T ask(Request request, Class<T> type) throws IOException, InterruptedException {

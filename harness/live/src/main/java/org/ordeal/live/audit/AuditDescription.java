@@ -1,12 +1,13 @@
 package org.ordeal.live.audit;
 
+import static java.util.stream.Collectors.joining;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.live.audit.AuditRequest.AuditLoad;
 import org.ordeal.live.audit.ClusterSnapshot.Broker;
@@ -17,9 +18,12 @@ import org.ordeal.model.run.AuditInfo.AuditedGroup;
 import org.ordeal.model.run.Guarantee;
 import org.ordeal.model.run.LoadShape;
 import org.ordeal.model.run.RunInfo;
+import org.ordeal.model.run.RunInfo.Criteria;
+import org.ordeal.model.run.RunInfo.Origin;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.run.RunSpec.FaultSpec;
 import org.ordeal.model.run.RunSpec.LoadSpec;
+import org.ordeal.model.run.RunSpec.Servers;
 
 /**
  * Makes {@code run.json} of an audit. The secrets of an account are not in it.
@@ -57,9 +61,9 @@ record AuditDescription(
                             + " ("
                             + look.of(group).stream()
                                 .map(broker -> broker.name() + (broker.leads() ? ", master" : ""))
-                                .collect(Collectors.joining("; "))
+                                .collect(joining("; "))
                             + ")")
-                .collect(Collectors.joining(", ")),
+                .collect(joining(", ")),
             guarantee.weakest().topology(),
             guarantee.weakest().flush().name(),
             topics.topic());
@@ -102,7 +106,7 @@ record AuditDescription(
         startMillis,
         guarantee.system(),
         guarantee.weakest(),
-        RunInfo.Criteria.of(known, CHECKS),
+        Criteria.of(known, CHECKS),
         new AuditInfo(
             cluster,
             nameServers,
@@ -119,14 +123,14 @@ record AuditDescription(
       long startMillis,
       SystemTraits system,
       Configuration weakest,
-      RunInfo.Criteria criteria,
+      Criteria criteria,
       AuditInfo audit) {
     AuditLoad load = request.load();
     return new RunInfo(
-        RunInfo.Origin.here(request.command(), Instant.ofEpochMilli(startMillis)),
+        Origin.here(request.command(), Instant.ofEpochMilli(startMillis)),
         new RunSpec(
             system(audit.cluster()),
-            new RunSpec.Servers(
+            new Servers(
                 weakest.topology(),
                 weakest.flush(),
                 null,

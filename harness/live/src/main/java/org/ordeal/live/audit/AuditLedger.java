@@ -1,5 +1,8 @@
 package org.ordeal.live.audit;
 
+import static java.util.stream.Collectors.toSet;
+import static org.ordeal.history.InconclusiveReason.Kind.INCOMPLETE_HISTORY;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Instant;
@@ -7,12 +10,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.lang3.function.Failable;
 import org.apache.commons.lang3.stream.Streams;
 import org.jspecify.annotations.Nullable;
-import org.ordeal.history.InconclusiveReason;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationStream;
@@ -108,7 +109,7 @@ record AuditLedger(
     return Files.isRegularFile(run.results())
         && Files.isRegularFile(run.history())
         && run.readResults().inconclusive().stream()
-            .noneMatch(reason -> reason.kind() == InconclusiveReason.Kind.INCOMPLETE_HISTORY);
+            .noneMatch(reason -> reason.kind() == INCOMPLETE_HISTORY);
   }
 
   private Stream<Operation> operations() throws IOException {
@@ -150,7 +151,7 @@ record AuditLedger(
           .map(send -> String.valueOf(send.key()))
           .distinct()
           .flatMap(key -> LogOperations.groupOf(key, audit.groups().keySet()).stream())
-          .collect(Collectors.toSet());
+          .collect(toSet());
     }
   }
 

@@ -6,7 +6,7 @@ import java.time.Duration;
 import org.ordeal.model.run.RunEvidence;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.runner.run.HistoryFile;
-import org.ordeal.workloads.control.Reply;
+import org.ordeal.workloads.control.Reply.LoadProgress;
 import org.ordeal.workloads.control.RunningLoad;
 
 /**
@@ -44,7 +44,7 @@ interface AuditSubject extends Closeable {
   RunningLoad start() throws IOException, InterruptedException;
 
   /** Observes the cluster once, just after the load had these counts. */
-  AuditedState observe(Reply.LoadProgress counts) throws IOException, InterruptedException;
+  AuditedState observe(LoadProgress counts) throws IOException, InterruptedException;
 
   /** Notes that the breaker command is about to start. */
   default void breakerStarts() {}

@@ -1,5 +1,9 @@
 package org.ordeal.live.audit;
 
+import static org.ordeal.history.InconclusiveReason.Kind.HARNESS;
+import static org.ordeal.history.InconclusiveReason.Kind.INCOMPLETE_READ;
+import static org.ordeal.history.InconclusiveReason.Kind.NOTHING_AT_STAKE;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,6 +48,9 @@ import org.ordeal.verdict.guarantee.Guarantees;
 import org.ordeal.workloads.MarkedSends;
 import org.ordeal.workloads.client.ClusterAccess;
 import org.ordeal.workloads.control.Reply;
+import org.ordeal.workloads.control.Reply.LoadProgress;
+import org.ordeal.workloads.control.Reply.NodeRead;
+import org.ordeal.workloads.control.Reply.ReadStatus;
 import org.ordeal.workloads.control.RunningLoad;
 import org.ordeal.workloads.control.ServingNode;
 import org.ordeal.workloads.recorder.HistoryMerge;
@@ -157,7 +164,7 @@ final class AuditedBrokers implements AuditSubject {
   }
 
   @Override
-  public AuditedState observe(Reply.LoadProgress counts) throws IOException, InterruptedException {
+  public AuditedState observe(LoadProgress counts) throws IOException, InterruptedException {
     boolean injecting = injections.injecting();
     watch.take(context.cluster().look(topics.topic()));
     // In case the audit is killed, its ledger says what may have been lost so far.
@@ -186,15 +193,14 @@ final class AuditedBrokers implements AuditSubject {
     store(faults);
     injections
         .shortcomings()
-        .forEach(
-            why -> inconclusive.add(new InconclusiveReason(InconclusiveReason.Kind.HARNESS, why)));
+        .forEach(why -> inconclusive.add(new InconclusiveReason(HARNESS, why)));
     if (faults.stream().noneMatch(fault -> topics.layout().groups().contains(fault.group()))) {
       String why =
           faults.isEmpty()
               ? (NOTHING + " " + end.breakerFailure()).strip()
               : "Nothing happened to the brokers that have the messages (%s), only to others."
                   .formatted(String.join(", ", topics.layout().groups()));
-      inconclusive.add(new InconclusiveReason(InconclusiveReason.Kind.NOTHING_AT_STAKE, why));
+      inconclusive.add(new InconclusiveReason(NOTHING_AT_STAKE, why));
     }
     List<Operation> events = new ArrayList<>(watch.roles());
     events.addFirst(new LogsUnread(ASSUMED_AT_RISK).at(0, 0));
@@ -265,9 +271,9 @@ final class AuditedBrokers implements AuditSubject {
             .toList();
     nodes.forEach(node -> readToEnd.add(node.node()));
     Duration timeout = Collections.min(List.of(request.load().recovery(), MAX_READ_TIME));
-    for (Reply.NodeRead node :
+    for (NodeRead node :
         Objects.requireNonNull(client).finalRead(topics.layout(), nodes, timeout).nodes()) {
-      if (node.outcome() != Reply.ReadStatus.COMPLETE) {
+      if (node.outcome() != ReadStatus.COMPLETE) {
         notRead("%s was not read to its end: %s".formatted(node.node(), node.reason()));
       }
     }
@@ -282,8 +288,7 @@ final class AuditedBrokers implements AuditSubject {
       topics.create(context, look, List.of(master.group()));
       notes.add(new Note(NoteKind.TOPIC_FORGOTTEN, forgot + " Is its store on a volume?"));
       inconclusive.add(
-          new InconclusiveReason(
-              InconclusiveReason.Kind.HARNESS, forgot + " The audit had to create it again."));
+          new InconclusiveReason(HARNESS, forgot + " The audit had to create it again."));
     } catch (IOException refused) {
       notRead(forgot + " " + refused.getMessage());
     }
@@ -293,7 +298,7 @@ final class AuditedBrokers implements AuditSubject {
   public void notRead(String message) {
     inconclusive.add(
         new InconclusiveReason(
-            InconclusiveReason.Kind.INCOMPLETE_READ,
+            INCOMPLETE_READ,
             "%s Once the cluster is in order, 'ordeal audit resume %s' reads the messages back."
                 .formatted(message, run.path())));
   }
@@ -339,8 +344,7 @@ final class AuditedBrokers implements AuditSubject {
 
   private void unusable(String why) {
     inconclusive.add(
-        new InconclusiveReason(
-            InconclusiveReason.Kind.HARNESS, "The log of faults cannot be used in full: " + why));
+        new InconclusiveReason(HARNESS, "The log of faults cannot be used in full: " + why));
   }
 
   private void unseen(FaultLine line) {

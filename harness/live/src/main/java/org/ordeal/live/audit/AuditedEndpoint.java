@@ -1,6 +1,9 @@
 package org.ordeal.live.audit;
 
 import static java.util.Objects.requireNonNull;
+import static org.ordeal.history.InconclusiveReason.Kind.INCOMPLETE_READ;
+import static org.ordeal.history.InconclusiveReason.Kind.NOTHING_AT_STAKE;
+import static org.ordeal.history.InconclusiveReason.Kind.NOT_SERVING;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -23,6 +26,7 @@ import org.ordeal.model.run.AuditInfo;
 import org.ordeal.model.run.Guarantee;
 import org.ordeal.model.run.RunEvidence;
 import org.ordeal.model.run.RunInfo;
+import org.ordeal.model.run.RunInfo.Criteria;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.runner.clock.RunClock;
 import org.ordeal.runner.run.HistoryFile;
@@ -32,11 +36,11 @@ import org.ordeal.workloads.MarkedSends;
 import org.ordeal.workloads.MarkedSends.SendPath;
 import org.ordeal.workloads.application.ClientLibrary;
 import org.ordeal.workloads.client.LoadGenerator;
-import org.ordeal.workloads.client.SendOutcome;
-import org.ordeal.workloads.client.Sender;
+import org.ordeal.workloads.client.SendOutcome.Certainty;
+import org.ordeal.workloads.client.Sender.Sent;
 import org.ordeal.workloads.client.WholeMessage;
 import org.ordeal.workloads.control.Layout;
-import org.ordeal.workloads.control.Reply;
+import org.ordeal.workloads.control.Reply.LoadProgress;
 import org.ordeal.workloads.control.Request;
 import org.ordeal.workloads.control.RunningLoad;
 import org.ordeal.workloads.recorder.Recorder;
@@ -120,8 +124,8 @@ final class AuditedEndpoint implements AuditSubject {
     return sends;
   }
 
-  private Sender.Sent count(WholeMessage message, Sender.Sent sent) {
-    if (sent.outcome().kind() == SendOutcome.Certainty.ACKNOWLEDGED) {
+  private Sent count(WholeMessage message, Sent sent) {
+    if (sent.outcome().kind() == Certainty.ACKNOWLEDGED) {
       acknowledged.add(message.value());
     } else if (!sent.outcome().reason().startsWith(THROTTLED)) {
       faulted.incrementAndGet();
@@ -130,7 +134,7 @@ final class AuditedEndpoint implements AuditSubject {
   }
 
   @Override
-  public AuditedState observe(Reply.LoadProgress counts) {
+  public AuditedState observe(LoadProgress counts) {
     long before = unacknowledged;
     unacknowledged = counts.failed() + counts.indeterminate();
     return unacknowledged > before ? AuditedState.DISTURBED : AuditedState.HEALTHY;
@@ -148,7 +152,7 @@ final class AuditedEndpoint implements AuditSubject {
 
   @Override
   public void notRead(String reason) {
-    inconclusive.add(new InconclusiveReason(InconclusiveReason.Kind.INCOMPLETE_READ, reason));
+    inconclusive.add(new InconclusiveReason(INCOMPLETE_READ, reason));
   }
 
   @Override
@@ -156,13 +160,10 @@ final class AuditedEndpoint implements AuditSubject {
     if (end.timedOut()) {
       String why =
           "The endpoint did not take sends again, or the command of --during did not end, within --recovery.";
-      inconclusive.add(new InconclusiveReason(InconclusiveReason.Kind.NOT_SERVING, why));
+      inconclusive.add(new InconclusiveReason(NOT_SERVING, why));
     }
     whyNoFault(faulted.get(), faultedBeforeBreaker, end.breakerFailure())
-        .ifPresent(
-            why ->
-                inconclusive.add(
-                    new InconclusiveReason(InconclusiveReason.Kind.NOTHING_AT_STAKE, why)));
+        .ifPresent(why -> inconclusive.add(new InconclusiveReason(NOTHING_AT_STAKE, why)));
     List<Path> clients = List.of(run.node(MarkedSends.NODE));
     Phases phases = Phases.of(List.of(), end.nanos());
     return new AuditRecord(
@@ -189,7 +190,7 @@ final class AuditedEndpoint implements AuditSubject {
         audit.clock().startMillis(),
         SystemTraits.undeclared("a cluster behind a gRPC endpoint"),
         new Configuration(Topology.SINGLE, Flush.ASYNC, Map.of()),
-        RunInfo.Criteria.of(
+        Criteria.of(
             Guarantees.required(audit.request().require(), new Guarantee(true, GUARANTEE)),
             List.of(LedgerCheck.NAME, "availability")),
         new AuditInfo(endpoint, List.of(), layout.topics().getFirst(), group, Map.of(), 0L, null));

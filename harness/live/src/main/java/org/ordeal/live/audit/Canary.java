@@ -1,5 +1,7 @@
 package org.ordeal.live.audit;
 
+import static org.ordeal.history.InconclusiveReason.Kind.NOTHING_AT_STAKE;
+
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -7,7 +9,6 @@ import java.util.Deque;
 import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
-import org.ordeal.history.InconclusiveReason;
 import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.failure.EnvironmentException;
@@ -39,8 +40,7 @@ public final class Canary {
       boolean quiet =
           results.faults().isEmpty()
               && results.inconclusive().size() == 1
-              && results.inconclusive().getFirst().kind()
-                  == InconclusiveReason.Kind.NOTHING_AT_STAKE
+              && results.inconclusive().getFirst().kind() == NOTHING_AT_STAKE
               && results.messages().undecided() == 0
               && missing(results) == 0;
       return switch (results.verdict()) {

@@ -1,5 +1,7 @@
 package org.ordeal.live.audit;
 
+import static java.util.stream.Collectors.toMap;
+
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -7,7 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.model.configuration.SystemTraits;
@@ -93,7 +94,7 @@ record ClusterSnapshot(long nanos, Map<String, String> nameServers, List<Broker>
     /** Returns a new map of its settings. */
     Map<String, String> properties() {
       return settings.stringPropertyNames().stream()
-          .collect(Collectors.toMap(name -> name, settings::getProperty));
+          .collect(toMap(name -> name, settings::getProperty));
     }
 
     /** Returns when its process began; empty where it does not tell. */

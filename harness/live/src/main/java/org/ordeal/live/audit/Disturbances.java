@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.RoleReport;
 import org.ordeal.history.BrokerRole;
 import org.ordeal.history.FaultRecord;
+import org.ordeal.history.FaultRecord.Evidence;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.FaultTraits;
 import org.ordeal.history.FaultTraits.Trait;
@@ -103,7 +104,7 @@ final class Disturbances {
     final String group;
     final ClusterSnapshot before;
     final Set<String> nodes = new LinkedHashSet<>();
-    final Map<String, FaultRecord.Evidence> evidence = new LinkedHashMap<>();
+    final Map<String, Evidence> evidence = new LinkedHashMap<>();
     DisturbanceKind kind = DisturbanceKind.FAIL_OVER;
     @Nullable Long endNanos;
 
@@ -224,7 +225,7 @@ final class Disturbances {
     present.kind = kind.compareTo(present.kind) > 0 ? kind : present.kind;
     present.nodes.add(node);
     String message = node + " " + observation;
-    FaultRecord.Evidence seen = new FaultRecord.Evidence(look.nanos(), node, observation);
+    Evidence seen = new Evidence(look.nanos(), node, observation);
     if (present.evidence.putIfAbsent(message, seen) == null) {
       said.accept(message);
     }
@@ -234,7 +235,7 @@ final class Disturbances {
   static List<String> restarted(FaultRecord disturbance) {
     return disturbance.evidence().stream()
         .filter(seen -> List.of(REPLACES, NEW_PROCESS).contains(seen.observation()))
-        .map(FaultRecord.Evidence::node)
+        .map(Evidence::node)
         .distinct()
         .toList();
   }

@@ -20,6 +20,7 @@ import org.ordeal.workloads.application.ClientLibrary;
 import org.ordeal.workloads.application.ClientLibrary.Popped;
 import org.ordeal.workloads.client.Outcomes;
 import org.ordeal.workloads.client.SendOutcome;
+import org.ordeal.workloads.client.SendOutcome.Certainty;
 import org.ordeal.workloads.client.WholeMessage;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.recorder.RecordedProcess;
@@ -71,8 +72,8 @@ record EndpointReader(
         String value = probePrefix() + round + "-" + probes.size();
         probes.add(value);
         sent = probe(value);
-      } while (probes.size() < PROBES && sent.kind() == SendOutcome.Certainty.ACKNOWLEDGED);
-      if (sent.kind() != SendOutcome.Certainty.ACKNOWLEDGED) {
+      } while (probes.size() < PROBES && sent.kind() == Certainty.ACKNOWLEDGED);
+      if (sent.kind() != Certainty.ACKNOWLEDGED) {
         problem = "a send failed (%s)".formatted(sent.reason());
         continue;
       }

@@ -18,6 +18,7 @@ import org.ordeal.live.audit.ClusterSnapshot.Broker;
 import org.ordeal.live.audit.ClusterSnapshot.BrokerStatus;
 import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.SystemTraits;
+import org.ordeal.model.configuration.SystemTraits.Lineage;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.run.Guarantee;
 import org.ordeal.verdict.guarantee.Guarantees;
@@ -76,7 +77,7 @@ record LiveGuarantee(ClusterSnapshot look, List<MasterConfig> masters) {
     if (told.size() == 1) {
       return told.getFirst();
     }
-    return told.stream().allMatch(one -> one.lineage() == SystemTraits.Lineage.APACHE)
+    return told.stream().allMatch(one -> one.lineage() == Lineage.APACHE)
         ? SystemTraits.apache("a running cluster of several releases of Apache RocketMQ", "")
         : SystemTraits.undeclared("a running cluster of several kinds of broker");
   }

@@ -9,6 +9,7 @@ import org.ordeal.history.ClusterEvent.FaultChanged;
 import org.ordeal.history.ClusterEvent.FaultInfo;
 import org.ordeal.history.ClusterEvent.Stage;
 import org.ordeal.history.FaultRecord;
+import org.ordeal.history.FaultRecord.Evidence;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.FaultTraits;
 import org.ordeal.history.Operation;
@@ -59,7 +60,7 @@ record ObservedFault(String group, ClusterSnapshot before, FaultRecord record) {
 
   /** Returns the fault with what became of it on some nodes; its end is null while it lasts. */
   ObservedFault ended(
-      List<String> nodes, @Nullable Long end, boolean tookEffect, List<FaultRecord.Evidence> seen) {
+      List<String> nodes, @Nullable Long end, boolean tookEffect, List<Evidence> seen) {
     long start = record.startNanos();
     FaultRecord ended =
         new FaultRecord(

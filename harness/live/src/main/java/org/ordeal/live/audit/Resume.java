@@ -1,5 +1,8 @@
 package org.ordeal.live.audit;
 
+import static org.ordeal.history.InconclusiveReason.Kind.HARNESS;
+import static org.ordeal.history.InconclusiveReason.Kind.INCOMPLETE_READ;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -30,6 +33,8 @@ import org.ordeal.model.run.AuditInfo.AuditedGroup;
 import org.ordeal.model.run.Guarantee;
 import org.ordeal.model.run.RunEvidence;
 import org.ordeal.model.run.RunInfo;
+import org.ordeal.model.run.RunInfo.Criteria;
+import org.ordeal.model.run.RunInfo.Origin;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.runner.clock.RunClock;
 import org.ordeal.runner.run.HistoryFile;
@@ -42,7 +47,7 @@ import org.ordeal.workloads.ProcessLog;
 import org.ordeal.workloads.ProcessLog.AutoClosing;
 import org.ordeal.workloads.client.ClusterAccess;
 import org.ordeal.workloads.control.Layout;
-import org.ordeal.workloads.control.Reply;
+import org.ordeal.workloads.control.Reply.ReadResult;
 
 /**
  * Reads the messages of an audit back, at any later time and from any cluster that ought to have
@@ -110,9 +115,7 @@ public final class Resume {
       // Not INCOMPLETE_READ: a message that the ledger has and the cluster lacks is still lost.
       ledger
           .incomplete()
-          .ifPresent(
-              told ->
-                  inconclusive.add(new InconclusiveReason(InconclusiveReason.Kind.HARNESS, told)));
+          .ifPresent(told -> inconclusive.add(new InconclusiveReason(HARNESS, told)));
       run.write(info(topic, now));
       aheadNanos = Math.max(0, ledger.lastNanos() + 1 - sinceStart());
       long start = sinceStart();
@@ -200,8 +203,7 @@ public final class Resume {
         }
         Layout layout = new Layout(List.of(topic), List.of(source.group()), queues(source));
         // What was not read is in the history: only the check knows whether it matters.
-        Reply.ReadResult _ =
-            client.finalRead(layout, List.of(source.node()), request.load().recovery());
+        ReadResult _ = client.finalRead(layout, List.of(source.node()), request.load().recovery());
       }
     }
   }
@@ -217,7 +219,7 @@ public final class Resume {
   }
 
   private void notRead(String message) {
-    inconclusive.add(new InconclusiveReason(InconclusiveReason.Kind.INCOMPLETE_READ, message));
+    inconclusive.add(new InconclusiveReason(INCOMPLETE_READ, message));
   }
 
   /**
@@ -292,14 +294,14 @@ public final class Resume {
     RunInfo then = ledger.info();
     AuditInfo audit = ledger.audit();
     return new RunInfo(
-        RunInfo.Origin.here(request.command(), Instant.ofEpochMilli(ledger.startMillis())),
+        Origin.here(request.command(), Instant.ofEpochMilli(ledger.startMillis())),
         then.spec()
             .withSystem(AuditDescription.system(cluster.name()))
             .withRequirement(Requirement.DOCUMENTED),
         "",
         now.system(),
         then.setup(),
-        RunInfo.Criteria.of(guarantee(), List.of(LedgerCheck.NAME)),
+        Criteria.of(guarantee(), List.of(LedgerCheck.NAME)),
         new AuditInfo(
             cluster.name(),
             request.target().nameServers(),

@@ -1,5 +1,6 @@
 package org.ordeal.live.manual;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
 import static org.ordeal.live.pages.LoopbackServer.HTML;
 import static org.ordeal.live.pages.LoopbackServer.TEXT;
 import static org.ordeal.live.pages.LoopbackServer.send;
@@ -118,7 +119,7 @@ public final class LiveServer implements AutoCloseable {
    * @param millis when it was done, in milliseconds since 1970
    * @param messages null where none were asked for
    */
-  @JsonInclude(JsonInclude.Include.NON_NULL)
+  @JsonInclude(NON_NULL)
   private record CommandResult(
       int exitCode,
       @JsonProperty("sentence") String message,

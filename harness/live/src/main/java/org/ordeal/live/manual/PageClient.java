@@ -30,11 +30,13 @@ import org.ordeal.workloads.MarkedSends.SendPath;
 import org.ordeal.workloads.client.ClientNode;
 import org.ordeal.workloads.client.ClusterAccess;
 import org.ordeal.workloads.client.LoadGenerator;
-import org.ordeal.workloads.client.Sender;
+import org.ordeal.workloads.client.Sender.Sent;
 import org.ordeal.workloads.client.WholeMessage;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Reply;
+import org.ordeal.workloads.control.Reply.LoadProgress;
 import org.ordeal.workloads.control.Request;
+import org.ordeal.workloads.control.Request.FinalRead;
 import org.ordeal.workloads.control.ServingNode;
 import org.ordeal.workloads.recorder.HistoryMerge;
 import org.ordeal.workloads.recorder.Recorder;
@@ -113,14 +115,14 @@ final class PageClient implements Closeable {
     statistics.steady(false, recorder.now());
   }
 
-  private Sender.Sent sendOne(Layout.Queue queue, WholeMessage message, long dueNanos) {
-    Sender.Sent sent = SendPath.of(node.environment().sender()).send(queue, message, dueNanos);
+  private Sent sendOne(Layout.Queue queue, WholeMessage message, long dueNanos) {
+    Sent sent = SendPath.of(node.environment().sender()).send(queue, message, dueNanos);
     statistics.add(sent.outcome(), dueNanos, recorder.now());
     return sent;
   }
 
   /** Sends messages as fast as the cluster takes them, each once, and returns their counts. */
-  Reply.LoadProgress burst(int messages) throws InterruptedException {
+  LoadProgress burst(int messages) throws InterruptedException {
     synchronized (exclusive) {
       createTopic();
       Request.Load load = MarkedSends.load(layout, clock.startMillis(), messages, FOREVER);
@@ -171,7 +173,7 @@ final class PageClient implements Closeable {
     try {
       long startNanos = recorder.now();
       // What could not be read is in the operation log.
-      node.handle(new Request.FinalRead(MarkedSends.WORKLOAD, layout, nodes, READ_MILLIS));
+      node.handle(new FinalRead(MarkedSends.WORKLOAD, layout, nodes, READ_MILLIS));
       return startNanos;
     } finally {
       applyRate();

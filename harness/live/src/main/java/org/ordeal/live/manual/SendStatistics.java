@@ -5,8 +5,10 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.live.manual.ClusterState.Outage;
 import org.ordeal.live.manual.ClusterState.ReadBack;
 import org.ordeal.workloads.client.SendOutcome;
+import org.ordeal.workloads.client.SendOutcome.Certainty;
 
 /**
  * Counts, latencies and outages of the live page's own sends. Times are in nanoseconds since the
@@ -30,7 +32,7 @@ final class SendStatistics {
   /** The reason of the last send that was not acknowledged. */
   volatile String lastFailure = "none";
 
-  private final Deque<ClusterState.Outage> outages = new ArrayDeque<>();
+  private final Deque<Outage> outages = new ArrayDeque<>();
   private final List<Double> sampleMillis = new ArrayList<>();
   private long sampleFailures;
   private long acknowledged;
@@ -45,14 +47,14 @@ final class SendStatistics {
       case FAILED -> refused++;
       case WEAKER, INDETERMINATE -> unknown++;
     }
-    if (outcome.kind() != SendOutcome.Certainty.ACKNOWLEDGED) {
+    if (outcome.kind() != Certainty.ACKNOWLEDGED) {
       sampleFailures++;
       lastFailure = outcome.reason();
       return;
     }
     sampleMillis.add((nanos - dueNanos) / 1e6);
     if (isOutage(nanos)) {
-      outages.add(new ClusterState.Outage(acknowledgedMillis, nanos / 1_000_000));
+      outages.add(new Outage(acknowledgedMillis, nanos / 1_000_000));
       if (outages.size() > MAX_OUTAGES) {
         outages.removeFirst();
       }
@@ -89,9 +91,9 @@ final class SendStatistics {
   }
 
   synchronized ClusterState.Messages messages(long nanos) {
-    List<ClusterState.Outage> all = new ArrayList<>(outages);
+    List<Outage> all = new ArrayList<>(outages);
     if (isOutage(nanos)) {
-      all.add(new ClusterState.Outage(acknowledgedMillis, null));
+      all.add(new Outage(acknowledgedMillis, null));
     }
     return new ClusterState.Messages(perSecond, all, acknowledged, refused, unknown, lastRead);
   }

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.history.FaultRecord;
+import org.ordeal.history.FaultRecord.Evidence;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.Note;
 import org.ordeal.history.Note.NoteKind;
@@ -23,6 +24,7 @@ import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
 import org.ordeal.live.audit.FakeLiveCluster.Event;
 import org.ordeal.model.configuration.SystemTraits;
+import org.ordeal.model.configuration.SystemTraits.Lineage;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.RunEvidence;
 import org.ordeal.model.store.RunDirectory;
@@ -207,7 +209,7 @@ class AuditTest extends AuditFixture {
     "brokerVersionDesc, <b>, UNDECLARED, ''"
   })
   void shouldTakeTheTraitsOfTheSystemFromItsBrokers(
-      String figure, String value, SystemTraits.Lineage lineage, String release) throws Exception {
+      String figure, String value, Lineage lineage, String release) throws Exception {
     cluster.figures = Map.of(figure, value);
     SystemTraits traits = audit(() -> {}).directory().info().traits();
     assertThat(traits.lineage()).isEqualTo(lineage);
@@ -231,7 +233,7 @@ class AuditTest extends AuditFixture {
             seen.startNanos(),
             seen.endNanos(),
             false,
-            List.of(new FaultRecord.Evidence(seen.startNanos(), "", "told by the log of faults")));
+            List.of(new Evidence(seen.startNanos(), "", "told by the log of faults")));
     run.write(RunEvidence.of(List.of(told), List.of()));
     assertThat(Judge.of(run).judge(CheckBudget.standard()).verdict()).isNotEqualTo(Verdict.PASS);
   }

@@ -33,10 +33,11 @@ import org.ordeal.runner.run.RunOutcome;
 import org.ordeal.workloads.MarkedSends;
 import org.ordeal.workloads.application.ClientLibrary;
 import org.ordeal.workloads.client.SendOutcome;
-import org.ordeal.workloads.client.Sender;
+import org.ordeal.workloads.client.SendOutcome.Certainty;
+import org.ordeal.workloads.client.Sender.Sent;
 import org.ordeal.workloads.client.WholeMessage;
 import org.ordeal.workloads.control.Layout;
-import org.ordeal.workloads.control.Reply;
+import org.ordeal.workloads.control.Reply.LoadProgress;
 import org.ordeal.workloads.control.Request;
 import org.ordeal.workloads.control.RunningLoad;
 import org.ordeal.workloads.recorder.RecordedProcess;
@@ -158,7 +159,7 @@ class AuditedEndpointTest {
       RecordedProcess process = recorder.newProcess(tally);
       return new RunningLoad() {
         @Override
-        public Reply.LoadProgress progress() throws InterruptedException {
+        public LoadProgress progress() throws InterruptedException {
           for (int i = 0; i < 30; i++) {
             traffic.next().step().run(process);
           }
@@ -166,18 +167,18 @@ class AuditedEndpointTest {
         }
 
         @Override
-        public Reply.LoadProgress stop(long graceMillis) {
+        public LoadProgress stop(long graceMillis) {
           return tally.progress(true, 0, 0);
         }
       };
     }
 
     @Override
-    public Sender.Sent send(Layout.Queue to, List<WholeMessage> messages) {
+    public Sent send(Layout.Queue to, List<WholeMessage> messages) {
       String value = messages.getFirst().value();
       long number = value.contains("probe") ? 0 : sends.incrementAndGet();
       if (closed || number >= downFrom || (number > 0 && number <= refused)) {
-        return new Sender.Sent(new SendOutcome(SendOutcome.Certainty.FAILED, refusal), null, null);
+        return new Sent(new SendOutcome(Certainty.FAILED, refusal), null, null);
       }
       if (number != lost) {
         queue.add(
@@ -185,8 +186,7 @@ class AuditedEndpointTest {
                 new Received("t", "t", -1, value, 0),
                 groupDown && sends.get() > 0 ? "g0" : "g" + (value.hashCode() & 1)));
       }
-      return new Sender.Sent(
-          new SendOutcome(SendOutcome.Certainty.ACKNOWLEDGED, "OK"), number, null);
+      return new Sent(new SendOutcome(Certainty.ACKNOWLEDGED, "OK"), number, null);
     }
 
     @Override
@@ -201,7 +201,7 @@ class AuditedEndpointTest {
     }
 
     @Override
-    public Sender.Sent sendLater(Layout.Queue to, WholeMessage message, long millis, int level) {
+    public Sent sendLater(Layout.Queue to, WholeMessage message, long millis, int level) {
       throw new UnsupportedOperationException();
     }
 

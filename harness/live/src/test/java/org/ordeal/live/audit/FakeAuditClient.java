@@ -8,7 +8,12 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Reply;
+import org.ordeal.workloads.control.Reply.LoadProgress;
+import org.ordeal.workloads.control.Reply.NodeRead;
+import org.ordeal.workloads.control.Reply.ReadResult;
+import org.ordeal.workloads.control.Reply.ReadStatus;
 import org.ordeal.workloads.control.Request;
+import org.ordeal.workloads.control.Request.FinalRead;
 import org.ordeal.workloads.control.ServingNode;
 import org.ordeal.workloads.recorder.RecordedProcess;
 import org.ordeal.workloads.recorder.Recorder;
@@ -58,7 +63,7 @@ final class FakeAuditClient {
         yield new Reply.Done();
       }
       case Request.GetProgress() -> {
-        Reply.LoadProgress now = counts();
+        LoadProgress now = counts();
         send();
         yield now;
       }
@@ -66,13 +71,13 @@ final class FakeAuditClient {
         cluster.beforeTheDrain.run();
         yield counts();
       }
-      case Request.FinalRead finalRead -> finalRead(finalRead.layout(), finalRead.nodes());
+      case FinalRead finalRead -> finalRead(finalRead.layout(), finalRead.nodes());
       default -> new Reply.Failed("An audit does not ask for " + request);
     };
   }
 
-  private Reply.LoadProgress counts() {
-    return new Reply.LoadProgress(true, acknowledged, acknowledged, acknowledged, 0, 0, 0, 0, 0);
+  private LoadProgress counts() {
+    return new LoadProgress(true, acknowledged, acknowledged, acknowledged, 0, 0, 0, 0, 0);
   }
 
   private void send() {
@@ -93,7 +98,7 @@ final class FakeAuditClient {
     }
   }
 
-  private Reply.ReadResult finalRead(Layout layout, List<ServingNode> nodes) {
+  private ReadResult finalRead(Layout layout, List<ServingNode> nodes) {
     for (ServingNode node : nodes) {
       for (Layout.Queue queue : layout.queues()) {
         List<String> log =
@@ -112,9 +117,9 @@ final class FakeAuditClient {
         }
       }
     }
-    return new Reply.ReadResult(
+    return new ReadResult(
         nodes.stream()
-            .map(node -> new Reply.NodeRead(node.node(), Reply.ReadStatus.COMPLETE, 0, null))
+            .map(node -> new NodeRead(node.node(), ReadStatus.COMPLETE, 0, null))
             .toList());
   }
 

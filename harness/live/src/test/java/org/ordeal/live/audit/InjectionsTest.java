@@ -10,8 +10,10 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.ordeal.history.FaultRecord;
+import org.ordeal.history.FaultRecord.Evidence;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.FaultTraits;
+import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.Results;
 import org.ordeal.history.Schedule;
 import org.ordeal.history.Verdict;
@@ -23,7 +25,7 @@ import org.ordeal.runner.plan.Timetable;
 
 class InjectionsTest extends AuditFixture {
 
-  private static final FaultTraits ENDS = FaultTraits.of(FaultTraits.Trait.ENDS_PROCESS);
+  private static final FaultTraits ENDS = FaultTraits.of(Trait.ENDS_PROCESS);
   private static final ClusterSnapshot HEALTHY =
       new ClusterSnapshot(
           0,
@@ -84,10 +86,8 @@ class InjectionsTest extends AuditFixture {
   }
 
   private static List<FaultRecord> withRestartsOf(Injections injections, String... nodes) {
-    List<FaultRecord.Evidence> seen =
-        Stream.of(nodes)
-            .map(node -> new FaultRecord.Evidence(1, node, "answers as a new process"))
-            .toList();
+    List<Evidence> seen =
+        Stream.of(nodes).map(node -> new Evidence(1, node, "answers as a new process")).toList();
     FaultRecord restart =
         new FaultRecord(
             "restart", ENDS, FaultTarget.OBSERVED, List.of(nodes), Map.of(), 0, null, true, seen);

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.ordeal.live.manual.ClusterState.Outage;
 import org.ordeal.workloads.client.SendOutcome;
+import org.ordeal.workloads.client.SendOutcome.Certainty;
 
 class SendStatisticsTest {
   private static final long MILLI = 1_000_000;
@@ -14,20 +16,19 @@ class SendStatisticsTest {
     sent.perSecond = perSecond;
     sent.steady(perSecond > 0, millis[0] * MILLI);
     for (long at : millis) {
-      sent.add(
-          new SendOutcome(SendOutcome.Certainty.ACKNOWLEDGED, "OK"), (at - 2) * MILLI, at * MILLI);
+      sent.add(new SendOutcome(Certainty.ACKNOWLEDGED, "OK"), (at - 2) * MILLI, at * MILLI);
     }
   }
 
-  private List<ClusterState.Outage> outagesAt(long millis) {
+  private List<Outage> outagesAt(long millis) {
     return sent.messages(millis * MILLI).outages();
   }
 
   @Test
   void shouldReportAnOutageThatIsOverAndOneThatGoesOn() {
     acknowledge(20, 100, 150, 3_000);
-    assertThat(outagesAt(3_100)).containsExactly(new ClusterState.Outage(150, 3_000L));
-    assertThat(outagesAt(5_000)).endsWith(new ClusterState.Outage(3_000, null));
+    assertThat(outagesAt(3_100)).containsExactly(new Outage(150, 3_000L));
+    assertThat(outagesAt(5_000)).endsWith(new Outage(3_000, null));
   }
 
   @Test
@@ -44,13 +45,13 @@ class SendStatisticsTest {
     acknowledge(20, 100);
     sent.steady(false, 4_000 * MILLI);
     acknowledge(20, 9_000);
-    assertThat(outagesAt(9_000)).containsExactly(new ClusterState.Outage(100, 9_000L));
+    assertThat(outagesAt(9_000)).containsExactly(new Outage(100, 9_000L));
   }
 
   @Test
   void shouldSampleEachSendOnce() {
     acknowledge(20, 100);
-    sent.add(new SendOutcome(SendOutcome.Certainty.FAILED, "busy"), 0, 0);
+    sent.add(new SendOutcome(Certainty.FAILED, "busy"), 0, 0);
     assertThat(sent.sample(500, 1, 0.5)).isEqualTo(new ClusterState.Sample(500, 2, 2, 2.0, 2.0));
     assertThat(sent.sample(999, 0, 0.5)).isEqualTo(new ClusterState.Sample(999, 0, 0, null, null));
   }

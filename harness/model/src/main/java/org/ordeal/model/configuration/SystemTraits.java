@@ -1,5 +1,7 @@
 package org.ordeal.model.configuration;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_EMPTY;
+
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.time.Duration;
@@ -32,7 +34,7 @@ public record SystemTraits(
     long leaderTimeoutMillis,
     Set<Behaviour> behaviours,
     @JsonProperty("unpromised") Set<Limitation> unguaranteed,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<StoreChoice> storeChoices) {
+    @JsonInclude(NON_EMPTY) List<StoreChoice> storeChoices) {
 
   /** The code that a system is built from. */
   public enum Lineage {

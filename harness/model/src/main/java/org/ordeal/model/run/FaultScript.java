@@ -1,5 +1,7 @@
 package org.ordeal.model.run;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_EMPTY;
+
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Objects;
@@ -15,7 +17,7 @@ import org.ordeal.model.configuration.Topology;
  * @param exceptTopologies topologies that cannot take them
  * @param rounds at least one, each with at least one step
  */
-@JsonInclude(JsonInclude.Include.NON_EMPTY)
+@JsonInclude(NON_EMPTY)
 public record FaultScript(
     @Nullable String description,
     @Nullable Integer minBrokers,

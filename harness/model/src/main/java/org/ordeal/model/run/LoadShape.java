@@ -1,5 +1,7 @@
 package org.ordeal.model.run;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
+
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +20,7 @@ public record LoadShape(
     @Nullable Integer topics,
     @Nullable Integer queues,
     @Nullable Integer messageBytes,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String features) {
+    @JsonInclude(NON_NULL) @Nullable String features) {
 
   /** The workload's defaults. */
   public static final LoadShape DEFAULT = new LoadShape(null, null, null, null);

@@ -1,10 +1,11 @@
 package org.ordeal.model.run;
 
+import static java.util.stream.Collectors.toMap;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.CheckResult;
@@ -99,8 +100,7 @@ public record RunEvidence(
         lastLogs =
             reasons.stream()
                 .flatMap(reason -> STORED_LOG.matcher(reason).results())
-                .collect(
-                    Collectors.toMap(log -> log.group(1), log -> log.group(2), String::concat));
+                .collect(toMap(log -> log.group(1), log -> log.group(2), String::concat));
       }
       lastLogs = Map.copyOf(lastLogs);
       traces = traces == null ? Map.of() : Map.copyOf(traces);

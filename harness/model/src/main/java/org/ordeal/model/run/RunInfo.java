@@ -1,5 +1,8 @@
 package org.ordeal.model.run;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_EMPTY;
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
+
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
@@ -26,7 +29,7 @@ import org.ordeal.model.configuration.Topology;
  * @param traits what the system declares of itself
  * @param audit null unless the cluster was somebody else's
  */
-@JsonInclude(JsonInclude.Include.NON_NULL)
+@JsonInclude(NON_NULL)
 public record RunInfo(
     @JsonUnwrapped Origin origin,
     RunSpec spec,
@@ -110,7 +113,7 @@ public record RunInfo(
       String javaVersion,
       String startedAt,
       Map<String, String> machine,
-      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable JobLink job) {
+      @JsonInclude(NON_NULL) @Nullable JobLink job) {
 
     /** Returns the same origin with another job, or none. */
     public Origin forJob(@Nullable JobLink other) {
@@ -158,7 +161,7 @@ public record RunInfo(
    * @param disks null where the stores are not on fault disks
    * @param carriedPerSecond operations a second in the warm-up; null where they were not measured
    */
-  @JsonInclude(JsonInclude.Include.NON_NULL)
+  @JsonInclude(NON_NULL)
   public record Setup(
       Map<String, String> brokerSettings,
       List<String> unknownProperties,
@@ -191,7 +194,7 @@ public record RunInfo(
       @JsonProperty("promise") Guarantee guarantee,
       List<String> checks,
       @JsonProperty("floor") long minSamples,
-      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> features) {
+      @JsonInclude(NON_EMPTY) List<String> features) {
 
     /** The value of {@code minSamples} for new runs. */
     public static final long MIN_SAMPLES = 20;

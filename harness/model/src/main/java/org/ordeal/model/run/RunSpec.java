@@ -1,5 +1,8 @@
 package org.ordeal.model.run;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_DEFAULT;
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
+
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.time.Duration;
@@ -147,7 +150,7 @@ public record RunSpec(
       @Nullable Integer nodes,
       int groups,
       int nameServers,
-      @JsonInclude(JsonInclude.Include.NON_DEFAULT) int proxies,
+      @JsonInclude(NON_DEFAULT) int proxies,
       String runtime,
       Map<String, String> properties) {
 
@@ -220,8 +223,8 @@ public record RunSpec(
       @JsonProperty("recoveryMillis") Duration recovery,
       Pace pace,
       List<Integer> rounds,
-      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable FaultScript script,
-      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer count) {
+      @JsonInclude(NON_NULL) @Nullable FaultScript script,
+      @JsonInclude(NON_NULL) @Nullable Integer count) {
 
     /** Throws {@link UsageException} if the parts contradict each other. */
     public FaultSpec {

@@ -1,5 +1,7 @@
 package org.ordeal.model.run;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_EMPTY;
+
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Objects;
@@ -21,7 +23,7 @@ import org.ordeal.history.text.Labeled;
  * @param durationMillis time for which it is active
  * @param until the effect for which it is held longer; null for none
  */
-@JsonInclude(JsonInclude.Include.NON_EMPTY)
+@JsonInclude(NON_EMPTY)
 public record ScriptStep(
     String fault,
     List<String> nodes,

@@ -1,5 +1,7 @@
 package org.ordeal.model.store;
 
+import static java.util.stream.Collectors.joining;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonMappingException;
@@ -11,7 +13,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.model.failure.Suggestions;
 
@@ -80,7 +81,7 @@ final class DocumentErrors {
                         step.getIndex() < 0
                             ? "." + step.getFieldName()
                             : "[" + step.getIndex() + "]")
-                .collect(Collectors.joining()));
+                .collect(joining()));
     if (mapping instanceof UnrecognizedPropertyException unknown) {
       List<String> known =
           unknown.getKnownPropertyIds().stream().map(String::valueOf).sorted().toList();

@@ -7,6 +7,7 @@ import org.ordeal.model.configuration.Secrets;
 import org.ordeal.model.run.FaultRequest;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.run.RunSpec.FaultSpec;
+import org.ordeal.model.run.RunSpec.Pace;
 
 /**
  * A {@link RunSpec} as a JSON file, described by {@code docs/schemas/spec.schema.json}. Ordeal
@@ -23,11 +24,7 @@ public final class SpecFile {
     RunSpec plain = RunSpec.of("application");
     return plain.withFaults(
         new FaultSpec(
-            List.of(FaultRequest.MIXED),
-            null,
-            plain.faults().recovery(),
-            RunSpec.Pace.PLANNED,
-            List.of()));
+            List.of(FaultRequest.MIXED), null, plain.faults().recovery(), Pace.PLANNED, List.of()));
   }
 
   /**

@@ -4,6 +4,8 @@ import java.util.List;
 import java.util.Map;
 import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.configuration.SystemTraits;
+import org.ordeal.model.run.RunInfo.Criteria;
+import org.ordeal.model.run.RunInfo.Origin;
 
 /** Descriptions of runs that never took place. */
 public final class SampleRuns {
@@ -29,13 +31,12 @@ public final class SampleRuns {
   /** Returns {@code run.json} of a run in which one send in each phase is enough. */
   public static RunInfo info(RunSpec spec, Guarantee guarantee, String... checks) {
     return new RunInfo(
-        new RunInfo.Origin(
-            List.of("ordeal", "run"), "1", "25", "2026-12-01T00:00:00Z", Map.of(), null),
+        new Origin(List.of("ordeal", "run"), "1", "25", "2026-12-01T00:00:00Z", Map.of(), null),
         spec,
         "aa11",
         traits(spec.system()),
         RunInfo.Setup.of(Map.of()),
-        new RunInfo.Criteria(guarantee, List.of(checks), 1),
+        new Criteria(guarantee, List.of(checks), 1),
         null);
   }
 }

@@ -26,6 +26,7 @@ import org.ordeal.model.run.RunInfo;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.run.RunSpec.FaultSpec;
 import org.ordeal.model.run.RunSpec.LoadSpec;
+import org.ordeal.model.run.RunSpec.Servers;
 import org.ordeal.model.run.SampleRuns;
 
 class RunDirectoryTest {
@@ -38,7 +39,7 @@ class RunDirectoryTest {
     RunSpec spec =
         new RunSpec(
             "rocketmq:5.5.0",
-            new RunSpec.Servers(
+            new Servers(
                 Topology.SYNC_MASTER, Flush.ASYNC, 2, 2, 1, 0, "container", Map.of("a", "b")),
             new LoadSpec(
                 "log", Duration.ofSeconds(20), 300, 2, new LoadShape(null, 2, 100, null), false),

@@ -15,7 +15,11 @@ import org.ordeal.faults.NodeState;
 import org.ordeal.workloads.control.ClientControl;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Reply;
+import org.ordeal.workloads.control.Reply.LoadProgress;
+import org.ordeal.workloads.control.Reply.ReadResult;
 import org.ordeal.workloads.control.Request;
+import org.ordeal.workloads.control.Request.FinalRead;
+import org.ordeal.workloads.control.Request.RoundRead;
 import org.ordeal.workloads.control.ServingNode;
 
 /** Client nodes that are reached over their control connections. */
@@ -29,8 +33,7 @@ public final class ClientFleet implements Fleet {
 
   private static final Duration PROGRESS_ANSWER = Duration.ofSeconds(2);
 
-  private static final Reply.LoadProgress NOTHING =
-      new Reply.LoadProgress(false, 0, 0, 0, 0, 0, 0, 0, 0);
+  private static final LoadProgress NOTHING = new LoadProgress(false, 0, 0, 0, 0, 0, 0, 0, 0);
 
   private final List<Client> clients;
   private final LongSupplier nanos;
@@ -45,8 +48,8 @@ public final class ClientFleet implements Fleet {
     /** The connection over which the node got its load. */
     private @Nullable ClientControl loaded;
 
-    private Reply.LoadProgress beforeRestart = NOTHING;
-    private Reply.LoadProgress sinceRestart = NOTHING;
+    private LoadProgress beforeRestart = NOTHING;
+    private LoadProgress sinceRestart = NOTHING;
 
     Client(ClusterNode node) {
       this.node = node;
@@ -180,8 +183,8 @@ public final class ClientFleet implements Fleet {
   }
 
   @Override
-  public Reply.LoadProgress progress() throws InterruptedException {
-    Reply.LoadProgress all = NOTHING;
+  public LoadProgress progress() throws InterruptedException {
+    LoadProgress all = NOTHING;
     for (Client client : clients) {
 
       try {
@@ -191,7 +194,7 @@ public final class ClientFleet implements Fleet {
             begin(client, control, order);
           }
           client.sinceRestart =
-              control.ask(new Request.GetProgress(), Reply.LoadProgress.class, PROGRESS_ANSWER);
+              control.ask(new Request.GetProgress(), LoadProgress.class, PROGRESS_ANSWER);
         }
       } catch (IOException unreachable) {
         // Unreachable, probably because of a fault: keep its last counters.
@@ -210,7 +213,7 @@ public final class ClientFleet implements Fleet {
         try {
           client.sinceRestart =
               control.ask(
-                  new Request.Stop(grace.toMillis()), Reply.LoadProgress.class, grace.plus(ANSWER));
+                  new Request.Stop(grace.toMillis()), LoadProgress.class, grace.plus(ANSWER));
         } catch (IOException unreachable) {
           // Its operations stay open in the history: their outcome is unknown.
         }
@@ -236,16 +239,16 @@ public final class ClientFleet implements Fleet {
   }
 
   @Override
-  public Reply.ReadResult finalRead(
+  public ReadResult finalRead(
       String workload, Layout layout, List<ServingNode> nodes, Duration timeout)
       throws IOException, InterruptedException {
 
     // Node after node, each within the bound.
     return any()
         .ask(
-            new Request.FinalRead(workload, layout, nodes, timeout.toMillis()),
-            Reply.ReadResult.class,
-            timeout.multipliedBy(nodes.size() + 1L).plus(Request.FinalRead.SETTLING).plus(ANSWER));
+            new FinalRead(workload, layout, nodes, timeout.toMillis()),
+            ReadResult.class,
+            timeout.multipliedBy(nodes.size() + 1L).plus(FinalRead.SETTLING).plus(ANSWER));
   }
 
   @Override
@@ -264,20 +267,18 @@ public final class ClientFleet implements Fleet {
   }
 
   @Override
-  public Reply.ReadResult roundRead(Request.RoundRead roundRead)
-      throws IOException, InterruptedException {
+  public ReadResult roundRead(RoundRead roundRead) throws IOException, InterruptedException {
     long millis =
         roundRead.finalRead().timeoutMillis() * (roundRead.finalRead().nodes().size() + 1L);
-    return any().ask(roundRead, Reply.ReadResult.class, ANSWER.plusMillis(millis));
+    return any().ask(roundRead, ReadResult.class, ANSWER.plusMillis(millis));
   }
 
   @Override
-  public Reply.ReadResult inspect(Request.Inspect inspection)
-      throws IOException, InterruptedException {
-    Request.FinalRead cluster = inspection.cluster();
+  public ReadResult inspect(Request.Inspect inspection) throws IOException, InterruptedException {
+    FinalRead cluster = inspection.cluster();
     Duration timeout =
         ANSWER.multipliedBy(cluster.nodes().size() + 1L).plusMillis(cluster.timeoutMillis());
-    return any().ask(inspection, Reply.ReadResult.class, timeout);
+    return any().ask(inspection, ReadResult.class, timeout);
   }
 
   @Override
@@ -301,8 +302,8 @@ public final class ClientFleet implements Fleet {
   }
 
   /** Returns the counters of a dead process: nobody must wait for its operations. */
-  private static Reply.LoadProgress ended(Reply.LoadProgress last) {
-    return new Reply.LoadProgress(
+  private static LoadProgress ended(LoadProgress last) {
+    return new LoadProgress(
         false,
         last.attempted(),
         last.ok(),
@@ -314,8 +315,8 @@ public final class ClientFleet implements Fleet {
         last.skipped());
   }
 
-  private static Reply.LoadProgress sum(Reply.LoadProgress a, Reply.LoadProgress b) {
-    return new Reply.LoadProgress(
+  private static LoadProgress sum(LoadProgress a, LoadProgress b) {
+    return new LoadProgress(
         a.running() || b.running(),
         a.attempted() + b.attempted(),
         a.ok() + b.ok(),

@@ -11,6 +11,7 @@ import org.ordeal.cluster.ClientPrograms;
 import org.ordeal.cluster.ClusterSpec;
 import org.ordeal.cluster.NodeProgram;
 import org.ordeal.cluster.Port;
+import org.ordeal.cluster.Port.Protocol;
 import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.cluster.systems.RocketmqProvider;
 import org.ordeal.faults.PlannedNode;
@@ -62,10 +63,9 @@ public record ClientLaunch(
 
   @Override
   public NodeProgram program(PlannedNode client, Addresses addresses) {
-    List<String> nameServers =
-        dialled(client, NodeKind.NAMESERVER, Port.Protocol.REMOTING, addresses);
+    List<String> nameServers = dialled(client, NodeKind.NAMESERVER, Protocol.REMOTING, addresses);
     List<String> proxies =
-        new ArrayList<>(dialled(client, NodeKind.PROXY, Port.Protocol.GRPC, addresses));
+        new ArrayList<>(dialled(client, NodeKind.PROXY, Protocol.GRPC, addresses));
     // A gRPC client takes the first that answers.
     Collections.rotate(proxies, -NodeKind.CLIENT.number(client.name()));
     List<Path> classPath = new ArrayList<>(NodeProgram.ownClassPath());
@@ -102,13 +102,13 @@ public record ClientLaunch(
   }
 
   private List<String> dialled(
-      PlannedNode client, NodeKind kind, Port.Protocol protocol, Addresses addresses) {
+      PlannedNode client, NodeKind kind, Protocol protocol, Addresses addresses) {
     return spec.members(kind).stream()
         .map(server -> server.name() + ":" + addresses.seen(client, server, port(server, protocol)))
         .toList();
   }
 
-  private Port port(PlannedNode server, Port.Protocol protocol) {
+  private Port port(PlannedNode server, Protocol protocol) {
     return system.ports(spec, server).stream()
         .filter(port -> port.protocol() == protocol)
         .findFirst()

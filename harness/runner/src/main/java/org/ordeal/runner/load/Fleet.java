@@ -6,7 +6,10 @@ import java.time.Duration;
 import java.util.List;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Reply;
+import org.ordeal.workloads.control.Reply.LoadProgress;
+import org.ordeal.workloads.control.Reply.ReadResult;
 import org.ordeal.workloads.control.Request;
+import org.ordeal.workloads.control.Request.RoundRead;
 import org.ordeal.workloads.control.ServingNode;
 
 /**
@@ -36,7 +39,7 @@ public interface Fleet extends AutoCloseable {
   void start(Request.Load order) throws IOException, InterruptedException;
 
   /** Returns the sums of all client nodes, and resumes the load on those that a fault restarted. */
-  Reply.LoadProgress progress() throws InterruptedException;
+  LoadProgress progress() throws InterruptedException;
 
   /** Begins no more operations and waits for those under way. */
   void stop(Duration grace) throws InterruptedException;
@@ -49,18 +52,17 @@ public interface Fleet extends AutoCloseable {
   void awaitHeld(Layout layout) throws IOException, InterruptedException;
 
   /** Reads every queue to its end from each node, into the history. */
-  Reply.ReadResult finalRead(
-      String workload, Layout layout, List<ServingNode> nodes, Duration timeout)
+  ReadResult finalRead(String workload, Layout layout, List<ServingNode> nodes, Duration timeout)
       throws IOException, InterruptedException;
 
   /** Leaves out the operations that are due, or goes on with them. */
   void hold(boolean held) throws InterruptedException;
 
   /** Reads what is new from each node, into the history; the load must be held. */
-  Reply.ReadResult roundRead(Request.RoundRead roundRead) throws IOException, InterruptedException;
+  ReadResult roundRead(RoundRead roundRead) throws IOException, InterruptedException;
 
   /** Asks what a new client would ask, into the history; returns an entry for each NameServer. */
-  Reply.ReadResult inspect(Request.Inspect inspection) throws IOException, InterruptedException;
+  ReadResult inspect(Request.Inspect inspection) throws IOException, InterruptedException;
 
   /** Stops the load for good, with its consumers, on every client node. */
   void end() throws IOException, InterruptedException;

@@ -1,5 +1,7 @@
 package org.ordeal.runner.nemesis;
 
+import static java.util.stream.Collectors.toSet;
+
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -7,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.InjectionRequest;
@@ -124,7 +125,7 @@ final class RoleBinding {
   Set<String> leaders() {
     return Selection.groups(Selection.members(environment)).keySet().stream()
         .flatMap(group -> events.leader(group).stream())
-        .collect(Collectors.toSet());
+        .collect(toSet());
   }
 
   /** Returns the role that each node had when an entry hit it, given the leaders before that. */

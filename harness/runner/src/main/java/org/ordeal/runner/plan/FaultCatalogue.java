@@ -1,8 +1,9 @@
 package org.ordeal.runner.plan;
 
+import static java.util.stream.Collectors.toMap;
+
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import org.ordeal.faults.Fault;
 import org.ordeal.faults.FaultRegistry;
 import org.ordeal.history.FaultTraits;
@@ -34,7 +35,7 @@ public record FaultCatalogue(List<Fault> faults) {
 
   /** Returns the traits of each fault with its default attributes, by name. */
   public Map<String, FaultTraits> traits() {
-    return faults.stream().collect(Collectors.toMap(Fault::name, FaultCatalogue::defaultTraits));
+    return faults.stream().collect(toMap(Fault::name, FaultCatalogue::defaultTraits));
   }
 
   private static FaultTraits defaultTraits(Fault fault) {

@@ -1,5 +1,7 @@
 package org.ordeal.runner.plan;
 
+import static java.util.stream.Collectors.joining;
+
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.charset.CharacterCodingException;
@@ -14,7 +16,6 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.ControllerType;
 import org.ordeal.model.configuration.Flush;
@@ -128,9 +129,7 @@ public final class GivenProperties {
       throw new UsageException(
           "The run needs secret properties, whose values Ordeal never stores. Give them again: %s"
               .formatted(
-                  lacking.stream()
-                      .map("--property %s=VALUE"::formatted)
-                      .collect(Collectors.joining(" "))));
+                  lacking.stream().map("--property %s=VALUE"::formatted).collect(joining(" "))));
     }
     List<String> refused = new ArrayList<>();
     Secrets.hidden(given)

@@ -18,6 +18,8 @@ import org.ordeal.history.Schedule.Trigger;
 import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.SystemTraits;
+import org.ordeal.model.configuration.SystemTraits.Behaviour;
+import org.ordeal.model.configuration.SystemTraits.Lineage;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.OrdealException;
 import org.ordeal.model.run.FaultRequest;
@@ -101,14 +103,12 @@ record MixedFaults(
    */
   private static Set<Trait> spared(RunSpec request) {
     SystemTraits system = Systems.traits(request.system());
-    boolean obeys =
-        system.lineage() == SystemTraits.Lineage.REFERENCE
-            || system.lineage() == SystemTraits.Lineage.APACHE;
+    boolean obeys = system.lineage() == Lineage.REFERENCE || system.lineage() == Lineage.APACHE;
     if (!obeys
         || Boolean.parseBoolean(request.cluster().properties().get(RunPlan.DELETES_FOR_ROOM))) {
       return Set.of(Trait.FILLS_DISK, Trait.STOPS_WRITES);
     }
-    return system.has(SystemTraits.Behaviour.MAPPED_LOG) ? Set.of(Trait.FILLS_DISK) : Set.of();
+    return system.has(Behaviour.MAPPED_LOG) ? Set.of(Trait.FILLS_DISK) : Set.of();
   }
 
   /**

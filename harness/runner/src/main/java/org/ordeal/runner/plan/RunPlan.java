@@ -24,13 +24,16 @@ import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.HarnessSetting;
 import org.ordeal.model.configuration.Secrets;
 import org.ordeal.model.configuration.SystemTraits;
+import org.ordeal.model.configuration.SystemTraits.Lineage;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.ImpossibleException;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.Guarantee;
 import org.ordeal.model.run.LoadShape;
 import org.ordeal.model.run.RunInfo;
+import org.ordeal.model.run.RunInfo.Criteria;
 import org.ordeal.model.run.RunInfo.DiskTiming;
+import org.ordeal.model.run.RunInfo.Origin;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.run.RunSpec.LoadSpec;
 import org.ordeal.verdict.guarantee.Guarantees;
@@ -126,7 +129,7 @@ public record RunPlan(
     Set<FaultRequirement> offers = new HashSet<>(runtime.offers());
     if (request.faults().mixed()
         && !(spec.topology() == Topology.DLEDGER
-            && Systems.traits(request.system()).lineage() == SystemTraits.Lineage.REFERENCE)) {
+            && Systems.traits(request.system()).lineage() == Lineage.REFERENCE)) {
       offers.remove(FaultRequirement.COMMANDS); // other systems take only some of them
     }
     long faultFree =
@@ -245,7 +248,7 @@ public record RunPlan(
    * @param upgrade the system that {@link FaultNeeds#upgradeTo} names
    */
   public RunInfo describe(
-      RunInfo.Origin origin, SystemUnderTest system, @Nullable SystemUnderTest upgrade) {
+      Origin origin, SystemUnderTest system, @Nullable SystemUnderTest upgrade) {
     Map<String, String> given = request.cluster().properties();
     StoreDisks disks = needs.disks();
     RunSpec resolved = request;
@@ -276,8 +279,7 @@ public record RunPlan(
                     disks.writeBack().metadataAgeMillis(),
                     disks.linked()),
             null),
-        new RunInfo.Criteria(
-            guarantee, workload.checks(), RunInfo.Criteria.MIN_SAMPLES, workload.features()),
+        new Criteria(guarantee, workload.checks(), Criteria.MIN_SAMPLES, workload.features()),
         null);
   }
 
@@ -348,7 +350,7 @@ public record RunPlan(
     Map<String, String> properties = new LinkedHashMap<>(generated);
     if (!workload.needsTimers()
         && !request.load().full()
-        && Systems.traits(request.system()).lineage() == SystemTraits.Lineage.APACHE) {
+        && Systems.traits(request.system()).lineage() == Lineage.APACHE) {
       properties.put(HarnessSetting.TIMER_WHEEL.key(), HarnessSetting.TIMER_WHEEL.value());
     }
     properties.putAll(workload.brokerProperties());

@@ -7,6 +7,7 @@ import java.util.SplittableRandom;
 import org.ordeal.cluster.Systems;
 import org.ordeal.history.messaging.Feature;
 import org.ordeal.model.configuration.SystemTraits;
+import org.ordeal.model.configuration.SystemTraits.Lineage;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.workloads.ApplicationWorkload;
@@ -70,7 +71,7 @@ final class Swarm {
   /** A system that declares nothing is expected to have what RocketMQ 4 has by default. */
   private static boolean lacks(RunSpec request, Feature feature) {
     SystemTraits system = Systems.traits(request.system());
-    boolean unknown = system.lineage() == SystemTraits.Lineage.UNDECLARED;
+    boolean unknown = system.lineage() == Lineage.UNDECLARED;
     Map<String, String> given = request.cluster().properties();
     boolean timers =
         !unknown

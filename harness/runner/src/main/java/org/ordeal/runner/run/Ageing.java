@@ -15,6 +15,7 @@ import org.ordeal.faults.disk.DiskControl;
 import org.ordeal.faults.disk.DiskException;
 import org.ordeal.history.NodeKind;
 import org.ordeal.model.configuration.SystemTraits;
+import org.ordeal.model.configuration.SystemTraits.Behaviour;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.runner.clock.RunClock;
 import org.ordeal.runner.load.CommitLogTail;
@@ -99,7 +100,7 @@ record Ageing(RunPlan plan, RunningCluster cluster, RunClock clock, Progress pro
 
   /** Returns whether slaves have to be told of topics. Other replicas must learn unaided. */
   static boolean slavesPollTopics(SystemTraits system, Topology topology) {
-    return system.has(SystemTraits.Behaviour.SLAVES_POLL_TOPICS) && topology.hasFixedMaster();
+    return system.has(Behaviour.SLAVES_POLL_TOPICS) && topology.hasFixedMaster();
   }
 
   /**

@@ -31,9 +31,11 @@ import org.ordeal.verdict.Rounds;
 import org.ordeal.verdict.WorkloadChecks;
 import org.ordeal.verdict.evidence.MissingMessages;
 import org.ordeal.workloads.control.Layout;
-import org.ordeal.workloads.control.Reply;
+import org.ordeal.workloads.control.Reply.ReadResult;
 import org.ordeal.workloads.control.Request;
+import org.ordeal.workloads.control.Request.FinalRead;
 import org.ordeal.workloads.control.Request.Inspect.Part;
+import org.ordeal.workloads.control.Request.RoundRead;
 import org.ordeal.workloads.control.ServingNode;
 
 /**
@@ -68,7 +70,7 @@ record FinalReadStage(
    * @param old whether to read the older messages again, too
    */
   boolean roundRead(boolean old) throws IOException, InterruptedException {
-    Reply.ReadResult read = read(still(), old);
+    ReadResult read = read(still(), old);
     facts.roundReadEnded(read);
     return read.complete();
   }
@@ -80,12 +82,12 @@ record FinalReadStage(
     return topics.isEmpty() ? layout : new Layout(topics, layout.groups(), layout.queuesPerGroup());
   }
 
-  private Reply.ReadResult read(Layout some, boolean old) throws IOException, InterruptedException {
+  private ReadResult read(Layout some, boolean old) throws IOException, InterruptedException {
     long millis = plan.request().faults().recovery().toMillis();
-    Request.FinalRead finalRead = new Request.FinalRead(plan.program(), some, brokers(), millis);
+    FinalRead finalRead = new FinalRead(plan.program(), some, brokers(), millis);
     cluster.openSlaves(true);
     try {
-      return fleet.roundRead(new Request.RoundRead(finalRead, old));
+      return fleet.roundRead(new RoundRead(finalRead, old));
     } finally {
       cluster.openSlaves(false);
     }
@@ -93,7 +95,7 @@ record FinalReadStage(
 
   /** Returns whether every NameServer has every route within the time of a recovery. */
   boolean routes() throws IOException, InterruptedException {
-    Reply.ReadResult routes =
+    ReadResult routes =
         fleet.inspect(new Request.Inspect(everything(timeout()), Set.of(Part.ROUTES)));
     facts.roundReadEnded(routes);
     return routes.complete();
@@ -110,8 +112,8 @@ record FinalReadStage(
     fleet.inspect(new Request.Inspect(everything(timeout()), Set.of(Part.IDLE_STATE)));
   }
 
-  private Request.FinalRead everything(Duration timeout) {
-    return new Request.FinalRead(plan.program(), layout, brokers(), timeout.toMillis());
+  private FinalRead everything(Duration timeout) {
+    return new FinalRead(plan.program(), layout, brokers(), timeout.toMillis());
   }
 
   private Duration timeout() {
@@ -150,7 +152,7 @@ record FinalReadStage(
     progress.phase("final read");
     // Nothing comes from a cluster that has taken no message for as long as a recovery may take.
     boolean dead = facts.unrecovered().containsAll(cluster.groups());
-    Reply.ReadResult first = readOnce(dead ? secondWait() : timeout(), !dead);
+    ReadResult first = readOnce(dead ? secondWait() : timeout(), !dead);
     facts.finalReadEnded(first);
     boolean healthy = first != null && first.complete() && facts.unrecovered().isEmpty();
     if (healthy) {
@@ -240,7 +242,7 @@ record FinalReadStage(
     return nodes;
   }
 
-  private Reply.@Nullable ReadResult readOnce(Duration timeout, boolean awaitHeld)
+  private @Nullable ReadResult readOnce(Duration timeout, boolean awaitHeld)
       throws InterruptedException {
     List<ServingNode> nodes = brokers();
     cluster.openSlaves(true); // replicas are compared by reading each of them

@@ -17,6 +17,7 @@ import org.ordeal.history.format.HistoryWriter;
 import org.ordeal.history.messaging.Subscription;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.verdict.evidence.Phases;
+import org.ordeal.verdict.evidence.Phases.Phase;
 import org.ordeal.workloads.recorder.HistoryMerge;
 
 /**
@@ -77,9 +78,7 @@ public record HistoryFile(
           continue;
         }
         // A send that timed out took at least as long: what succeeds is the faster part.
-        if (send
-            && operation.type() != OperationType.FAIL
-            && phases.at(due) == Phases.Phase.BEFORE) {
+        if (send && operation.type() != OperationType.FAIL && phases.at(due) == Phase.BEFORE) {
           before.recordValue(Math.max(0, operation.time() - due) / 1_000_000);
         }
         if (operation.type() == OperationType.OK) {

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.HistogramLogWriter;
-import org.ordeal.verdict.evidence.Phases;
+import org.ordeal.verdict.evidence.Phases.Phase;
 
 /**
  * Writes {@code latency.hlog}: an HdrHistogram log with one histogram a second and tag, values in
@@ -45,7 +45,7 @@ final class LatencyLog implements AutoCloseable {
    *
    * @param completedNanos nanoseconds since the start of the run
    */
-  void record(String operation, Phases.Phase phase, long latencyNanos, long completedNanos) {
+  void record(String operation, Phase phase, long latencyNanos, long completedNanos) {
     long now = completedNanos / SECOND;
     if (now > second) {
       flush();

@@ -7,7 +7,7 @@ import org.ordeal.runner.load.Fleet;
 import org.ordeal.runner.nemesis.Nemesis;
 import org.ordeal.runner.nemesis.NemesisJournal;
 import org.ordeal.runner.nemesis.RunEvents;
-import org.ordeal.workloads.control.Reply;
+import org.ordeal.workloads.control.Reply.LoadProgress;
 
 /** Polls the counters of a load, and passes them on to all who wait for them. For one thread. */
 final class LoadWatch {
@@ -53,9 +53,9 @@ final class LoadWatch {
   long awaitCarried(NemesisJournal journal) throws InterruptedException {
     long deadline = startNanos + COLD_START.toNanos();
     clock.sleep(Duration.ofNanos(Math.max(0, startNanos - clock.nanos())));
-    for (Reply.LoadProgress from = fleet.progress(); startNanos < deadline; ) {
+    for (LoadProgress from = fleet.progress(); startNanos < deadline; ) {
       clock.sleep(SAMPLE);
-      Reply.LoadProgress to = fleet.progress();
+      LoadProgress to = fleet.progress();
       facts.progress(to);
       if (carries(from, to)) {
         journal.write(new LoadCarried());
@@ -68,7 +68,7 @@ final class LoadWatch {
   }
 
   /** Returns whether two thirds of the operations succeeded; some, such as a cas, may fail. */
-  private static boolean carries(Reply.LoadProgress from, Reply.LoadProgress to) {
+  private static boolean carries(LoadProgress from, LoadProgress to) {
     long due = Math.max(from.outstanding(), to.attempted() - from.attempted() + to.waiting());
     return to.acknowledged() > from.acknowledged() && 3 * (to.ok() - from.ok()) >= 2 * due;
   }
@@ -79,9 +79,9 @@ final class LoadWatch {
    * @param pauseMillis at most
    * @param endNanos expected end of the load
    */
-  Reply.LoadProgress look(long pauseMillis, long endNanos) throws InterruptedException {
+  LoadProgress look(long pauseMillis, long endNanos) throws InterruptedException {
     clock.sleep(Duration.ofMillis(Math.clamp(pauseMillis, 1, events.pollInterval().toMillis())));
-    Reply.LoadProgress now = fleet.progress();
+    LoadProgress now = fleet.progress();
     events.acknowledged(now.ok());
     facts.progress(now);
     long before = ended;

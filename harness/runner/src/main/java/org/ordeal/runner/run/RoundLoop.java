@@ -1,5 +1,7 @@
 package org.ordeal.runner.run;
 
+import static org.ordeal.history.InconclusiveReason.Kind.NOT_SERVING;
+
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -9,15 +11,14 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.FaultTraits;
 import org.ordeal.history.FaultTraits.Trait;
-import org.ordeal.history.InconclusiveReason;
 import org.ordeal.history.LossCause;
 import org.ordeal.history.NodeKind;
 import org.ordeal.history.Results;
 import org.ordeal.history.Schedule;
-import org.ordeal.model.configuration.SystemTraits;
+import org.ordeal.model.configuration.SystemTraits.Behaviour;
 import org.ordeal.model.configuration.Topology;
-import org.ordeal.model.run.RunInfo;
-import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.run.RunInfo.Criteria;
+import org.ordeal.model.run.RunSpec.Pace;
 import org.ordeal.runner.clock.RunClock;
 import org.ordeal.runner.load.Fleet;
 import org.ordeal.runner.load.Stalls;
@@ -27,7 +28,7 @@ import org.ordeal.runner.plan.RunPlan;
 import org.ordeal.runner.plan.Timetable;
 import org.ordeal.runner.run.Recovery.RecoveryResult;
 import org.ordeal.verdict.Rounds;
-import org.ordeal.workloads.control.Reply;
+import org.ordeal.workloads.control.Reply.LoadProgress;
 import org.ordeal.workloads.recorder.HistoryMerge;
 
 /**
@@ -72,7 +73,7 @@ record RoundLoop(
   /** Runs rounds until all are done, or the cluster is unfit for another. */
   void run(FinalReadStage reader) throws IOException, InterruptedException {
 
-    boolean eager = plan.request().faults().pace() == RunSpec.Pace.EAGER;
+    boolean eager = plan.request().faults().pace() == Pace.EAGER;
     Flow flow = flow();
     for (int round = 0; round < rounds(); round++) {
       int first = plan.timetable().starts().get(round);
@@ -92,7 +93,7 @@ record RoundLoop(
       while (nemesis.busy()) {
         watch.look(LOOK_MILLIS, expectedEnd(round));
         if (eager && endsWithFailOver(faults)) {
-          nemesis.healAfterFailOver(first, RunInfo.Criteria.MIN_SAMPLES, FLOW_NANOS);
+          nemesis.healAfterFailOver(first, Criteria.MIN_SAMPLES, FLOW_NANOS);
         }
       }
       String unfit = recoverAndRead(round, faults, reader);
@@ -154,13 +155,11 @@ record RoundLoop(
       facts.recovered(recovery.await(timeout())); // a node may have ended meanwhile
 
       String why = "the brokers made no progress with " + String.join(", ", stalled);
-      facts.addInconclusive(
-          InconclusiveReason.Kind.NOT_SERVING, "With no fault active, %s.".formatted(why));
+      facts.addInconclusive(NOT_SERVING, "With no fault active, %s.".formatted(why));
       return why;
     }
     fleet.hold(true);
-    Reply.LoadProgress held =
-        clock.poll(ANSWER_TIMEOUT, fleet::progress, p -> p.outstanding() == 0);
+    LoadProgress held = clock.poll(ANSWER_TIMEOUT, fleet::progress, p -> p.outstanding() == 0);
     facts.progress(held);
     // A replica that has lost synced data must have fetched the old messages, too.
     boolean old = faults.stream().anyMatch(fault -> fault.traits().takes(LossCause.DAMAGED));
@@ -214,7 +213,7 @@ record RoundLoop(
     FaultTraits traits = faults.getFirst().traits();
     boolean ownTimeouts =
         plan.spec().topology() == Topology.CONTROLLER
-            && plan.traits().has(SystemTraits.Behaviour.CONTROLLER_TIMEOUTS);
+            && plan.traits().has(Behaviour.CONTROLLER_TIMEOUTS);
     return faults.size() == 1
         && faults.getFirst().roles().isEmpty()
         && plan.spec().groups() == 1
@@ -223,7 +222,7 @@ record RoundLoop(
   }
 
   /** The counters of the load at a moment from which it flows. */
-  private record Flow(Reply.LoadProgress begin, long nanos) {}
+  private record Flow(LoadProgress begin, long nanos) {}
 
   private Flow flow() throws InterruptedException {
     return new Flow(fleet.progress(), clock.nanos());
@@ -236,16 +235,16 @@ record RoundLoop(
    */
   private boolean awaitFlow(int round, Flow flow, long dueNanos) throws InterruptedException {
     long deadline = Math.max(clock.nanos(), dueNanos) + timeout().toNanos() + 2 * FLOW_NANOS;
-    Reply.LoadProgress begin = flow.begin();
+    LoadProgress begin = flow.begin();
     long before = fleet.progress().ok();
-    boolean flowed = before - begin.ok() >= RunInfo.Criteria.MIN_SAMPLES;
+    boolean flowed = before - begin.ok() >= Criteria.MIN_SAMPLES;
     long flowsSince = flowed ? flow.nanos() : Long.MAX_VALUE;
     while (clock.nanos() < deadline) {
       long lookedNanos = clock.nanos();
-      Reply.LoadProgress now = watch.look(LOOK_MILLIS, expectedEnd(round));
+      LoadProgress now = watch.look(LOOK_MILLIS, expectedEnd(round));
       if (now.ok() > before) {
         flowsSince = Math.min(flowsSince, lookedNanos);
-        if (now.acknowledged() - begin.acknowledged() >= RunInfo.Criteria.MIN_SAMPLES
+        if (now.acknowledged() - begin.acknowledged() >= Criteria.MIN_SAMPLES
             && clock.nanos() >= Math.max(dueNanos, flowsSince + FLOW_NANOS)) {
           return true;
         }
@@ -278,7 +277,7 @@ record RoundLoop(
 
   /** Estimates the end of the load, by the plan or by the rounds that are done. */
   private long expectedEnd(int done) {
-    if (plan.request().faults().pace() != RunSpec.Pace.EAGER) {
+    if (plan.request().faults().pace() != Pace.EAGER) {
       return startNanos + plan.timetable().durationMillis() * 1_000_000;
     }
     long spent = Math.max(0, facts.lastRoundNanos() - startNanos);

@@ -1,5 +1,7 @@
 package org.ordeal.runner.run;
 
+import static org.ordeal.history.InconclusiveReason.Kind.NOTHING_AT_STAKE;
+
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,7 +17,6 @@ import org.ordeal.cluster.systems.ProxiedSystem;
 import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.history.CheckResult;
-import org.ordeal.history.InconclusiveReason;
 import org.ordeal.history.NodeKind;
 import org.ordeal.history.Note;
 import org.ordeal.history.Note.NoteKind;
@@ -25,7 +26,8 @@ import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.OrdealException;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.RunInfo;
-import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.run.RunInfo.Origin;
+import org.ordeal.model.run.RunSpec.Pace;
 import org.ordeal.model.store.Documents;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.model.store.SpecFile;
@@ -142,8 +144,8 @@ public final class Run {
     if (upgrade != null) {
       plan.checkUpgrade(context.system(), upgrade);
     }
-    RunInfo.Origin origin =
-        RunInfo.Origin.here(invocation.command(), Instant.ofEpochMilli(clock.startMillis()))
+    Origin origin =
+        Origin.here(invocation.command(), Instant.ofEpochMilli(clock.startMillis()))
             .forJob(invocation.job());
     RunInfo info = plan.describe(origin, context.system(), upgrade);
     RunDirectory run = RunDirectory.create(invocation.store(), plan.workload().name());
@@ -291,7 +293,7 @@ public final class Run {
             List::isEmpty);
     if (!without.isEmpty()) {
       facts.addInconclusive(
-          InconclusiveReason.Kind.NOTHING_AT_STAKE,
+          NOTHING_AT_STAKE,
           "The commit log of %s is not on its fault disk, where no message was found: a disk fault would hit nothing that counts."
               .formatted(String.join(", ", without)));
     }
@@ -408,7 +410,7 @@ public final class Run {
   /** Replaces the estimate in {@code run.json}, which a gate would take for the load's length. */
   private void recordLength(RunDirectory run, Duration load) throws IOException {
     boolean interrupted = Thread.interrupted(); // such a thread cannot write files
-    if (plan.request().faults().pace() == RunSpec.Pace.EAGER) {
+    if (plan.request().faults().pace() == Pace.EAGER) {
       RunInfo info = run.info();
       run.write(
           info.with(info.spec().withTime(Duration.ofMillis(load.toMillis())), info.criteria()));

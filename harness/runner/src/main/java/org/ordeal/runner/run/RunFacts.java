@@ -1,5 +1,9 @@
 package org.ordeal.runner.run;
 
+import static org.ordeal.history.InconclusiveReason.Kind.HARNESS;
+import static org.ordeal.history.InconclusiveReason.Kind.INCOMPLETE_READ;
+import static org.ordeal.history.InconclusiveReason.Kind.NOT_HEALED;
+
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -20,6 +24,7 @@ import org.ordeal.history.Operation;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.run.Guarantee;
 import org.ordeal.model.run.RunEvidence;
+import org.ordeal.model.run.RunEvidence.Round;
 import org.ordeal.runner.load.Fleet;
 import org.ordeal.runner.nemesis.Nemesis;
 import org.ordeal.runner.nemesis.NemesisJournal;
@@ -27,7 +32,10 @@ import org.ordeal.runner.run.Recovery.RecoveryResult;
 import org.ordeal.verdict.evidence.Phases;
 import org.ordeal.verdict.findings.Traces;
 import org.ordeal.workloads.control.Layout;
-import org.ordeal.workloads.control.Reply;
+import org.ordeal.workloads.control.Reply.LoadProgress;
+import org.ordeal.workloads.control.Reply.NodeRead;
+import org.ordeal.workloads.control.Reply.ReadResult;
+import org.ordeal.workloads.control.Reply.ReadStatus;
 
 /** Evidence of a run so far; filled stage by stage, by one thread. */
 final class RunFacts {
@@ -44,7 +52,7 @@ final class RunFacts {
   private long loadEndNanos = Long.MAX_VALUE;
   private long endNanos = Long.MAX_VALUE;
   private final List<CheckResult> proofs = new ArrayList<>();
-  private final List<RunEvidence.Round> rounds = new ArrayList<>();
+  private final List<Round> rounds = new ArrayList<>();
   private final Map<String, List<String>> traces = new TreeMap<>();
   private long lastRoundNanos;
   private int faultsOfThisCluster = Integer.MAX_VALUE;
@@ -71,7 +79,7 @@ final class RunFacts {
 
   /** Records that the harness or its machine failed. */
   void addInconclusive(String message) {
-    addInconclusive(InconclusiveReason.Kind.HARNESS, message);
+    addInconclusive(HARNESS, message);
   }
 
   void addInconclusive(InconclusiveReason.Kind kind, String message) {
@@ -85,7 +93,7 @@ final class RunFacts {
    *     violated no guarantee
    */
   void unhealed(List<String> messages, boolean byUs) {
-    messages.forEach(message -> addInconclusive(InconclusiveReason.Kind.NOT_HEALED, message));
+    messages.forEach(message -> addInconclusive(NOT_HEALED, message));
     heldDown = byUs;
   }
 
@@ -145,7 +153,7 @@ final class RunFacts {
 
   /** Records that a round of a series begins with the fault at a position. */
   void roundBegins(int firstFault, int faults, Guarantee guarantee) {
-    rounds.add(new RunEvidence.Round(firstFault, faults, guarantee, null));
+    rounds.add(new Round(firstFault, faults, guarantee, null));
   }
 
   /**
@@ -153,13 +161,12 @@ final class RunFacts {
    * weighed with it instead.
    */
   boolean roundEnds(long nanos) {
-    if (inconclusive.stream()
-            .anyMatch(reason -> reason.kind() != InconclusiveReason.Kind.INCOMPLETE_READ)
+    if (inconclusive.stream().anyMatch(reason -> reason.kind() != INCOMPLETE_READ)
         || (hostDisk != null && hostDisk.full().isPresent())) {
       return false;
     }
-    RunEvidence.Round open = rounds.removeLast();
-    rounds.add(new RunEvidence.Round(open.firstFault(), open.faults(), open.guarantee(), nanos));
+    Round open = rounds.removeLast();
+    rounds.add(new Round(open.firstFault(), open.faults(), open.guarantee(), nanos));
     lastRoundNanos = nanos;
     return true;
   }
@@ -223,7 +230,7 @@ final class RunFacts {
     skipped = 0;
   }
 
-  void progress(Reply.LoadProgress now) {
+  void progress(LoadProgress now) {
     if (hostDisk != null) {
       hostDisk.look();
     }
@@ -231,9 +238,8 @@ final class RunFacts {
     acknowledged = Math.max(acknowledged, now.acknowledged());
   }
 
-  void roundReadEnded(Reply.ReadResult roundRead) {
-    timedOut =
-        roundRead.nodes().stream().anyMatch(n -> n.outcome() == Reply.ReadStatus.UNRECOVERED);
+  void roundReadEnded(ReadResult roundRead) {
+    timedOut = roundRead.nodes().stream().anyMatch(n -> n.outcome() == ReadStatus.UNRECOVERED);
   }
 
   /**
@@ -252,8 +258,8 @@ final class RunFacts {
   /**
    * Takes the result of a final read in place of that of an earlier one; null where it broke off.
    */
-  void finalReadEnded(Reply.@Nullable ReadResult finalRead) {
-    inconclusive.removeIf(reason -> reason.kind() == InconclusiveReason.Kind.INCOMPLETE_READ);
+  void finalReadEnded(@Nullable ReadResult finalRead) {
+    inconclusive.removeIf(reason -> reason.kind() == INCOMPLETE_READ);
     readToEnd = finalRead != null && !finalRead.nodes().isEmpty();
     if (finalRead == null) {
       return;
@@ -263,10 +269,9 @@ final class RunFacts {
     if (!silent.isEmpty()) {
       readToEnd = false;
       addInconclusive(
-          InconclusiveReason.Kind.INCOMPLETE_READ,
-          "The final read skipped %s.".formatted(String.join(", ", silent)));
+          INCOMPLETE_READ, "The final read skipped %s.".formatted(String.join(", ", silent)));
     }
-    for (Reply.NodeRead node : finalRead.nodes()) {
+    for (NodeRead node : finalRead.nodes()) {
       switch (node.outcome()) {
         case COMPLETE -> {}
         case UNRECOVERED -> {
@@ -274,7 +279,7 @@ final class RunFacts {
               "%s does not serve every queue to its end: %s".formatted(node.node(), node.reason());
           if (heldDown) {
             readToEnd = false;
-            addInconclusive(InconclusiveReason.Kind.INCOMPLETE_READ, message);
+            addInconclusive(INCOMPLETE_READ, message);
           } else {
             unrecovered.add(node.node());
             recoveryReasons.add(message);
@@ -283,7 +288,7 @@ final class RunFacts {
         case ABORTED -> {
           readToEnd = false;
           addInconclusive(
-              InconclusiveReason.Kind.INCOMPLETE_READ,
+              INCOMPLETE_READ,
               "The final read of %s did not reach the end: %s"
                   .formatted(node.node(), node.reason()));
         }
@@ -313,11 +318,8 @@ final class RunFacts {
 
   /** Returns what is known beside the history, once the nodes have ended. */
   RunEvidence evidence() {
-    if (!readToEnd
-        && inconclusive.stream()
-            .noneMatch(reason -> reason.kind() == InconclusiveReason.Kind.INCOMPLETE_READ)) {
-      addInconclusive(
-          InconclusiveReason.Kind.INCOMPLETE_READ, "The queues were not read to their end.");
+    if (!readToEnd && inconclusive.stream().noneMatch(reason -> reason.kind() == INCOMPLETE_READ)) {
+      addInconclusive(INCOMPLETE_READ, "The queues were not read to their end.");
     }
     return new RunEvidence(
         faults(),

@@ -1,5 +1,7 @@
 package org.ordeal.runner.run;
 
+import static org.ordeal.history.InconclusiveReason.Kind.INCOMPLETE_HISTORY;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -77,7 +79,7 @@ public record RunResults(
       evidence = history.write(run).addTo(seen);
     } catch (IOException | UncheckedIOException ours) {
       String why = "The history could not be written: %s.".formatted(ours.getMessage());
-      evidence = seen.with(new InconclusiveReason(InconclusiveReason.Kind.INCOMPLETE_HISTORY, why));
+      evidence = seen.with(new InconclusiveReason(INCOMPLETE_HISTORY, why));
     }
     try {
       run.write(evidence);

@@ -1,5 +1,7 @@
 package org.ordeal.runner.run;
 
+import static org.ordeal.history.InconclusiveReason.Kind.SATURATED;
+
 import org.ordeal.history.InconclusiveReason;
 import org.ordeal.history.Note;
 import org.ordeal.history.Note.NoteKind;
@@ -35,7 +37,7 @@ record Saturation(long medianMillis) {
    */
   RunEvidence addTo(RunEvidence evidence) {
     if (inconclusive()) {
-      return evidence.with(new InconclusiveReason(InconclusiveReason.Kind.SATURATED, message()));
+      return evidence.with(new InconclusiveReason(SATURATED, message()));
     }
     return noted() ? evidence.with(new Note(NoteKind.SATURATED, message())) : evidence;
   }

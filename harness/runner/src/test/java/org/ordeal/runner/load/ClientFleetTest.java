@@ -27,6 +27,7 @@ import org.ordeal.workloads.control.ControlCodec.NumberedReply;
 import org.ordeal.workloads.control.ControlCodec.NumberedRequest;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Reply;
+import org.ordeal.workloads.control.Reply.LoadProgress;
 import org.ordeal.workloads.control.Request;
 
 class ClientFleetTest {
@@ -79,7 +80,7 @@ class ClientFleetTest {
         Reply reply =
             switch (next.request()) {
               case Request.Hello _ -> new Reply.Ready("c0", 1, "v");
-              case Request.GetProgress _ -> new Reply.LoadProgress(true, 1, 0, 0, 0, 0, 1, 0, 0);
+              case Request.GetProgress _ -> new LoadProgress(true, 1, 0, 0, 0, 0, 1, 0, 0);
               default -> new Reply.Done();
             };
         codec.send(

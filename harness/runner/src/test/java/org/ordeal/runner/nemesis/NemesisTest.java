@@ -31,6 +31,7 @@ import org.ordeal.history.FaultTarget;
 import org.ordeal.history.FaultTraits;
 import org.ordeal.history.SampleFaults;
 import org.ordeal.history.Schedule;
+import org.ordeal.history.Schedule.Trigger;
 import org.ordeal.model.store.Documents;
 import org.ordeal.runner.clock.RunClock;
 import org.ordeal.runner.clock.SimulatedClock;
@@ -101,7 +102,7 @@ class NemesisTest {
             FaultTarget.ONE,
             List.of("n0"),
             Map.of(),
-            new Schedule.Trigger(Schedule.Event.LEADER_ELECTED, 1, null, 0, 0, inferred),
+            new Trigger(Schedule.Event.LEADER_ELECTED, 1, null, 0, 0, inferred),
             List.of(Schedule.Role.FOLLOWER),
             SampleFaults.traits("kill", Map.of()));
     Fault fault = FakeFault.of("kill", FaultRequirement.PROCESS, "one");
@@ -181,7 +182,7 @@ class NemesisTest {
 
   @Test
   void shouldKeepInTheFileThatAnElectionWasInferred() throws Exception {
-    Schedule.Trigger election = new Schedule.Trigger(Schedule.Event.LEADER_ELECTED, 1, null, 0, 5);
+    Trigger election = new Trigger(Schedule.Event.LEADER_ELECTED, 1, null, 0, 5);
     Schedule schedule =
         new Schedule(
             1,
@@ -224,8 +225,7 @@ class NemesisTest {
   private void restartThenKill(Conduct conduct, long acknowledgements) throws Exception {
     Schedule.Entry slow =
         new Schedule.Entry(0, 300_000, "restart", FaultTarget.ONE, List.of("n0"), Map.of());
-    Schedule.Trigger healed =
-        new Schedule.Trigger(Schedule.Event.HEALED, 0, null, acknowledgements, 100);
+    Trigger healed = new Trigger(Schedule.Event.HEALED, 0, null, acknowledgements, 100);
     List<Fault> faults =
         List.of(
             FakeFault.of("restart", FaultRequirement.PROCESS, "one").that(conduct),

@@ -23,6 +23,7 @@ import org.ordeal.faults.InjectionRequest;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.FaultTraits;
+import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.NodeKind;
 import org.ordeal.history.Schedule;
 import org.ordeal.model.configuration.Configuration;
@@ -31,8 +32,8 @@ import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.FaultRequest;
 import org.ordeal.model.run.Guarantee;
-import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.run.RunSpec.FaultSpec;
+import org.ordeal.model.run.RunSpec.Pace;
 import org.ordeal.verdict.guarantee.Guarantees;
 
 class MixedFaultsTest {
@@ -127,8 +128,7 @@ class MixedFaultsTest {
     for (long seed = 1; seed < 9; seed++) {
       Timetable timetable = planner(3, ALL).plan(Planner.run(seed, 60_000, "mixed"), SAFE);
       Schedule schedule = timetable.schedule();
-      FaultSpec planned =
-          new FaultSpec(List.of(), null, Duration.ZERO, RunSpec.Pace.PLANNED, List.of());
+      FaultSpec planned = new FaultSpec(List.of(), null, Duration.ZERO, Pace.PLANNED, List.of());
 
       assertThat(schedule.faults())
           .anyMatch(entry -> entry.fault().endsWith("restart") && entry.target().hitsBrokers())
@@ -146,7 +146,7 @@ class MixedFaultsTest {
   @Test
   void shouldDrawTheFaultOfAPlugInByItsTraits() {
     List<Fault> all = new ArrayList<>(FaultCatalogue.ofClassPath().faults());
-    all.add(new PlugIn("declared", FaultTraits.of(FaultTraits.Trait.SLOWS_PROCESS)));
+    all.add(new PlugIn("declared", FaultTraits.of(Trait.SLOWS_PROCESS)));
     all.add(new PlugIn("undeclared", FaultTraits.UNKNOWN));
     Planner planner = new Planner(new FaultCatalogue(all), FakeFault.members(3), ALL);
 

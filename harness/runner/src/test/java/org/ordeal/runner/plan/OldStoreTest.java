@@ -14,7 +14,10 @@ import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.run.FaultRequest;
 import org.ordeal.model.run.RunInfo;
+import org.ordeal.model.run.RunInfo.Criteria;
+import org.ordeal.model.run.RunInfo.Origin;
 import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.run.RunSpec.Servers;
 import org.ordeal.workloads.Workloads;
 
 class OldStoreTest {
@@ -23,7 +26,7 @@ class OldStoreTest {
   private static final RunSpec APACHE =
       RunSpec.of("durability")
           .withSystem("rocketmq")
-          .withCluster(RunSpec.Servers.of(Topology.SINGLE, Flush.SYNC));
+          .withCluster(Servers.of(Topology.SINGLE, Flush.SYNC));
 
   private static RunPlan plan(RunSpec spec) {
     return RunPlan.of(
@@ -68,12 +71,12 @@ class OldStoreTest {
   private static RunInfo ran(Map<String, String> settings) {
     RunPlan plan = plan(APACHE);
     return new RunInfo(
-        RunInfo.Origin.here(List.of(), Instant.EPOCH),
+        Origin.here(List.of(), Instant.EPOCH),
         APACHE,
         "",
         plan.traits(),
         RunInfo.Setup.of(settings),
-        RunInfo.Criteria.of(plan.guarantee(), List.of()),
+        Criteria.of(plan.guarantee(), List.of()),
         null);
   }
 

@@ -13,6 +13,7 @@ import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.LoadShape;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.run.RunSpec.LoadSpec;
+import org.ordeal.model.run.RunSpec.Servers;
 import org.ordeal.workloads.Workload;
 import org.ordeal.workloads.Workloads;
 
@@ -54,7 +55,7 @@ class SwarmTest {
 
   @Test
   void shouldLeaveOutWhatTheGrpcClientLacks() {
-    RunSpec.Servers proxied = ALL.cluster().withProxies(1);
+    Servers proxied = ALL.cluster().withProxies(1);
     assertThat(chosen(ALL.withCluster(proxied)).features())
         .contains("fifo", "timers", "transactions", "push", "pop")
         .doesNotContain("batches", "delay-levels", "lite-pull", "resets");

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.ordeal.cluster.Runtimes;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.FaultTraits;
+import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.Schedule;
 import org.ordeal.history.Schedule.Entry;
 import org.ordeal.history.Schedule.Event;
@@ -128,7 +129,7 @@ class TimetableTest {
 
   private static Entry at(long millis) {
     return new Entry(millis, 4_000, "kill", FaultTarget.LEADER, List.of(), Map.of())
-        .declaring(FaultTraits.of(FaultTraits.Trait.ENDS_PROCESS));
+        .declaring(FaultTraits.of(Trait.ENDS_PROCESS));
   }
 
   private static List<Integer> starts(Pace pace, Entry... entries) {

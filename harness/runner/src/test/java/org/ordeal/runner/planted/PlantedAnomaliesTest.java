@@ -27,6 +27,8 @@ import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.run.AuditInfo;
 import org.ordeal.model.run.Guarantee;
 import org.ordeal.model.run.RunInfo;
+import org.ordeal.model.run.RunInfo.Criteria;
+import org.ordeal.model.run.RunInfo.Origin;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.runner.planted.Plants.Plant;
 import org.ordeal.verdict.Judgement;
@@ -140,12 +142,12 @@ class PlantedAnomaliesTest {
   /** An audit, since it has a guarantee as a given. */
   private static final RunInfo MAY_LOSE =
       new RunInfo(
-          new RunInfo.Origin(List.of(), "1", "25", "", Map.of(), null),
+          new Origin(List.of(), "1", "25", "", Map.of(), null),
           RunSpec.of("durability"),
           "",
           SystemTraits.reference("reference"),
           RunInfo.Setup.of(Map.of()),
-          RunInfo.Criteria.of(new Guarantee(false, "It may lose messages."), List.of()),
+          Criteria.of(new Guarantee(false, "It may lose messages."), List.of()),
           new AuditInfo("c", List.of(), "t", "g", Map.of(), null, null));
 
   private static Judgement judge(CheckResult result) {

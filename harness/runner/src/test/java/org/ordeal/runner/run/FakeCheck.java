@@ -108,7 +108,7 @@ final class FakeCheck implements HistoryCheck {
             null,
             Map.of(),
             null)
-        .status(
+        .withStatuses(
             new ObligationLog(
                 send ->
                     Optional.of(

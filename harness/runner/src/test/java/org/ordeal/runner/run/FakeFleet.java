@@ -18,7 +18,12 @@ import org.ordeal.history.LogOperations;
 import org.ordeal.runner.load.Fleet;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Reply;
+import org.ordeal.workloads.control.Reply.LoadProgress;
+import org.ordeal.workloads.control.Reply.NodeRead;
+import org.ordeal.workloads.control.Reply.ReadResult;
+import org.ordeal.workloads.control.Reply.ReadStatus;
 import org.ordeal.workloads.control.Request;
+import org.ordeal.workloads.control.Request.RoundRead;
 import org.ordeal.workloads.control.ServingNode;
 import org.ordeal.workloads.recorder.RecordedProcess;
 import org.ordeal.workloads.recorder.Recorder;
@@ -85,15 +90,15 @@ final class FakeFleet implements Fleet {
   }
 
   @Override
-  public synchronized Reply.LoadProgress progress() {
+  public synchronized LoadProgress progress() {
     if (warmUpNanos != 0) {
       long done = (cluster.nanos() - warmUpNanos) / 2_500_000;
-      return new Reply.LoadProgress(true, done, done, done, 0, 0, 0, 0, 0);
+      return new LoadProgress(true, done, done, done, 0, 0, 0, 0, 0);
     }
     send();
     long now = attempted - attemptedBefore;
     long ok = world.flaw == FakeWorld.Flaw.ACKNOWLEDGES_NOTHING ? 0 : now;
-    return new Reply.LoadProgress(running, now, ok, ok, 0, now - ok, 0, 0, 0);
+    return new LoadProgress(running, now, ok, ok, 0, now - ok, 0, 0, 0);
   }
 
   synchronized void send() {
@@ -132,7 +137,7 @@ final class FakeFleet implements Fleet {
   }
 
   @Override
-  public synchronized Reply.ReadResult finalRead(
+  public synchronized ReadResult finalRead(
       String workload, Layout layout, List<ServingNode> nodes, Duration timeout)
       throws IOException {
     if (world.flaw == FakeWorld.Flaw.DRAIN_BREAKS_OFF) {
@@ -159,7 +164,7 @@ final class FakeFleet implements Fleet {
     return end(LogOperations.FINAL_READ_END, nodes, readable.size());
   }
 
-  private Reply.ReadResult end(String f, List<ServingNode> nodes, long messages) {
+  private ReadResult end(String f, List<ServingNode> nodes, long messages) {
     RecordedProcess reader = process;
     for (ServingNode node : nodes) {
       for (Layout.Queue queue : queues) {
@@ -169,9 +174,9 @@ final class FakeFleet implements Fleet {
         }
       }
     }
-    return new Reply.ReadResult(
+    return new ReadResult(
         nodes.stream()
-            .map(n -> new Reply.NodeRead(n.node(), Reply.ReadStatus.COMPLETE, messages, null))
+            .map(n -> new NodeRead(n.node(), ReadStatus.COMPLETE, messages, null))
             .toList());
   }
 
@@ -181,14 +186,14 @@ final class FakeFleet implements Fleet {
   }
 
   @Override
-  public Reply.ReadResult roundRead(Request.RoundRead roundRead) {
+  public ReadResult roundRead(RoundRead roundRead) {
     return end(
         LogOperations.ROUND_READ_END, roundRead.finalRead().nodes(), log.size() + lost.size());
   }
 
   @Override
-  public Reply.ReadResult inspect(Request.Inspect inspection) {
-    return new Reply.ReadResult(List.of());
+  public ReadResult inspect(Request.Inspect inspection) {
+    return new ReadResult(List.of());
   }
 
   @Override

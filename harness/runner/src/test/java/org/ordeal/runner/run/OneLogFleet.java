@@ -19,7 +19,12 @@ import org.ordeal.runner.load.Fleet;
 import org.ordeal.workloads.client.MessageBody;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Reply;
+import org.ordeal.workloads.control.Reply.LoadProgress;
+import org.ordeal.workloads.control.Reply.NodeRead;
+import org.ordeal.workloads.control.Reply.ReadResult;
+import org.ordeal.workloads.control.Reply.ReadStatus;
 import org.ordeal.workloads.control.Request;
+import org.ordeal.workloads.control.Request.RoundRead;
 import org.ordeal.workloads.control.ServingNode;
 import org.ordeal.workloads.recorder.RecordedProcess;
 import org.ordeal.workloads.recorder.Recorder;
@@ -41,7 +46,7 @@ final class OneLogFleet implements Fleet {
   int sendsPerPoll = 10;
   boolean comesBack = true;
   boolean nextReviewFails;
-  Reply.ReadStatus drainEnds = Reply.ReadStatus.COMPLETE;
+  ReadStatus drainEnds = ReadStatus.COMPLETE;
   Runnable beforeDrain = () -> {};
   Runnable atEnd = () -> {};
   Runnable atProbe = () -> {};
@@ -86,7 +91,7 @@ final class OneLogFleet implements Fleet {
   }
 
   @Override
-  public Reply.LoadProgress progress() {
+  public LoadProgress progress() {
     besideSends.accept(process);
     for (int i = 0; i < sendsPerPoll && running; i++) {
       String value = "v" + attempted++;
@@ -100,7 +105,7 @@ final class OneLogFleet implements Fleet {
         ok++;
       }
     }
-    return new Reply.LoadProgress(running, attempted, ok, ok, attempted - ok, 0, 0, 0, 0);
+    return new LoadProgress(running, attempted, ok, ok, attempted - ok, 0, 0, 0, 0);
   }
 
   @Override
@@ -122,12 +127,11 @@ final class OneLogFleet implements Fleet {
   }
 
   @Override
-  public Reply.ReadResult roundRead(Request.RoundRead roundRead) throws InterruptedException {
+  public ReadResult roundRead(RoundRead roundRead) throws InterruptedException {
     cluster.sleep(Duration.ofSeconds(1));
     if (nextReviewFails) {
       nextReviewFails = false;
-      return new Reply.ReadResult(
-          List.of(new Reply.NodeRead("n0", Reply.ReadStatus.UNRECOVERED, 0, "it grows")));
+      return new ReadResult(List.of(new NodeRead("n0", ReadStatus.UNRECOVERED, 0, "it grows")));
     }
     boolean marked =
         !roundRead.old()
@@ -141,18 +145,18 @@ final class OneLogFleet implements Fleet {
   }
 
   @Override
-  public Reply.ReadResult finalRead(
+  public ReadResult finalRead(
       String workload, Layout layout, List<ServingNode> nodes, Duration timeout)
       throws InterruptedException {
     cluster.sleep(Duration.ofSeconds(1));
     beforeDrain.run();
-    if (drainEnds != Reply.ReadStatus.COMPLETE) {
-      return new Reply.ReadResult(List.of(new Reply.NodeRead("n0", drainEnds, 0, "no answer")));
+    if (drainEnds != ReadStatus.COMPLETE) {
+      return new ReadResult(List.of(new NodeRead("n0", drainEnds, 0, "no answer")));
     }
     return read(LogOperations.FINAL_READ, LogOperations.FINAL_READ_END, 0);
   }
 
-  private Reply.ReadResult read(String f, String end, int from) {
+  private ReadResult read(String f, String end, int from) {
     process.invoke(f, QUEUE, "n0", (long) from);
     process.ok(
         "n0",
@@ -164,8 +168,7 @@ final class OneLogFleet implements Fleet {
     List<Long> ends = List.of((long) from, (long) log.size());
     process.invoke(end, QUEUE, "n0", ends);
     process.ok("n0", ends);
-    return new Reply.ReadResult(
-        List.of(new Reply.NodeRead("n0", Reply.ReadStatus.COMPLETE, 0, null)));
+    return new ReadResult(List.of(new NodeRead("n0", ReadStatus.COMPLETE, 0, null)));
   }
 
   /** Removes the newest messages. */
@@ -174,15 +177,15 @@ final class OneLogFleet implements Fleet {
   }
 
   @Override
-  public Reply.ReadResult inspect(Request.Inspect inspection) {
+  public ReadResult inspect(Request.Inspect inspection) {
     process.invoke(LogOperations.ROUTES, null, "ns0", null);
     if (routed) {
       process.ok("ns0", null);
     } else {
       process.fail("ns0", null, "routes nothing");
     }
-    Reply.ReadStatus outcome = routed ? Reply.ReadStatus.COMPLETE : Reply.ReadStatus.UNRECOVERED;
-    return new Reply.ReadResult(List.of(new Reply.NodeRead("ns0", outcome, 0, null)));
+    ReadStatus outcome = routed ? ReadStatus.COMPLETE : ReadStatus.UNRECOVERED;
+    return new ReadResult(List.of(new NodeRead("ns0", outcome, 0, null)));
   }
 
   @Override

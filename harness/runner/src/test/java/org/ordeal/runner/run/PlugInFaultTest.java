@@ -36,6 +36,7 @@ import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.run.FaultRequest;
 import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.run.RunSpec.Servers;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.runner.plan.FakeFault;
 import org.ordeal.runner.plan.FaultCatalogue;
@@ -165,7 +166,7 @@ class PlugInFaultTest {
       FakeWorld world, Topology topology, Flush flush, String faults, int seconds) {
     RunSpec spec =
         RunSpec.of("durability")
-            .withCluster(RunSpec.Servers.of(topology, flush).withNameServers(1))
+            .withCluster(Servers.of(topology, flush).withNameServers(1))
             .withFaults(FaultRequest.parse(List.of(faults.split(" "))), Duration.ofSeconds(seconds))
             .withRate(100)
             .withSeed(42);

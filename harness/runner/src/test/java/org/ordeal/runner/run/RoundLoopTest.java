@@ -34,13 +34,14 @@ import org.ordeal.history.messaging.DeliveryOperations;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.run.RunSpec.Servers;
 import org.ordeal.runner.plan.FakeFault;
 import org.ordeal.runner.plan.FaultCatalogue;
 import org.ordeal.runner.plan.RunPlan;
 import org.ordeal.runner.plan.ScheduleFile;
 import org.ordeal.runner.plan.Timetable;
 import org.ordeal.verdict.Judge;
-import org.ordeal.workloads.control.Reply;
+import org.ordeal.workloads.control.Reply.ReadStatus;
 
 /** Series on a single broker with ASYNC_FLUSH: it may lose to a power loss, and not to a kill. */
 class RoundLoopTest {
@@ -177,7 +178,7 @@ class RoundLoopTest {
 
   @Test
   void shouldPassNoRoundIfTheLastDrainBreaksOff() {
-    harm.put(1, log -> log.drainEnds = Reply.ReadStatus.ABORTED);
+    harm.put(1, log -> log.drainEnds = ReadStatus.ABORTED);
     RunOutcome run = run("kill", "kill");
 
     assertThat(verdicts(run)).containsExactly(UNKNOWN, UNKNOWN);
@@ -352,7 +353,7 @@ class RoundLoopTest {
     List<Schedule> rounds = Stream.of(faults).map(this::round).toList();
     RunSpec single =
         RunSpec.of("durability")
-            .withCluster(RunSpec.Servers.of(Topology.SINGLE, Flush.ASYNC).withNameServers(1));
+            .withCluster(Servers.of(Topology.SINGLE, Flush.ASYNC).withNameServers(1));
     RunPlan plan =
         RunPlan.of(
             Timetable.join(rounds).in(single),

@@ -24,6 +24,7 @@ import org.ordeal.history.Note.NoteKind;
 import org.ordeal.history.Results;
 import org.ordeal.history.SampleFaults;
 import org.ordeal.history.Schedule;
+import org.ordeal.history.Schedule.Trigger;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Requirement;
@@ -33,6 +34,7 @@ import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.RunInfo;
 import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.run.RunSpec.Servers;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.model.store.SpecFile;
 import org.ordeal.runner.plan.FakeFault;
@@ -153,7 +155,7 @@ class RunTest {
   void shouldLoadOnUntilAFaultThatWaitsForARecoveryIsHealed() {
     recovery = Duration.ofMinutes(1);
     Schedule.Entry kill = KILL.faults().getFirst();
-    Schedule.Trigger late = new Schedule.Trigger(Schedule.Event.HEALED, 0, null, 1, 1_000);
+    Trigger late = new Trigger(Schedule.Event.HEALED, 0, null, 1, 1_000);
     Schedule schedule = new Schedule(42, 2_000, List.of(kill, kill.when(late)));
 
     RunOutcome outcome =
@@ -167,8 +169,7 @@ class RunTest {
   @Test
   void shouldNotPassWhereAFaultWaitsForARecoveryInVain() {
     Schedule.Entry kill = KILL.faults().getFirst();
-    Schedule.Trigger never =
-        new Schedule.Trigger(Schedule.Event.HEALED, 0, null, Long.MAX_VALUE, 0);
+    Trigger never = new Trigger(Schedule.Event.HEALED, 0, null, Long.MAX_VALUE, 0);
     Schedule schedule = schedule(kill, kill.when(never));
 
     for (Flaw flaw : List.of(Flaw.NONE, Flaw.ACKNOWLEDGES_NOTHING)) {
@@ -684,7 +685,7 @@ class RunTest {
       @Nullable Integer rate) {
     return RunSpec.of(workload)
         .withSystem("reference")
-        .withCluster(RunSpec.Servers.of(topology, flush).withNameServers(1))
+        .withCluster(Servers.of(topology, flush).withNameServers(1))
         .withSchedule(schedule)
         .withRate(rate)
         .withClients(1)

@@ -1,5 +1,7 @@
 package org.ordeal.verdict.evidence;
 
+import static org.ordeal.history.InconclusiveReason.Kind.NOTHING_AT_STAKE;
+
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -263,6 +265,6 @@ public final class Accounts {
                         "Only %d acknowledgements were seen to hold, fewer than the minimum of %d."
                             .formatted(satisfied, minSamples))
                     .filter(_ -> satisfied < minSamples))
-        .map(why -> new InconclusiveReason(InconclusiveReason.Kind.NOTHING_AT_STAKE, why));
+        .map(why -> new InconclusiveReason(NOTHING_AT_STAKE, why));
   }
 }

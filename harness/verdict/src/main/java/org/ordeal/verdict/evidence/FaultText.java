@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.ordeal.history.FaultRecord;
+import org.ordeal.history.FaultRecord.Evidence;
 import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.verdict.guarantee.Guarantees;
 
@@ -26,7 +27,7 @@ final class FaultText {
   static String message(FaultRecord fault, List<String> nodes) {
     String wording = Objects.requireNonNullElse(fault.traits().wording(), GENERAL);
     String cut = "separated {nodes} from other nodes";
-    for (FaultRecord.Evidence seen : fault.seen(FaultRecord.Fact.CUT)) {
+    for (Evidence seen : fault.seen(FaultRecord.Fact.CUT)) {
       cut = seen.observation();
       for (int i = 0; i < nodes.size(); i++) {
         String name = "\\b" + Pattern.quote(fault.nodes().get(i)) + "\\b";

@@ -1,5 +1,7 @@
 package org.ordeal.verdict.evidence;
 
+import static org.ordeal.history.InconclusiveReason.Kind.NOTHING_AT_STAKE;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -22,6 +24,7 @@ import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.InconclusiveReason;
 import org.ordeal.history.LossCause;
 import org.ordeal.history.Obligations;
+import org.ordeal.history.Obligations.Category;
 import org.ordeal.history.Obligations.Count;
 import org.ordeal.history.Obligations.ObligationState;
 import org.ordeal.history.Operation;
@@ -279,7 +282,7 @@ public final class Proofs {
     List<String> parts = new ArrayList<>();
     // A workload with many kinds of acknowledgement would fill lines with what went well.
     Predicate<Count> other =
-        one -> one.state() == ObligationState.SATISFIED && one.kind() != Obligations.Category.SEND;
+        one -> one.state() == ObligationState.SATISFIED && one.kind() != Category.SEND;
     Obligations others = obligations.only(other);
     boolean summed = others.counts().size() > 2;
     for (Count count : obligations.only(one -> !summed || !other.test(one)).counts()) {
@@ -326,7 +329,7 @@ public final class Proofs {
                     || one.satisfiedSince >= minSamples
                     || (one.fault.traits().dropsUnsynced() && !dropped))
         .flatMap(one -> one.lack().map(why -> one.happened() + " " + why).stream())
-        .map(why -> new InconclusiveReason(InconclusiveReason.Kind.NOTHING_AT_STAKE, why))
+        .map(why -> new InconclusiveReason(NOTHING_AT_STAKE, why))
         .toList();
   }
 

@@ -9,6 +9,7 @@ import org.ordeal.history.Results.DefectMatch;
 import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.SystemTraits;
+import org.ordeal.model.configuration.SystemTraits.Lineage;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.verdict.guarantee.FaultImpact;
@@ -133,7 +134,7 @@ public record KnownDefect(
 
   /** Returns whether a system has the defect in a configuration. */
   public boolean affects(SystemTraits system, Configuration cluster) {
-    return system.lineage() == SystemTraits.Lineage.APACHE
+    return system.lineage() == Lineage.APACHE
         && releases.contain(system.release())
         && configuration.contains(cluster)
         && !(remedy.prevents

@@ -21,7 +21,7 @@ import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.run.Guarantee;
 import org.ordeal.model.run.RunInfo;
-import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.run.RunSpec.Servers;
 
 /**
  * The guarantee of a configuration under faults, by its row in the table: see {@link AckQuorum}. A
@@ -52,7 +52,7 @@ public final class Guarantees {
 
   /** Takes the faults of a run by their real times and nodes. */
   static Guarantees under(RunInfo run, List<FaultRecord> faults) {
-    RunSpec.Servers cluster = run.spec().cluster();
+    Servers cluster = run.spec().cluster();
     int size = cluster.groupSize();
     return new Guarantees(
         run.configuration(),

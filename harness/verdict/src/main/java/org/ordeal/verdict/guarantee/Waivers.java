@@ -1,5 +1,7 @@
 package org.ordeal.verdict.guarantee;
 
+import static java.util.stream.Collectors.joining;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -10,7 +12,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
@@ -21,6 +22,7 @@ import org.ordeal.history.Occurrences;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.configuration.SystemTraits;
+import org.ordeal.model.configuration.SystemTraits.Lineage;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.run.Guarantee;
 import org.ordeal.model.run.RunInfo;
@@ -126,7 +128,7 @@ public record Waivers(
         .map(Ruling::fact)
         .distinct()
         .limit(3)
-        .collect(Collectors.joining(" "));
+        .collect(joining(" "));
   }
 
   /** Rules on a loss, and adds the facts. An occurrence that no fault explains is a violation. */
@@ -241,7 +243,7 @@ public record Waivers(
    */
   public CheckResult apply(CheckResult result, Function<Duration, CheckResult> recheck) {
     CheckResult own = withLateReads(result, recheck);
-    if (system.lineage() != SystemTraits.Lineage.UNDECLARED || !fails(own)) {
+    if (system.lineage() != Lineage.UNDECLARED || !fails(own)) {
       return own;
     }
     Waivers apache = as(SystemTraits.apache("Apache RocketMQ", ""), required);

@@ -18,6 +18,7 @@ import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.Explanation;
 import org.ordeal.history.FaultRecord;
+import org.ordeal.history.FaultRecord.Evidence;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.FaultTraits;
 import org.ordeal.history.FaultTraits.Trait;
@@ -37,6 +38,7 @@ import org.ordeal.history.format.HistorySource;
 import org.ordeal.history.typed.History;
 import org.ordeal.model.run.Guarantee;
 import org.ordeal.model.run.SampleRuns;
+import org.ordeal.verdict.evidence.Accounts.Violation;
 import org.ordeal.verdict.guarantee.Waivers;
 
 /** Tests the sentences of cause and effect that a verdict begins with. */
@@ -55,10 +57,10 @@ class CausesTest {
           40 * SECOND,
           true,
           List.of(
-              new FaultRecord.Evidence(30_900_000_000L, "n0", "before: it runs"),
-              new FaultRecord.Evidence(
+              new Evidence(30_900_000_000L, "n0", "before: it runs"),
+              new Evidence(
                   31_200_000_000L, "n0", "after SIGKILL: it is gone", FaultRecord.Fact.ENDED),
-              new FaultRecord.Evidence(40 * SECOND, "n0", "serves again")));
+              new Evidence(40 * SECOND, "n0", "serves again")));
 
   @TempDir private Path directory;
 
@@ -128,7 +130,7 @@ class CausesTest {
         .containsExactly(Map.of(AnomalyKind.LOST, 1L), Map.of(AnomalyKind.VANISHED, 1L));
   }
 
-  private static FaultRecord failing(FaultRecord.Evidence... evidence) {
+  private static FaultRecord failing(Evidence... evidence) {
     return new FaultRecord(
         "disk-error",
         FaultTraits.of(Trait.FAILS_SYNCS).worded("Syncs of the disk of {nodes} failed {during}."),
@@ -154,8 +156,7 @@ class CausesTest {
   void shouldExplainALossWhoseBrokerIsUnknown() {
     Count count = new Count(Category.SEND, ObligationState.VIOLATED, "unreadable", 1);
     var violation =
-        new Accounts.Violation(
-            count, AnomalyKind.UNREADABLE, 30 * SECOND, null, failing(), false, false);
+        new Violation(count, AnomalyKind.UNREADABLE, 30 * SECOND, null, failing(), false, false);
 
     assertThat(new Losses(List.of(failing()), List.of(violation)).of(AnomalyKind.UNREADABLE, 1))
         .extracting(Failure::message)
@@ -168,9 +169,7 @@ class CausesTest {
   void shouldSayThatABrokerAcknowledgedWhatAFailedSyncHadDropped() throws Exception {
     for (long dropped : new long[] {29 * SECOND, 31 * SECOND}) {
       FaultRecord fault =
-          failing(
-              new FaultRecord.Evidence(
-                  dropped, "n0", "dropped", FaultRecord.Fact.DROPPED_BY_FAILED_SYNC));
+          failing(new Evidence(dropped, "n0", "dropped", FaultRecord.Fact.DROPPED_BY_FAILED_SYNC));
       assertThat(messages(new HistorySketch().sent(30, 0), 1, List.of(fault), AnomalyKind.LOST))
           .singleElement()
           .matches(

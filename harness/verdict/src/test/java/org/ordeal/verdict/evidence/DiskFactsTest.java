@@ -10,6 +10,7 @@ import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.FaultRecord;
+import org.ordeal.history.FaultRecord.Evidence;
 import org.ordeal.history.FaultRecord.Fact;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.InconclusiveReason;
@@ -35,7 +36,7 @@ class DiskFactsTest {
             1,
             2L,
             true,
-            List.of(new FaultRecord.Evidence(1, "n0", "3 pages", fact)));
+            List.of(new Evidence(1, "n0", "3 pages", fact)));
     List<Anomaly> lost =
         check == Verdict.PASS
             ? List.of()

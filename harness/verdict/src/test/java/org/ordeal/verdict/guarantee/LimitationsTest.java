@@ -31,6 +31,7 @@ import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.run.Guarantee;
 import org.ordeal.model.run.RunInfo;
 import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.run.RunSpec.Servers;
 import org.ordeal.model.run.SampleRuns;
 import org.ordeal.verdict.guarantee.Ruling.RulingKind;
 
@@ -52,7 +53,7 @@ class LimitationsTest {
           true,
           List.of());
 
-  private RunSpec.Servers cluster = RunSpec.Servers.of(Topology.DLEDGER, Flush.SYNC);
+  private Servers cluster = Servers.of(Topology.DLEDGER, Flush.SYNC);
   private List<FaultRecord> spared = List.of();
   private Map<String, String> groups = Map.of();
 
@@ -103,7 +104,7 @@ class LimitationsTest {
   void shouldWaiveRepeatedPopsIfTheMasterWaitsForEverySlave(
       String check, String waits, int second, RulingKind state) {
     cluster =
-        RunSpec.Servers.of(Topology.CONTROLLER, Flush.SYNC)
+        Servers.of(Topology.CONTROLLER, Flush.SYNC)
             .withProperties(Map.of("allAckInSyncStateSet", waits));
     spared = List.of(KILL);
     List<Anomaly> found = List.of(anomaly(AnomalyKind.REDELIVERED, second));
@@ -171,7 +172,7 @@ class LimitationsTest {
             List.of());
     List<Anomaly> read = List.of(anomaly(STALE_READ, 11));
     assertThat(waived("rocketmq:5.5.0", false, "log", read, down)).isFalse();
-    cluster = RunSpec.Servers.of(Topology.CONTROLLER, Flush.SYNC);
+    cluster = Servers.of(Topology.CONTROLLER, Flush.SYNC);
     assertThat(waived("rocketmq:5.5.0", false, "log", read, down)).isTrue();
   }
 
@@ -254,7 +255,7 @@ class LimitationsTest {
   @Test
   void shouldWaiveByStandaloneControllersAndThenNotByNameServers() {
     cluster =
-        RunSpec.Servers.of(Topology.CONTROLLER, Flush.SYNC)
+        Servers.of(Topology.CONTROLLER, Flush.SYNC)
             .withProperties(Map.of("enableControllerInNamesrv", "false"));
     for (String node : List.of("ctl0", "ns0")) {
       FaultRecord down =

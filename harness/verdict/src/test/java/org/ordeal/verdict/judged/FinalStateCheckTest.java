@@ -23,6 +23,7 @@ import org.ordeal.history.ClusterEvent.FaultInfo;
 import org.ordeal.history.ClusterEvent.MessagesExpired;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.FaultTraits;
+import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
@@ -71,11 +72,7 @@ class FinalStateCheckTest {
     "the offset, , DROPS_UNSYNCED, false, 0"
   })
   void shouldWantIdleStateToOutlastFaults(
-      String what,
-      @Nullable Long after,
-      FaultTraits.Trait trait,
-      boolean guaranteed,
-      long forgotten)
+      String what, @Nullable Long after, Trait trait, boolean guaranteed, long forgotten)
       throws IOException {
     keeps = guaranteed;
     add(LogOperations.IDLE_STATE, Map.of(what, 32L), null);
@@ -94,7 +91,7 @@ class FinalStateCheckTest {
     if (forgotten == 0) {
       assertThat(result().reason())
           .contains(
-              guaranteed && trait != FaultTraits.Trait.LOSES_DISK
+              guaranteed && trait != Trait.LOSES_DISK
                   ? "unchanged in 2 comparisons"
                   : "were not compared");
     }
@@ -150,7 +147,7 @@ class FinalStateCheckTest {
 
   @ParameterizedTest
   @CsvSource({"SHIFTS_CLOCK, PASS", "ENDS_PROCESS, FAIL"})
-  void shouldWaiveASearchByTimeAfterAWrongClockOnly(FaultTraits.Trait trait, Verdict verdict)
+  void shouldWaiveASearchByTimeAfterAWrongClockOnly(Trait trait, Verdict verdict)
       throws IOException {
     add(
         new FaultChanged(

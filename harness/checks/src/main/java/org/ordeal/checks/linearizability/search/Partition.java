@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.checks.linearizability.search.Automaton.Transition;
 
 /**
  * The operations on one object, as columns of numbers: what the engines work on.
@@ -68,8 +69,8 @@ public final class Partition {
     return new Cells(f[row], a[row], b[row]);
   }
 
-  Automaton.Transition kind(int row) {
-    return new Automaton.Transition(f[row], a[row], b[row], model.observer(cells(row)));
+  Transition kind(int row) {
+    return new Transition(f[row], a[row], b[row], model.observer(cells(row)));
   }
 
   public boolean completed(int row) {

@@ -1,11 +1,12 @@
 package org.ordeal.checks.linearizability.search;
 
+import static java.util.stream.Collectors.joining;
+
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,7 +48,7 @@ public final class ValueTable {
 
   /** Returns the values with these numbers as text, separated by commas. */
   public String show(List<Integer> ids) {
-    return ids.stream().map(id -> Values.show(value(id))).collect(Collectors.joining(", "));
+    return ids.stream().map(id -> Values.show(value(id))).collect(joining(", "));
   }
 
   /** Returns a value in the form in which equal values are equal objects. */
