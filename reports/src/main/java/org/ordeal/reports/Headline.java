@@ -1,5 +1,7 @@
 package org.ordeal.reports;
 
+import static org.ordeal.history.Obligations.ObligationState.WAIVED;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -8,7 +10,6 @@ import java.util.Map;
 import java.util.ResourceBundle;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.MessageCounts;
-import org.ordeal.history.Obligations.ObligationState;
 import org.ordeal.history.Results;
 import org.ordeal.history.Results.Failure;
 import org.ordeal.reports.html.Figures;
@@ -93,7 +94,7 @@ public record Headline(String what, String who) {
     }
     if (results.messages().lost() > 0
         && !causes(results).containsKey(AnomalyKind.LOST)
-        && results.obligations().count(ObligationState.WAIVED) > 0) {
+        && results.obligations().count(WAIVED) > 0) {
       all.add(ofPass(results));
     }
     return all;
@@ -113,7 +114,7 @@ public record Headline(String what, String who) {
       return onSlavesOnly(results);
     }
     return results.obligations().counts().stream()
-        .filter(count -> count.state() == ObligationState.WAIVED)
+        .filter(count -> count.state() == WAIVED)
         .flatMap(
             count ->
                 AnomalyKind.named(count.reason())

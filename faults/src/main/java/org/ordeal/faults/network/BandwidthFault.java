@@ -1,9 +1,10 @@
 package org.ordeal.faults.network;
 
+import static org.ordeal.history.FaultTraits.Trait.SLOWS_NETWORK;
+
 import java.util.Map;
 import org.ordeal.faults.Attribute;
 import org.ordeal.history.FaultTraits;
-import org.ordeal.history.FaultTraits.Trait;
 
 /** {@code bandwidth}: each connection of some nodes carries only so much. */
 public final class BandwidthFault extends NodeLinksFault {
@@ -14,7 +15,7 @@ public final class BandwidthFault extends NodeLinksFault {
     super(
         "bandwidth",
         "limits the bandwidth of each connection of nodes, in each direction",
-        FaultTraits.of(Trait.SLOWS_NETWORK).worded("The network of {nodes} was slow {during}."),
+        FaultTraits.of(SLOWS_NETWORK).worded("The network of {nodes} was slow {during}."),
         Attribute.number(RATE, "kilobytes a second, each way, each connection", 64, 1, 1_000_000));
   }
 

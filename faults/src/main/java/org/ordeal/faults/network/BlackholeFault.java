@@ -1,8 +1,10 @@
 package org.ordeal.faults.network;
 
+import static org.ordeal.history.FaultTraits.Trait.CUTS_NETWORK;
+import static org.ordeal.history.FaultTraits.Trait.SILENCES;
+
 import java.util.Map;
 import org.ordeal.history.FaultTraits;
-import org.ordeal.history.FaultTraits.Trait;
 
 /**
  * {@code blackhole}: connections of some nodes stay open, and nothing that is put into them comes
@@ -14,7 +16,7 @@ public final class BlackholeFault extends NodeLinksFault {
     super(
         "blackhole",
         "drops all traffic of nodes, while their connections stay open",
-        FaultTraits.of(Trait.CUTS_NETWORK, Trait.SILENCES)
+        FaultTraits.of(CUTS_NETWORK, SILENCES)
             .worded("The connections of {nodes} were cut {during}."));
   }
 

@@ -1,9 +1,10 @@
 package org.ordeal.faults.network;
 
+import static org.ordeal.history.FaultTraits.Trait.SLOWS_NETWORK;
+
 import java.util.Map;
 import org.ordeal.faults.Attribute;
 import org.ordeal.history.FaultTraits;
-import org.ordeal.history.FaultTraits.Trait;
 
 /** {@code latency}: everything that some nodes say and hear comes late. */
 public final class LatencyFault extends NodeLinksFault {
@@ -15,7 +16,7 @@ public final class LatencyFault extends NodeLinksFault {
     super(
         "latency",
         "delays all traffic of nodes, in each direction",
-        FaultTraits.of(Trait.SLOWS_NETWORK).worded("The network of {nodes} was slow {during}."),
+        FaultTraits.of(SLOWS_NETWORK).worded("The network of {nodes} was slow {during}."),
         Attribute.number(LATENCY, "delay each way", 200, 1, 60_000),
         Attribute.number(JITTER, "how much the delay varies, up and down", 50, 0, 30_000));
   }

@@ -1,5 +1,8 @@
 package org.ordeal.faults.network;
 
+import static org.ordeal.history.FaultTraits.Trait.CUTS_NETWORK;
+import static org.ordeal.history.FaultTraits.Trait.SILENCES;
+
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -21,7 +24,6 @@ import org.ordeal.faults.Selection;
 import org.ordeal.faults.TargetOption;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.FaultTraits;
-import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.NodeKind;
 
 /**
@@ -52,8 +54,7 @@ public final class PartitionFault extends DescribedFault {
     super(
         "partition",
         "separates brokers of a group from each other, in one of several shapes",
-        FaultTraits.of(Trait.CUTS_NETWORK, Trait.SILENCES)
-            .worded("A partition ({target}) {during} {cut}."));
+        FaultTraits.of(CUTS_NETWORK, SILENCES).worded("A partition ({target}) {during} {cut}."));
   }
 
   @Override

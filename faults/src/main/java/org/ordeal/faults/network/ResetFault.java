@@ -1,9 +1,10 @@
 package org.ordeal.faults.network;
 
+import static org.ordeal.history.FaultTraits.Trait.CUTS_NETWORK;
+
 import java.util.Map;
 import org.ordeal.faults.Attribute;
 import org.ordeal.history.FaultTraits;
-import org.ordeal.history.FaultTraits.Trait;
 
 /** {@code reset}: connections of some nodes break, and new ones break too while it lasts. */
 public final class ResetFault extends NodeLinksFault {
@@ -14,7 +15,7 @@ public final class ResetFault extends NodeLinksFault {
     super(
         "reset",
         "resets all connections of nodes, also new ones",
-        FaultTraits.of(Trait.CUTS_NETWORK).worded("The connections of {nodes} were cut {during}."),
+        FaultTraits.of(CUTS_NETWORK).worded("The connections of {nodes} were cut {during}."),
         Attribute.number(AFTER, "how long a connection lives before it is reset", 0, 0, 60_000));
   }
 

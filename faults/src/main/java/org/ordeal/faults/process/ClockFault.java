@@ -1,5 +1,7 @@
 package org.ordeal.faults.process;
 
+import static org.ordeal.history.FaultTraits.Trait.SHIFTS_CLOCK;
+
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
@@ -18,7 +20,6 @@ import org.ordeal.faults.TargetOption;
 import org.ordeal.faults.WallClock;
 import org.ordeal.faults.WitnessedInjection;
 import org.ordeal.history.FaultTraits;
-import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.NodeKind;
 
 /**
@@ -38,7 +39,7 @@ public final class ClockFault extends ProcessFault {
     super(
         "clock",
         "skews the wall clock of nodes, and corrects it when healed",
-        FaultTraits.of(Trait.SHIFTS_CLOCK).worded("The clock of {nodes} was skewed {during}."),
+        FaultTraits.of(SHIFTS_CLOCK).worded("The clock of {nodes} was skewed {during}."),
         Attribute.number(OFFSET, "how far the clock is ahead", 60_000, -3650 * DAY, 3650 * DAY),
         Attribute.number(DRIFT, "by how many millionths it goes faster", 0, -900_000, 9_000_000));
   }

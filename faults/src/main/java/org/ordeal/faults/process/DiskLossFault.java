@@ -1,5 +1,8 @@
 package org.ordeal.faults.process;
 
+import static org.ordeal.history.FaultTraits.Trait.ENDS_PROCESS;
+import static org.ordeal.history.FaultTraits.Trait.LOSES_DISK;
+
 import java.util.List;
 import java.util.Optional;
 import org.ordeal.faults.FaultEnvironment;
@@ -13,7 +16,6 @@ import org.ordeal.faults.disk.DiskControl;
 import org.ordeal.faults.disk.DiskException;
 import org.ordeal.faults.process.KillFault.Killing;
 import org.ordeal.history.FaultTraits;
-import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.NodeKind;
 
 /**
@@ -26,8 +28,7 @@ public final class DiskLossFault extends ProcessFault {
     super(
         "disk-loss",
         "kills brokers, deletes their stores, and starts them again when healed",
-        FaultTraits.of(Trait.ENDS_PROCESS, Trait.LOSES_DISK)
-            .worded("The disk of {nodes} was lost {at}."));
+        FaultTraits.of(ENDS_PROCESS, LOSES_DISK).worded("The disk of {nodes} was lost {at}."));
   }
 
   @Override

@@ -1,5 +1,7 @@
 package org.ordeal.faults.process;
 
+import static org.ordeal.history.FaultTraits.Trait.ENDS_PROCESS;
+
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +18,6 @@ import org.ordeal.faults.disk.DiskException;
 import org.ordeal.faults.storage.CrashTrigger;
 import org.ordeal.faults.storage.NodeCrash;
 import org.ordeal.history.FaultTraits;
-import org.ordeal.history.FaultTraits.Trait;
 
 /**
  * {@code kill}: SIGKILL. What the process had in memory is gone; what it had written to files,
@@ -28,7 +29,7 @@ public final class KillFault extends ProcessFault {
     super(
         "kill",
         "kills nodes with SIGKILL, and starts them again when healed",
-        FaultTraits.of(Trait.ENDS_PROCESS).worded("{nodes} {was} killed {at}."));
+        FaultTraits.of(ENDS_PROCESS).worded("{nodes} {was} killed {at}."));
   }
 
   @Override

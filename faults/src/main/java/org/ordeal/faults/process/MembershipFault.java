@@ -1,5 +1,7 @@
 package org.ordeal.faults.process;
 
+import static org.ordeal.history.FaultTraits.Trait.DEPOSES_LEADER;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +16,6 @@ import org.ordeal.faults.Selection;
 import org.ordeal.faults.WitnessedInjection;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.FaultTraits;
-import org.ordeal.history.FaultTraits.Trait;
 
 /**
  * {@code membership}: a follower is removed from its group under load and goes on running. Healing
@@ -35,8 +36,7 @@ public final class MembershipFault extends GroupFault {
     super(
         "membership",
         "removes a follower from its group, and adds it again when healed",
-        FaultTraits.of(Trait.DEPOSES_LEADER)
-            .worded("{nodes} was taken out of its group {during}."));
+        FaultTraits.of(DEPOSES_LEADER).worded("{nodes} was taken out of its group {during}."));
     this.timeout = timeout;
   }
 

@@ -1,5 +1,7 @@
 package org.ordeal.faults.process;
 
+import static org.ordeal.history.FaultTraits.Trait.ENDS_PROCESS;
+
 import java.util.List;
 import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultException;
@@ -11,7 +13,6 @@ import org.ordeal.faults.TargetOption;
 import org.ordeal.faults.disk.DiskException;
 import org.ordeal.faults.process.KillFault.Killing;
 import org.ordeal.history.FaultTraits;
-import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.NodeKind;
 
 /**
@@ -24,7 +25,7 @@ public final class NewAddressFault extends ProcessFault {
     super(
         "new-address",
         "kills nodes, and starts them at other addresses when healed",
-        FaultTraits.of(Trait.ENDS_PROCESS)
+        FaultTraits.of(ENDS_PROCESS)
             .worded("{nodes} {was} killed {at}, and moved to another address."));
   }
 

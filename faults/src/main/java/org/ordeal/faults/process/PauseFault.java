@@ -1,5 +1,7 @@
 package org.ordeal.faults.process;
 
+import static org.ordeal.history.FaultTraits.Trait.SILENCES;
+
 import java.util.ArrayList;
 import java.util.List;
 import org.ordeal.faults.FaultEnvironment;
@@ -11,7 +13,6 @@ import org.ordeal.faults.NodeState;
 import org.ordeal.faults.TargetNode;
 import org.ordeal.faults.WitnessedInjection;
 import org.ordeal.history.FaultTraits;
-import org.ordeal.history.FaultTraits.Trait;
 
 /**
  * {@code pause}: SIGSTOP. The process stands still, its connections stay open, and when it goes on
@@ -25,7 +26,7 @@ public final class PauseFault extends ProcessFault {
     super(
         "pause",
         "freezes nodes with SIGSTOP, and continues them with SIGCONT when healed",
-        FaultTraits.of(Trait.SILENCES).worded("{nodes} {was} frozen {during}."));
+        FaultTraits.of(SILENCES).worded("{nodes} {was} frozen {during}."));
   }
 
   @Override

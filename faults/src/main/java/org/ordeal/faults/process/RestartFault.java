@@ -1,5 +1,7 @@
 package org.ordeal.faults.process;
 
+import static org.ordeal.history.FaultTraits.Trait.ENDS_PROCESS;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +15,6 @@ import org.ordeal.faults.Selection;
 import org.ordeal.faults.TargetNode;
 import org.ordeal.faults.WitnessedInjection;
 import org.ordeal.history.FaultTraits;
-import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.NodeKind;
 
 /** {@code restart}: nodes end in order (SIGTERM), all at once, and are started again. */
@@ -45,7 +46,7 @@ public final class RestartFault extends ProcessFault {
     super(
         "restart",
         "stops nodes with SIGTERM, all at the same time, and starts them again",
-        FaultTraits.of(Trait.ENDS_PROCESS).worded("{nodes} {was} restarted {at}."));
+        FaultTraits.of(ENDS_PROCESS).worded("{nodes} {was} restarted {at}."));
     this.stop = stop;
   }
 

@@ -1,5 +1,8 @@
 package org.ordeal.faults.process;
 
+import static org.ordeal.history.FaultTraits.Trait.ENDS_PROCESS;
+import static org.ordeal.history.FaultTraits.Trait.IN_TURN;
+
 import java.util.List;
 import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultException;
@@ -10,7 +13,6 @@ import org.ordeal.faults.TargetOption;
 import org.ordeal.faults.process.RestartFault.Restarting;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.FaultTraits;
-import org.ordeal.history.FaultTraits.Trait;
 
 /**
  * {@code rolling-restart}: what an upgrade does. Each node is stopped in order and started again,
@@ -22,7 +24,7 @@ public final class RollingRestartFault extends ProcessFault {
     super(
         "rolling-restart",
         "restarts nodes one after the other, each when the previous one serves again",
-        FaultTraits.of(Trait.ENDS_PROCESS, Trait.IN_TURN)
+        FaultTraits.of(ENDS_PROCESS, IN_TURN)
             .worded("{nodes} {was} restarted one after another {during}."));
   }
 

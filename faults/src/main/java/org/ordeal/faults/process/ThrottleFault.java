@@ -1,5 +1,7 @@
 package org.ordeal.faults.process;
 
+import static org.ordeal.history.FaultTraits.Trait.SLOWS_PROCESS;
+
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.ordeal.faults.Attribute;
@@ -12,7 +14,6 @@ import org.ordeal.faults.TargetNode;
 import org.ordeal.faults.Throttle;
 import org.ordeal.faults.WitnessedInjection;
 import org.ordeal.history.FaultTraits;
-import org.ordeal.history.FaultTraits.Trait;
 
 /**
  * {@code throttle}: nodes get a share of one processor, as on a machine that others overload.
@@ -27,7 +28,7 @@ public final class ThrottleFault extends ProcessFault {
     super(
         "throttle",
         "limits nodes to a share of one processor",
-        FaultTraits.of(Trait.SLOWS_PROCESS).worded("{nodes} got little processor time {during}."),
+        FaultTraits.of(SLOWS_PROCESS).worded("{nodes} got little processor time {during}."),
         Attribute.fraction(SHARE, "part of one processor that each node gets", 0.1, 0.01, 0.95));
   }
 

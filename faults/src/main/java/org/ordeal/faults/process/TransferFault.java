@@ -1,5 +1,7 @@
 package org.ordeal.faults.process;
 
+import static org.ordeal.history.FaultTraits.Trait.DEPOSES_LEADER;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -12,7 +14,6 @@ import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.Selection;
 import org.ordeal.faults.WitnessedInjection;
 import org.ordeal.history.FaultTraits;
-import org.ordeal.history.FaultTraits.Trait;
 
 /**
  * {@code transfer}: the leader of a group hands over to a follower, as before maintenance. Nothing
@@ -32,8 +33,7 @@ public final class TransferFault extends GroupFault {
     super(
         "transfer",
         "transfers the leadership of a group to a follower",
-        FaultTraits.of(Trait.DEPOSES_LEADER)
-            .worded("The leadership was transferred to {nodes} {at}."),
+        FaultTraits.of(DEPOSES_LEADER).worded("The leadership was transferred to {nodes} {at}."),
         Attribute.number(
             STALL,
             "for so long the follower is frozen, so that the first attempt fails",

@@ -1,5 +1,8 @@
 package org.ordeal.faults.process;
 
+import static org.ordeal.history.FaultTraits.Trait.ENDS_PROCESS;
+import static org.ordeal.history.FaultTraits.Trait.IN_TURN;
+
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -18,7 +21,6 @@ import org.ordeal.faults.TargetOption;
 import org.ordeal.faults.process.RestartFault.Restarting;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.FaultTraits;
-import org.ordeal.history.FaultTraits.Trait;
 
 /**
  * {@code upgrade}: nodes are restarted with another version or build on the data that they have,
@@ -36,7 +38,7 @@ public final class UpgradeFault extends ProcessFault {
     super(
         NAME,
         "restarts nodes with another version, one after the other, and with their own when healed",
-        FaultTraits.of(Trait.ENDS_PROCESS, Trait.IN_TURN)
+        FaultTraits.of(ENDS_PROCESS, IN_TURN)
             .worded("{nodes} ran {to} instead of {its} own version {during}."),
         new Attribute(TO, "system to change to, as --system", "", null, null, List.of()));
   }

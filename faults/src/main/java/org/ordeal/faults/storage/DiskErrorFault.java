@@ -1,10 +1,13 @@
 package org.ordeal.faults.storage;
 
+import static org.ordeal.history.FaultTraits.Trait.DEPOSES_LEADER;
+import static org.ordeal.history.FaultTraits.Trait.FAILS_READS;
+import static org.ordeal.history.FaultTraits.Trait.FAILS_SYNCS;
+
 import java.util.Map;
 import org.ordeal.faults.Attribute;
 import org.ordeal.faults.disk.DiskToxic;
 import org.ordeal.history.FaultTraits;
-import org.ordeal.history.FaultTraits.Trait;
 
 /**
  * {@code disk-error}: reads, writes or syncs fail. A failed sync is reported once, as on Linux:
@@ -21,7 +24,7 @@ public final class DiskErrorFault extends ToxicFault {
     super(
         "disk-error",
         "makes operations of disks fail with EIO",
-        FaultTraits.of(Trait.DEPOSES_LEADER),
+        FaultTraits.of(DEPOSES_LEADER),
         Attribute.word("operation", "which operation fails", "fsync", "write", "read"),
         Attribute.word(
             PERSISTENT,
@@ -64,8 +67,7 @@ public final class DiskErrorFault extends ToxicFault {
     boolean reads = "read".equals(operation);
     String failing = reads ? "Reads" : "write".equals(operation) ? "Writes" : "Syncs";
     return after(attributes)
-        .addTo(
-            super.traits(given).withIf(reads, Trait.FAILS_READS).withIf(!reads, Trait.FAILS_SYNCS))
+        .addTo(super.traits(given).withIf(reads, FAILS_READS).withIf(!reads, FAILS_SYNCS))
         .worded(failing + " of the disk of {nodes} failed {during}.");
   }
 

@@ -1,10 +1,11 @@
 package org.ordeal.faults.storage;
 
+import static org.ordeal.history.FaultTraits.Trait.FILLS_DISK;
+
 import java.util.Map;
 import org.ordeal.faults.Attribute;
 import org.ordeal.faults.disk.DiskToxic;
 import org.ordeal.history.FaultTraits;
-import org.ordeal.history.FaultTraits.Trait;
 
 /** {@code disk-full}: what needs new space fails with ENOSPC. */
 public final class DiskFullFault extends ToxicFault {
@@ -13,7 +14,7 @@ public final class DiskFullFault extends ToxicFault {
     super(
         "disk-full",
         "fills disks, so that nothing more can be allocated",
-        FaultTraits.of(Trait.FILLS_DISK).worded("The disk of {nodes} was full {during}."),
+        FaultTraits.of(FILLS_DISK).worded("The disk of {nodes} was full {during}."),
         Attribute.number("free_bytes", "what may still be allocated", 0, 0, 1L << 40),
         PATH);
   }

@@ -1,5 +1,8 @@
 package org.ordeal.faults.storage;
 
+import static org.ordeal.history.FaultTraits.Trait.FAILS_SYNCS;
+import static org.ordeal.history.FaultTraits.Trait.STALLS_SYNCS;
+
 import eu.rekawek.toxiproxy.Proxy;
 import eu.rekawek.toxiproxy.model.Toxic;
 import java.io.IOException;
@@ -21,7 +24,6 @@ import org.ordeal.faults.WitnessedInjection;
 import org.ordeal.faults.disk.DiskControl;
 import org.ordeal.faults.disk.LinkStatistics;
 import org.ordeal.history.FaultTraits;
-import org.ordeal.history.FaultTraits.Trait;
 
 /**
  * {@code disk-link}: a toxic of Toxiproxy on the TCP connections over which the disks of nodes
@@ -34,7 +36,7 @@ public final class DiskLinkFault extends DiskFault {
     super(
         "disk-link",
         "puts a Toxiproxy toxic between disks and their storage",
-        FaultTraits.of(Trait.STALLS_SYNCS)
+        FaultTraits.of(STALLS_SYNCS)
             .worded("The disk of {nodes} was disturbed ({fault}) {during}."));
   }
 
@@ -55,7 +57,7 @@ public final class DiskLinkFault extends DiskFault {
   public FaultTraits traits(Map<String, Object> given) {
     Map<String, Object> attributes = complete(given);
     boolean breaks = LinkToxic.of(attributes).breaks();
-    FaultTraits traits = super.traits(given).withIf(breaks, Trait.FAILS_SYNCS);
+    FaultTraits traits = super.traits(given).withIf(breaks, FAILS_SYNCS);
     return breaks ? Replacement.After.of(attributes).addTo(traits) : traits;
   }
 

@@ -1,5 +1,7 @@
 package org.ordeal.faults.storage;
 
+import static org.ordeal.history.FaultTraits.Trait.STOPS_WRITES;
+
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -15,7 +17,6 @@ import org.ordeal.faults.WitnessedInjection;
 import org.ordeal.faults.disk.DiskToxic;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.FaultTraits;
-import org.ordeal.history.FaultTraits.Trait;
 
 /**
  * {@code disk-nearly-full}: the leader's disk reports that 97 % of it are used, and fails nothing.
@@ -35,7 +36,7 @@ public final class DiskNearlyFullFault extends DiskFault {
     super(
         "disk-nearly-full",
         "leaves 3 % of the leader's disk free, until the leader has refused writes for the planned time",
-        FaultTraits.of(Trait.STOPS_WRITES)
+        FaultTraits.of(STOPS_WRITES)
             .worded("The disk of {nodes} was nearly full {during}, until it refused writes."),
         Attribute.number(WAIT, "longest wait for the first refusal", 80_000, 1, 100_000));
   }

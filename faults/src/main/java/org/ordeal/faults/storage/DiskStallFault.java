@@ -1,11 +1,12 @@
 package org.ordeal.faults.storage;
 
+import static org.ordeal.history.FaultTraits.Trait.STALLS_SYNCS;
+
 import java.time.Duration;
 import java.util.Map;
 import org.ordeal.faults.Attribute;
 import org.ordeal.faults.disk.DiskToxic;
 import org.ordeal.history.FaultTraits;
-import org.ordeal.history.FaultTraits.Trait;
 
 /** {@code disk-stall}: operations wait or hang. A hang ends for a caller that is killed. */
 public final class DiskStallFault extends ToxicFault {
@@ -14,7 +15,7 @@ public final class DiskStallFault extends ToxicFault {
     super(
         "disk-stall",
         "delays operations of disks, or blocks them until healed",
-        FaultTraits.of(Trait.STALLS_SYNCS).worded("The disk of {nodes} did not answer {during}."),
+        FaultTraits.of(STALLS_SYNCS).worded("The disk of {nodes} did not answer {during}."),
         Attribute.number(
             "latency_ms", "how long each operation waits; 0: until healed", 0, 0, 600_000),
         operation(

@@ -1,5 +1,8 @@
 package org.ordeal.faults.storage;
 
+import static org.ordeal.history.FaultTraits.Trait.DROPS_UNSYNCED;
+import static org.ordeal.history.FaultTraits.Trait.ENDS_PROCESS;
+
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,7 +22,6 @@ import org.ordeal.faults.disk.PowerLoss;
 import org.ordeal.faults.disk.ToxicEvidence;
 import org.ordeal.faults.disk.WriteBackPolicy;
 import org.ordeal.history.FaultTraits;
-import org.ordeal.history.FaultTraits.Trait;
 
 /**
  * {@code power-loss}: brokers are killed, then their disks lose, in one instant, all that was not
@@ -86,8 +88,7 @@ public final class PowerLossFault extends DiskFault {
         "power-loss",
         "cuts the power of nodes, so that all unsynced data is lost, and starts them again when"
             + " healed",
-        FaultTraits.of(Trait.ENDS_PROCESS, Trait.DROPS_UNSYNCED)
-            .worded("The power of {nodes} was cut {at}."));
+        FaultTraits.of(ENDS_PROCESS, DROPS_UNSYNCED).worded("The power of {nodes} was cut {at}."));
   }
 
   @Override

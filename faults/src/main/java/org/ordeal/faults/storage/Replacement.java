@@ -1,5 +1,8 @@
 package org.ordeal.faults.storage;
 
+import static org.ordeal.history.FaultTraits.Trait.ENDS_PROCESS;
+import static org.ordeal.history.FaultTraits.Trait.REBOOTS_WHEN_HEALED;
+
 import java.io.IOException;
 import java.util.Locale;
 import java.util.Map;
@@ -9,7 +12,6 @@ import org.ordeal.faults.InjectionRequest;
 import org.ordeal.faults.disk.DiskControl;
 import org.ordeal.faults.disk.PowerLoss;
 import org.ordeal.history.FaultTraits;
-import org.ordeal.history.FaultTraits.Trait;
 
 /**
  * Replaces nodes whose disks failed, as an operator does: a node whose sync failed takes no further
@@ -34,8 +36,8 @@ final class Replacement {
     /** Returns the traits of a fault that is healed in this way. */
     FaultTraits addTo(FaultTraits traits) {
       return traits
-          .withIf(this != NOTHING, Trait.ENDS_PROCESS)
-          .withIf(this == REBOOT, Trait.REBOOTS_WHEN_HEALED);
+          .withIf(this != NOTHING, ENDS_PROCESS)
+          .withIf(this == REBOOT, REBOOTS_WHEN_HEALED);
     }
   }
 

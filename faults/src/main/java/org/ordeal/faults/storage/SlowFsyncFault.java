@@ -1,11 +1,12 @@
 package org.ordeal.faults.storage;
 
+import static org.ordeal.history.FaultTraits.Trait.SLOWS_SYNCS;
+
 import java.time.Duration;
 import java.util.Map;
 import org.ordeal.faults.Attribute;
 import org.ordeal.faults.disk.DiskToxic;
 import org.ordeal.history.FaultTraits;
-import org.ordeal.history.FaultTraits.Trait;
 
 /**
  * {@code slow-fsync}: an acknowledgement that does not wait for its sync shows in the next power
@@ -18,8 +19,7 @@ public final class SlowFsyncFault extends ToxicFault {
     super(
         "slow-fsync",
         "delays every sync of disks before it takes effect",
-        FaultTraits.of(Trait.SLOWS_SYNCS)
-            .worded("The disk of {nodes} was disturbed ({fault}) {during}."),
+        FaultTraits.of(SLOWS_SYNCS).worded("The disk of {nodes} was disturbed ({fault}) {during}."),
         Attribute.number("latency_ms", "how long each sync waits", 500, 1, 600_000),
         PATH);
   }

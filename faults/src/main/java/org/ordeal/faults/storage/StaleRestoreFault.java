@@ -1,5 +1,8 @@
 package org.ordeal.faults.storage;
 
+import static org.ordeal.history.FaultTraits.Trait.ENDS_PROCESS;
+import static org.ordeal.history.FaultTraits.Trait.ROLLS_BACK_FILES;
+
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.faults.disk.Corruption;
@@ -7,7 +10,6 @@ import org.ordeal.faults.disk.Corruption.StaleRestore;
 import org.ordeal.faults.disk.DiskControl;
 import org.ordeal.faults.disk.DiskException;
 import org.ordeal.history.FaultTraits;
-import org.ordeal.history.FaultTraits.Trait;
 
 /** {@code stale-restore}: files are rolled back to what they were when the fault began. */
 public final class StaleRestoreFault extends DamageFault {
@@ -16,7 +18,7 @@ public final class StaleRestoreFault extends DamageFault {
     super(
         "stale-restore",
         "saves files of nodes; when healed, kills the nodes, restores the files and starts the nodes",
-        FaultTraits.of(Trait.ENDS_PROCESS, Trait.ROLLS_BACK_FILES)
+        FaultTraits.of(ENDS_PROCESS, ROLLS_BACK_FILES)
             .worded("The files of {nodes} were rolled back to an older state {at}."),
         PATH);
   }

@@ -1,11 +1,13 @@
 package org.ordeal.faults.storage;
 
+import static org.ordeal.history.FaultTraits.Trait.DAMAGES_FILES;
+import static org.ordeal.history.FaultTraits.Trait.ENDS_PROCESS;
+
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.faults.Attribute;
 import org.ordeal.faults.disk.Corruption;
 import org.ordeal.history.FaultTraits;
-import org.ordeal.history.FaultTraits.Trait;
 
 /** {@code truncate}: files lose their tail at rest. */
 public final class TruncateFault extends DamageFault {
@@ -14,7 +16,7 @@ public final class TruncateFault extends DamageFault {
     super(
         "truncate",
         "kills nodes, truncates the data in their files, and starts them when healed",
-        FaultTraits.of(Trait.ENDS_PROCESS, Trait.DAMAGES_FILES)
+        FaultTraits.of(ENDS_PROCESS, DAMAGES_FILES)
             .worded("Files of {nodes} were damaged ({fault}) {at}."),
         Attribute.number("bytes", "how many bytes of data each file loses", 4096, 1, 1L << 40),
         PATH);

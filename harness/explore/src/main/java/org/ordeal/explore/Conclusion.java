@@ -1,5 +1,7 @@
 package org.ordeal.explore;
 
+import static org.ordeal.history.Obligations.ObligationState.SATISFIED;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -8,7 +10,6 @@ import org.ordeal.explore.results.FailureGroup;
 import org.ordeal.explore.results.FailureGroup.Confirmation;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Obligations.Category;
-import org.ordeal.history.Obligations.ObligationState;
 import org.ordeal.history.Verdict;
 
 /** The verdict of an exploration, and its reason as a sentence. */
@@ -41,8 +42,7 @@ record Conclusion(Verdict verdict, String reason) {
     groups.stream()
         .filter(group -> group.standing() == Confirmation.PROPOSED && !group.anomaly().waived())
         .forEach(group -> open.add("No process has tried this proposal: " + group.message()));
-    long served =
-        effort.obligations().only(c -> c.kind() == Category.SEND).count(ObligationState.SATISFIED);
+    long served = effort.obligations().only(c -> c.kind() == Category.SEND).count(SATISFIED);
     if (effort.images() < MIN_IMAGES || served < MIN_MESSAGES || effort.byProcess() == 0) {
       open.add(
           "Too little was recovered: %d images, %d starts of a process, %d messages served. Give more --time."

@@ -1,5 +1,8 @@
 package org.ordeal.history;
 
+import static org.ordeal.history.FaultTraits.Trait.REBOOTS_WHEN_HEALED;
+import static org.ordeal.history.FaultTraits.Trait.ROLLS_BACK_FILES;
+
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
@@ -7,7 +10,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.text.Labeled;
 
 /**
@@ -63,7 +65,7 @@ public record FaultRecord(
   /** Returns when it took effect. Nodes that it kills acknowledge until they are dead. */
   public long effectNanos() {
     List<Evidence> ends = seen(Fact.ENDED);
-    return ends.isEmpty() || traits.has(Trait.REBOOTS_WHEN_HEALED, Trait.ROLLS_BACK_FILES)
+    return ends.isEmpty() || traits.has(REBOOTS_WHEN_HEALED, ROLLS_BACK_FILES)
         ? startNanos
         : ends.get(0).timeNanos();
   }

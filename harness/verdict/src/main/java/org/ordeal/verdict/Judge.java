@@ -5,6 +5,7 @@ import static org.ordeal.history.InconclusiveReason.Kind.HARNESS;
 import static org.ordeal.history.InconclusiveReason.Kind.INCOMPLETE_READ;
 import static org.ordeal.history.InconclusiveReason.Kind.NOTHING_AT_STAKE;
 import static org.ordeal.history.InconclusiveReason.Kind.NOT_SERVING;
+import static org.ordeal.history.Obligations.ObligationState.WAIVED;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -29,7 +30,6 @@ import org.ordeal.history.HistoryFormatException;
 import org.ordeal.history.InconclusiveReason;
 import org.ordeal.history.MessageCounts;
 import org.ordeal.history.Obligations;
-import org.ordeal.history.Obligations.ObligationState;
 import org.ordeal.history.Results;
 import org.ordeal.history.Results.Unavailability;
 import org.ordeal.history.Verdict;
@@ -281,7 +281,7 @@ public final class Judge {
       List<Unavailability> unavailability) {
     List<String> descriptions = new ArrayList<>(List.of(judgement.reason()));
     // A waived loss is the news.
-    descriptions.add(obligations.count(ObligationState.WAIVED) > 0 ? 1 : 0, summary);
+    descriptions.add(obligations.count(WAIVED) > 0 ? 1 : 0, summary);
     if (info.spec().cluster().proxies() > 0) {
       descriptions.add("The load used Apache's gRPC client, through Apache's proxy.");
     }

@@ -1,5 +1,7 @@
 package org.ordeal.campaigns.events;
 
+import static org.ordeal.history.Obligations.ObligationState.WAIVED;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.ArrayList;
 import java.util.List;
@@ -7,7 +9,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.FaultProof;
-import org.ordeal.history.Obligations.ObligationState;
 import org.ordeal.history.Results;
 import org.ordeal.history.Results.DefectMatch;
 import org.ordeal.history.Results.Failure;
@@ -111,7 +112,7 @@ public record EventResult(
       what =
           "lost %s of %s, as these settings permit"
               .formatted(Figures.count(round.messages().lost()), all);
-    } else if (missing > 0 || round.obligations().count(ObligationState.WAIVED) > 0) {
+    } else if (missing > 0 || round.obligations().count(WAIVED) > 0) {
       outcome = missing > 0 ? EventStatus.LOST : EventStatus.AT_RISK;
       what = Headline.of(round).what();
     }

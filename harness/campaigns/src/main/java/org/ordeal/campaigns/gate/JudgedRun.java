@@ -1,12 +1,14 @@
 package org.ordeal.campaigns.gate;
 
+import static org.ordeal.history.Obligations.ObligationState.VIOLATED;
+import static org.ordeal.history.Obligations.ObligationState.WAIVED;
+
 import java.util.List;
 import java.util.Optional;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.FaultProof;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.MessageCounts;
-import org.ordeal.history.Obligations.ObligationState;
 import org.ordeal.history.Results;
 import org.ordeal.history.Results.Failure;
 import org.ordeal.history.Verdict;
@@ -63,7 +65,7 @@ record JudgedRun(StoredRun stored, Results results) {
   /** Returns the number of messages that a fault took, whether that was waived or not. */
   static long messagesTaken(FaultProof proof) {
     var messages = proof.exposed().only(count -> count.kind().isMessage());
-    return messages.count(ObligationState.VIOLATED) + messages.count(ObligationState.WAIVED);
+    return messages.count(VIOLATED) + messages.count(WAIVED);
   }
 
   /** Returns why the run does not show that a guarantee is kept; empty if it does. */

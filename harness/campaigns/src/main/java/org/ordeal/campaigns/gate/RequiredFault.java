@@ -1,5 +1,10 @@
 package org.ordeal.campaigns.gate;
 
+import static org.ordeal.history.FaultTraits.Trait.DEPOSES_LEADER;
+import static org.ordeal.history.FaultTraits.Trait.ENDS_PROCESS;
+import static org.ordeal.history.FaultTraits.Trait.SILENCES;
+import static org.ordeal.history.FaultTraits.Trait.UNKNOWN;
+
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -10,7 +15,6 @@ import org.ordeal.history.FaultProof;
 import org.ordeal.history.FaultProof.NodeRole;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultTarget;
-import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.FaultRequest;
@@ -114,11 +118,10 @@ record RequiredFault(String name, @Nullable FaultTarget target, Map<String, Obje
           : Optional.empty();
     }
     // A transfer of leadership names the successor as its node.
-    if (!proof.hitLeader()
-        && !(proof.traits().has(Trait.DEPOSES_LEADER) && proof.leaderChanged())) {
+    if (!proof.hitLeader() && !(proof.traits().has(DEPOSES_LEADER) && proof.leaderChanged())) {
       return Optional.of("the fault hit no leader");
     }
-    boolean silences = proof.traits().has(Trait.ENDS_PROCESS, Trait.SILENCES, Trait.UNKNOWN);
+    boolean silences = proof.traits().has(ENDS_PROCESS, SILENCES, UNKNOWN);
     // No broker can take over from a majority, and the loss of its data is the harder test.
     long max =
         proof.nodes().stream()

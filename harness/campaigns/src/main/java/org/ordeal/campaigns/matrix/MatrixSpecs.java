@@ -1,5 +1,7 @@
 package org.ordeal.campaigns.matrix;
 
+import static org.ordeal.history.FaultTraits.Trait.FILLS_DISK;
+
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -10,7 +12,6 @@ import org.ordeal.campaigns.Testbed;
 import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.cluster.Systems;
 import org.ordeal.history.FaultTraits;
-import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.Results;
 import org.ordeal.history.Results.Failure;
 import org.ordeal.history.Schedule;
@@ -143,7 +144,7 @@ public record MatrixSpecs(RunSpec common, MatrixSettings settings, Path director
           && FaultCatalogue.ofClassPath()
               .traits()
               .getOrDefault(fault.fault(), FaultTraits.UNKNOWN)
-              .has(Trait.FILLS_DISK)) {
+              .has(FILLS_DISK)) {
         throw new ImpossibleException(
             "%s is left out for %s: it writes its log through memory maps, and a fault disk cannot answer a store to a map with SIGBUS, as a full local disk does."
                 .formatted(fault.fault(), system));

@@ -1,5 +1,7 @@
 package org.ordeal.campaigns.reproduce;
 
+import static org.ordeal.history.FaultTraits.Trait.DROPS_UNSYNCED;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -7,7 +9,6 @@ import java.util.function.Function;
 import java.util.stream.LongStream;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.FaultTraits;
-import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.Schedule;
 import org.ordeal.history.Schedule.Event;
 import org.ordeal.history.Schedule.Trigger;
@@ -55,7 +56,7 @@ public record Variants(List<String> brokers) implements Function<Candidate, List
     if (last.durationMillis() > 0) {
       schedules.add(withLast(schedule, last.lasting(last.durationMillis() * 2)));
     }
-    if (last.traits().has(Trait.DROPS_UNSYNCED)
+    if (last.traits().has(DROPS_UNSYNCED)
         && schedule.faults().stream().noneMatch(f -> f.fault().equals(SLOW_SYNCS))) {
       schedules.add(slowSyncs(schedule, last));
     }

@@ -1,5 +1,7 @@
 package org.ordeal.checks.delivery;
 
+import static org.ordeal.history.Obligations.ObligationState.EXPIRED;
+
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -24,7 +26,6 @@ import org.ordeal.history.CheckResult;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.MessageCounts;
 import org.ordeal.history.ObligationLog.ObligationStatus;
-import org.ordeal.history.Obligations.ObligationState;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.anomaly.AnomalyDetails;
@@ -300,7 +301,7 @@ final class DeliveryHistory {
     IndexedMessage message = subject(details);
     Disappearance gone = gone(message);
     if (!history.survived(message) && replicas.mayHaveExpired(gone.sentAt())) {
-      end(message, ObligationStatus.of(ObligationState.EXPIRED, "older than the retention time"));
+      end(message, ObligationStatus.of(EXPIRED, "older than the retention time"));
       return;
     }
     anomalies.add(kind, key, summary, details, witnesses);

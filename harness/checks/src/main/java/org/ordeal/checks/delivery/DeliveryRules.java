@@ -1,6 +1,8 @@
 package org.ordeal.checks.delivery;
 
 import static org.ordeal.checks.delivery.GroupModel.SECOND;
+import static org.ordeal.history.Obligations.ObligationState.EXPIRED;
+import static org.ordeal.history.Obligations.ObligationState.WAIVED;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -20,7 +22,6 @@ import org.ordeal.checks.explanation.Risk;
 import org.ordeal.checks.explanation.RiskInterval;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.ObligationLog.ObligationStatus;
-import org.ordeal.history.Obligations.ObligationState;
 import org.ordeal.history.Operation;
 import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.history.anomaly.AnomalyDetails.DeliveryStage;
@@ -43,7 +44,7 @@ import org.ordeal.history.typed.Op.ResetOp;
 final class DeliveryRules {
 
   static final ObligationStatus TOO_LATE =
-      ObligationStatus.of(ObligationState.EXPIRED, "it came too late, or again");
+      ObligationStatus.of(EXPIRED, "it came too late, or again");
 
   /** By how much a message may seem to be early: brokers count in milliseconds. */
   private static final long TOLERANCE = SECOND / 20;
@@ -633,8 +634,7 @@ final class DeliveryRules {
         count("repeated", true);
         anomalies.end(
             undone.completion(),
-            ObligationStatus.of(
-                ObligationState.WAIVED, "a pop got no answer, or a clock was wrong"));
+            ObligationStatus.of(WAIVED, "a pop got no answer, or a clock was wrong"));
       } else {
         String what = done ? "had been acknowledged" : "was still hidden by another pop";
         redelivered(

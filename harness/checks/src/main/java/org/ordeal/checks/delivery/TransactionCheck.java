@@ -1,5 +1,6 @@
 package org.ordeal.checks.delivery;
 
+import static org.ordeal.history.Obligations.ObligationState.SATISFIED;
 import static org.ordeal.history.typed.Op.TransactionDecision.COMMIT;
 import static org.ordeal.history.typed.Op.TransactionDecision.ROLLBACK;
 
@@ -15,7 +16,6 @@ import org.ordeal.checks.explanation.Risk;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.ObligationLog.ObligationStatus;
-import org.ordeal.history.Obligations.ObligationState;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.anomaly.AnomalyDetails;
@@ -138,7 +138,7 @@ public final class TransactionCheck extends JudgedCheck {
     IndexedMessage message = half.message();
     Operation commit = told(message, COMMIT, Integer.MAX_VALUE);
     if (commit == null && told(message, ROLLBACK, Integer.MAX_VALUE) != null) {
-      queues.end(message, ObligationStatus.of(ObligationState.SATISFIED, "rolled back"));
+      queues.end(message, ObligationStatus.of(SATISFIED, "rolled back"));
     } else if (!settled) {
       queues.end(
           message, ObligationStatus.untested("nobody waited long enough for the broker to ask"));

@@ -1,5 +1,8 @@
 package org.ordeal.checks.explanation;
 
+import static org.ordeal.history.FaultTraits.Trait.FAILS_SYNCS;
+import static org.ordeal.history.FaultTraits.Trait.STALLS_SYNCS;
+
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,7 +33,6 @@ import org.ordeal.history.ClusterEvent.Stage;
 import org.ordeal.history.Explanation.Copies;
 import org.ordeal.history.Explanation.Suspect;
 import org.ordeal.history.FaultRecord;
-import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.LossCause;
 import org.ordeal.history.Operation;
@@ -279,8 +281,7 @@ public final class FaultTimeline {
     long from = nanos - age;
     for (int i = windows.size() - 1; i >= 0; i--) {
       FaultWindow earlier = windows.get(i);
-      if (earlier.traits.has(Trait.STALLS_SYNCS, Trait.FAILS_SYNCS)
-          && earlier.healedNanos >= from) {
+      if (earlier.traits.has(STALLS_SYNCS, FAILS_SYNCS) && earlier.healedNanos >= from) {
         from = Math.min(from, earlier.beganNanos - age);
       }
     }

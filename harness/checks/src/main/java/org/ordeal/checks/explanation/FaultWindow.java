@@ -1,11 +1,24 @@
 package org.ordeal.checks.explanation;
 
+import static org.ordeal.history.FaultTraits.Trait.CUTS_NETWORK;
+import static org.ordeal.history.FaultTraits.Trait.DAMAGES_FILES;
+import static org.ordeal.history.FaultTraits.Trait.DROPS_UNSYNCED;
+import static org.ordeal.history.FaultTraits.Trait.ENDS_PROCESS;
+import static org.ordeal.history.FaultTraits.Trait.FAILS_READS;
+import static org.ordeal.history.FaultTraits.Trait.FAILS_SYNCS;
+import static org.ordeal.history.FaultTraits.Trait.FILLS_DISK;
+import static org.ordeal.history.FaultTraits.Trait.LOSES_DISK;
+import static org.ordeal.history.FaultTraits.Trait.ROLLS_BACK_FILES;
+import static org.ordeal.history.FaultTraits.Trait.SHIFTS_CLOCK;
+import static org.ordeal.history.FaultTraits.Trait.SLOWS_NETWORK;
+import static org.ordeal.history.FaultTraits.Trait.STALLS_SYNCS;
+import static org.ordeal.history.FaultTraits.Trait.UNKNOWN;
+
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.ClusterEvent.FaultInfo;
 import org.ordeal.history.FaultTraits;
-import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.LossCause;
 import org.ordeal.history.NodeKind;
 
@@ -51,7 +64,7 @@ final class FaultWindow {
 
   void active(List<String> hit, long position) {
     nodes = hit.isEmpty() ? nodes : hit;
-    if (traits.has(Trait.DROPS_UNSYNCED, Trait.DAMAGES_FILES, Trait.LOSES_DISK)) {
+    if (traits.has(DROPS_UNSYNCED, DAMAGES_FILES, LOSES_DISK)) {
       hitAt = position;
     }
   }
@@ -62,7 +75,7 @@ final class FaultWindow {
    */
   boolean takes(LossCause cause) {
     return switch (cause) {
-      case UNSYNCED -> traits.takes(cause) || traits.has(Trait.ENDS_PROCESS);
+      case UNSYNCED -> traits.takes(cause) || traits.has(ENDS_PROCESS);
       case UNREPLICATED -> nodes.isEmpty() || !nodes.stream().allMatch(NodeKind::isClientOfBrokers);
       case DAMAGED -> traits.takes(cause);
     };
@@ -78,7 +91,7 @@ final class FaultWindow {
 
   /** Returns whether it ends the process of a node; the run has verified that trait. */
   boolean ends(String node) {
-    return (traits.has(Trait.ENDS_PROCESS, Trait.UNKNOWN) || traits.destroys())
+    return (traits.has(ENDS_PROCESS, UNKNOWN) || traits.destroys())
         && (nodes.isEmpty() || nodes.contains(node));
   }
 
@@ -87,18 +100,14 @@ final class FaultWindow {
     boolean hit = node == null || nodes.contains(node);
     return switch (kind) {
       case FAULT -> true;
-      case CLOCK_SKEW -> traits.has(Trait.SHIFTS_CLOCK);
-      case UNDECLARED_FAULT -> traits.has(Trait.UNKNOWN);
+      case CLOCK_SKEW -> traits.has(SHIFTS_CLOCK);
+      case UNDECLARED_FAULT -> traits.has(UNKNOWN);
       case UNREACHABLE ->
-          hit || traits.has(Trait.SLOWS_NETWORK, Trait.CUTS_NETWORK) || !brokers.containsAll(nodes);
+          hit || traits.has(SLOWS_NETWORK, CUTS_NETWORK) || !brokers.containsAll(nodes);
       case DATA_LOSS -> hit && traits.destroys();
-      case FILE_DAMAGE ->
-          hit && traits.has(Trait.DAMAGES_FILES, Trait.ROLLS_BACK_FILES, Trait.UNKNOWN);
-      case DISK_LOSS -> hit && traits.has(Trait.LOSES_DISK);
-      case DISK_FAILURE ->
-          hit
-              && traits.has(
-                  Trait.FAILS_SYNCS, Trait.STALLS_SYNCS, Trait.FILLS_DISK, Trait.FAILS_READS);
+      case FILE_DAMAGE -> hit && traits.has(DAMAGES_FILES, ROLLS_BACK_FILES, UNKNOWN);
+      case DISK_LOSS -> hit && traits.has(LOSES_DISK);
+      case DISK_FAILURE -> hit && traits.has(FAILS_SYNCS, STALLS_SYNCS, FILLS_DISK, FAILS_READS);
       case ROLE_CHANGE, RECOVERY, NEMESIS_EVENT, SEND_TIMEOUT, SLOW_SEND, REBALANCE -> false;
     };
   }
@@ -114,7 +123,7 @@ final class FaultWindow {
   }
 
   private boolean ofAnyAge() {
-    return traits.has(Trait.DAMAGES_FILES, Trait.LOSES_DISK, Trait.UNKNOWN);
+    return traits.has(DAMAGES_FILES, LOSES_DISK, UNKNOWN);
   }
 
   /** Returns whether it can take data of any age from most members of a group. */

@@ -1,5 +1,8 @@
 package org.ordeal.checks.log;
 
+import static org.ordeal.history.Obligations.ObligationState.EXPIRED;
+import static org.ordeal.history.Obligations.ObligationState.WAIVED;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -17,7 +20,6 @@ import org.ordeal.checks.explanation.Risk;
 import org.ordeal.checks.explanation.TimeSpans;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.ObligationLog.ObligationStatus;
-import org.ordeal.history.Obligations.ObligationState;
 import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.history.typed.Op.CommitOp;
 import org.ordeal.history.typed.Op.CommittedOp;
@@ -33,8 +35,7 @@ import org.ordeal.history.typed.Op.CommittedOp;
 final class GroupOffsets {
 
   private static final ObligationStatus NOT_STORED_YET =
-      ObligationStatus.of(
-          ObligationState.WAIVED, "the master ended or was replaced before they had to be stored");
+      ObligationStatus.of(WAIVED, "the master ended or was replaced before they had to be stored");
 
   private static final class Committed {
     final Set<Long> tried = new HashSet<>();
@@ -115,11 +116,7 @@ final class GroupOffsets {
     committed.unanswered.remove(offset);
     committed
         .beyond(offset, position)
-        .forEach(
-            later ->
-                end(
-                    later,
-                    ObligationStatus.of(ObligationState.EXPIRED, "the group itself went back")));
+        .forEach(later -> end(later, ObligationStatus.of(EXPIRED, "the group itself went back")));
     committed.standing.add(commit);
     committed.presentAt = position;
   }
@@ -153,10 +150,7 @@ final class GroupOffsets {
     } else if (committed.unanswered.getOrDefault(offset, 0) > 0) {
       committed.unanswered.merge(offset, -1, Integer::sum);
       undone.forEach(
-          commit ->
-              end(
-                  commit,
-                  ObligationStatus.of(ObligationState.EXPIRED, "an older commit came late")));
+          commit -> end(commit, ObligationStatus.of(EXPIRED, "an older commit came late")));
     } else {
       wentBack(key, told, undone);
     }

@@ -1,5 +1,7 @@
 package org.ordeal.checks.log;
 
+import static org.ordeal.history.Obligations.ObligationState.EXPIRED;
+
 import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
@@ -13,7 +15,6 @@ import org.ordeal.checks.log.QueueLog.ReplicaRead;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.MessageCounts;
 import org.ordeal.history.ObligationLog.ObligationStatus;
-import org.ordeal.history.Obligations.ObligationState;
 import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.history.typed.Op.SendOp;
 import org.ordeal.history.typed.QueueOffset;
@@ -123,8 +124,7 @@ final class MessageAccounts {
                   coverage.decided(queue)
                       ? ObligationStatus.violated(AnomalyKind.DIVERGENCE, found.count())
                       : ObligationStatus.untested(found.count());
-              case EXPIRED ->
-                  ObligationStatus.of(ObligationState.EXPIRED, "older than the retention time");
+              case EXPIRED -> ObligationStatus.of(EXPIRED, "older than the retention time");
               case UNREADABLE -> ObligationStatus.violated(AnomalyKind.UNREADABLE);
               case LOST -> ObligationStatus.violated(AnomalyKind.LOST);
               case UNDECIDED -> ObligationStatus.untested(coverage.reason(queue));

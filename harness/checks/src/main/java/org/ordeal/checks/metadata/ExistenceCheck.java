@@ -2,6 +2,7 @@ package org.ordeal.checks.metadata;
 
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toCollection;
+import static org.ordeal.history.Obligations.ObligationState.EXPIRED;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -19,7 +20,6 @@ import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.ObligationLog.ObligationStatus;
-import org.ordeal.history.Obligations.ObligationState;
 import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.history.anomaly.AnomalyDetails.MetadataKind;
 import org.ordeal.history.messaging.MetadataOperations;
@@ -80,9 +80,7 @@ public final class ExistenceCheck extends DescribedCheck {
         } else if (change.completedAt() > before) {
           anomalies.end(
               change.completion(),
-              undone
-                  ? ObligationStatus.of(ObligationState.EXPIRED, "deleted again")
-                  : ObligationStatus.SATISFIED);
+              undone ? ObligationStatus.of(EXPIRED, "deleted again") : ObligationStatus.SATISFIED);
         }
         if (undone || wrong != null) {
           changes.remove();

@@ -1,6 +1,7 @@
 package org.ordeal.explore.check;
 
 import static java.util.stream.Collectors.toSet;
+import static org.ordeal.history.Obligations.ObligationState.SATISFIED;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
@@ -9,7 +10,6 @@ import java.util.Set;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Obligations;
 import org.ordeal.history.Obligations.Category;
-import org.ordeal.history.Obligations.ObligationState;
 import org.ordeal.history.anomaly.AnomalyDetails;
 
 /**
@@ -51,9 +51,7 @@ public record ImageResult(
    * takes timers or half messages for plain ones, or finds no message at all by its key.
    */
   public Set<AnomalyKind> lackingFeatures() {
-    boolean noKeys =
-        obligations.only(count -> count.kind() == Category.SEND).count(ObligationState.SATISFIED)
-            == 0;
+    boolean noKeys = obligations.only(count -> count.kind() == Category.SEND).count(SATISFIED) == 0;
     return anomalies.stream()
         .map(ImageAnomaly::kind)
         .filter(

@@ -1,5 +1,11 @@
 package org.ordeal.explore.check;
 
+import static org.ordeal.history.Obligations.ObligationState.EXPIRED;
+import static org.ordeal.history.Obligations.ObligationState.SATISFIED;
+import static org.ordeal.history.Obligations.ObligationState.UNTESTED;
+import static org.ordeal.history.Obligations.ObligationState.VIOLATED;
+import static org.ordeal.history.Obligations.ObligationState.WAIVED;
+
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -140,12 +146,7 @@ public final class Inspection {
                 entry ->
                     entry.request().action() != RequestType.TOPIC || !(store instanceof FullAccess))
             .filter(entry -> !entry.equals(decisions.get(entry.request().name())))
-            .forEach(
-                entry ->
-                    count(
-                        entry,
-                        ObligationState.UNTESTED,
-                        failed ? "after a failure" : "store alone"));
+            .forEach(entry -> count(entry, UNTESTED, failed ? "after a failure" : "store alone"));
       }
       return new ImageResult(anomalies, new Obligations(counts));
     }
@@ -212,7 +213,7 @@ public final class Inspection {
             && !ledger.untested().contains(AnomalyKind.NOT_FOUND_BY_KEY)) {
           breach(entry, AnomalyKind.NOT_FOUND_BY_KEY, false);
         } else {
-          count(entry, ObligationState.SATISFIED, "");
+          count(entry, SATISFIED, "");
         }
       }
     }
@@ -327,10 +328,7 @@ public final class Inspection {
       for (LedgerEntry half : owed(RequestType.HALF)) {
         String name = half.request().name();
         if (decided(name, RequestType.ROLLBACK)) {
-          count(
-              half,
-              visible.contains(name) ? ObligationState.VIOLATED : ObligationState.SATISFIED,
-              "");
+          count(half, visible.contains(name) ? VIOLATED : SATISFIED, "");
           continue;
         }
         open.add(half);
@@ -357,7 +355,7 @@ public final class Inspection {
               .toList()) {
         long left = entry.request().number() - now;
         if (left < -TIMER_EXPIRY_MILLIS) {
-          count(entry, ObligationState.EXPIRED, "");
+          count(entry, EXPIRED, "");
         } else {
           (left < TIMER_SOON_MILLIS ? due : later).add(entry);
         }
@@ -368,7 +366,7 @@ public final class Inspection {
             && entry.request().number() - System.currentTimeMillis() > TIMER_PRECISION_MILLIS) {
           breach(entry, AnomalyKind.EARLY_DELIVERY, false);
         } else {
-          count(entry, ObligationState.UNTESTED, "not due");
+          count(entry, UNTESTED, "not due");
         }
       }
     }
@@ -397,7 +395,7 @@ public final class Inspection {
 
     private void settle(LedgerEntry entry, boolean kept, AnomalyKind loss) {
       if (kept) {
-        count(entry, ObligationState.SATISFIED, "");
+        count(entry, SATISFIED, "");
       } else {
         breach(entry, loss, isLossWaived(entry));
       }
@@ -414,8 +412,8 @@ public final class Inspection {
     }
 
     private void breach(LedgerEntry entry, AnomalyKind kind, boolean waived) {
-      ObligationState state = waived ? ObligationState.WAIVED : ObligationState.VIOLATED;
-      count(entry, ledger.untested().contains(kind) ? ObligationState.UNTESTED : state, kind.id());
+      ObligationState state = waived ? WAIVED : VIOLATED;
+      count(entry, ledger.untested().contains(kind) ? UNTESTED : state, kind.id());
       LoadRequest request = entry.request();
       String place =
           request.action() == RequestType.SEND

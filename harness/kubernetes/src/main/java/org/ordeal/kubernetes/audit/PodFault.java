@@ -1,5 +1,7 @@
 package org.ordeal.kubernetes.audit;
 
+import static org.ordeal.history.FaultTraits.Trait.IN_TURN;
+
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -13,7 +15,6 @@ import org.ordeal.faults.process.RollingRestartFault;
 import org.ordeal.faults.process.UpgradeFault;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.FaultTraits;
-import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.kubernetes.audit.Installation.PodRole;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.FaultRequest;
@@ -45,7 +46,7 @@ public record PodFault(String name, PodAction kind, FaultTarget target) {
 
     /** Returns whether it replaces all pods of a role, one after the other. */
     boolean rolls() {
-      return fault.traits(Map.of()).has(Trait.IN_TURN);
+      return fault.traits(Map.of()).has(IN_TURN);
     }
 
     private boolean reaches(FaultTarget target) {

@@ -1,5 +1,8 @@
 package org.ordeal.live.audit;
 
+import static org.ordeal.history.FaultTraits.Trait.DEPOSES_LEADER;
+import static org.ordeal.history.FaultTraits.Trait.ENDS_PROCESS;
+
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -52,11 +55,11 @@ final class Disturbances {
   /** Events that can be seen from outside, mildest first. */
   private enum DisturbanceKind {
     /** Another broker leads, and all of them answered all the time. */
-    FAIL_OVER("fail-over", Trait.DEPOSES_LEADER, "{nodes} ceased to lead {at}."),
+    FAIL_OVER("fail-over", DEPOSES_LEADER, "{nodes} ceased to lead {at}."),
     /** A member did not answer for a while; it is the same process as before. */
-    OUTAGE("outage", Trait.DEPOSES_LEADER, "{nodes} did not answer {during}."),
+    OUTAGE("outage", DEPOSES_LEADER, "{nodes} did not answer {during}."),
     /** The process of a broker restarted, or another took its place. */
-    RESTART("restart", Trait.ENDS_PROCESS, "{nodes} {was} restarted {at}.");
+    RESTART("restart", ENDS_PROCESS, "{nodes} {was} restarted {at}.");
 
     private final String fault;
     private final Trait effect;

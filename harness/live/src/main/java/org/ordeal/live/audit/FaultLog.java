@@ -2,6 +2,10 @@ package org.ordeal.live.audit;
 
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
+import static org.ordeal.history.FaultTraits.Trait.DAMAGES_FILES;
+import static org.ordeal.history.FaultTraits.Trait.ENDS_PROCESS;
+import static org.ordeal.history.FaultTraits.Trait.FAILS_SYNCS;
+import static org.ordeal.history.FaultTraits.Trait.ROLLS_BACK_FILES;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,7 +24,6 @@ import java.util.stream.Stream;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.FaultTraits;
-import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.live.audit.ClusterSnapshot.Broker;
 
 /**
@@ -58,10 +61,9 @@ record FaultLog(List<FaultLine> entries) {
     boolean mayMean(FaultRecord seen) {
       // Disks and files can fail under a broker that runs on.
       boolean ends =
-          traits.has(Trait.ENDS_PROCESS)
-              && !traits.has(Trait.FAILS_SYNCS, Trait.DAMAGES_FILES, Trait.ROLLS_BACK_FILES);
+          traits.has(ENDS_PROCESS) && !traits.has(FAILS_SYNCS, DAMAGES_FILES, ROLLS_BACK_FILES);
       return distance(seen) <= NEAR_NANOS
-          && (seen.traits().has(Trait.ENDS_PROCESS) ? ends || traits.destroys() : !ends);
+          && (seen.traits().has(ENDS_PROCESS) ? ends || traits.destroys() : !ends);
     }
 
     long distance(FaultRecord seen) {

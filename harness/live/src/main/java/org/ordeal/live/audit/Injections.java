@@ -1,5 +1,7 @@
 package org.ordeal.live.audit;
 
+import static org.ordeal.history.FaultTraits.Trait.ENDS_PROCESS;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -11,7 +13,6 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultRecord.Evidence;
-import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.Schedule;
 import org.ordeal.live.audit.ClusterSnapshot.Broker;
 import org.ordeal.live.audit.Injector.ActiveFault;
@@ -144,7 +145,7 @@ final class Injections implements AutoCloseable {
         injected.stream().filter(one -> overlap(one, seen)).map(ObservedFault::record).toList();
     return !causes.isEmpty()
         && causes.stream()
-            .filter(cause -> cause.traits().has(Trait.ENDS_PROCESS))
+            .filter(cause -> cause.traits().has(ENDS_PROCESS))
             .flatMap(cause -> cause.nodes().stream())
             .toList()
             .containsAll(Disturbances.restarted(seen.record()));
@@ -174,7 +175,7 @@ final class Injections implements AutoCloseable {
                         || fault.before().brokers().stream().noneMatch(b -> b.name().equals(node)))
             .toList();
     boolean shown =
-        !told.traits().has(Trait.ENDS_PROCESS)
+        !told.traits().has(ENDS_PROCESS)
             || fault.group().equals(Disturbances.NAMESERVERS)
             || restarted.size() >= told.nodes().size();
     return fault.ended(

@@ -1,5 +1,9 @@
 package org.ordeal.runner.nemesis;
 
+import static org.ordeal.history.FaultTraits.Trait.DROPS_UNSYNCED;
+import static org.ordeal.history.FaultTraits.Trait.ENDS_PROCESS;
+import static org.ordeal.history.FaultTraits.Trait.SHIFTS_CLOCK;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -82,7 +86,7 @@ public final class FaultAction {
 
   /** Notes the processes and disks as they are before the injection. */
   void witness(FaultEnvironment environment) {
-    for (Trait claim : List.of(Trait.ENDS_PROCESS, Trait.DROPS_UNSYNCED)) {
+    for (Trait claim : List.of(ENDS_PROCESS, DROPS_UNSYNCED)) {
       if (entry.traits().has(claim)) {
         before.put(claim, lives(environment, claim));
       }
@@ -95,7 +99,7 @@ public final class FaultAction {
     for (TargetNode node : environment.targets()) {
       Optional<DiskControl> disks = environment.disks();
       try {
-        if (claim == Trait.ENDS_PROCESS) {
+        if (claim == ENDS_PROCESS) {
           node.pid().ifPresent(pid -> lives.put(node.name(), pid));
         } else if (disks.isPresent() && node.member().kind() == NodeKind.BROKER) {
           lives.put(node.name(), disks.get().statistics(node.name()).epoch());
@@ -215,7 +219,7 @@ public final class FaultAction {
   /** Returns the messages that were older than the retention time by a clock that it set wrong. */
   Optional<MessagesExpired> expiry(Duration retention) {
     Long end = endNanos;
-    if (end == null || !entry.traits().has(Trait.SHIFTS_CLOCK)) {
+    if (end == null || !entry.traits().has(SHIFTS_CLOCK)) {
       return Optional.empty();
     }
     // A schedule may give the number as a text.

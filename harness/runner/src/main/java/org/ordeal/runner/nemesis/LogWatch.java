@@ -1,5 +1,12 @@
 package org.ordeal.runner.nemesis;
 
+import static org.ordeal.history.FaultTraits.Trait.DAMAGES_FILES;
+import static org.ordeal.history.FaultTraits.Trait.DROPS_UNSYNCED;
+import static org.ordeal.history.FaultTraits.Trait.FILLS_DISK;
+import static org.ordeal.history.FaultTraits.Trait.ROLLS_BACK_FILES;
+import static org.ordeal.history.FaultTraits.Trait.SLOWS_SYNCS;
+import static org.ordeal.history.FaultTraits.Trait.STOPS_WRITES;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -13,7 +20,6 @@ import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.Injection;
 import org.ordeal.history.ClusterEvent.LogRead;
 import org.ordeal.history.FaultTraits;
-import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.messages.MessageSet;
 import org.ordeal.runner.clock.RunClock;
 import org.ordeal.runner.load.CommitLogTail;
@@ -122,7 +128,7 @@ public final class LogWatch implements AutoCloseable {
       requireReadable(node, order);
       if (damaged != null) {
         damaged.forEach((file, offset) -> damage.merge(file, offset, Math::min));
-      } else if (fault.entry.traits().has(Trait.DAMAGES_FILES)) {
+      } else if (fault.entry.traits().has(DAMAGES_FILES)) {
         throw new IOException("The fault does not tell which bytes it has damaged.");
       }
       synchronized (log) {
@@ -141,9 +147,8 @@ public final class LogWatch implements AutoCloseable {
           && !fault.finished
           && !fault.id().equals(except)
           && (fault.nodes().isEmpty() || fault.nodes().contains(node))
-          && !traits.has(
-              Trait.SLOWS_SYNCS, Trait.FILLS_DISK, Trait.STOPS_WRITES, Trait.DROPS_UNSYNCED)
-          && !traits.has(Trait.DAMAGES_FILES, Trait.ROLLS_BACK_FILES)
+          && !traits.has(SLOWS_SYNCS, FILLS_DISK, STOPS_WRITES, DROPS_UNSYNCED)
+          && !traits.has(DAMAGES_FILES, ROLLS_BACK_FILES)
           && catalogue.named(fault.entry.fault()).needs().contains(FaultRequirement.DISK)) {
         throw new IOException("Its disk is under the fault %s.".formatted(fault.entry.fault()));
       }

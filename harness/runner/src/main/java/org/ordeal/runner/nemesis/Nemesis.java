@@ -1,5 +1,8 @@
 package org.ordeal.runner.nemesis;
 
+import static org.ordeal.history.FaultTraits.Trait.SLOWS_PROCESS;
+import static org.ordeal.history.FaultTraits.Trait.SLOWS_SYNCS;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +23,6 @@ import org.ordeal.history.ClusterEvent.FaultInfo;
 import org.ordeal.history.ClusterEvent.Stage;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultTarget;
-import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.Schedule;
 import org.ordeal.history.Schedule.Event;
 import org.ordeal.history.Schedule.Trigger;
@@ -374,7 +376,7 @@ public final class Nemesis {
 
   /** Returns whether a search may have added a fault: to all brokers, or to an entry's own. */
   private static boolean amplifies(Schedule.Entry fault, Schedule.Entry entry) {
-    return fault.traits().has(Trait.SLOWS_PROCESS, Trait.SLOWS_SYNCS)
+    return fault.traits().has(SLOWS_PROCESS, SLOWS_SYNCS)
         && (fault.target() == FaultTarget.ALL || fault.target() == entry.target());
   }
 

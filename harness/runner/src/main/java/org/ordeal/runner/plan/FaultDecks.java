@@ -1,5 +1,7 @@
 package org.ordeal.runner.plan;
 
+import static org.ordeal.history.FaultTraits.Trait.ENDS_PROCESS;
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,7 +12,6 @@ import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.storage.CrashTrigger;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.FaultTraits;
-import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.NodeKind;
 import org.ordeal.model.run.FaultRequest;
 
@@ -77,7 +78,7 @@ final class FaultDecks {
       List<Card> deck =
           kind != NodeKind.BROKER
               ? bystanders.computeIfAbsent(
-                  List.of(kind, traits.has(Trait.ENDS_PROCESS)), _ -> new ArrayList<>())
+                  List.of(kind, traits.has(ENDS_PROCESS)), _ -> new ArrayList<>())
               : fault.needs(attributes).contains(FaultRequirement.DISK)
                   ? ofDisks
                   : fault.momentary() ? commands : others;

@@ -1,9 +1,12 @@
 package org.ordeal.runner.plan;
 
+import static org.ordeal.history.FaultTraits.Trait.DAMAGES_FILES;
+import static org.ordeal.history.FaultTraits.Trait.ROLLS_BACK_FILES;
+import static org.ordeal.history.FaultTraits.Trait.UNKNOWN;
+
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.Schedule.Entry;
 import org.ordeal.history.Schedule.Trigger;
 
@@ -31,8 +34,7 @@ public record FaultRound(List<Entry> steps) {
 
   /** Returns whether it may leave damage that no read shows, and a later fault brings out. */
   public boolean hidesDamage() {
-    return steps.stream()
-        .anyMatch(s -> s.traits().has(Trait.DAMAGES_FILES, Trait.ROLLS_BACK_FILES, Trait.UNKNOWN));
+    return steps.stream().anyMatch(s -> s.traits().has(DAMAGES_FILES, ROLLS_BACK_FILES, UNKNOWN));
   }
 
   FaultRound map(UnaryOperator<Entry> change) {

@@ -1,5 +1,14 @@
 package org.ordeal.runner.plan;
 
+import static org.ordeal.history.FaultTraits.Trait.DROPS_UNSYNCED;
+import static org.ordeal.history.FaultTraits.Trait.ENDS_PROCESS;
+import static org.ordeal.history.FaultTraits.Trait.FILLS_DISK;
+import static org.ordeal.history.FaultTraits.Trait.LOSES_DISK;
+import static org.ordeal.history.FaultTraits.Trait.SHIFTS_CLOCK;
+import static org.ordeal.history.FaultTraits.Trait.SLOWS_PROCESS;
+import static org.ordeal.history.FaultTraits.Trait.STOPS_WRITES;
+import static org.ordeal.history.FaultTraits.Trait.UNKNOWN;
+
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -74,13 +83,13 @@ record MixedFaults(
   private boolean waitsForSync(Entry step) {
     return !configuration.sync()
         && needs(step, FaultRequirement.DISK)
-        && !step.traits().has(Trait.ENDS_PROCESS, Trait.DROPS_UNSYNCED);
+        && !step.traits().has(ENDS_PROCESS, DROPS_UNSYNCED);
   }
 
   /** A new master is alone in its SyncStateSet: without its disk, controllers may elect nobody. */
   private boolean mayNeedAnOperator(Entry step) {
     return configuration.topology() == Topology.CONTROLLER
-        && step.traits().has(Trait.LOSES_DISK)
+        && step.traits().has(LOSES_DISK)
         && step.target() != FaultTarget.FOLLOWER;
   }
 
@@ -106,9 +115,9 @@ record MixedFaults(
     boolean obeys = system.lineage() == Lineage.REFERENCE || system.lineage() == Lineage.APACHE;
     if (!obeys
         || Boolean.parseBoolean(request.cluster().properties().get(RunPlan.DELETES_FOR_ROOM))) {
-      return Set.of(Trait.FILLS_DISK, Trait.STOPS_WRITES);
+      return Set.of(FILLS_DISK, STOPS_WRITES);
     }
-    return system.has(Behaviour.MAPPED_LOG) ? Set.of(Trait.FILLS_DISK) : Set.of();
+    return system.has(Behaviour.MAPPED_LOG) ? Set.of(FILLS_DISK) : Set.of();
   }
 
   /**
@@ -126,14 +135,14 @@ record MixedFaults(
     }
     FaultTraits traits = step.traits();
     Schedule alone = new Schedule(0, 0, List.of(step));
-    return !traits.has(Trait.UNKNOWN, Trait.FILLS_DISK, Trait.STOPS_WRITES)
+    return !traits.has(UNKNOWN, FILLS_DISK, STOPS_WRITES)
         && !mayNeedAnOperator(step)
         && !needs(step, FaultRequirement.DISK_LINK)
-        && (!traits.has(Trait.SLOWS_PROCESS) || step.target().hitsBrokers())
-        && (!traits.has(Trait.SHIFTS_CLOCK) || step.target().kind() != NodeKind.NAMESERVER)
+        && (!traits.has(SLOWS_PROCESS) || step.target().hitsBrokers())
+        && (!traits.has(SHIFTS_CLOCK) || step.target().kind() != NodeKind.NAMESERVER)
         && (!step.target().needsControllers() || configuration.topology() == Topology.CONTROLLER)
         && Guarantees.documented(SAFEST, alone, validator.groups()).keeps()
-        && (!traits.has(Trait.LOSES_DISK)
+        && (!traits.has(LOSES_DISK)
             || Guarantees.documented(configuration, alone, validator.groups()).keeps());
   }
 

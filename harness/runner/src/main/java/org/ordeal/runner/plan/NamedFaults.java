@@ -1,5 +1,12 @@
 package org.ordeal.runner.plan;
 
+import static org.ordeal.history.FaultTraits.Trait.DROPS_UNSYNCED;
+import static org.ordeal.history.FaultTraits.Trait.SHIFTS_CLOCK;
+import static org.ordeal.history.FaultTraits.Trait.SILENCES;
+import static org.ordeal.history.FaultTraits.Trait.SLOWS_DISK;
+import static org.ordeal.history.FaultTraits.Trait.SLOWS_NETWORK;
+import static org.ordeal.history.FaultTraits.Trait.SLOWS_SYNCS;
+
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -32,7 +39,7 @@ final class NamedFaults {
    * effects, and the evidence of both stays valid.
    */
   private static final Set<Trait> WEAKENING =
-      Set.of(Trait.SLOWS_NETWORK, Trait.SLOWS_SYNCS, Trait.SLOWS_DISK, Trait.SHIFTS_CLOCK);
+      Set.of(SLOWS_NETWORK, SLOWS_SYNCS, SLOWS_DISK, SHIFTS_CLOCK);
 
   private final List<PlannedNode> members;
 
@@ -58,7 +65,7 @@ final class NamedFaults {
     List<ValidRequest> cuts = faults.stream().filter(NamedFaults::cutsPower).toList();
     List<ValidRequest> slow =
         faults.stream()
-            .filter(f -> !cuts.isEmpty() && weakens(f) && f.traits().has(Trait.SLOWS_SYNCS))
+            .filter(f -> !cuts.isEmpty() && weakens(f) && f.traits().has(SLOWS_SYNCS))
             .toList();
     faults.removeAll(slow);
     slowSyncs = slow.isEmpty() ? null : slow.getFirst();
@@ -111,8 +118,7 @@ final class NamedFaults {
       long at = first + i * width + added + random.nextLong(width / 10 + 1);
       FaultRound round = round(fault, around(fault, ordered, order), width, random, used).later(at);
       Entry inner = round.steps().getLast();
-      if (inner.traits().has(Trait.SILENCES)
-          && noticed.add(List.of(inner.fault(), inner.target()))) {
+      if (inner.traits().has(SILENCES) && noticed.add(List.of(inner.fault(), inner.target()))) {
         long lacking = Scheduler.outlasting(inner, reactionMillis).endMillis() - inner.endMillis();
         round = round.map(step -> step.lasting(step.durationMillis() + lacking));
         added += lacking;
@@ -176,7 +182,7 @@ final class NamedFaults {
   }
 
   private static boolean cutsPower(ValidRequest fault) {
-    return fault.traits().has(Trait.DROPS_UNSYNCED);
+    return fault.traits().has(DROPS_UNSYNCED);
   }
 
   private static boolean weakens(ValidRequest fault) {

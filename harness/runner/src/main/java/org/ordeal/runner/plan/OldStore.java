@@ -1,11 +1,13 @@
 package org.ordeal.runner.plan;
 
+import static org.ordeal.history.FaultTraits.Trait.DAMAGES_FILES;
+import static org.ordeal.history.FaultTraits.Trait.ROLLS_BACK_FILES;
+
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import org.ordeal.cluster.Systems;
-import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.Schedule;
 import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.HarnessSetting;
@@ -52,7 +54,7 @@ public record OldStore(Map<String, String> properties) {
         || Objects.requireNonNullElse(load.rate(), 0) > MAX_PER_SECOND
         || Objects.requireNonNullElse(load.shape().messageBytes(), 0) > MAX_MESSAGE_BYTES
         || schedule.faults().stream()
-            .anyMatch(fault -> fault.traits().has(Trait.DAMAGES_FILES, Trait.ROLLS_BACK_FILES))
+            .anyMatch(fault -> fault.traits().has(DAMAGES_FILES, ROLLS_BACK_FILES))
         || given.containsKey(Configuration.RESERVED_HOURS)
         || keys(choices).stream().anyMatch(given::containsKey)) {
       return new OldStore(generated);

@@ -1,5 +1,8 @@
 package org.ordeal.runner.plan;
 
+import static org.ordeal.history.FaultTraits.Trait.FILLS_DISK;
+import static org.ordeal.history.FaultTraits.Trait.STOPS_WRITES;
+
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.HashSet;
@@ -17,7 +20,6 @@ import org.ordeal.cluster.Systems;
 import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.Selection;
-import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.NodeKind;
 import org.ordeal.history.Schedule;
 import org.ordeal.model.configuration.Configuration;
@@ -144,8 +146,8 @@ public record RunPlan(
     if (schedule.faults().stream()
         .anyMatch(
             entry ->
-                entry.traits().has(Trait.STOPS_WRITES)
-                    || (request.faults().mixed() && entry.traits().has(Trait.FILLS_DISK)))) {
+                entry.traits().has(STOPS_WRITES)
+                    || (request.faults().mixed() && entry.traits().has(FILLS_DISK)))) {
       store.put(DELETES_FOR_ROOM, "false"); // deletions to make room would look like losses
     }
     Guarantee documented = Guarantees.documented(configuration, schedule, groups(spec));

@@ -1,5 +1,8 @@
 package org.ordeal.runner.plan;
 
+import static org.ordeal.history.FaultTraits.Trait.LOSES_DISK;
+import static org.ordeal.history.FaultTraits.Trait.SILENCES;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -13,7 +16,6 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.Systems;
 import org.ordeal.history.FaultTarget;
-import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.Schedule.Entry;
 import org.ordeal.history.Schedule.Event;
 import org.ordeal.history.Schedule.Trigger;
@@ -156,7 +158,7 @@ final class Scheduler {
    * partition that ends sooner tests no fail-over, which is where messages are lost.
    */
   static Entry outlasting(Entry step, long reactionMillis) {
-    boolean silent = step.traits().has(Trait.SILENCES) && !step.target().kind().isClientOfBrokers();
+    boolean silent = step.traits().has(SILENCES) && !step.target().kind().isClientOfBrokers();
     return silent && step.durationMillis() > 0
         ? step.lasting(Math.max(step.durationMillis(), reactionMillis))
         : step;
@@ -254,7 +256,7 @@ final class Scheduler {
     long wait = Objects.requireNonNull(round.steps().getFirst().when()).delayMillis();
     boolean cut = round.steps().stream().anyMatch(step -> step.traits().dropsUnsynced());
     long at = cut ? Math.max(nextMillis, WRITE_BACK_MILLIS) : nextMillis;
-    if (round.steps().stream().anyMatch(step -> step.traits().has(Trait.LOSES_DISK))) {
+    if (round.steps().stream().anyMatch(step -> step.traits().has(LOSES_DISK))) {
       // Two disks that are lost at about the same time would waive the loss of messages.
       long later = Math.max(0, diskLostMillis + Guarantees.TOGETHER_MILLIS + 1 - at);
       at += later;
@@ -269,7 +271,7 @@ final class Scheduler {
       Trigger when = Objects.requireNonNull(step.when());
       at = (when.event() == Event.HEALED ? end : at) + when.delayMillis();
       Entry timed = step.at(at).when(steps.isEmpty() ? start : when);
-      diskLostMillis = step.traits().has(Trait.LOSES_DISK) ? timed.endMillis() : diskLostMillis;
+      diskLostMillis = step.traits().has(LOSES_DISK) ? timed.endMillis() : diskLostMillis;
       if (timed.endMillis() >= end) {
         end = timed.endMillis();
         lastHealed = steps.size();

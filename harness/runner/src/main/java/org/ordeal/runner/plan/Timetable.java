@@ -1,12 +1,13 @@
 package org.ordeal.runner.plan;
 
+import static org.ordeal.history.FaultTraits.Trait.LOSES_DISK;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.Schedule;
 import org.ordeal.history.Schedule.Entry;
 import org.ordeal.history.Schedule.Event;
@@ -200,7 +201,7 @@ public record Timetable(long seed, long durationMillis, List<FaultRound> rounds)
   private static boolean worsens(Entry before, Entry step) {
     boolean same = !step.nodes().isEmpty() && step.nodes().equals(before.nodes());
     return Stream.of(before.traits(), step.traits())
-            .allMatch(traits -> traits.dropsUnsynced() || traits.has(Trait.LOSES_DISK))
+            .allMatch(traits -> traits.dropsUnsynced() || traits.has(LOSES_DISK))
         && before.fault().equals(step.fault())
         && (before.target() != step.target() || (!same && Guarantees.together(before, step)));
   }

@@ -1,5 +1,8 @@
 package org.ordeal.runner.run;
 
+import static org.ordeal.history.FaultTraits.Trait.CUTS_NETWORK;
+import static org.ordeal.history.FaultTraits.Trait.ENDS_PROCESS;
+import static org.ordeal.history.FaultTraits.Trait.SILENCES;
 import static org.ordeal.history.InconclusiveReason.Kind.NOT_SERVING;
 
 import java.io.IOException;
@@ -10,7 +13,6 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.FaultTraits;
-import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.LossCause;
 import org.ordeal.history.NodeKind;
 import org.ordeal.history.Results;
@@ -217,8 +219,8 @@ record RoundLoop(
     return faults.size() == 1
         && faults.getFirst().roles().isEmpty()
         && plan.spec().groups() == 1
-        && traits.has(Trait.ENDS_PROCESS, Trait.SILENCES)
-        && !(ownTimeouts && traits.has(Trait.CUTS_NETWORK));
+        && traits.has(ENDS_PROCESS, SILENCES)
+        && !(ownTimeouts && traits.has(CUTS_NETWORK));
   }
 
   /** The counters of the load at a moment from which it flows. */

@@ -1,5 +1,9 @@
 package org.ordeal.verdict.evidence;
 
+import static org.ordeal.history.FaultTraits.Trait.CUTS_NETWORK;
+import static org.ordeal.history.FaultTraits.Trait.ENDS_PROCESS;
+import static org.ordeal.history.FaultTraits.Trait.SILENCES;
+
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -7,7 +11,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultRecord.Evidence;
-import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.verdict.guarantee.Guarantees;
 
 /** Sentences about faults, for people who read a verdict. Times are seconds since the start. */
@@ -59,16 +62,14 @@ final class FaultText {
 
   /** Returns a clause that says in which state a fault kept its nodes: "n2 was frozen". */
   static String state(FaultRecord fault) {
-    if (fault.traits().has(Trait.CUTS_NETWORK)) {
+    if (fault.traits().has(CUTS_NETWORK)) {
       return fill("{nodes} {was} cut off", fault);
     }
-    if (fault.traits().has(Trait.SILENCES)) {
+    if (fault.traits().has(SILENCES)) {
       return fill("{nodes} {was} frozen", fault);
     }
     return fill(
-        fault.traits().has(Trait.ENDS_PROCESS)
-            ? "{nodes} {was} down"
-            : "{nodes} {was} under {fault}",
+        fault.traits().has(ENDS_PROCESS) ? "{nodes} {was} down" : "{nodes} {was} under {fault}",
         fault);
   }
 

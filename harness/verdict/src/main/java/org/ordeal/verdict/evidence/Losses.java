@@ -1,5 +1,9 @@
 package org.ordeal.verdict.evidence;
 
+import static org.ordeal.history.FaultTraits.Trait.FAILS_SYNCS;
+import static org.ordeal.history.FaultTraits.Trait.STOPS_WRITES;
+import static org.ordeal.history.Obligations.ObligationState.WAIVED;
+
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -8,9 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.FaultRecord;
-import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.LossCause;
-import org.ordeal.history.Obligations.ObligationState;
 import org.ordeal.history.Results.Failure;
 import org.ordeal.history.text.Plurals;
 import org.ordeal.verdict.evidence.Accounts.Violation;
@@ -59,9 +61,7 @@ record Losses(List<FaultRecord> faults, List<Violation> violations) {
   }
 
   private static long waived(List<Violation> gone) {
-    return gone.stream()
-        .filter(violation -> violation.count().state() == ObligationState.WAIVED)
-        .count();
+    return gone.stream().filter(violation -> violation.count().state() == WAIVED).count();
   }
 
   /** Returns the fault to name. Nothing waives an unreadable message, so no check explains it. */
@@ -70,8 +70,7 @@ record Losses(List<FaultRecord> faults, List<Violation> violations) {
         .filter(
             fault ->
                 violation.explained()
-                    || (fault.traits().has(Trait.STOPS_WRITES)
-                        && violation.nanos() <= fault.lastNanos())
+                    || (fault.traits().has(STOPS_WRITES) && violation.nanos() <= fault.lastNanos())
                     || violation.count().reason().equals(AnomalyKind.UNREADABLE.id()));
   }
 
@@ -112,7 +111,7 @@ record Losses(List<FaultRecord> faults, List<Violation> violations) {
             .filter(one -> cause.nodes().contains(String.valueOf(one.node())))
             .filter(one -> cause.startNanos() <= one.nanos() && one.nanos() <= cause.lastNanos())
             .toList();
-    if (during.isEmpty() || !cause.traits().has(Trait.FAILS_SYNCS)) {
+    if (during.isEmpty() || !cause.traits().has(FAILS_SYNCS)) {
       return "";
     }
     boolean told =

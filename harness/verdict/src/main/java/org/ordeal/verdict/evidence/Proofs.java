@@ -1,6 +1,15 @@
 package org.ordeal.verdict.evidence;
 
+import static org.ordeal.history.FaultTraits.Trait.DEPOSES_LEADER;
+import static org.ordeal.history.FaultTraits.Trait.DROPS_UNSYNCED;
+import static org.ordeal.history.FaultTraits.Trait.LOSES_DISK;
+import static org.ordeal.history.FaultTraits.Trait.SLOWS_DISK;
+import static org.ordeal.history.FaultTraits.Trait.SLOWS_SYNCS;
+import static org.ordeal.history.FaultTraits.Trait.STALLS_SYNCS;
 import static org.ordeal.history.InconclusiveReason.Kind.NOTHING_AT_STAKE;
+import static org.ordeal.history.Obligations.ObligationState.SATISFIED;
+import static org.ordeal.history.Obligations.ObligationState.VIOLATED;
+import static org.ordeal.history.Obligations.ObligationState.WAIVED;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -20,13 +29,11 @@ import org.ordeal.history.FaultProof;
 import org.ordeal.history.FaultProof.Hit;
 import org.ordeal.history.FaultProof.NodeRole;
 import org.ordeal.history.FaultRecord;
-import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.InconclusiveReason;
 import org.ordeal.history.LossCause;
 import org.ordeal.history.Obligations;
 import org.ordeal.history.Obligations.Category;
 import org.ordeal.history.Obligations.Count;
-import org.ordeal.history.Obligations.ObligationState;
 import org.ordeal.history.Operation;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.text.Plurals;
@@ -132,14 +139,12 @@ public final class Proofs {
           acted.stream()
               .filter(
                   other -> fault.traits().dropsUnsynced() && other.lastNanos() >= start - SECOND)
-              .filter(
-                  other ->
-                      other.traits().has(Trait.SLOWS_SYNCS, Trait.STALLS_SYNCS, Trait.SLOWS_DISK))
+              .filter(other -> other.traits().has(SLOWS_SYNCS, STALLS_SYNCS, SLOWS_DISK))
               .mapToLong(FaultRecord::startNanos)
               .reduce(ordered - SECOND, Math::min);
       boolean spares = number("keep") >= 1 && number("torn") <= 0;
       dangerTo =
-          !fault.traits().has(Trait.DROPS_UNSYNCED)
+          !fault.traits().has(DROPS_UNSYNCED)
               ? end
               : spares ? -1 : start + (long) (number("last_sync_ms") * 1e6);
     }
@@ -148,7 +153,7 @@ public final class Proofs {
      * RoleTimeline are polled, so a named successor may be seen only after the next fault began.
      */
     private Optional<TakeOver> leadershipTransfer(long from, long end) {
-      if (hitLeader() || !fault.traits().effects().equals(Set.of(Trait.DEPOSES_LEADER))) {
+      if (hitLeader() || !fault.traits().effects().equals(Set.of(DEPOSES_LEADER))) {
         return Optional.empty();
       }
       return roles.takeOvers().stream()
@@ -180,9 +185,7 @@ public final class Proofs {
       boolean own = (group == null || groups.contains(group)) && nanos <= fault.lastNanos();
       atStake |= own && dangerFrom <= nanos && nanos <= dangerTo;
       satisfiedSince +=
-          own && one.state() == ObligationState.SATISFIED && faultFreeSince < nanos && nanos < start
-              ? 1
-              : 0;
+          own && one.state() == SATISFIED && faultFreeSince < nanos && nanos < start ? 1 : 0;
       for (int reach : REACHES) {
         if (blamed == null
             ? own && nanos >= start - reach * SECOND
@@ -194,7 +197,7 @@ public final class Proofs {
 
     int reach() {
       return REACHES.stream()
-          .filter(reach -> exposed(reach).count(ObligationState.SATISFIED) >= minSamples)
+          .filter(reach -> exposed(reach).count(SATISFIED) >= minSamples)
           .findFirst()
           .orElse(REACHES.getLast());
     }
@@ -209,14 +212,14 @@ public final class Proofs {
 
     /** Returns why the fault proves nothing, though it took. */
     Optional<String> lack() {
-      long satisfied = exposed(reach()).count(ObligationState.SATISFIED);
-      if (fault.traits().has(Trait.LOSES_DISK) && sizes.equals(List.of(1))) {
+      long satisfied = exposed(reach()).count(SATISFIED);
+      if (fault.traits().has(LOSES_DISK) && sizes.equals(List.of(1))) {
         // Nothing can outlast the only disk: the waived loss is all that there is to see.
-        satisfied += exposed(reach()).count(ObligationState.WAIVED);
+        satisfied += exposed(reach()).count(WAIVED);
       }
       if (!atStake) {
         return Optional.of(
-            fault.traits().has(Trait.DROPS_UNSYNCED)
+            fault.traits().has(DROPS_UNSYNCED)
                 ? "Nothing unsynced was at stake, so it proves nothing."
                 : "Nothing was acknowledged during it or in the second before, so it proves nothing.");
       }
@@ -230,7 +233,7 @@ public final class Proofs {
               _ ->
                   leaderStayed()
                       && fault.target().aimsAtLeader()
-                      && fault.traits().effects().equals(Set.of(Trait.DEPOSES_LEADER)));
+                      && fault.traits().effects().equals(Set.of(DEPOSES_LEADER)));
     }
 
     String happened() {
@@ -281,8 +284,7 @@ public final class Proofs {
                 : "on all %d replicas".formatted(groupSizes.getFirst());
     List<String> parts = new ArrayList<>();
     // A workload with many kinds of acknowledgement would fill lines with what went well.
-    Predicate<Count> other =
-        one -> one.state() == ObligationState.SATISFIED && one.kind() != Category.SEND;
+    Predicate<Count> other = one -> one.state() == SATISFIED && one.kind() != Category.SEND;
     Obligations others = obligations.only(other);
     boolean summed = others.counts().size() > 2;
     for (Count count : obligations.only(one -> !summed || !other.test(one)).counts()) {
@@ -352,8 +354,7 @@ public final class Proofs {
     for (Exposure one : exposures) {
       Verdict verdict =
           valid && one.fault.tookEffect() && one.lack().isEmpty() ? Verdict.PASS : Verdict.UNKNOWN;
-      if (one.exposed(one.reach()).count(ObligationState.VIOLATED) > 0
-          || last.contains(one.fault)) {
+      if (one.exposed(one.reach()).count(VIOLATED) > 0 || last.contains(one.fault)) {
         verdict = failed ? Verdict.FAIL : Verdict.UNKNOWN;
       }
       proofs.add(one.proof(proofs.size(), verdict));
@@ -367,7 +368,7 @@ public final class Proofs {
    * @param unseen whether failed sends were the only sign of faults
    */
   public String summary(List<FaultProof> proven, Obligations all, boolean unseen) {
-    if (!proven.isEmpty() && proven.size() <= 2 && all.count(ObligationState.WAIVED) == 0) {
+    if (!proven.isEmpty() && proven.size() <= 2 && all.count(WAIVED) == 0) {
       return String.join(" ", proven.stream().map(FaultProof::message).toList());
     }
     long idle = proven.stream().filter(proof -> proof.verdict() != Verdict.PASS).count();
@@ -388,10 +389,10 @@ public final class Proofs {
   /** The reason of a count is the id of an anomaly, or a clause. */
   private static String undone(Count count) {
     String reason = count.reason();
-    if (count.state() == ObligationState.WAIVED && AnomalyKind.named(reason).isEmpty()) {
+    if (count.state() == WAIVED && AnomalyKind.named(reason).isEmpty()) {
       return "waived (%s)".formatted(reason);
     }
     return (reason.equals(AnomalyKind.LOST.id()) ? "lost" : "reported as " + reason)
-        + (count.state() == ObligationState.WAIVED ? " (waived)" : "");
+        + (count.state() == WAIVED ? " (waived)" : "");
   }
 }

@@ -1,6 +1,8 @@
 package org.ordeal.verdict.findings;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.ordeal.history.FaultTraits.Trait.CUTS_NETWORK;
+import static org.ordeal.history.FaultTraits.Trait.IN_TURN;
 
 import java.util.Arrays;
 import java.util.HashSet;
@@ -245,7 +247,7 @@ public record Signatures(List<RunFailure> runs, List<ImageFailure> images) {
             case FAIL_OVER ->
                 proof.failedOver()
                     || (proof.leaderChanged()
-                        && fault.traits().has(Trait.IN_TURN)
+                        && fault.traits().has(IN_TURN)
                         && brokers >= proof.groupSize());
             case MAJORITY ->
                 proof.groupSize() > 1
@@ -271,7 +273,7 @@ public record Signatures(List<RunFailure> runs, List<ImageFailure> images) {
 
     private static boolean cutsAt(FaultRecord fault, long nanos) {
       return fault.tookEffect()
-          && fault.traits().has(Trait.CUTS_NETWORK)
+          && fault.traits().has(CUTS_NETWORK)
           && fault.startNanos() < nanos
           && nanos < fault.lastNanos();
     }

@@ -1,5 +1,12 @@
 package org.ordeal.verdict.guarantee;
 
+import static org.ordeal.history.FaultTraits.Trait.DAMAGES_FILES;
+import static org.ordeal.history.FaultTraits.Trait.DROPS_UNSYNCED;
+import static org.ordeal.history.FaultTraits.Trait.ENDS_PROCESS;
+import static org.ordeal.history.FaultTraits.Trait.IN_TURN;
+import static org.ordeal.history.FaultTraits.Trait.LOSES_DISK;
+import static org.ordeal.history.FaultTraits.Trait.ROLLS_BACK_FILES;
+
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
@@ -12,7 +19,6 @@ import java.util.stream.Stream;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.FaultTraits;
-import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.LossCause;
 import org.ordeal.history.NodeKind;
 import org.ordeal.history.Schedule;
@@ -175,14 +181,14 @@ public final class Guarantees {
     if (missesBrokers(fault)) {
       return hitsControllers(fault) ? FaultImpact.FAIL_OVER : FaultImpact.NONE;
     }
-    boolean inTurn = fault.traits().has(Trait.IN_TURN);
+    boolean inTurn = fault.traits().has(IN_TURN);
     boolean many = (!inTurn && most(List.of(fault), false) > 1) || forgetting(fault) > 1;
     return many ? ofMany(impactOf(fault)) : impactOf(fault);
   }
 
   /** Returns how many replicas of one group lose data by a fault and by those together with it. */
   private int forgetting(Schedule.Entry fault) {
-    if (!forgets(fault) || (fault.traits().has(Trait.IN_TURN) && !fault.traits().destroys())) {
+    if (!forgets(fault) || (fault.traits().has(IN_TURN) && !fault.traits().destroys())) {
       return 1;
     }
     // What another has synced is safe from its power loss, but not from the loss of its disk.
@@ -297,17 +303,17 @@ public final class Guarantees {
   /** Returns the impact of an entry on a replica, where it hits only one. */
   private static FaultImpact impactOf(Schedule.Entry entry) {
     FaultTraits traits = entry.traits();
-    if (traits.has(Trait.LOSES_DISK)) {
+    if (traits.has(LOSES_DISK)) {
       return FaultImpact.DISK_LOST;
     }
-    if (traits.has(Trait.DAMAGES_FILES, Trait.ROLLS_BACK_FILES)) {
+    if (traits.has(DAMAGES_FILES, ROLLS_BACK_FILES)) {
       return FaultImpact.DISK_CORRUPT;
     }
     if (traits.dropsUnsynced()) {
-      return traits.has(Trait.DROPS_UNSYNCED) ? FaultImpact.POWER_ONE : FaultImpact.DISK_ERROR;
+      return traits.has(DROPS_UNSYNCED) ? FaultImpact.POWER_ONE : FaultImpact.DISK_ERROR;
     }
     // Every fault can cause a fail-over. Waivers handles further effects of undeclared faults.
-    return traits.has(Trait.ENDS_PROCESS) ? FaultImpact.KILL_ONE : FaultImpact.FAIL_OVER;
+    return traits.has(ENDS_PROCESS) ? FaultImpact.KILL_ONE : FaultImpact.FAIL_OVER;
   }
 
   /** Returns whether a fault hits no broker. */

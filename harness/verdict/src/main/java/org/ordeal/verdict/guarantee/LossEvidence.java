@@ -1,5 +1,10 @@
 package org.ordeal.verdict.guarantee;
 
+import static org.ordeal.history.FaultTraits.Trait.UNKNOWN;
+import static org.ordeal.verdict.guarantee.Ruling.RulingKind.UNDECIDED;
+import static org.ordeal.verdict.guarantee.Ruling.RulingKind.VIOLATED;
+import static org.ordeal.verdict.guarantee.Ruling.RulingKind.WAIVED;
+
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -11,9 +16,7 @@ import org.ordeal.history.Explanation.Copies;
 import org.ordeal.history.Explanation.Suspect;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultRecord.Fact;
-import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.LossCause;
-import org.ordeal.verdict.guarantee.Ruling.RulingKind;
 
 /**
  * The condition of {@link Waiver#UNGUARANTEED_LOSS}: the configuration gives no guarantee under the
@@ -45,14 +48,14 @@ record LossEvidence(
 
   private Ruling rule(Suspect candidate) {
     Optional<FaultRecord> known = candidate.among(faults).filter(FaultRecord::tookEffect);
-    if (known.filter(fault -> fault.traits().has(Trait.UNKNOWN)).isPresent()) {
+    if (known.filter(fault -> fault.traits().has(UNKNOWN)).isPresent()) {
       return new Ruling(
-          RulingKind.UNDECIDED,
+          UNDECIDED,
           "The run does not say what the fault %s can do to data, so it is not known whether this is waived. Declare the fault's traits and run again."
               .formatted(candidate.fault()));
     }
     if (known.filter(fault -> costly.test(faults.indexOf(fault), candidate.cause())).isEmpty()) {
-      return new Ruling(RulingKind.VIOLATED, "");
+      return new Ruling(VIOLATED, "");
     }
     Copies copies = candidate.copies();
     String successor = candidate.cause() == LossCause.UNREPLICATED ? copies.leader() : null;
@@ -61,11 +64,11 @@ record LossEvidence(
     if (copies.leaderHolds() || replicas - copies.holding().size() < reliedOn) {
       String fact =
           "%s, the log of %s had what is missing.".formatted(when, names(copies.holding()));
-      return new Ruling(RulingKind.VIOLATED, copies.assumed() ? "" : fact);
+      return new Ruling(VIOLATED, copies.assumed() ? "" : fact);
     }
     if (!copies.leaderLacks() || copies.lacking().size() < reliedOn) {
       return new Ruling(
-          RulingKind.UNDECIDED,
+          UNDECIDED,
           "The history does not tell %s after %s, so it is not known whether this is waived."
               .formatted(
                   copies.leader() == null ? "which broker led" : "what the brokers' logs held",
@@ -78,7 +81,7 @@ record LossEvidence(
       return byDisk(known.orElseThrow(), String.valueOf(copies.leader()), when);
     }
     return new Ruling(
-        RulingKind.WAIVED,
+        WAIVED,
         (copies.assumed()
                 ? "%s, %s may have lacked what is missing: an assumption from its time, since no files were read for it."
                 : "%s, the log of %s lacked what is missing, as read in the files.")
@@ -92,14 +95,14 @@ record LossEvidence(
     String disk = "%s, the disk of %s ".formatted(when, leader);
     if (seen.test(Fact.DROPPED_UNSYNCED) || seen.test(Fact.DROPPED_BY_FAILED_SYNC)) {
       return new Ruling(
-          RulingKind.WAIVED,
+          WAIVED,
           disk
               + "had dropped unsynced data; that what is missing was among it is an assumption from its time.");
     }
     return seen.test(Fact.DROPPED_NOTHING)
-        ? new Ruling(RulingKind.VIOLATED, disk + "had dropped nothing.")
+        ? new Ruling(VIOLATED, disk + "had dropped nothing.")
         : new Ruling(
-            RulingKind.UNDECIDED,
+            UNDECIDED,
             disk + "was not seen to drop anything, so it is not known whether this is waived.");
   }
 

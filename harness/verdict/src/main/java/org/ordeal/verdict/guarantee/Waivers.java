@@ -1,6 +1,9 @@
 package org.ordeal.verdict.guarantee;
 
 import static java.util.stream.Collectors.joining;
+import static org.ordeal.verdict.guarantee.Ruling.RulingKind.UNDECIDED;
+import static org.ordeal.verdict.guarantee.Ruling.RulingKind.VIOLATED;
+import static org.ordeal.verdict.guarantee.Ruling.RulingKind.WAIVED;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -90,10 +93,10 @@ public record Waivers(
     Map<String, Long> waived = new TreeMap<>();
     for (AnomalyKind anomaly : found) {
       Ruling reason = byLimitation(result, anomaly);
-      if (reason.state() != RulingKind.WAIVED) {
+      if (reason.state() != WAIVED) {
         Ruling loss = byGuarantee(result, anomaly, facts);
         reason =
-            loss.state().compareTo(reason.state()) < 0 || reason.state() == RulingKind.VIOLATED
+            loss.state().compareTo(reason.state()) < 0 || reason.state() == VIOLATED
                 ? loss
                 : reason;
       }
@@ -108,7 +111,7 @@ public record Waivers(
   /** Decides whether the occurrences that an explanation counts are waived. */
   public Ruling rule(Explanation explanation) {
     if (required == Requirement.KEEPS) {
-      return new Ruling(RulingKind.VIOLATED, "");
+      return new Ruling(VIOLATED, "");
     }
     if (run.audit() != null) {
       // The groups of an audit may differ: rely on the leader alone, of any number of replicas.
@@ -140,7 +143,7 @@ public record Waivers(
         ruled.merge(facts.getLast().state(), why.count(), Long::sum);
       }
     }
-    long explained = anomaly.causes().isEmpty() ? 0 : ruled.getOrDefault(RulingKind.WAIVED, 0L);
+    long explained = anomaly.causes().isEmpty() ? 0 : ruled.getOrDefault(WAIVED, 0L);
     long open = Math.max(1, result.count(anomaly)) - explained;
     long unrequired = 0;
     if (required == Requirement.NONE) {
@@ -150,12 +153,11 @@ public record Waivers(
     Map<String, Long> waived =
         Map.of(Waiver.UNGUARANTEED_LOSS.id(), explained, Waiver.NOTHING_REQUIRED.id(), unrequired);
     if (open <= unrequired) {
-      return new Ruling(RulingKind.WAIVED, guarantee().message(), waived);
+      return new Ruling(WAIVED, guarantee().message(), waived);
     }
     boolean undecided =
-        !anomaly.causes().isEmpty()
-            && open - unrequired <= ruled.getOrDefault(RulingKind.UNDECIDED, 0L);
-    return new Ruling(undecided ? RulingKind.UNDECIDED : RulingKind.VIOLATED, "", waived);
+        !anomaly.causes().isEmpty() && open - unrequired <= ruled.getOrDefault(UNDECIDED, 0L);
+    return new Ruling(undecided ? UNDECIDED : VIOLATED, "", waived);
   }
 
   /** Returns the rows of the system's limitations that concern a check. */
@@ -182,13 +184,13 @@ public record Waivers(
       Waiver row = entry.getKey();
       if (covers(entry.getValue(), faults, result, anomaly)) {
         return dependsOnSlaves(row, result) || covers(entry.getValue(), atMasters, result, anomaly)
-            ? new Ruling(RulingKind.WAIVED, row.reason(), Map.of(row.id(), result.count(anomaly)))
+            ? new Ruling(WAIVED, row.reason(), Map.of(row.id(), result.count(anomaly)))
             : new Ruling(
-                RulingKind.UNDECIDED,
+                UNDECIDED,
                 "No master was hit or replaced, so it is not known whether this is waived.");
       }
     }
-    return new Ruling(RulingKind.VIOLATED, "");
+    return new Ruling(VIOLATED, "");
   }
 
   /**
@@ -275,6 +277,6 @@ public record Waivers(
   private boolean fails(CheckResult result) {
     Set<AnomalyKind> found = result.violations();
     return result.verdict() == Verdict.FAIL
-        && (found.isEmpty() || rule(result, found).state() != RulingKind.WAIVED);
+        && (found.isEmpty() || rule(result, found).state() != WAIVED);
   }
 }
