@@ -17,6 +17,8 @@
   <properties>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <!-- This module is built last, so no other tests run meanwhile. -->
+    <forkCount>2</forkCount>
   </properties>
 
   <dependencies>

@@ -14,8 +14,7 @@
  * every address of the machine listens on that one, as it would in a container of its own.
  *
  * Monotonic clocks are never touched. Only functions that every C library has are called, none by a
- * version of glibc, so that one file serves all distributions. After a change, write the copies in the
- * resources again with the script 'compile': builds without a C compiler use them.
+ * version of glibc, so that one file serves all distributions. The build runs the script 'compile'.
  */
 #define _GNU_SOURCE
 #include <arpa/inet.h>

@@ -90,7 +90,7 @@ enum KnownDifference {
       KEEPS_LESS,
       "its neighbours are written too (Linux 6.16 and later)",
       "that page",
-      "POSIX promises the page alone.") {
+      "POSIX guarantees the page alone.") {
     @Override
     boolean explains(CrashCase run, Difference difference) {
       return run.has(difference.name(), Kind.SYNC_MAP) && difference.errs() == KEEPS_LESS;
