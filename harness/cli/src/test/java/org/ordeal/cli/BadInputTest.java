@@ -74,7 +74,7 @@ class BadInputTest {
     assertThat(run("--like", file.toString(), "--dry-run")).isZero();
     assertThat(out.toString() + err).contains("Your files have errors");
     ordeal("lint", file.toString());
-    assertThat(out.toString()).contains("only once the errors are mended");
+    assertThat(out.toString()).contains("only once the errors are fixed");
   }
 
   @Test

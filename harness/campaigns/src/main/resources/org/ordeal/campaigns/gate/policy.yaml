@@ -1,4 +1,4 @@
-# What a release must show. `ordeal gate --run --system SYSTEM` makes what is lacking, then judges.
+# What a release must show. `ordeal gate --run --system SYSTEM` runs the missing tests, then judges.
 name: release
 
 # A trial is one fault that hit a master and cost no acknowledged message.

@@ -82,7 +82,7 @@ public final class LintCommand extends Subcommand {
                         "%s%s Try: ordeal run durability --faults kill:leader --system %s --like %s"
                             .formatted(
                                 cluster,
-                                hasErrors ? " That holds only once the errors are mended." : "",
+                                hasErrors ? " That holds only once the errors are fixed." : "",
                                 system.isEmpty()
                                     ? RocketmqProvider.nameOf(KnownKeys.load().newest())
                                     : system,

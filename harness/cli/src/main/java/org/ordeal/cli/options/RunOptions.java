@@ -86,7 +86,7 @@ public final class RunOptions {
       names = "--schedule",
       paramLabel = "FILE",
       description =
-          "Faults and targets in the format of executed.json. Those that follow one another come as soon as the cluster is ready.")
+          "A file of faults: rounds of steps, or a list with times such as executed.json.")
   @Nullable Path schedule;
 
   @Option(
@@ -166,7 +166,7 @@ public final class RunOptions {
         || ((rounds != null || base.faults().count() != null)
             && given.hasMatchedOption("--time"))) {
       throw new UsageException(
-          "--rounds needs --faults, and cannot be combined with --time or --schedule.");
+          "--rounds (faults.count in a specification) needs --faults, and cannot be combined with --time or --schedule.");
     }
     RunSpec run = SpecFile.parse("The options", changes, base);
     tested.topology = run.cluster().topology(); // decides what --hardened stands for

@@ -90,7 +90,6 @@ final class Scheduler {
   Timetable plan() {
     FaultSpec faults = run.faults();
     if (faults.schedule() != null) {
-
       return Timetable.of(validator.declare(faults.schedule()), faults.rounds());
     }
     long loadMillis = run.load().time().toMillis();
@@ -204,7 +203,11 @@ final class Scheduler {
         List<String> nodes = step.nodes().stream().map(n -> brokers.getOrDefault(n, n)).toList();
         long delay = millis(step.delayMillis(), times);
         Trigger when = new Trigger(step.after(), steps.size() - 1, null, 0, delay);
-        steps.add(validator.declare(step(fault(step, chance), nodes, millis).when(when)));
+        FaultRequest fault = fault(step, chance);
+        steps.add(validator.declare(step(fault, nodes, millis).when(when)));
+        if (millis == 0 && !validator.catalogue().named(fault.fault()).momentary()) {
+          throw new UsageException("The step '%s' needs a durationMillis.".formatted(fault));
+        }
       }
       resolved.add(new FaultRound(steps));
     }
@@ -269,7 +272,8 @@ final class Scheduler {
     int lastHealed = 0;
     for (Entry step : round.steps()) {
       Trigger when = Objects.requireNonNull(step.when());
-      at = (when.event() == Event.HEALED ? end : at) + when.delayMillis();
+      boolean follows = when.event() == Event.HEALED && !steps.isEmpty();
+      at = (follows ? steps.getLast().endMillis() : at) + when.delayMillis();
       Entry timed = step.at(at).when(steps.isEmpty() ? start : when);
       diskLostMillis = step.traits().has(LOSES_DISK) ? timed.endMillis() : diskLostMillis;
       if (timed.endMillis() >= end) {

@@ -51,6 +51,19 @@ class ScheduleFileTest {
     assertThat(steps.get(3).when()).isEqualTo(new Trigger(Event.HEALED, 2, null, 0, 9000));
   }
 
+  @Test
+  void shouldPlanAStepFromTheEndOfThePreviousStepWhileALongerOneLasts() throws IOException {
+    String text =
+        """
+        {'rounds': [[{'fault': 'partition:leader', 'durationMillis': 30000},
+                     {'fault': 'pause:follower', 'durationMillis': 1000},
+                     {'fault': 'kill:follower', 'after': 'healed', 'durationMillis': 1000}]]}
+        """;
+    List<Entry> steps = plan(3, text).schedule().faults();
+
+    assertThat(steps.get(2).atMillis()).isEqualTo(steps.get(1).endMillis());
+  }
+
   @ParameterizedTest
   @CsvSource({"1, 2000", "3, 10000"})
   void shouldHoldAStepForAFailOverOnlyIfThereCanBeOne(int brokers, long millis) throws IOException {
@@ -71,6 +84,7 @@ class ScheduleFileTest {
           [{}]                                           ; needs a fault
           [{'fault': 'none'}]                            ; needs a fault and a target
           [{'fault': 'kill'}]                            ; needs a fault and a target
+          [{'fault': 'partition:one'}]                   ; needs a durationMillis
           [{'fault': 'kil:one'}]                         ; Did you mean kill
           [{'fault': 'kill:one', 'duration': 1}]         ; duration
           [{'fault': 'kill:one', 'durationMillis': -1}]  ; not the time of a step
