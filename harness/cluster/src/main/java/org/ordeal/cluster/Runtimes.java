@@ -2,7 +2,6 @@ package org.ordeal.cluster;
 
 import java.util.List;
 import java.util.ServiceLoader;
-import java.util.ServiceLoader.Provider;
 import org.ordeal.model.failure.UsageException;
 
 /** The runtimes that this class path offers. */
@@ -11,7 +10,9 @@ public final class Runtimes {
   private Runtimes() {}
 
   public static List<ClusterRuntime> all() {
-    return ServiceLoader.load(ClusterRuntime.class).stream().map(Provider::get).toList();
+    return ServiceLoader.load(ClusterRuntime.class).stream()
+        .map(ServiceLoader.Provider::get)
+        .toList();
   }
 
   /**

@@ -53,7 +53,10 @@ record RequiredFault(String name, @Nullable FaultTarget target, Map<String, Obje
     FaultRequest request =
         FaultRequest.parse(List.of(word)).stream()
             .findFirst()
-            .orElseThrow(() -> new UsageException("A rule needs a fault. To accept any fault, leave 'faults' out."));
+            .orElseThrow(
+                () ->
+                    new UsageException(
+                        "A rule needs a fault. To accept any fault, leave 'faults' out."));
     Fault fault = FaultCatalogue.ofClassPath().named(request.fault());
     FaultTarget target = request.target() == null ? null : request.targetAmong(fault.targets());
     return new RequiredFault(fault.name(), target, request.attributes());

@@ -90,15 +90,14 @@ final class QueueSweep {
   private void gather() {
     for (int row = 0; row < partition.size; row++) {
       int value = partition.a[row];
+      boolean hasValue = value != Partition.UNKNOWN && value != ValueTable.NULL;
       if (partition.f[row] == QueueModel.ENQUEUE) {
         unique &= enqueue[value] == NONE;
         enqueue[value] = row;
-      } else if (value == Partition.UNKNOWN || value == ValueTable.NULL) {
-        continue;
-      } else if (dequeue[value] == NONE) {
+      } else if (hasValue && dequeue[value] == NONE) {
         dequeue[value] = row;
-      } else if (!partition.completed(row) || !partition.completed(dequeue[value])) {
-        unique = false;
+      } else if (hasValue) {
+        unique &= partition.completed(row) && partition.completed(dequeue[value]);
       }
     }
   }
