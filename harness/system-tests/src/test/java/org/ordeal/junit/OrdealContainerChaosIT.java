@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.rocketmq.client.producer.DefaultMQProducer;
 import org.apache.rocketmq.client.producer.SendResult;
@@ -87,7 +88,15 @@ class OrdealContainerChaosIT {
           .pollInterval(Duration.ofMillis(1))
           .ignoreExceptions()
           .until(() -> send() && acknowledged.size() > 200);
-      cluster.powerLoss("all");
+      // Sends go on until the cut: in a pause before it, the brokers might sync all messages.
+      CompletableFuture<Void> powerLoss =
+          CompletableFuture.runAsync(() -> cluster.powerLoss("all"));
+      await()
+          .atMost(Duration.ofMinutes(3))
+          .pollInterval(Duration.ofMillis(10))
+          .ignoreExceptions()
+          .until(() -> powerLoss.isDone() || (send() && powerLoss.isDone()));
+      powerLoss.join();
       assertThatThrownBy(() -> cluster.assertStoredIds("orders", acknowledged))
           .hasMessageContaining("of the topic orders are lost after kill leader, power-loss all");
     } finally {
