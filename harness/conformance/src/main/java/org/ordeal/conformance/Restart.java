@@ -45,13 +45,9 @@ enum Restart {
     this.brokers = brokers;
   }
 
-  /** Parses the spelling of case files, which call a transfer {@code hand-over}. */
+  /** Parses the spelling of case files, such as {@code failed-transfer}. */
   static Restart named(Object name) {
-    return valueOf(
-        name.toString()
-            .replace("hand-over", "transfer")
-            .toUpperCase(Locale.ROOT)
-            .replace('-', '_'));
+    return valueOf(name.toString().toUpperCase(Locale.ROOT).replace('-', '_'));
   }
 
   /**

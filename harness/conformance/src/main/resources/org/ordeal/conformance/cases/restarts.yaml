@@ -1,7 +1,7 @@
 title: Restarts
 demands: |
   Clients find the same state after a clean restart of the broker and its NameServer. Each case has two restarts. The reference broker must give the same answers after `kill -9`, a change of leader and back, or a time without a majority.
-restarts: [stop, kill, hand-over, outage]
+restarts: [stop, kill, transfer, outage]
 properties: {transactionCheckMax: 1000}
 cases:
   messages:
