@@ -516,7 +516,7 @@ final class DeliveryRules {
         && again.nanos() > due + MAX_RETRY_DELAY
         && waitingSince(due + MAX_RETRY_DELAY) >= due + MAX_RETRY_DELAY - MAX_DELIVERY_DELAY) {
       String what = "came again to %%s %d s late".formatted((again.nanos() - due) / SECOND);
-      RiskInterval risk = Risk.RETRY.during(first.nanos(), due + MAX_RETRY_DELAY);
+      RiskInterval risk = waited(Risk.RETRY, first.nanos(), due + MAX_RETRY_DELAY, again.nanos());
       late(
           message,
           what,
@@ -524,6 +524,17 @@ final class DeliveryRules {
           sinceRecovery(risk.toNanos(), again.nanos()),
           risk);
     }
+  }
+
+  /**
+   * Returns the risk of a wait that missed its deadline. A disruption must explain its end too:
+   * after the last one, the message may be hidden once more and retried once more.
+   */
+  private RiskInterval waited(Risk risk, long from, long deadline, long ended) {
+    long hidden =
+        subscription.kind() == ConsumerKind.PUSH_POP ? Redeliveries.MAX_INVISIBLE_TIME : 0;
+    long retry = subscription.retryMillis() * 1_000_000 + MAX_RETRY_DELAY;
+    return risk.during(from, deadline).and(risk.during(ended - hidden - retry, ended));
   }
 
   /** A message goes to the dead-letter queue as soon as its last retry has failed, not before. */
@@ -546,7 +557,7 @@ final class DeliveryRules {
       String what =
           "became a dead letter of %%s only %d s after its last retry had failed"
               .formatted((dead.time() - last) / SECOND);
-      RiskInterval own = Risk.DEAD_LETTER.during(last, last + MAX_DELIVERY_DELAY);
+      RiskInterval own = waited(Risk.DEAD_LETTER, last, last + MAX_DELIVERY_DELAY, dead.time());
       long since = waitingSince(dead.time() - MAX_DELIVERY_DELAY / 2);
       RiskInterval backlog =
           since < dead.time() - MAX_DELIVERY_DELAY
@@ -562,9 +573,15 @@ final class DeliveryRules {
     long sent = message.send.startNanos();
     // The pop of a client that is gone may have waited for the message, and then hidden it.
     boolean orphan = subscription.kind() != ConsumerKind.PUSH && until - sent >= MIN_INVISIBLE_TIME;
-    return failures.isEmpty() && subscription.kind() != ConsumerKind.PUSH_POP
-        ? new RiskInterval[0]
-        : new RiskInterval[] {Risk.ATTEMPT.during(orphan ? sent - MAX_LONG_POLL : sent, until)};
+    if (failures.isEmpty() && subscription.kind() != ConsumerKind.PUSH_POP) {
+      return new RiskInterval[0];
+    }
+    RiskInterval risk = Risk.ATTEMPT.during(orphan ? sent - MAX_LONG_POLL : sent, until);
+    // Only a send-back counts as an attempt of a group that pulls.
+    boolean pulled = subscription.kind() == ConsumerKind.PUSH;
+    return new RiskInterval[] {
+      pulled ? risk.changedAt(failures.get(failures.size() - 1).nanos()) : risk
+    };
   }
 
   /** Returns the part of a wait that came after the last recovery. */

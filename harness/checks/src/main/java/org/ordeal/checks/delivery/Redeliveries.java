@@ -45,7 +45,7 @@ final class Redeliveries {
   private static final int POP_REPEATS = 3;
 
   /** Longest invisible time of a push consumer that pops: a proxy's default. */
-  private static final long MAX_INVISIBLE_TIME = 60 * SECOND;
+  static final long MAX_INVISIBLE_TIME = 60 * SECOND;
 
   private final Group group;
   private final Subscription subscription;

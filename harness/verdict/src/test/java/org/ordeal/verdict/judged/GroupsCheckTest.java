@@ -352,17 +352,19 @@ class GroupsCheckTest {
   @CsvSource({
     "PUSH, 60, false,",
     "PUSH, 140, false, late-delivery",
-    "PUSH, 140, true,",
+    "PUSH, 140, true, late-delivery",
     "POP, 60, false,",
     "POP, 140, false, late-delivery",
-    "POP, 140, true,"
+    "POP, 140, true, late-delivery",
+    "PUSH, 100, true,",
+    "POP, 100, true,"
   })
   void shouldWantARetryInTime(ConsumerKind kind, int comes, boolean fault, String anomaly) {
     join(kind, Filter.ALL, false, Subscription.ENDLESS);
     send(1, "a", "b", "c");
     queue.forEach(kind == ConsumerKind.POP ? value -> pop(2, value) : value -> giveBack(2, value));
     if (fault) {
-      kill(5, 6);
+      kill(5, 50);
     }
     for (String value : queue) {
       if (kind == ConsumerKind.POP) {
@@ -681,6 +683,28 @@ class GroupsCheckTest {
     send(sent, "a");
     giveBack(sent + failsAfter, "a");
     bury(sent + failsAfter + 1, "a");
+    assertFinds(anomaly);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"21,", "27, unexpected"})
+  void shouldLetOnlyAFaultAtTheSendBackExplainAMissingRetry(int killed, String anomaly) {
+    join(ConsumerKind.PUSH, Filter.ALL, false, 1);
+    send(19, "a");
+    giveBack(20, "a");
+    kill(killed, 28);
+    bury(30, "a");
+    assertFinds(anomaly);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"60,", "140, late-delivery"})
+  void shouldWantADeadLetterSoonAfterTheRecovery(int buried, String anomaly) {
+    join(ConsumerKind.PUSH, Filter.ALL, false, 0);
+    send(19, "a");
+    giveBack(20, "a");
+    kill(21, 28);
+    bury(buried, "a");
     assertFinds(anomaly);
   }
 
