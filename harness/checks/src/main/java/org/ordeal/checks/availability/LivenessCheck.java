@@ -79,7 +79,10 @@ public final class LivenessCheck {
           LogOperations.COMMITTED,
           DeliveryOperations.POP,
           DeliveryOperations.ACKNOWLEDGE,
-          MetadataOperations.CREATE);
+          DeliveryOperations.HIDE,
+          DeliveryOperations.RESET,
+          MetadataOperations.CREATE,
+          MetadataOperations.DELETE);
 
   /** Requests of one kind to one queue since its last success, with no fault active. */
   private record Unserved(Operation first, Operation last, long count) {

@@ -185,24 +185,26 @@ class LivenessCheckTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"send", "poll", "committed", "pop"})
+  @ValueSource(strings = {"send", "poll", "committed", "pop", "reset-offsets", "delete", "hide"})
   void shouldDoubtAQueueThatStopsServingOneKindOfRequest(String f) throws Exception {
-    HistorySketch history = sent(10).add(3, f, 0L, OperationType.OK, answer(f, 10));
+    Object asked =
+        Map.<String, Object>of("delete", "topic:a", "hide", List.of("m0", 1L)).getOrDefault(f, 0L);
+    HistorySketch history = sent(10).add(3, f, asked, OperationType.OK, answer(f, 10));
     for (int second : List.of(4, 5)) {
       history
-          .add(second, f, 0L, OperationType.FAIL, 0L)
+          .add(second, f, asked, OperationType.FAIL, asked)
           .on("q1")
           .sent(second + 0.1, second)
           .on("q0");
     }
-    history.add(5.5, f, 0L, OperationType.FAIL, 0L);
+    history.add(5.5, f, asked, OperationType.FAIL, asked);
     assertThat(inconclusive(history, false)).as("for less than 2 s").isEmpty();
 
-    assertThat(inconclusive(history.add(6.5, f, 0L, OperationType.FAIL, 0L), false))
+    assertThat(inconclusive(history.add(6.5, f, asked, OperationType.FAIL, asked), false))
         .singleElement()
         .asString()
         .contains("q0 served none of its last 4 operations '%s'".formatted(f));
-    assertThat(inconclusive(history.add(7, f, 0L, OperationType.OK, answer(f, 11)), false))
+    assertThat(inconclusive(history.add(7, f, asked, OperationType.OK, answer(f, 11)), false))
         .isEmpty();
   }
 
