@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.ordeal.checks.delivery.GroupsCheck;
@@ -107,10 +108,23 @@ public final class Stalls {
     return Feature.ofSend(send.key(), send.message().value()).label() + " of " + send.key();
   }
 
+  /**
+   * Names the task that delivers a message with a delay level. A broker has one task for each
+   * level, which serves all its queues. An older message also shows that the task runs.
+   */
+  private static Optional<String> level(String queue, IndexedMessage message) {
+    long millis = DeliveryOperations.delayMillis(message.value());
+    return Feature.ofSend(queue, message.value()) == Feature.DELAY_LEVELS
+        ? Optional.of("delays of %d ms of %s".formatted(millis, queue.replaceFirst("-\\d+$", "")))
+        : Optional.empty();
+  }
+
   private void served(Op op) {
     switch (op) {
-      case SendOp send when MessageType.of(op.key()) == MessageType.DELAY ->
-          ofBrokers.add(kind(send));
+      case SendOp send when MessageType.of(op.key()) == MessageType.DELAY -> {
+        ofBrokers.add(kind(send));
+        level(send.key(), send.message()).ifPresent(ofBrokers::add);
+      }
       case SendOp send when !send.held() ->
           groups.stream()
               .filter(group -> group.wants(send.message().value(), op.key()))
@@ -130,6 +144,7 @@ public final class Stalls {
     }
     SendOp send = history.send(seen.message());
     String group = Subscription.groupOf(seen.key());
+    level(send == null ? seen.key() : send.key(), seen.message()).ifPresent(done::add);
     if (send == null) {
       if (!group.isEmpty() || MessageType.of(seen.key()).isHeld()) {
         backlog.add(List.of(seen.key(), seen.message()));

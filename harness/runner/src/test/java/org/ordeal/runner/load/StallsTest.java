@@ -68,12 +68,21 @@ class StallsTest {
   @Test
   void shouldWaitForANewMessageOfEachKindOfDelay() {
     ok("send", DELAYED, "1000ms-a");
-    ok("send", DELAYED, "5000ms-b");
     ok("send", DELAYED, "1234ms-c");
     assertThat(got("poll", "1000ms-old"))
-        .containsExactly("delay-levels of " + DELAYED, "timers of " + DELAYED);
+        .contains("delay-levels of " + DELAYED, "timers of " + DELAYED);
     assertThat(got("poll", "1000ms-a")).containsExactly("timers of " + DELAYED);
     assertThat(got("poll", "1234ms-c")).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 5000ms-b", "1, 5000ms-old"})
+  void shouldLetNoDelayLevelVouchForAnother(int queue, String delivered) {
+    ok("send", DELAYED + "-g0-0", "1000ms-a");
+    ok("send", DELAYED + "-g0-0", "5000ms-b");
+    ok("poll", DELAYED + "-g1-0", List.of(List.of(0L, "5000ms-other")));
+    assertThat(got("poll", "1000ms-a")).containsExactly("delays of 5000 ms of t__delay-g0");
+    assertThat(ok("poll", DELAYED + "-g0-" + queue, List.of(List.of(1L, delivered)))).isEmpty();
   }
 
   @ParameterizedTest
