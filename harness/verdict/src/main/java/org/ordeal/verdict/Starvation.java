@@ -115,7 +115,10 @@ final class Starvation {
 
   private boolean delayed(Anomaly late) {
     var times = late.operations().stream().mapToLong(Operation::time).summaryStatistics();
-    return during(times.getMin(), times.getMax());
+    // The time before the last recovery has its own explanation, and must not dilute the rest.
+    long recovered = timeline.during(Disruption.UNRECOVERED).last(times.getMax());
+    return during(times.getMin(), times.getMax())
+        || during(Math.max(times.getMin(), recovered), times.getMax());
   }
 
   /** An outage lasts from its witness for as long as such requests fail. */

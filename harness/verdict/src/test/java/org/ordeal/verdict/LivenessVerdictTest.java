@@ -22,6 +22,7 @@ import org.ordeal.checks.explanation.AnomalyJudge;
 import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
+import org.ordeal.history.ClusterEvent.CaughtUp;
 import org.ordeal.history.ClusterEvent.ProcessorTime;
 import org.ordeal.history.ClusterEvent.ProcessorsUsed;
 import org.ordeal.history.ClusterEvent.RecoveryEnded;
@@ -151,6 +152,11 @@ class LivenessVerdictTest {
     var details =
         AnomalyDetails.of(message).group("g").stage(AnomalyDetails.DeliveryStage.FIRST_DELIVERY);
     var anomaly = new Anomaly(AnomalyKind.NEVER_DELIVERED, "q", "", List.of(), details);
+
+    assertThat(afterStarvation(anomaly)).isEqualTo(verdict);
+  }
+
+  private Verdict afterStarvation(Anomaly anomaly) {
     var result =
         new CheckResult(
             "groups",
@@ -164,7 +170,32 @@ class LivenessVerdictTest {
     var starvation =
         new Starvation(
             History.of(lines.iterator()), RunEvidence.of(List.of(), List.of()), Duration.ZERO);
-    assertThat(starvation.apply(result).verdict()).isEqualTo(verdict);
+    return starvation.apply(result).verdict();
+  }
+
+  /** A message of second 0 comes at second 60; the cluster had recovered at second 50. */
+  @ParameterizedTest
+  @CsvSource({"51, UNKNOWN", "30, FAIL"})
+  void shouldLookForStarvationInTheWaitSinceTheRecovery(int since, Verdict verdict)
+      throws IOException {
+    Script script = new Script().sent("a", 0);
+    script.at(1_000).nemesis(OperationType.INVOKE, "kill", Map.of("stage", "inject"));
+    script.at(50_000).nemesis(OperationType.INFO, "kill", Map.of("stage", "healed"));
+    script.event(new CaughtUp()).at(60_000).readToEnd("a");
+    try (OperationStream written = script.source().open()) {
+      written.forEachRemaining(lines::add);
+    }
+    var late =
+        new Anomaly(
+            AnomalyKind.LATE_DELIVERY,
+            "q",
+            "",
+            List.of(lines.getFirst(), lines.getLast()),
+            AnomalyDetails.NONE);
+    sample(since, since + 9, "idle", "starved");
+    lines.sort(Comparator.comparingLong(Operation::time));
+
+    assertThat(afterStarvation(late)).isEqualTo(verdict);
   }
 
   private void add(int second, String f, String key, Object asked, Object answer) {

@@ -66,19 +66,18 @@ public record CommittingConsumer(ClientEnvironment environment, Operations opera
   }
 
   private void awaitEnds(List<Layout.Queue> queues, long deadline) throws InterruptedException {
-    RecordedProcess process = environment.recorder().newProcess();
-    process.invoke(DeliveryOperations.SETTLE, null, null, GROUP);
-
     for (int steady = 0; steady < STEADY; ) {
       String behind = behind(queues);
       steady = behind == null ? steady + 1 : 0;
       if (System.nanoTime() > deadline) {
+        // A success is not recorded: checks would take it to mean that all groups have settled.
+        RecordedProcess process = environment.recorder().newProcess();
+        process.invoke(DeliveryOperations.SETTLE, null, null, GROUP);
         process.fail(null, GROUP, "gave up: " + behind);
         return;
       }
       Thread.sleep(PAUSE_MILLIS);
     }
-    process.ok(null, GROUP);
   }
 
   private @Nullable String behind(List<Layout.Queue> queues) throws InterruptedException {

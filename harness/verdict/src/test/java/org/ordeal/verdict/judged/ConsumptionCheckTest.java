@@ -75,6 +75,15 @@ class ConsumptionCheckTest {
   }
 
   @Test
+  void shouldNotCountOverloadAsTimeToCopyAnOffset() {
+    LogHistory history = commit(commit(new LogHistory().poll(0, "1.0", "1.1"), 1), 2);
+    history.invoke(7, "send", "1.2", "n0").at(4_000).info(7, "timeout").at(13_500);
+
+    assertThat(check(killed(history).invoke(9, "committed", null, "n1").ok(9, 1L)).verdict())
+        .isNotEqualTo(Verdict.FAIL);
+  }
+
+  @Test
   void shouldLetACommitWithoutAnAnswerTakeEffectLate() {
     LogHistory history = new LogHistory().poll(0, "1.0", "1.1").invoke(8, "commit", 1L, "n0");
 
