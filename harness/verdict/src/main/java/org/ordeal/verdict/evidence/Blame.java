@@ -35,6 +35,7 @@ import org.ordeal.history.LossCause;
 import org.ordeal.history.NodeKind;
 import org.ordeal.history.Operation;
 import org.ordeal.history.anomaly.AnomalyDetails;
+import org.ordeal.history.anomaly.AnomalyDetails.DeliveryStage;
 import org.ordeal.history.messaging.MessageType;
 import org.ordeal.history.text.Labeled;
 import org.ordeal.history.typed.History;
@@ -162,6 +163,13 @@ final class Blame {
     // These messages were served after all faults, and went with the closing restart.
     boolean atRestart = kind == AnomalyKind.GONE_AFTER_RESTART;
     FaultRecord fault = atRestart ? null : fault(anomaly, from, to);
+    if (anomaly.details().stage() == DeliveryStage.RETRY && fault != null) {
+      // A retry exists from the last delivery on, and is due soon: the next faults come first.
+      long delivered = anomaly.shownNanos();
+      FaultRecord next =
+          fault(anomaly, delivered, unrecovered.endOf(unrecovered.first(delivered, to)));
+      fault = next != null && next.lastNanos() >= delivered ? next : fault;
+    }
     if (send != null && send.ok() && !send.held() && (atRestart || MISSING.contains(kind))) {
       String replica = atRestart ? facts.get(Aspect.NODE) : null;
       facts.putIfAbsent(

@@ -14,9 +14,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.availability.HistorySketch;
 import org.ordeal.checks.delivery.BatchCheck;
+import org.ordeal.checks.delivery.Script;
 import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.checks.log.DurabilityCheck;
+import org.ordeal.history.Anomaly;
+import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
+import org.ordeal.history.ClusterEvent.CaughtUp;
 import org.ordeal.history.FaultProof;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultTarget;
@@ -24,6 +28,8 @@ import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.Results.Failure;
 import org.ordeal.history.SampleFaults;
+import org.ordeal.history.anomaly.AnomalyDetails;
+import org.ordeal.history.anomaly.AnomalyDetails.DeliveryStage;
 import org.ordeal.history.typed.History;
 
 /** Tests which faults a failure names, and to which fault a change of master belongs. */
@@ -128,6 +134,41 @@ class BlameTest {
             new Proofs(faults, FaultTimeline.of(History.of(roles.iterator())), 1, true).unjudged())
         .extracting(FaultProof::leaderChanged)
         .containsExactly(true, false);
+  }
+
+  /** A message is sent at 5 s. A consumer gives it back, and never gets it again. */
+  @ParameterizedTest
+  @CsvSource({"9, 10", "11, 10", "39, 40"})
+  void shouldBlameALostRetryOnTheFirstFaultAfterItsDelivery(long givenBack, long blamed)
+      throws IOException {
+    List<FaultRecord> faults =
+        List.of(fault("restart", "n0", 10, 15), fault("power-loss", "n0", 40, 45));
+    Script script = new Script().at(5_000).sent("m0", 0);
+    for (FaultRecord one : faults) {
+      script
+          .at(one.startNanos() / 1_000_000)
+          .nemesis(OperationType.INVOKE, one.fault(), Map.of("stage", "inject"));
+      script
+          .at(one.lastNanos() / 1_000_000)
+          .nemesis(OperationType.INFO, one.fault(), Map.of("stage", "healed"));
+      script.event(new CaughtUp());
+    }
+    History history = History.of(script.source());
+    var proofs = new Proofs(faults, FaultTimeline.of(history), 1, true).unjudged();
+    var delivery =
+        new Operation(
+            0, givenBack * SECOND, 1, OperationType.FAIL, "consume", "m0", "g@q0", "n0", null);
+    var lost =
+        new Anomaly(
+            AnomalyKind.NEVER_DELIVERED,
+            "q0",
+            "",
+            List.of(delivery),
+            AnomalyDetails.of("m0").stage(DeliveryStage.RETRY));
+
+    assertThat(new Blame(history, faults, proofs).incident("deliveries", lost).fault())
+        .extracting(FaultRecord::startNanos)
+        .isEqualTo(blamed * SECOND);
   }
 
   private static Operation role(long second, String node, String role) {
