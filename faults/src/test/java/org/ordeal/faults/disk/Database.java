@@ -36,7 +36,16 @@ enum Database {
                 "--pgdata=" + data));
       }
       return new ProgramCounter(
-          notRoot(program(), "--single", "-D", data.toString(), "-c", "fsync=" + syncs, "postgres"),
+          notRoot(
+              program(),
+              "--single",
+              "-D",
+              data.toString(),
+              "-c",
+              "fsync=" + syncs,
+              "-c",
+              "dynamic_shared_memory_type=mmap", // a kill would leave its files in /dev/shm
+              "postgres"),
           TABLE,
           "INSERT INTO t SELECT coalesce(max(n), 0) + 1 FROM t RETURNING n",
           Pattern.compile(".* n = \"(\\d+)\".*"));
@@ -122,7 +131,8 @@ enum Database {
 
   /** PostgreSQL refuses to run as root: in a user namespace it sees another number. */
   private static List<String> notRoot(String... command) {
-    return Stream.concat(Stream.of("unshare", "--user", "--map-user=65534"), Stream.of(command))
+    return Stream.concat(
+            Stream.of("unshare", "--ipc", "--user", "--map-user=65534"), Stream.of(command))
         .toList();
   }
 }
