@@ -104,9 +104,9 @@
     run:
       system: rocketmq:5.5.0
       cluster: {topology: dledger, flush: sync, nameServers: 1}
-      load: {workload: durability, timeMillis: 12000, rate: 300, clients: 1}
+      load: {workload: durability, timeMillis: 12000, clients: 1}
       faults: {requests: ["power-loss:all", "slow-fsync"]}
-    repair: "With SYNC_FLUSH, a follower must sync before it answers, and the leader before it commits. One sync can cover many entries. With this change, the finding's command acknowledged none of 10,693 messages before two disks had it, and lost none. Its verdict was still `unknown`: 300 sends a second overloaded our machine, and we stopped the run during its last read. Another run, with 30 sends a second and a power loss of all brokers, passed. A complete fix must also sync the term and the vote."
+    repair: "With SYNC_FLUSH, a follower must sync before it answers, and the leader before it commits. One sync can cover many entries. With this change, the finding's command passed, and lost none of 2,100 messages. Without it, the same command lost 157 of 2,314. A complete fix must also sync the term and the vote."
     diagram: |
       Leader->>Follower: copy
       Follower->>Leader: have it, in memory
@@ -124,7 +124,7 @@
       needs: 一个组的 Broker 同时断电。
       guarantee: &sync-flush-zh 使用 SYNC_FLUSH 时，消息落盘之后 Broker 才返回确认（docs/en/Design_Store.md）。
       upstream: DLedger 似乎本就如此设计，但 SYNC_FLUSH 的文档没有提到任何例外。
-      repair: 使用 SYNC_FLUSH 时，Follower 必须先刷盘再应答，Leader 必须先刷盘再提交。一次刷盘可以覆盖多个条目。这样修改后运行该发现的命令，10,693 条消息都是在两块磁盘落盘之后才被确认，且无一丢失。但结论仍是 `unknown`：每秒 300 次发送使我们的机器过载，我们在最后一次读取期间终止了运行。另一次运行每秒发送 30 次，并让全部 Broker 断电，结果通过。完整的修复还必须将任期和投票刷盘。
+      repair: 使用 SYNC_FLUSH 时，Follower 必须先刷盘再应答，Leader 必须先刷盘再提交。一次刷盘可以覆盖多个条目。这样修改后运行该发现的命令，结果通过，2,100 条消息无一丢失。未修改时，同一命令丢失了 2,314 条中的 157 条。完整的修复还必须将任期和投票刷盘。
 
 - id: last-copy
   title: The last complete copy is deleted
@@ -460,8 +460,8 @@
         most: 200
         trace: 'revive error, msg is.*?%RETRY%(?<group>[^_+]+).*?ordeal:(?<message>[^:]+):'
   remedy:
-    text: No remedy is known. With minInSyncReplicas=2, never stop both slaves at once.
-    trial: popConsumerKVServiceEnable=true, with popConsumerKVServiceInit=true, looks promising. In one run with both, the master refused 14 retries and scheduled each of them again. 9 were delivered; the other 5 were not yet due when we stopped the run, so it has no verdict. That service keeps its state in a local RocksDB, and we did not try a fail-over with it.
+    text: No remedy is proven. With minInSyncReplicas=2, never stop both slaves at once.
+    trial: popConsumerKVServiceEnable=true, with popConsumerKVServiceInit=true, avoided the defect in one run. The master refused a retry 31 times and scheduled it again each time, and the run passed. That service keeps its state in a local RocksDB. Our one run with a fail-over lost no retry, but was `unknown` because the machine was too busy.
   analysis:
     effect: A POP consumer does not acknowledge a message, and the invisible time ends while the master has too few slaves. The consumer group never gets the message again.
     cause: The store refuses the write to the retry topic. `PopReviveService.rePutCK` then writes a checkpoint in order to try again later, and ignores that the store refuses this write too.
@@ -479,23 +479,23 @@
       effect: 消息的不可见时间在 Master 的 Slave 不足时结束。其消费组再也收不到它。
       cause: 重试消息的写入被拒绝。`PopReviveService.rePutCK` 忽略了自己的写入同样被拒绝。
       seen: 一次运行丢弃了 37 次重试。
-      remedy: 尚无已知对策。设置 minInSyncReplicas=2 时，切勿同时停止两个 Slave。
+      remedy: 尚无经过验证的对策。设置 minInSyncReplicas=2 时，切勿同时停止两个 Slave。
       needs: 重试到期时 Master 拒绝写入，例如两个 Slave 都已宕机。
       guarantee: *at-least-once-zh
       upstream: "#10985 报告了读取失败后的类似丢失。"
-      trial: popConsumerKVServiceEnable=true（同时设置 popConsumerKVServiceInit=true）有望解决该问题。在一次这样的运行中，Master 拒绝了 14 次重试，并把每一次都重新排期。其中 9 次已投递；我们终止运行时，其余 5 次尚未到期，所以该运行没有结论。该服务把状态保存在本地 RocksDB 中，我们没有试验故障切换。
+      trial: popConsumerKVServiceEnable=true（同时设置 popConsumerKVServiceInit=true）在一次运行中避免了该缺陷。Master 拒绝了 31 次重试，每次都重新排期，该运行通过。该服务把状态保存在本地 RocksDB 中。唯一一次带故障切换的运行没有丢失重试，但因机器过忙，结论为 `unknown`。
 
 - id: unsynced-retries
-  title: A power loss drops the retry of a failed message
+  title: A power loss or a fail-over drops the retry of a failed message
   assessment:
     harm: UNDELIVERED
     likelihood: OCCASIONAL
-    needs: The master loses power just after a consumer has sent a message back.
+    needs: The master loses power, or a controller replaces it, just after a consumer has sent a message back.
     guarantee: *at-least-once
     status: DELIBERATE
     upstream: The source turns the wait off explicitly, with `setWaitStoreMsgOK(false)`.
   releases: {since: 5.1.0, orEarlier: true, seen: [5.5.1]}
-  configuration: {flush: sync}
+  configuration: {}
   signatures:
     runs:
       - anomalies: [never-delivered]
@@ -503,12 +503,18 @@
         match: [{stage: retry, groups: [ordeal-push, ordeal-tag-filters, ordeal-sql-filters]}]
         most: 10
         fault: {effects: [drops-unsynced, fails-syncs], hits: LEADER, withinSeconds: 1}
+      - anomalies: [never-delivered]
+        check: deliveries
+        match: [{stage: retry, groups: [ordeal-push, ordeal-tag-filters, ordeal-sql-filters]}]
+        most: 10
+        fault: {effects: [ends-process, cuts-network], hits: FAIL_OVER, withinSeconds: 1}
+        trace: 'AutoSwitchHAClient - truncate dirty files to \d+'
   remedy:
     text: No remedy is known.
   analysis:
     effect: A push consumer fails to process a message, sends it back for a retry, and commits its offset. The message never comes again.
-    cause: "`consumerSendMsgBack` answers before the sync, even with SYNC_FLUSH. It does not wait for a slave either, as the table of acknowledgements shows for SYNC_MASTER. So in controller mode, a fail-over without a power loss should drop retries too. We have not tried that."
-    seen: One run dropped three retries.
+    cause: "`consumerSendMsgBack` answers before the sync, even with SYNC_FLUSH. It does not wait for a slave either, as the table of acknowledgements shows for SYNC_MASTER. So in controller mode, a fail-over without a power loss drops retries too, even with allAckInSyncStateSet=true."
+    seen: A power loss dropped three retries. A fail-over dropped two, in one of two tries (`benchmarks/retries-at-fail-over.json`).
     run:
       system: rocketmq:5.5.1
       cluster: {topology: single}
@@ -517,12 +523,12 @@
       Note over Broker: power loss
       Consumer->>Broker: commit
     chinese:
-      title: 断电会丢失消费失败消息的重试
+      title: 断电或故障切换会丢失消费失败消息的重试
       effect: Push 消费者退回一条消息并提交位点。该消息再也不会投递。
-      cause: 即使使用 SYNC_FLUSH，`consumerSendMsgBack` 也在刷盘之前应答。SYNC_MASTER 的确认表显示，它同样不等待 Slave。因此在 Controller 模式下，不断电的故障切换应当也会丢失重试；我们尚未试验。
-      seen: 一次运行丢失了三次重试。
+      cause: 即使使用 SYNC_FLUSH，`consumerSendMsgBack` 也在刷盘之前应答。SYNC_MASTER 的确认表显示，它同样不等待 Slave。因此在 Controller 模式下，即使设置 allAckInSyncStateSet=true，不断电的故障切换也会丢失重试。
+      seen: 一次断电丢失了三次重试。两次故障切换试验中，有一次丢失了两次重试（`benchmarks/retries-at-fail-over.json`）。
       remedy: 尚无已知对策。
-      needs: 消费者刚退回消息，Master 就断电。
+      needs: 消费者刚退回消息，Master 就断电或被 Controller 替换。
       guarantee: *at-least-once-zh
       upstream: 源码用 `setWaitStoreMsgOK(false)` 明确关闭了等待。
 

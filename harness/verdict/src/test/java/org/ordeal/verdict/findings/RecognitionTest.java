@@ -241,6 +241,8 @@ class RecognitionTest {
           unsynced-retries | "time":195 | "time":295
           unsynced-retries | "group":"ordeal-push" | "group":"ordeal-pop"
           unsynced-retries | "stage":"retry" | "stage":"first-delivery"
+          unsynced-retries.fail-over | truncate dirty | keep
+          unsynced-retries.fail-over | "leaderChanged":true | "leaderChanged":false
           early-timers     | "earlyMillis" | "other"
           early-timers     | Millis":1207 | Millis":2000
           early-timers     | RocksDBEnable":"true | RocksDBEnable":"false
