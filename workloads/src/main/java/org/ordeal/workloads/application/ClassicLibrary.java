@@ -1,5 +1,7 @@
 package org.ordeal.workloads.application;
 
+import static org.ordeal.history.messaging.DeliveryOperations.POP_MESSAGES;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -61,7 +63,6 @@ import org.ordeal.workloads.recorder.RecordedProcess;
 public final class ClassicLibrary implements ClientLibrary {
 
   private static final int INTERVAL_MILLIS = 1_000;
-  private static final int POP_MESSAGES = 16;
 
   /** As long as a push consumer's, so that a poll which is not woken shows. */
   private static final long POLL_MILLIS = 15_000;

@@ -1,6 +1,7 @@
 package org.ordeal.workloads.grpc;
 
 import static java.util.stream.Collectors.toMap;
+import static org.ordeal.history.messaging.DeliveryOperations.POP_MESSAGES;
 
 import java.io.Closeable;
 import java.io.IOException;
@@ -58,7 +59,6 @@ import org.ordeal.workloads.control.Layout;
  */
 public final class GrpcLibrary implements ClientLibrary {
 
-  private static final int POP_MESSAGES = 16;
   private static final int LISTENER_THREADS = 4;
 
   /** The least that a proxy with its defaults accepts. */

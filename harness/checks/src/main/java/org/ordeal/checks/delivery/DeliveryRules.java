@@ -30,6 +30,7 @@ import org.ordeal.history.ObligationLog.ObligationStatus;
 import org.ordeal.history.Obligations.ObligationState;
 import org.ordeal.history.Operation;
 import org.ordeal.history.anomaly.AnomalyDetails.DeliveryStage;
+import org.ordeal.history.messaging.DeliveryOperations;
 import org.ordeal.history.messaging.Feature;
 import org.ordeal.history.messaging.Subscription;
 import org.ordeal.history.messaging.Subscription.ConsumerKind;
@@ -83,6 +84,9 @@ final class DeliveryRules {
   /** By queue: the times at which the group got its messages. */
   private final Map<String, TreeSet<Long>> arrivals = new HashMap<>();
 
+  /** By the key of a pop: the times of answers that had no room for another message. */
+  private final Map<String, TreeSet<Long>> fullPops = new HashMap<>();
+
   /** By queue: the times of first deliveries, which show that a member had the queue. */
   private final Map<String, NavigableSet<Long>> pulls = new HashMap<>();
 
@@ -115,7 +119,13 @@ final class DeliveryRules {
     group.deliveries.forEach(
         (message, delivery) -> {
           TreeSet<Long> times = arrivals.computeIfAbsent(message.queue, any -> new TreeSet<>());
-          delivery.steps.forEach(step -> times.add(step.nanos()));
+          for (ConsumerStep step : delivery.steps) {
+            times.add(step.nanos());
+            if (step.op() instanceof PopOp pop
+                && pop.sightings().size() >= DeliveryOperations.POP_MESSAGES) {
+              fullPops.computeIfAbsent(step.key(), any -> new TreeSet<>()).add(step.nanos());
+            }
+          }
           pulls
               .computeIfAbsent(message.queue, any -> new TreeSet<>())
               .add(delivery.steps.get(0).nanos());
@@ -469,11 +479,14 @@ final class DeliveryRules {
     }
     long recovered = model.faults.during(Disruption.UNRECOVERED).last(first.nanos()) + 1;
     TreeSet<Long> times = arrivals.getOrDefault(message.queue, new TreeSet<>());
+    // The broker chooses the queues of a pop, and may fill it from others.
+    TreeSet<Long> full = fullPops.getOrDefault(first.key(), new TreeSet<>());
     Optional<RiskInterval> idle =
-        LongStream.of(due, recovered, first.nanos() - MAX_DELIVERY_DELAY - SECOND)
-            .limit(disrupted ? 3 : 1)
+        LongStream.of(due, first.nanos() - MAX_DELIVERY_DELAY - SECOND, recovered)
+            .limit(disrupted ? 3 : full.isEmpty() ? 1 : 2)
             .filter(from -> due <= from && from + MAX_DELIVERY_DELAY < first.nanos())
             .filter(from -> times.subSet(from + 1, from + MAX_DELIVERY_DELAY).isEmpty())
+            .filter(from -> full.subSet(from + 1, from + MAX_DELIVERY_DELAY).isEmpty())
             .mapToObj(from -> firstDelivery(message, from))
             .reduce(RiskInterval::and);
     if (idle.isPresent()) {

@@ -64,6 +64,9 @@ public final class DeliveryOperations {
    */
   public static final String SETTLE = "settle";
 
+  /** The number of messages that a {@link #POP} asks for, from any queues of one topic. */
+  public static final int POP_MESSAGES = 16;
+
   /** A decision: the message is to be seen. */
   public static final String COMMIT = "commit";
 

@@ -698,6 +698,26 @@ class GroupsCheckTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"16, 11,", "15, 11, late-delivery", "16, 40, late-delivery"})
+  void shouldNotCallAGroupIdleWhileOtherQueuesFillItsPops(int others, int comes, String anomaly) {
+    join(ConsumerKind.POP, Filter.ALL, false, Subscription.ENDLESS);
+    send(1, "a", "b", "c");
+    List<String> values = IntStream.range(0, others).mapToObj(i -> "other" + i).toList();
+    values.forEach(value -> script.on("t0-b-1").sent(value, values.indexOf(value)));
+    at(5)
+        .on(group.key("t0-b"))
+        .invoke(2, "pop", 3_000L)
+        .ok(2, values.stream().map(value -> List.of(-1L, value)).toList());
+    values.forEach(this::acknowledge);
+    for (String value : queue) {
+      pop(comes, value);
+      acknowledge(value);
+    }
+    at(299).on("t0-b-1").readToEnd(values.toArray(String[]::new));
+    assertFinds(anomaly);
+  }
+
+  @ParameterizedTest
   @CsvSource({"60,", "140, late-delivery"})
   void shouldWantADeadLetterSoonAfterTheRecovery(int buried, String anomaly) {
     join(ConsumerKind.PUSH, Filter.ALL, false, 0);
