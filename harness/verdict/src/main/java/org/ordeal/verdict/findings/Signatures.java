@@ -56,8 +56,8 @@ public record Signatures(List<RunFailure> runs, List<ImageFailure> images) {
    * @param match every occurrence satisfies one of these alternatives
    * @param log is found in the last log lines of each node that did not come back
    * @param trace is found in the log files of a node, and of each that ended, did not come back, or
-   *     lost messages at its restart or after it had acknowledged them. If it has the named groups
-   *     {@code group} and {@code message}, every occurrence needs a match with its own
+   *     lost messages at its restart or after it had acknowledged them. If it has the named group
+   *     {@code group}, and perhaps {@code message}, every occurrence needs a match with its own
    * @param traceSuffices whether the trace proves the defect even without a failure
    * @param fault the fault that must have acted
    * @param most the most occurrences that the defect explains
@@ -190,14 +190,15 @@ public record Signatures(List<RunFailure> runs, List<ImageFailure> images) {
             .anyMatch(
                 node -> own ? node.equals(details.node()) : master == null || node.equals(master));
       }
+      boolean ofMessage = sought.namedGroups().containsKey("message");
       return run.nodes().traces().values().stream()
           .flatMap(List::stream)
-          .filter(line -> line.contains(String.valueOf(details.message())))
+          .filter(line -> !ofMessage || line.contains(String.valueOf(details.message())))
           .flatMap(line -> sought.matcher(line).results())
           .anyMatch(
               found ->
                   found.group("group").equals(details.group())
-                      && found.group("message").equals(details.message()));
+                      && (!ofMessage || found.group("message").equals(details.message())));
     }
 
     /** Returns the nodes whose logs have the trace, by name. */

@@ -840,34 +840,33 @@
   assessment:
     harm: OUTAGE
     likelihood: RARE
-    needs: The master's disk stalls while a consumer's heartbeat needs it.
+    needs: A consumer's heartbeat times out, for example because the broker pauses or its disk stalls.
     status: UNREPORTED
   releases: {since: 5.5.1, orEarlier: true, seen: [5.5.1]}
   configuration: {}
   signatures:
     runs:
       - anomalies: [late-delivery]
-        check: deliveries
-        trace: 'new consumer connected, group: .*? ! R:' # Netty writes ! for a closed channel
+        trace: 'new consumer connected, group: (?<group>\S+) .*? ! R:' # Netty writes ! for a closed channel
         # It expires after 120 s, is found within 10 s, and a client rebalances within 20 s.
-        fault: {effects: [stalls-syncs], hits: LEADER, lasts: true, withinSeconds: 150}
+        fault: {effects: [stalls-syncs, silences, slows-process, cuts-network, ends-process], hits: BROKER, lasts: true, withinSeconds: 150}
   remedy:
     text: No remedy is known. The broker drops the connection after channelExpiredTimeout.
   analysis:
-    effect: After a disk stall, a group counts one consumer twice. For 120 s, nobody reads the queues that are assigned to the duplicate. No message is lost.
-    cause: "A heartbeat waits for the disk, and its client closes the connection. `ConsumerGroupInfo.updateChannel` then registers the closed channel, and `getAllClientId` lists its client again."
-    seen: Seen in one run of `ordeal test`, in controller mode.
+    effect: After a pause or a disk stall, a group counts one consumer twice. For 120 s, nobody reads the queues that are assigned to the duplicate. No message is lost.
+    cause: "A heartbeat waits in the broker, and its client closes the connection. `ConsumerGroupInfo.updateChannel` then registers the closed channel, and `getAllClientId` lists its client again."
+    seen: Seen after a disk stall in controller mode, and after a pause of 2 s of a single broker that had just started.
     diagram: |
       Consumer->>Broker: heartbeat, which waits
       Consumer-xBroker: timeout, close
       Note over Broker: registers the closed connection
     chinese:
       title: 已关闭的连接会占有其队列份额两分钟
-      effect: 磁盘卡顿之后，消费组把同一个消费者计算两次。分给第二个的队列在 120 秒内无人读取。消息不会丢失。
-      cause: "心跳等待磁盘期间，客户端关闭了连接。`ConsumerGroupInfo.updateChannel` 随后注册了已关闭的通道，`getAllClientId` 因而重复列出该客户端。"
-      seen: 在 Controller 模式下的一次 `ordeal test` 中出现。
+      effect: 进程暂停或磁盘卡顿之后，消费组把同一个消费者计算两次。分给第二个的队列在 120 秒内无人读取。消息不会丢失。
+      cause: "心跳在 Broker 中等待期间，客户端关闭了连接。`ConsumerGroupInfo.updateChannel` 随后注册了已关闭的通道，`getAllClientId` 因而重复列出该客户端。"
+      seen: 一次出现在 Controller 模式的磁盘卡顿之后，一次出现在刚启动的单个 Broker 暂停 2 秒之后。
       remedy: 尚无已知对策。Broker 会在 channelExpiredTimeout 之后移除该连接。
-      needs: 消费者的心跳需要访问磁盘时，Master 的磁盘卡顿。
+      needs: 消费者的心跳超时，例如因为 Broker 暂停或其磁盘卡顿。
 
 - id: slave-ahead
   title: A slave that was ahead never catches up

@@ -183,6 +183,12 @@ class RecognitionTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"silences", "slows-process", "cuts-network"})
+  void shouldKnowAClosedConsumerWhateverHeldUpItsHeartbeat(String effect) throws IOException {
+    assertThat(ids("closed-consumer", "stalls-syncs", effect)).containsExactly("closed-consumer");
+  }
+
+  @ParameterizedTest
   @MethodSource("runs")
   void shouldNameARealRunAndLeaveItFailed(String run) throws IOException {
     Results known = recognise(RUNS.resolve(run), results(run));
@@ -249,6 +255,7 @@ class RecognitionTest {
           separated-master.delivers | Set:\\[3] | Set:[1, 3]
           separated-master.delivers | "leaderChanged":true | "leaderChanged":false
           closed-consumer  | ! R: | - R:
+          closed-consumer  | group: ordeal-push | group: ordeal-lite-pull
           closed-consumer  | stalls-syncs | slows-syncs
           slow-demotion    | 59686ms | 596ms
           slow-demotion    | ReplicasManager_ScheduledService_3 | Thread-19
