@@ -27,6 +27,7 @@ import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.Results;
 import org.ordeal.history.Results.Failure;
+import org.ordeal.history.Results.FailureEvidence;
 import org.ordeal.history.Results.Unavailability;
 import org.ordeal.history.SampleFaults;
 import org.ordeal.history.Verdict;
@@ -181,7 +182,9 @@ record SampleRun(Verdict verdict, int ratePerSecond, int seconds, String text) {
                         Map.of(AnomalyKind.LOST, 3L),
                         List.of(),
                         new Failure.Span(20_000_000_000L, 21_000_000_000L),
-                        null))
+                        null,
+                        null,
+                        FailureEvidence.NONE))
                 : List.of(),
             List.of(),
             List.of(),

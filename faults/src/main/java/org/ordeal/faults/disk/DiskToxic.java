@@ -103,11 +103,6 @@ public record DiskToxic(
     return with("operations", List.of(operations));
   }
 
-  /** The same with that probability per operation. */
-  public DiskToxic withToxicity(double probability) {
-    return new DiskToxic(name, type, stream, probability, attributes);
-  }
-
   /** The same with one attribute set. */
   public DiskToxic with(String attribute, Object value) {
     Map<String, Object> all = new LinkedHashMap<>(attributes);

@@ -101,7 +101,8 @@ class SpecFileTest {
                 any(Pace.values()),
                 List.of()),
             any(Requirement.values()),
-            random.nextLong(1L << 48));
+            random.nextLong(1L << 48),
+            null);
     return switch (random.nextInt(6)) {
       case 0 -> spec.withRounds(any(1, 3));
       case 1 -> spec.withSchedule(Testbed.plan(spec).schedule()).withSeed(any(1, 2));

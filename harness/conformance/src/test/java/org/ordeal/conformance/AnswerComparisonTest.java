@@ -56,7 +56,8 @@ class AnswerComparisonTest {
           new StepResult(
               Step.read("ask"),
               new Observation(
-                  Reaction.ANSWERED, new WireAnswer(code, 1, 1, false, "", Map.of(), new byte[0])),
+                  Reaction.ANSWERED,
+                  new WireAnswer(code, 1, 1, false, "", Map.of(), new byte[0], "")),
               BodyKind.NONE,
               "",
               Timing.IN_TIME));

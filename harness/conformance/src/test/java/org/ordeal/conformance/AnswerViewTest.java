@@ -21,7 +21,7 @@ class AnswerViewTest {
     return AnswerView.of(
         new Observation(
             Reaction.ANSWERED,
-            new WireAnswer(0, 1, 1, binary, "", fields, body.getBytes(StandardCharsets.UTF_8))),
+            new WireAnswer(0, 1, 1, binary, "", fields, body.getBytes(StandardCharsets.UTF_8), "")),
         BodyKind.JSON,
         "",
         UnaryOperator.identity());

@@ -67,7 +67,7 @@ class CaseRetriesTest {
   }
 
   private static Transcript transcript(ConformanceCase of, int code) {
-    WireAnswer answer = new WireAnswer(code, 1, 1, false, "", Map.of(), new byte[0]);
+    WireAnswer answer = new WireAnswer(code, 1, 1, false, "", Map.of(), new byte[0], "");
     return new Transcript(
         of,
         new PassNames(TARGET, "abcdef", 0),

@@ -72,38 +72,6 @@ public record CheckResult(
         .allMatch(entry -> entry.getValue() <= counts.getOrDefault(entry.getKey(), 0L));
   }
 
-  /** Makes a result that has no anomalies beyond its examples. */
-  public CheckResult(
-      String check,
-      Verdict verdict,
-      String reason,
-      long operations,
-      double seconds,
-      Map<String, Long> counts,
-      List<Anomaly> anomalies,
-      Map<String, Object> details,
-      List<Explanation> explanations,
-      List<Occurrences> occurrences,
-      @Nullable String inconclusive,
-      Map<String, Long> waived,
-      @Nullable ObligationLog statuses) {
-    this(
-        check,
-        verdict,
-        reason,
-        operations,
-        seconds,
-        counts,
-        anomalies,
-        details,
-        explanations,
-        occurrences,
-        inconclusive,
-        waived,
-        statuses,
-        anomalies);
-  }
-
   /** Makes a result of a check that judged everything, and in which no fault explains anything. */
   public CheckResult(
       String check,

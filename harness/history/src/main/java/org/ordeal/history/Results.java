@@ -360,17 +360,7 @@ public record Results(
 
     /** Makes one without times. */
     public Failure(String message, Map<AnomalyKind, Long> anomalies, List<String> unrecovered) {
-      this(message, anomalies, unrecovered, null, null);
-    }
-
-    /** Makes one without evidence. */
-    public Failure(
-        String message,
-        Map<AnomalyKind, Long> anomalies,
-        List<String> unrecovered,
-        @Nullable Span acknowledged,
-        @Nullable DefectMatch known) {
-      this(message, anomalies, unrecovered, acknowledged, known, null, FailureEvidence.NONE);
+      this(message, anomalies, unrecovered, null, null, null, FailureEvidence.NONE);
     }
 
     /** Returns the same failure as a known defect or, for null, as a new one. */

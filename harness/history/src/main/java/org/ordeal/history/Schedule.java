@@ -121,30 +121,6 @@ public record Schedule(
       traits = Objects.requireNonNullElse(traits, FaultTraits.UNKNOWN);
     }
 
-    /** An entry without stakes. */
-    public Entry(
-        long atMillis,
-        long durationMillis,
-        String fault,
-        FaultTarget target,
-        List<String> nodes,
-        Map<String, Object> attributes,
-        @Nullable Trigger when,
-        List<Role> roles,
-        FaultTraits traits) {
-      this(
-          atMillis,
-          durationMillis,
-          fault,
-          target,
-          nodes,
-          attributes,
-          when,
-          roles,
-          traits,
-          List.of());
-    }
-
     /** An entry that the clock starts, on nodes of exactly these names; its traits are unknown. */
     public Entry(
         long atMillis,
@@ -162,7 +138,8 @@ public record Schedule(
           attributes,
           null,
           List.of(),
-          FaultTraits.UNKNOWN);
+          FaultTraits.UNKNOWN,
+          List.of());
     }
 
     /** Returns its planned end, in milliseconds since the start of the load. */

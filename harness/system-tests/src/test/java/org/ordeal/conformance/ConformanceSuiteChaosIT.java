@@ -199,7 +199,8 @@ class ConformanceSuiteChaosIT {
         answer.binary(),
         answer.remark(),
         answer.fields(),
-        body);
+        body,
+        "");
   }
 
   /** Returns whether a case that passed differs once all answers to a request are changed. */

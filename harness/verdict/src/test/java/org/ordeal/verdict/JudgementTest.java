@@ -264,7 +264,8 @@ class JudgementTest {
         List.of(),
         null,
         Map.of(),
-        null);
+        null,
+        anomalies);
   }
 
   private static Judgement judgement(

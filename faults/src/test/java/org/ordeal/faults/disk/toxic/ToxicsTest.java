@@ -46,7 +46,7 @@ class ToxicsTest {
             DiskToxic.full("t", 0),
             DiskToxic.error("t", "read"),
             DiskToxic.hang("t").onOperations("read", "open"),
-            DiskToxic.hang("t").withToxicity(0.5))) {
+            new DiskToxic("t", DiskToxic.DISK_STALL, "both", 0.5, Map.of()))) {
       assertThat(standsStill(toxic)).as("%s", toxic).isFalse();
     }
   }

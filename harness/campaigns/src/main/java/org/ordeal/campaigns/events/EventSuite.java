@@ -67,11 +67,6 @@ public record EventSuite(Testbed testbed, Invocation invocation) {
       @Nullable RunCost cost,
       Map<TestEvent, ProgramResult> program) {
 
-    /** Makes the results of a test without a program. */
-    public SuiteResult(List<EventResult> events, List<String> table, @Nullable RunCost cost) {
-      this(events, table, cost, Map.of());
-    }
-
     /** Returns each flow of the program with its lines for each event, and then its mistakes. */
     List<String> programLines() {
       Map<String, List<String>> flows = new TreeMap<>();
@@ -278,7 +273,8 @@ public record EventSuite(Testbed testbed, Invocation invocation) {
               .map(one -> EventResult.open(one.event(), EventStatus.NOT_TRIED, why, ""))
               .toList(),
           List.of(),
-          null);
+          null,
+          Map.of());
     }
   }
 

@@ -97,7 +97,8 @@ public record Variants(RunSpec run) implements Function<Candidate, List<Candidat
             Map.of(),
             null,
             cut.roles(),
-            FaultTraits.UNKNOWN));
+            FaultTraits.UNKNOWN,
+            List.of()));
     return schedule.with(faults);
   }
 

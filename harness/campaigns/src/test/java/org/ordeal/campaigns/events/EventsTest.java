@@ -158,7 +158,8 @@ class EventsTest {
         new SuiteResult(
             List.of(result(TestEvent.KILL, Verdict.PASS, 0, true)),
             List.of("OK is sent after"),
-            null);
+            null,
+            Map.of());
     TestReport both =
         new TestReport(first.subject(), first.before(), first.fix(), List.of("+a=b"), after);
 
@@ -229,7 +230,10 @@ class EventsTest {
     TestReport first = report(false, result(TestEvent.POWER_ALL, Verdict.FAIL, 182, false));
     var after =
         new SuiteResult(
-            List.of(result(TestEvent.POWER_ALL, verdict, lost, guaranteed)), List.of(), null);
+            List.of(result(TestEvent.POWER_ALL, verdict, lost, guaranteed)),
+            List.of(),
+            null,
+            Map.of());
     List<String> advice =
         new TestReport(first.subject(), first.before(), first.fix(), List.of(), after).advice();
     assertThat(advice.getFirst()).startsWith(answer);
@@ -265,7 +269,7 @@ class EventsTest {
   private static TestReport report(boolean broken, EventResult... results) {
     return new TestReport(
         new TestedCluster("<title>", "ordeal test", broken, List.of("A caveat.")),
-        new SuiteResult(List.of(results), List.of("OK is sent after"), null),
+        new SuiteResult(List.of(results), List.of("OK is sent after"), null, Map.of()),
         new Fix(Map.of("a", "b")),
         List.of(),
         null);
@@ -317,12 +321,14 @@ class EventsTest {
         new SuiteResult(
             List.of(result(TestEvent.KILL, Verdict.PASS, 0, true)),
             List.of("OK is sent after"),
-            null);
+            null,
+            Map.of());
     SuiteResult restart =
         new SuiteResult(
             List.of(result(TestEvent.RESTART, Verdict.PASS, 0, true)),
             List.of("OK is sent after"),
-            null);
+            null,
+            Map.of());
 
     assertThat(kill.withoutVolumes().verdict()).isEqualTo(Verdict.PASS);
     assertThat(restart.withoutVolumes().verdict()).isEqualTo(Verdict.UNKNOWN);

@@ -36,6 +36,7 @@ import org.ordeal.history.Obligations.ObligationState;
 import org.ordeal.history.Results;
 import org.ordeal.history.Results.DefectMatch;
 import org.ordeal.history.Results.Failure;
+import org.ordeal.history.Results.FailureEvidence;
 import org.ordeal.history.Results.Unavailability;
 import org.ordeal.history.SampleFaults;
 import org.ordeal.history.Schedule;
@@ -276,7 +277,13 @@ final class FakeRun {
     DefectMatch defect = new DefectMatch(id, "", "", Map.of());
     failures.add(
         new Failure(
-            last.message(), last.anomalies(), last.unrecovered(), last.acknowledged(), defect));
+            last.message(),
+            last.anomalies(),
+            last.unrecovered(),
+            last.acknowledged(),
+            defect,
+            null,
+            FailureEvidence.NONE));
     return this;
   }
 
@@ -397,7 +404,8 @@ final class FakeRun {
                         Map.of(),
                         null,
                         List.of(Schedule.Role.LEADER),
-                        SampleFaults.traits(fault, Map.of())))
+                        SampleFaults.traits(fault, Map.of()),
+                        List.of()))
             .toList());
   }
 

@@ -489,7 +489,8 @@ class GateTest {
         List.of(),
         null,
         Map.of(),
-        null);
+        null,
+        List.of(new Anomaly(AnomalyKind.LOST, "t-0", "Gone.", List.of(), AnomalyDetails.NONE)));
   }
 
   @Test

@@ -36,7 +36,8 @@ class VariantsTest {
           Map.of(),
           LOAD_STARTED,
           List.of(Role.LEADER),
-          SampleFaults.traits("partition", Map.of()));
+          SampleFaults.traits("partition", Map.of()),
+          List.of());
 
   private final Entry last =
       new Entry(
@@ -48,7 +49,8 @@ class VariantsTest {
           Map.of(),
           new Trigger(Event.LEADER_ELECTED, 1, "g0", 0, 900),
           List.of(Role.LEADER),
-          SampleFaults.traits("power-loss", Map.of()));
+          SampleFaults.traits("power-loss", Map.of()),
+          List.of());
 
   private final Candidate original = candidate(first, last);
 

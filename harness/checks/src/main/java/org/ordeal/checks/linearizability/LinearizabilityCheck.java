@@ -243,7 +243,8 @@ public class LinearizabilityCheck implements HistoryCheck {
         times.list(),
         verdict == Verdict.FAIL && !unknown.isEmpty() ? "undecided: " + unknown : null,
         Map.of(),
-        unknown.isEmpty() ? writes(timed) : null);
+        unknown.isEmpty() ? writes(timed) : null,
+        anomalies);
   }
 
   /** Ends the obligations of writes: those in front of the counterexample of their object held. */

@@ -56,7 +56,8 @@ class ReproduceCommandTest {
                   Map.of(),
                   new Trigger(Event.LEADER_ELECTED, 1, "g0", 1, 120),
                   List.of(Role.LEADER),
-                  SampleFaults.traits("kill", Map.of()))));
+                  SampleFaults.traits("kill", Map.of()),
+                  List.of())));
 
   private final ReproductionReport report =
       new ReproductionReport(

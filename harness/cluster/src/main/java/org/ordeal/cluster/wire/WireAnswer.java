@@ -41,21 +41,9 @@ public record WireAnswer(
     fields = Map.copyOf(fields);
   }
 
-  /** Makes a command of no particular library. */
-  public WireAnswer(
-      int code,
-      int opaque,
-      int flag,
-      boolean binary,
-      String remark,
-      Map<String, String> fields,
-      byte[] body) {
-    this(code, opaque, flag, binary, remark, fields, body, "");
-  }
-
   /** Returns a success without fields, for steps that no server answers. */
   public static WireAnswer success(byte[] body) {
-    return new WireAnswer(0, 0, ANSWER, false, "", Map.of(), body);
+    return new WireAnswer(0, 0, ANSWER, false, "", Map.of(), body, "");
   }
 
   /** Returns whether it answers a request. */

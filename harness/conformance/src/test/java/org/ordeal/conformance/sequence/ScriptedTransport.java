@@ -17,7 +17,7 @@ final class ScriptedTransport implements Transport {
 
   static Response reply(int code, Map<String, String> fields, List<Message> messages) {
     return new Response(
-        new WireAnswer(code, 0, 1, false, "", fields, new byte[0]),
+        new WireAnswer(code, 0, 1, false, "", fields, new byte[0], ""),
         messages.stream().map(Message::values).toList(),
         () -> fields);
   }

@@ -36,9 +36,6 @@ final class CanaryMetrics {
   Progress progress() {
     return new Progress() {
       @Override
-      public void phase(String phase) {}
-
-      @Override
       public void log(String line) {
         console.log(line);
       }

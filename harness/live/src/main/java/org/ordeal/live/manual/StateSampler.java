@@ -112,10 +112,6 @@ final class StateSampler implements AutoCloseable {
         });
   }
 
-  BrokerWire wire() {
-    return wire;
-  }
-
   /** Returns the direct address of the leader of each group that has one. */
   Map<String, String> leaders() {
     Map<String, String> leaders = new HashMap<>();

@@ -82,17 +82,6 @@ public record SystemTraits(
     storeChoices = List.copyOf(Objects.requireNonNullElse(storeChoices, List.of()));
   }
 
-  /** Creates the traits of a system whose store has the same settings in every run. */
-  public SystemTraits(
-      String title,
-      Lineage lineage,
-      String release,
-      long leaderTimeoutMillis,
-      Set<Behaviour> behaviours,
-      Set<Limitation> unguaranteed) {
-    this(title, lineage, release, leaderTimeoutMillis, behaviours, unguaranteed, List.of());
-  }
-
   /** Returns the traits of the reference broker or a mutant: it guarantees everything. */
   public static SystemTraits reference(String title) {
     return new SystemTraits(
@@ -121,7 +110,7 @@ public record SystemTraits(
    */
   public static SystemTraits undeclared(String title) {
     return new SystemTraits(
-        title, Lineage.UNDECLARED, "", 0, Set.of(Behaviour.MAPPED_LOG), Set.of());
+        title, Lineage.UNDECLARED, "", 0, Set.of(Behaviour.MAPPED_LOG), Set.of(), List.of());
   }
 
   /** Returns whether brokers with these properties have the timer wheel, which pops need too. */

@@ -54,17 +54,6 @@ public record RunSpec(
     }
   }
 
-  /** Makes a run whose servers keep their files. */
-  public RunSpec(
-      String system,
-      Servers cluster,
-      LoadSpec load,
-      FaultSpec faults,
-      Requirement requirement,
-      long seed) {
-    this(system, cluster, load, faults, requirement, seed, null);
-  }
-
   public RunSpec withRollout(@Nullable Rollout other) {
     return new RunSpec(system, cluster, load, faults, requirement, seed, other);
   }
@@ -85,7 +74,8 @@ public record RunSpec(
         new LoadSpec(workload, Duration.ofMinutes(1), null, null, LoadShape.DEFAULT, false),
         new FaultSpec(List.of(), null, Duration.ofMinutes(1)),
         Requirement.DOCUMENTED,
-        1);
+        1,
+        null);
   }
 
   public RunSpec withSystem(String other) {

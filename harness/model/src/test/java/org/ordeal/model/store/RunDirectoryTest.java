@@ -57,7 +57,8 @@ class RunDirectoryTest {
                 schedule,
                 Duration.ofSeconds(9)),
             Requirement.KEEPS,
-            7);
+            7,
+            null);
     RunInfo info =
         SampleRuns.info(spec, new Guarantee(true, false, Set.of(1), "It keeps."), "log")
             .measured(900, 300);

@@ -10,7 +10,7 @@ import org.ordeal.runner.nemesis.FaultStatus;
 public interface Progress {
 
   /** Reports that a stage begins. */
-  void phase(String phase);
+  default void phase(String phase) {}
 
   /** Reports an event on its own line. */
   void log(String line);
@@ -36,13 +36,13 @@ public interface Progress {
    * @param perSecond operations that ended in the last second
    * @param active active faults, in words; empty for none
    */
-  void tick(
+  default void tick(
       double elapsedSeconds,
       double totalSeconds,
       long attempted,
       long ok,
       double perSecond,
-      String active);
+      String active) {}
 
   /** Ends the live line, if there is one. */
   default void end() {}
@@ -72,13 +72,7 @@ public interface Progress {
       }
 
       @Override
-      public void phase(String phase) {}
-
-      @Override
       public void log(String line) {}
-
-      @Override
-      public void tick(double e, double t, long a, long ok, double perSecond, String active) {}
     };
   }
 }

@@ -39,7 +39,8 @@ class FaultActionTest {
                 Map.of(),
                 null,
                 List.of(),
-                SampleFaults.traits(name, Map.of())),
+                SampleFaults.traits(name, Map.of()),
+                List.of()),
             1);
 
     brokers.pid = OptionalLong.of(1);
@@ -61,7 +62,8 @@ class FaultActionTest {
     Map<String, Object> offset = Map.of("offset_ms", Long.toString(hours * 3_600_000));
     var traits = SampleFaults.traits(name, offset);
     var entry =
-        new Schedule.Entry(0, 0, name, FaultTarget.ONE, nodes, offset, null, List.of(), traits);
+        new Schedule.Entry(
+            0, 0, name, FaultTarget.ONE, nodes, offset, null, List.of(), traits, List.of());
     FaultAction action = new FaultAction(0, entry, 1);
     action.endNanos = 5_000_000_000L;
 

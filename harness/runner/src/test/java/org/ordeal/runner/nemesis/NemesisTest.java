@@ -165,7 +165,8 @@ class NemesisTest {
             Map.of(),
             new Trigger(Schedule.Event.LEADER_ELECTED, 1, null, 0, 0, inferred),
             List.of(Schedule.Role.FOLLOWER),
-            SampleFaults.traits("kill", Map.of()));
+            SampleFaults.traits("kill", Map.of()),
+            List.of());
     Fault fault = FakeFault.of("kill", FaultRequirement.PROCESS, "one");
 
     assertThat(executed(fault, entry).faults()).hasSize(entries);
@@ -208,7 +209,8 @@ class NemesisTest {
             Map.of(),
             null,
             roles,
-            SampleFaults.traits("kill", Map.of()));
+            SampleFaults.traits("kill", Map.of()),
+            List.of());
     Brokers brokers = new Brokers(clock, "n0", "n1");
     brokers.leader = "n0";
     try (NemesisJournal journal =

@@ -105,6 +105,7 @@ class RoleBindingTest {
         Map.of(),
         null,
         Arrays.asList(roles),
-        SampleFaults.traits(fault, Map.of()));
+        SampleFaults.traits(fault, Map.of()),
+        List.of());
   }
 }

@@ -107,7 +107,8 @@ final class FakeCheck implements HistoryCheck {
             List.of(),
             null,
             Map.of(),
-            null)
+            null,
+            anomalies)
         .withStatuses(
             new ObligationLog(
                 send ->

@@ -311,7 +311,12 @@ class CausesTest {
         List.of(),
         null,
         Map.of(),
-        null);
+        null,
+        java.util.Arrays.stream(kinds)
+            .map(
+                kind ->
+                    new Anomaly(kind, "q0", "It is wrong.", List.of(shown), AnomalyDetails.NONE))
+            .toList());
   }
 
   /** Two of three replicas lose power while the third is frozen: the cut is the cause. */

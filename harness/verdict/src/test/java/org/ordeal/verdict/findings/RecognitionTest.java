@@ -26,6 +26,7 @@ import org.ordeal.history.LossCause;
 import org.ordeal.history.Operation;
 import org.ordeal.history.Results;
 import org.ordeal.history.Results.Failure;
+import org.ordeal.history.Results.FailureEvidence;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.model.configuration.Configuration;
@@ -412,7 +413,15 @@ class RecognitionTest {
     Results cut = results("epoch-file");
     long start = cut.faults().getFirst().startNanos();
     Failure.Span lastSecond = new Failure.Span(start - 1_000_000_000, start);
-    Failure lost = new Failure("Gone.", Map.of(AnomalyKind.LOST, 5L), List.of(), lastSecond, null);
+    Failure lost =
+        new Failure(
+            "Gone.",
+            Map.of(AnomalyKind.LOST, 5L),
+            List.of(),
+            lastSecond,
+            null,
+            null,
+            FailureEvidence.NONE);
     String info = Files.readString(RUNS.resolve("epoch-file/run.json"));
     String results = Documents.text(cut.withFailures(List.of(lost)));
     Files.writeString(

@@ -197,7 +197,8 @@ class LimitationsTest {
             times.list(),
             null,
             Map.of(),
-            null);
+            null,
+            examples);
     Set<AnomalyKind> found = EnumSet.noneOf(AnomalyKind.class);
     anomalies.forEach(anomaly -> found.add(anomaly.kind()));
     RunInfo run = SampleRuns.info(RunSpec.of("log").withCluster(cluster), KEEPS);
