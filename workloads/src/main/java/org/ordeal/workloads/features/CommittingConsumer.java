@@ -56,8 +56,8 @@ public record CommittingConsumer(ClientEnvironment environment, Operations opera
   }
 
   /**
-   * Consumes to the end of some queues, and records {@code settle}: ok once the committed offset is
-   * the end of each, fail if the deadline comes first.
+   * Consumes until the committed offset of each queue is its end. Records a failed {@code settle}
+   * if the deadline comes first.
    */
   public void settle(List<Layout.Queue> queues, long deadlineNanos) throws InterruptedException {
     try (Readers _ = Readers.ofQueues(environment.recorder(), queues, this::of)) {

@@ -482,8 +482,10 @@ final class DeliveryRules {
     // The broker chooses the queues of a pop, and may fill it from others.
     TreeSet<Long> full = fullPops.getOrDefault(first.key(), new TreeSet<>());
     Optional<RiskInterval> idle =
-        LongStream.of(due, first.nanos() - MAX_DELIVERY_DELAY - SECOND, recovered)
-            .limit(disrupted ? 3 : full.isEmpty() ? 1 : 2)
+        LongStream.concat(
+                LongStream.of(due, recovered, first.nanos() - MAX_DELIVERY_DELAY - SECOND)
+                    .limit(disrupted ? 3 : 1),
+                full.subSet(due, first.nanos()).stream().mapToLong(Long::longValue))
             .filter(from -> due <= from && from + MAX_DELIVERY_DELAY < first.nanos())
             .filter(from -> times.subSet(from + 1, from + MAX_DELIVERY_DELAY).isEmpty())
             .filter(from -> full.subSet(from + 1, from + MAX_DELIVERY_DELAY).isEmpty())
@@ -535,7 +537,8 @@ final class DeliveryRules {
           what,
           again.witness(message),
           sinceRecovery(risk.toNanos(), again.nanos()),
-          risk);
+          risk,
+          Risk.WALL_CLOCK.during(first.nanos(), again.nanos()));
     }
   }
 
@@ -576,7 +579,14 @@ final class DeliveryRules {
           since < dead.time() - MAX_DELIVERY_DELAY
               ? Risk.CONSUMER_BACKLOG.during(since, dead.time())
               : own;
-      late(message, what, dead, sinceRecovery(last, dead.time()), own, backlog);
+      late(
+          message,
+          what,
+          dead,
+          sinceRecovery(last, dead.time()),
+          own,
+          backlog,
+          Risk.WALL_CLOCK.during(last, dead.time()));
     }
   }
 

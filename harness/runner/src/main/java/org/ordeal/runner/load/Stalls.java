@@ -144,7 +144,10 @@ public final class Stalls {
     }
     SendOp send = history.send(seen.message());
     String group = Subscription.groupOf(seen.key());
-    level(send == null ? seen.key() : send.key(), seen.message()).ifPresent(done::add);
+    if (seen.path()
+        != ReadPath.ROUND_READ) { // which also finds what was delivered before the fault
+      level(send == null ? seen.key() : send.key(), seen.message()).ifPresent(done::add);
+    }
     if (send == null) {
       if (!group.isEmpty() || MessageType.of(seen.key()).isHeld()) {
         backlog.add(List.of(seen.key(), seen.message()));

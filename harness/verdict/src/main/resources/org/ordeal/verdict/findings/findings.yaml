@@ -839,7 +839,7 @@
   title: A closed connection keeps its share of the queues for two minutes
   assessment:
     harm: OUTAGE
-    likelihood: RARE
+    likelihood: OCCASIONAL
     needs: A consumer's heartbeat times out, for example because the broker pauses or its disk stalls.
     status: UNREPORTED
   releases: {since: 5.5.1, orEarlier: true, seen: [5.5.1]}
@@ -847,9 +847,9 @@
   signatures:
     runs:
       - anomalies: [late-delivery]
-        trace: 'new consumer connected, group: (?<group>\S+) .*? ! R:' # Netty writes ! for a closed channel
+        trace: 'new consumer connected, group: (?!ordeal-push-pop )(?<group>\S+) .*? ! R:' # Netty writes ! for a closed channel
         # It expires after 120 s, is found within 10 s, and a client rebalances within 20 s.
-        fault: {effects: [stalls-syncs, silences, slows-process, cuts-network, ends-process], hits: BROKER, lasts: true, withinSeconds: 150}
+        fault: {effects: [stalls-syncs, silences, slows-process], hits: BROKER, lasts: true, withinSeconds: 150}
   remedy:
     text: No remedy is known. The broker drops the connection after channelExpiredTimeout.
   analysis:
@@ -1064,8 +1064,8 @@
         match: [{observed: absent}, {observed: short-queue}]
         fault: {effects: [ends-process], hits: BROKER, sinceSeconds: 0, lasts: true, onNode: true}
   remedy:
-    text: No remedy is known but a release before 5.2.0.
-    trial: 5.1.0 passed the same test.
+    text: The only known remedy is a release older than 5.2.0.
+    trial: Release 5.1.0 passed the same test.
   analysis:
     effect: After a kill, some offsets return another queue's message, or none.
     cause: |-

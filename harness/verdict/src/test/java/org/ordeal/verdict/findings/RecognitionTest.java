@@ -184,7 +184,7 @@ class RecognitionTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"silences", "slows-process", "cuts-network"})
+  @CsvSource({"silences", "slows-process"})
   void shouldKnowAClosedConsumerWhateverHeldUpItsHeartbeat(String effect) throws IOException {
     assertThat(ids("closed-consumer", "stalls-syncs", effect)).containsExactly("closed-consumer");
   }

@@ -717,6 +717,17 @@ class GroupsCheckTest {
     assertFinds(anomaly);
   }
 
+  @Test
+  void shouldLetARetryComeLateThatWasScheduledByAWrongClock() {
+    join();
+    send(1, "a", "b", "c");
+    at(2).nemesis(OperationType.INVOKE, "clock", Map.of("stage", "inject"));
+    queue.forEach(value -> giveBack(3, value));
+    at(4).nemesis(OperationType.INFO, "clock", Map.of("stage", "healed")).event(new CaughtUp());
+    queue.forEach(value -> consume(140, value));
+    assertFinds(null);
+  }
+
   @ParameterizedTest
   @CsvSource({"60,", "140, late-delivery"})
   void shouldWantADeadLetterSoonAfterTheRecovery(int buried, String anomaly) {
