@@ -1,6 +1,7 @@
 package org.ordeal.reports;
 
 import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toList;
 import static org.ordeal.history.Obligations.ObligationState.WAIVED;
 
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.ResourceBundle;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
@@ -151,21 +153,23 @@ public record Headline(String what, String who, @Nullable Failure failure) {
     if (results.followerOnly() > 0) {
       return onSlavesOnly(results);
     }
+    return new Headline(
+        all > 0 && messages.served() == all
+            ? "None of %s acknowledged messages was lost".formatted(Figures.count(all))
+            : "No guarantee was violated",
+        waived(results).map(one -> one + ".").collect(joining(" ")));
+  }
+
+  /** Says what happened to each kind of waived obligation, without full stops. */
+  public static Stream<String> waived(Results results) {
+    long all = results.messages().acknowledged();
     return results.obligations().counts().stream()
         .filter(count -> count.state() == WAIVED)
         .flatMap(
             count ->
                 AnomalyKind.named(count.reason())
-                    .map(kind -> of(kind, count.count(), all))
-                    .stream())
-        .findFirst()
-        .map(Headline::asWaived)
-        .orElse(
-            new Headline(
-                all > 0 && messages.served() == all
-                    ? "None of %s acknowledged messages was lost".formatted(Figures.count(all))
-                    : "No guarantee was violated",
-                ""));
+                    .map(kind -> of(kind, count.count(), all).asWaived().what)
+                    .stream());
   }
 
   private static Headline onSlavesOnly(Results results) {

@@ -56,8 +56,7 @@ public record WritesAfterFault(FaultRecord fault, boolean resumed, long nanos, S
       description = outages.isEmpty() ? "" : "writes went on";
     } else if (whole.fromNanos() - effect > SECOND) {
       description =
-          "writes went on for %s, then stopped for %s"
-              .formatted(time(whole.fromNanos() - effect), time(nanos));
+          "longest outage %s, after %s".formatted(time(nanos), time(whole.fromNanos() - effect));
     } else {
       nanos = whole.toNanos() - effect;
       description = "writes resumed after " + time(nanos);
@@ -68,7 +67,7 @@ public record WritesAfterFault(FaultRecord fault, boolean resumed, long nanos, S
       description +=
           queue.unended()
               ? ", but some queues took no more writes"
-              : ", but some queues took none for " + time(queue.nanos());
+              : "; worst queue " + time(queue.nanos());
     }
     return new WritesAfterFault(fault, !whole.unended(), nanos, description);
   }
@@ -78,6 +77,12 @@ public record WritesAfterFault(FaultRecord fault, boolean resumed, long nanos, S
     return outages
         .flatMap(one -> one.windows().stream())
         .filter(one -> one.fromNanos() < until)
+        // The next fault's window opens a little before that fault, with the sends that it cuts
+        // off.
+        .filter(
+            one ->
+                one.toNanos() <= until
+                    || one.fromNanos() <= Math.max(from + SECOND, until - SECOND))
         .map(one -> new Window(Math.max(from, one.fromNanos()), one.toNanos(), one.unended()))
         .filter(one -> one.nanos() >= MIN_OUTAGE)
         .max(Comparator.comparing(Window::unended).thenComparingLong(Window::nanos))

@@ -71,8 +71,10 @@ final class HeadlineTest {
     var waived =
         new Obligations.Count(
             Category.OFFSET_COMMIT, ObligationState.WAIVED, "group-offset-regression", 2);
-    assertThat(pass(Map.of(), new Obligations(List.of(waived))))
-        .isEqualTo("A consumer group lost its committed offset 2 times, as these settings allow");
+    assertThat(
+            Headline.of(results(Verdict.PASS, Map.of(), new Obligations(List.of(waived)))).line())
+        .startsWith("None of 3,307 acknowledged messages was lost.")
+        .endsWith("A consumer group lost its committed offset 2 times, as these settings allow.");
   }
 
   @Test

@@ -26,9 +26,11 @@ final class WritesAfterFaultTest {
           * | 10500 | 10540 | false | writes went on
           * |  2000 | 10200 | false | writes went on
           * | 30100 | 39000 | false | writes went on
-          * | 20400 | 22400 | false | writes went on for 10 s, then stopped for 2 s
+          * | 20400 | 22400 | false | longest outage 2 s, after 10 s
+          * | 29800 | 39000 | false | writes went on
+          * | 25400 | 39400 | false | longest outage 14 s, after 15 s
           * | 10400 | 50400 | true  | writes did not resume in the remaining 40 s of the load
-          q | 10400 | 19400 | false | writes went on, but some queues took none for 9 s
+          q | 10400 | 19400 | false | writes went on; worst queue 9 s
           """)
   void shouldCountFromTheEffect(String key, long from, long to, boolean unended, String text) {
     Window window = new Window(from * MILLI, to * MILLI, unended);

@@ -302,7 +302,7 @@ public final class Campaign<R> {
               && !run.results().failedOnlyByKnownExposure();
       boolean late = !rest.isEmpty() && invocation.nanosLeft() < 0;
       if (late) {
-        testbed.output().log("No time is left for the last %d rounds.".formatted(rest.size()));
+        testbed.output().log("No time is left for the remaining faults.");
       }
       if (rest.isEmpty()
           || late

@@ -173,8 +173,7 @@ public final class Outcomes {
     if (cause == null) {
       return new SendOutcome(Certainty.FAILED, text(failure));
     }
-    SendOutcome ofCause = of(cause);
-    return new SendOutcome(ofCause.kind(), shorten(text(failure) + ": " + ofCause.reason()));
+    return of(cause); // The wrapper only counts the attempts.
   }
 
   /**

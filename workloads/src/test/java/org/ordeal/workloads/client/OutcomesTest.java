@@ -127,4 +127,12 @@ class OutcomesTest {
 
     assertThat(outcome.reason()).hasSizeLessThan(200).doesNotContain("\n").startsWith("1 SYSTEM");
   }
+
+  @Test
+  void shouldNameTheCauseThatAProducerHasWrapped() {
+    var wrapped =
+        new MQClientException("Send [1] times, still failed", new RemotingConnectException("n0"));
+
+    assertThat(Outcomes.of(wrapped).reason()).startsWith("RemotingConnectException");
+  }
 }

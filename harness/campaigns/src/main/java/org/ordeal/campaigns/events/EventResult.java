@@ -172,7 +172,11 @@ public record EventResult(
               .formatted(Figures.count(round.messages().lost()), all);
     } else if (missing > 0 || round.obligations().count(WAIVED) > 0) {
       outcome = missing > 0 ? EventStatus.LOST : EventStatus.AT_RISK;
-      what = Headline.of(round).what();
+      what =
+          Headline.waived(round)
+              .filter(_ -> missing == 0)
+              .findFirst()
+              .orElse(Headline.of(round).what());
     }
     List<String> writes = new ArrayList<>();
     List<WritesAfterFault> outages =

@@ -182,9 +182,11 @@ public final class Console implements Output {
       String line =
           ("fault %2d  %-" + width + "s  %-10s  %s")
               .formatted(proof.number() + 1, title(proof), verdict, after.description());
-      (json ? err : out).println(coloured(line.strip(), proof.verdict()));
+      (json ? err : out).println(coloured(wrapped(line.strip()), proof.verdict()));
       if (!progress.brief && !results.reason().contains(proof.message())) {
         summary("  " + proof.message());
+      } else if (results.verdict() == Verdict.PASS && proof.verdict() == Verdict.UNKNOWN) {
+        paragraph("  " + proof.message());
       }
     }
   }
@@ -211,14 +213,16 @@ public final class Console implements Output {
       paragraph("also: " + (progress.brief ? other.brief() : other.line()));
       other.label().filter(_ -> !progress.brief).ifPresent(this::paragraph);
     }
-    if (!progress.brief || results.verdict() == Verdict.UNKNOWN) {
+    if (!progress.brief
+        || (results.verdict() == Verdict.UNKNOWN && results.inconclusive().isEmpty())) {
       paragraph(results.reason());
     } else {
       for (Caveat caveat : Caveat.values()) {
         caveat.in(results.reason()).forEach(this::paragraph);
       }
     }
-    if (results.verdict() == Verdict.FAIL) {
+    if (results.verdict() == Verdict.FAIL
+        || (progress.brief && results.verdict() == Verdict.UNKNOWN)) {
       results.inconclusive().forEach(why -> paragraph("undecided: " + why.message()));
     }
   }

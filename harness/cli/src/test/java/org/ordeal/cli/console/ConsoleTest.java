@@ -47,6 +47,11 @@ final class ConsoleTest {
         .add(Documents.tree(new InconclusiveReason(InconclusiveReason.Kind.HARNESS, "No space.")));
     assertThat(outcome(run, Documents.strict("results", tree, Results.class), false))
         .contains("undecided: No space.");
+
+    tree.put("verdict", "unknown").put("reason", "The run proves nothing: No space.");
+    assertThat(outcome(run, Documents.strict("results", tree, Results.class), false))
+        .containsOnlyOnce("proves nothing")
+        .containsOnlyOnce("No space.");
   }
 
   @Test

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 public enum Caveat {
   LOGGED_DEFECT("The log of %s shows a known defect: %s (%s)."),
   UNWAIVED_SHARE(
-      "%d %% of %d deliveries were judged without a waiver; for %d %%, no waiver could have covered a repeat.");
+      "%d %% of %d deliveries were judged without a waiver; for %d %%, any repeat would have failed the run.");
 
   private final String format;
 

@@ -89,6 +89,10 @@ public record HistoryFile(
           continue;
         }
         lastNanos = operation.time();
+        if (attempt.phase() == Phase.BEFORE && lastNanos > phases.firstFaultNanos()) {
+          // The fault has hit this attempt, so its time is no part of the baseline.
+          attempt = new TimedAttempt(attempt.invocation(), Phase.DURING, attempt.dueNanos());
+        }
         latency.record(attempt, operation.type(), lastNanos);
         // A send that timed out took at least as long: what succeeds is the faster part.
         if (LogOperations.writes(operation.f())

@@ -209,14 +209,14 @@ final class RunFacts {
    * @param why null where nothing is wrong with the cluster
    */
   void endsBefore(int fault, NoteKind kind, @Nullable String why) {
-    int left = faults().size() - fault;
+    List<String> left = faults().stream().skip(fault).map(FaultRecord::fault).toList();
     faultsOfThisCluster = fault > 0 ? fault : faultsOfThisCluster;
-    if (fault > 0 && left > 0 && why != null) {
+    if (fault > 0 && !left.isEmpty() && why != null) {
       notes.add(
           new Note(
               kind,
-              "Skipped the last %d of the planned faults on this cluster because %s."
-                  .formatted(left, why)));
+              "Skipped the last %d of the planned faults (%s) on this cluster because %s."
+                  .formatted(left.size(), String.join(", ", new LinkedHashSet<>(left)), why)));
     }
   }
 

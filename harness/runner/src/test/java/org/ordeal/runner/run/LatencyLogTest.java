@@ -34,6 +34,7 @@ class LatencyLogTest {
   private Recorder recorder;
   private RecordedProcess process;
   private boolean steady;
+  private long faultMillis = 4_000;
 
   /** Begins with a cold send of 2 s, and 200 fast ones. A fault begins at 4 s. */
   @BeforeEach
@@ -63,6 +64,16 @@ class LatencyLogTest {
             "refused 680 10 ms 10 ms 10 ms – 10 ms");
     assertThat(cost(run).sendP99Millis()).isCloseTo(6_690, within(20.0));
     assertThat(cost(run).quietP99Millis()).isCloseTo(10, within(0.1));
+  }
+
+  @Test
+  void shouldKeepASendThatTheFirstFaultHitsOutOfTheBaseline() throws IOException {
+    faultMillis = 4_005;
+    send("q0", 1, 3_000, false);
+    send("q0", 1, 10, true);
+
+    assertThat(page(write()))
+        .contains("before faults 200 10 ms 10 ms 10 ms – 10 ms", "during faults 2");
   }
 
   @Test
@@ -117,7 +128,7 @@ class LatencyLogTest {
         new HistoryFile(
                 List.of(directory.resolve("c0")),
                 List.of(new LoadCarried().at(0, 2_000 * MILLI)),
-                new Phases(4_000 * MILLI, Long.MAX_VALUE),
+                new Phases(faultMillis * MILLI, Long.MAX_VALUE),
                 Long.MAX_VALUE,
                 0)
             .write(run, steady);
