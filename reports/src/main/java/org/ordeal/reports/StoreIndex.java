@@ -59,7 +59,11 @@ public final class StoreIndex {
     }
 
     public String headline() {
-      return results == null ? "" : Headline.of(results).what();
+      if (results == null) {
+        return "";
+      }
+      Headline headline = Headline.of(results);
+      return results.verdict() == Verdict.PASS ? headline.line() : headline.what();
     }
 
     /** Returns whether the process that carries it out is still there. */

@@ -3,6 +3,7 @@ package org.ordeal.reports;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.Results;
@@ -34,7 +35,7 @@ public record WritesAfterFault(FaultRecord fault, boolean resumed, long nanos, S
   }
 
   static List<WritesAfterFault> of(List<FaultRecord> faults, List<Unavailability> outages) {
-    return faults.stream().map(fault -> of(fault, until(fault, faults), outages)).toList();
+    return faults.stream().map(fault -> of(fault, faults, outages)).toList();
   }
 
   private static long until(FaultRecord fault, List<FaultRecord> faults) {
@@ -45,9 +46,18 @@ public record WritesAfterFault(FaultRecord fault, boolean resumed, long nanos, S
         .reduce(end + GRACE_PERIOD, Math::min);
   }
 
-  private static WritesAfterFault of(FaultRecord fault, long until, List<Unavailability> outages) {
+  private static WritesAfterFault of(
+      FaultRecord fault, List<FaultRecord> all, List<Unavailability> outages) {
     long effect = fault.effectNanos();
-    Window whole = longest(outages.stream().filter(one -> one.key().equals("*")), effect, until);
+    long until = until(fault, all);
+    // The next fault's window opens a little before that fault, with the sends that it cuts off.
+    long next =
+        all.stream().anyMatch(one -> one.startNanos() == until)
+            ? Math.max(effect + SECOND, until - SECOND)
+            : until;
+    Predicate<Window> own =
+        one -> one.fromNanos() < until && (one.toNanos() <= until || one.fromNanos() <= next);
+    Window whole = longest(outages.stream().filter(one -> one.key().equals("*")), effect, own);
     long nanos = whole.nanos();
     String description;
     if (whole.unended()) {
@@ -62,7 +72,7 @@ public record WritesAfterFault(FaultRecord fault, boolean resumed, long nanos, S
       description = "writes resumed after " + time(nanos);
     }
     // A single queue is written less often, so its windows are always a little longer.
-    Window queue = longest(outages.stream(), effect, until);
+    Window queue = longest(outages.stream(), effect, own);
     if (queue.nanos() > nanos + 2 * SECOND) {
       description +=
           queue.unended()
@@ -72,17 +82,11 @@ public record WritesAfterFault(FaultRecord fault, boolean resumed, long nanos, S
     return new WritesAfterFault(fault, !whole.unended(), nanos, description);
   }
 
-  /** Returns the longest window that begins before one time, without its part before another. */
-  private static Window longest(Stream<Unavailability> outages, long from, long until) {
+  /** Returns the longest of a fault's own windows, without its part before a time. */
+  private static Window longest(Stream<Unavailability> outages, long from, Predicate<Window> own) {
     return outages
         .flatMap(one -> one.windows().stream())
-        .filter(one -> one.fromNanos() < until)
-        // The next fault's window opens a little before that fault, with the sends that it cuts
-        // off.
-        .filter(
-            one ->
-                one.toNanos() <= until
-                    || one.fromNanos() <= Math.max(from + SECOND, until - SECOND))
+        .filter(own)
         .map(one -> new Window(Math.max(from, one.fromNanos()), one.toNanos(), one.unended()))
         .filter(one -> one.nanos() >= MIN_OUTAGE)
         .max(Comparator.comparing(Window::unended).thenComparingLong(Window::nanos))

@@ -119,7 +119,10 @@ public final class Console implements Output {
   }
 
   private String wrapped(String text) {
-    String named = progress.names.in(text);
+    return folded(progress.names.in(text));
+  }
+
+  private String folded(String named) {
     return progress.brief
         ? named.replaceAll(
             "(?m)(?:^|\\G)(?=.{%d})(.{1,%d}|\\S+) ".formatted(COLUMNS - 1, COLUMNS - 2), "$1\n  ")
@@ -182,10 +185,12 @@ public final class Console implements Output {
       String line =
           ("fault %2d  %-" + width + "s  %-10s  %s")
               .formatted(proof.number() + 1, title(proof), verdict, after.description());
-      (json ? err : out).println(coloured(wrapped(line.strip()), proof.verdict()));
+      (json ? err : out).println(coloured(folded(line.strip()), proof.verdict()));
       if (!progress.brief && !results.reason().contains(proof.message())) {
         summary("  " + proof.message());
-      } else if (results.verdict() == Verdict.PASS && proof.verdict() == Verdict.UNKNOWN) {
+      } else if (progress.brief
+          && results.verdict() == Verdict.PASS
+          && proof.verdict() == Verdict.UNKNOWN) {
         paragraph("  " + proof.message());
       }
     }

@@ -89,11 +89,7 @@ public record HistoryFile(
           continue;
         }
         lastNanos = operation.time();
-        if (attempt.phase() == Phase.BEFORE && lastNanos > phases.firstFaultNanos()) {
-          // The fault has hit this attempt, so its time is no part of the baseline.
-          attempt = new TimedAttempt(attempt.invocation(), Phase.DURING, attempt.dueNanos());
-        }
-        latency.record(attempt, operation.type(), lastNanos);
+        latency.record(ended(attempt, lastNanos), operation.type(), lastNanos);
         // A send that timed out took at least as long: what succeeds is the faster part.
         if (LogOperations.writes(operation.f())
             && operation.type() != OperationType.FAIL
@@ -102,11 +98,18 @@ public record HistoryFile(
         }
       }
       for (TimedAttempt unanswered : open.values()) {
-        latency.record(unanswered, OperationType.INFO, lastNanos);
+        latency.record(ended(unanswered, lastNanos), OperationType.INFO, lastNanos);
       }
       latency.endLoad(lastNanos);
     }
     return new Saturation(before.getValueAtPercentile(50));
+  }
+
+  /** Takes an attempt out of the baseline if the first fault began before its end. */
+  private TimedAttempt ended(TimedAttempt attempt, long nanos) {
+    return attempt.phase() == Phase.BEFORE && nanos > phases.firstFaultNanos()
+        ? new TimedAttempt(attempt.invocation(), Phase.DURING, attempt.dueNanos())
+        : attempt;
   }
 
   /** Returns since when the cluster kept up with the load; 0 if that was never seen. */
