@@ -20,17 +20,20 @@ public enum Disruption {
    * Another leadership began, or the run restarted all brokers; until the cluster has recovered.
    */
   ELECTION,
+  /** An election that no fault explains, until the cluster served again. */
+  UNPROVOKED_ELECTION,
   /** A delayed message was more than three seconds overdue, from its due time until it came. */
   TIMERS_BEHIND,
   /** Such a time without a break that a {@link #BROKER_FAULT} overlaps. */
   TIMER_CATCH_UP,
-  /** A broker reported another role or term. */
-  ROLE_CHANGE,
   /** A send failed after more than a second. */
   SEND_TIMEOUT,
   /** A send succeeded after more than a second. */
   SLOW_SEND,
-  /** A process of the run waited for a processor for most of a sample. */
+  /**
+   * A process of the run waited for a processor for most of a sample; and an election that only
+   * this explains, until the cluster served again.
+   */
   STARVED,
   /** A member of the group joined, left, or changed its queues; or the offsets were reset. */
   REBALANCE,

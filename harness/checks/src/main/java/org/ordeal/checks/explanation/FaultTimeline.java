@@ -150,7 +150,27 @@ public final class FaultTimeline {
             timeline.completed(history, history.op(position));
           }
         });
+    timeline.masterChanges.forEach(timeline::findCause);
     return timeline;
+  }
+
+  /**
+   * Gives an election to a fault from which the cluster had not recovered, or else to starvation.
+   * Only the whole history tells when the cluster had recovered.
+   */
+  private void findCause(FaultWindow election) {
+    election.provoked =
+        election.nodes.isEmpty()
+            || Stream.concat(windows.stream(), masterChanges.stream())
+                .filter(one -> one.provoked && one.beganAt < election.beganAt)
+                .anyMatch(one -> one.recoveredNanos >= election.beganNanos);
+    if (!election.provoked) {
+      long end = Math.min(election.endNanos(Disruption.OUT_OF_SERVICE), sampledNanos);
+      record(Disruption.UNPROVOKED_ELECTION, null, election.beganNanos, end);
+      if (recorded(Disruption.STARVED, null).overlaps(election.beganNanos, election.healedNanos)) {
+        record(Disruption.STARVED, null, election.beganNanos, end);
+      }
+    }
   }
 
   /** Returns the times at which the cluster had a disruption of one of these kinds. */
@@ -323,15 +343,12 @@ public final class FaultTimeline {
     }
   }
 
-  private void masterChanged(List<String> nodes, long sinceNanos, long position) {
+  private void masterChanged(List<String> nodes, long sinceNanos, long nanos, long position) {
     var none =
         new FaultInfo("", -1, FaultTraits.UNKNOWN, FaultTarget.LEADER, nodes, Map.of(), null);
     FaultWindow change = new FaultWindow(none, position, sinceNanos, position);
     change.healedAt = position;
-    change.provoked =
-        nodes.isEmpty()
-            || Stream.concat(windows.stream(), masterChanges.stream())
-                .anyMatch(one -> one.provoked && one.recoveredNanos >= sinceNanos);
+    change.healedNanos = nanos;
     masterChanges.add(change);
     recovery.healed(change);
   }
@@ -341,15 +358,13 @@ public final class FaultTimeline {
       take(change.fault(), change.stage(), nanos, position);
     } else if (event instanceof RoleChanged change) {
       Replicas group = groups.computeIfAbsent(change.group(), name -> new Replicas());
-      if (byNode.put(change.node(), group) != null) {
-        record(Disruption.ROLE_CHANGE, null, nanos, nanos);
-      }
+      byNode.put(change.node(), group);
       roles.take(change, nanos);
       // Roles are polled: the change may have come at any time since the former leader last served.
       long since = group.leaderAt(position).map(lastWriteNanos::get).orElse(nanos);
       if (group.take(change, position)) {
         recovery.elected();
-        masterChanged(List.of(change.node()), since, position);
+        masterChanged(List.of(change.node()), since, nanos, position);
       }
     } else if (event instanceof RolesUnknown) {
       groups.values().forEach(group -> group.forget(position));
@@ -363,7 +378,7 @@ public final class FaultTimeline {
       assumed = unread.window();
     } else if (event instanceof BrokersRestarted restart && !restart.complete()) {
       recovery.faultBegins();
-      masterChanged(List.of(), nanos, position);
+      masterChanged(List.of(), nanos, nanos, position);
     }
     recovery.take(event, position, nanos);
   }

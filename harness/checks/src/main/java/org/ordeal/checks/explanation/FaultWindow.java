@@ -143,9 +143,9 @@ final class FaultWindow {
       case DISK_LOSS -> hit && traits.has(LOSES_DISK);
       case DISK_FAILURE -> hit && traits.has(FAILS_SYNCS, STALLS_SYNCS, FILLS_DISK, FAILS_READS);
       case ELECTION,
+          UNPROVOKED_ELECTION,
           TIMERS_BEHIND,
           TIMER_CATCH_UP,
-          ROLE_CHANGE,
           SEND_TIMEOUT,
           SLOW_SEND,
           STARVED,

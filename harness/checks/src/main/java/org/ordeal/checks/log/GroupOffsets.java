@@ -174,7 +174,10 @@ final class GroupOffsets {
             key,
             new Disappearance(
                 first.invokedAt(), first.completedAt(), queue(key).presentAt, position));
-    if (!explaining.isEmpty() && isWaived(told, undone)) {
+    // An election needs no fault: a starved leader misses its heartbeats.
+    String master = undone.get(undone.size() - 1).node();
+    boolean elected = faults.forgot(master, queue(key).presentAt, position);
+    if ((elected || !explaining.isEmpty()) && isWaived(told, undone)) {
       undone.forEach(commit -> end(commit, NOT_STORED_YET));
       if (offset == 0) {
         goneEarly.add(key);

@@ -192,7 +192,7 @@ public final class LogHistory {
     return this;
   }
 
-  History source() throws IOException {
+  public History source() throws IOException {
     return History.of(HistorySource.of("test", operations));
   }
 

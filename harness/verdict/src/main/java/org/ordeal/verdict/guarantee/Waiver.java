@@ -11,7 +11,6 @@ import static org.ordeal.checks.explanation.Disruption.FILE_DAMAGE;
 import static org.ordeal.checks.explanation.Disruption.MASTER_LOSS;
 import static org.ordeal.checks.explanation.Disruption.REBALANCE;
 import static org.ordeal.checks.explanation.Disruption.REFILLING;
-import static org.ordeal.checks.explanation.Disruption.ROLE_CHANGE;
 import static org.ordeal.checks.explanation.Disruption.TIMER_CATCH_UP;
 import static org.ordeal.checks.explanation.Disruption.UNDECLARED_FAULT;
 import static org.ordeal.checks.explanation.Disruption.UNREACHABLE;
@@ -102,10 +101,10 @@ public enum Waiver {
       by(BROKER_FAULT, HELD_MESSAGE).within(5),
       "A broker delivers first, then stores its progress."),
   UNFLUSHED_OFFSET(
-      by(Set.of(UNRECOVERED, ROLE_CHANGE), OFFSET_FLUSH).within(10).orOverload(),
+      by(UNRECOVERED, OFFSET_FLUSH).within(10).orOverload(),
       "A broker flushes offsets 10 s after its start, then every 5 s (`BrokerController`)."),
   UNCOPIED_OFFSET(
-      by(Set.of(UNRECOVERED, ROLE_CHANGE), OFFSET_REPLICATION).within(13).orOverload(),
+      by(UNRECOVERED, OFFSET_REPLICATION).within(13).orOverload(),
       "A slave copies offsets every 12 s (`SlaveSynchronize`)."),
   REBUILT_REPLICA(
       by(Set.of(FILE_DAMAGE, DISK_LOSS), EXPIRED_QUEUE),

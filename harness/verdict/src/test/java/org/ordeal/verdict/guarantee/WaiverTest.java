@@ -184,13 +184,7 @@ class WaiverTest {
       case FILE_DAMAGE -> fault(script, Trait.DAMAGES_FILES);
       case DISK_LOSS -> fault(script, Trait.LOSES_DISK);
       case DISK_FAILURE -> fault(script, Trait.FILLS_DISK);
-      case ROLE_CHANGE -> {
-        event(script, new RoleChanged(SUBJECT, "g0", BrokerRole.LEADER, OptionalLong.empty()));
-        event(
-            script.at(12_000),
-            new RoleChanged(SUBJECT, "g0", BrokerRole.DOWN, OptionalLong.empty()));
-      }
-      case STARVED -> throw new AssertionError("Starvation is the cause of no row.");
+      case STARVED, UNPROVOKED_ELECTION -> throw new AssertionError("It is the cause of no row.");
       case ELECTION -> script.event(new BrokersRestarted(false)).at(12_000);
       case TIMERS_BEHIND, TIMER_CATCH_UP -> {
         fault(script, Trait.SLOWS_DISK);

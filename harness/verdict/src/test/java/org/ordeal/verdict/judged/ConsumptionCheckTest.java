@@ -2,6 +2,7 @@ package org.ordeal.verdict.judged;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -10,11 +11,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.NullSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.ordeal.checks.CheckBudget;
+import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.checks.log.ConsumptionCheck;
 import org.ordeal.checks.log.LogHistory;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.Verdict;
+import org.ordeal.history.typed.History;
+import org.ordeal.model.configuration.Requirement;
+import org.ordeal.model.configuration.SystemTraits;
+import org.ordeal.verdict.guarantee.WaiverTally;
 
 class ConsumptionCheckTest {
 
@@ -223,5 +230,32 @@ class ConsumptionCheckTest {
             .nemesis(
                 OperationType.INFO, "role", Map.of("node", "n0", "group", "g0", "role", "leader"));
     assertThat(check(asked(history, null)).counts()).containsOnlyKeys("group-offset-regression");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, UNKNOWN", "true, PASS"})
+  void shouldWaiveAnElectionOnlyIfTheClusterHadNotCaughtUp(boolean recovering, Verdict verdict)
+      throws IOException {
+    LogHistory history = new LogHistory().poll(0, "1.0", "1.1");
+    history.nemesis(
+        OperationType.INFO, "role", Map.of("node", "n0", "group", "g0", "role", "leader"));
+    killed(history).nemesis(OperationType.INFO, recovering ? "recovery" : "caught-up", Map.of());
+    commit(commit(history.at(1_000).sent("1.2", 2), 1), 2).at(2_000);
+    history.nemesis(
+        OperationType.INFO, "role", Map.of("node", "n0", "group", "g0", "role", "follower"));
+    history.nemesis(
+        OperationType.INFO, "role", Map.of("node", "n1", "group", "g0", "role", "leader"));
+    history.at(3_000).nemesis(OperationType.INFO, "caught-up", Map.of());
+    History decoded = history.invoke(9, "committed", null, "n1").ok(9, 1L).source();
+    WaiverTally judge =
+        new WaiverTally(
+            FaultTimeline.of(decoded),
+            List.of(),
+            SystemTraits.reference(""),
+            Requirement.DOCUMENTED);
+
+    CheckResult result = new ConsumptionCheck().check(decoded, CheckBudget.standard(), judge);
+
+    assertThat(judge.applyTo(result).verdict()).isEqualTo(verdict);
   }
 }
