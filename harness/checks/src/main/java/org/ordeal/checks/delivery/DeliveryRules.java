@@ -8,8 +8,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.LongPredicate;
@@ -87,8 +88,11 @@ final class DeliveryRules {
   /** By the key of a pop: the times of answers that had no room for another message. */
   private final Map<String, TreeSet<Long>> fullPops = new HashMap<>();
 
-  /** By queue: the times of first deliveries, which show that a member had the queue. */
-  private final Map<String, NavigableSet<Long>> pulls = new HashMap<>();
+  /**
+   * By queue and by the time of a first delivery, which shows that a member had the queue: since
+   * when the queue had offered the newest such message.
+   */
+  private final Map<String, TreeMap<Long, Long>> pulls = new HashMap<>();
 
   /**
    * By the time of a first delivery: since when the oldest message waited that came then or later.
@@ -127,8 +131,8 @@ final class DeliveryRules {
             }
           }
           pulls
-              .computeIfAbsent(message.queue, any -> new TreeSet<>())
-              .add(delivery.steps.get(0).nanos());
+              .computeIfAbsent(message.queue, any -> new TreeMap<>())
+              .merge(delivery.steps.get(0).nanos(), message.visibleNanos, Math::max);
           if (!group.resets.isEmpty() && message.copies.size() == 1) {
             firstDeliveries
                 .computeIfAbsent(message.queue, any -> new TreeMap<>())
@@ -176,11 +180,15 @@ final class DeliveryRules {
           && (message.offered
               ? isExpected(message)
               : subscription.wants(message.value, message.send.key()))) {
-        Long next = pulls.getOrDefault(message.queue, new TreeSet<>()).higher(message.visibleNanos);
+        Long next = pulls(message).higherKey(message.visibleNanos);
         missed += when.test(next == null ? model.now : next) ? 1 : 0;
       }
     }
     return new GroupCounts(deliveries, missed, repeated);
+  }
+
+  private TreeMap<Long, Long> pulls(QueuedMessage message) {
+    return pulls.getOrDefault(message.queue, new TreeMap<>());
   }
 
   /** A send without an answer may be stored at any time, even as the group comes to the end. */
@@ -193,9 +201,7 @@ final class DeliveryRules {
   /** Returns whether the group must get a message. */
   private boolean isExpected(QueuedMessage message) {
     return isSubscribed(message)
-        && !skippedByReset(message)
-            .map(risks -> risks.stream().allMatch(judge::wouldWaive))
-            .orElse(false);
+        && !skipped(message).map(risks -> risks.stream().allMatch(judge::wouldWaive)).orElse(false);
   }
 
   private boolean isSubscribed(QueuedMessage message) {
@@ -205,15 +211,25 @@ final class DeliveryRules {
         || !subscription.wants(message.value, message.send.key())) {
       return false;
     }
-    // With CONSUME_FROM_LAST_OFFSET, the first delivery shows where the group started. A member
-    // that joined later may have found no committed offset, and started at a later end.
-    TreeSet<Long> times = arrivals.get(message.queue);
-    return !subscription.fromEnd()
-        || (times != null
-            && times.first() < message.send.startNanos()
-            && group.joins.stream()
-                .skip(1)
-                .noneMatch(join -> join.nanos() + MAX_DELIVERY_DELAY > message.send.startNanos()));
+    // With CONSUME_FROM_LAST_OFFSET, the first delivery shows where the group started.
+    return !subscription.fromEnd() || pulls(message).lowerKey(message.send.startNanos()) != null;
+  }
+
+  /**
+   * Returns the risks that must all be waived if the group was right to skip a message; empty if
+   * nothing moved its offset. A new member that finds no committed offset may start at the end.
+   */
+  private Optional<List<RiskInterval>> skipped(QueuedMessage message) {
+    if (group.deliveries.containsKey(message)) {
+      return Optional.empty();
+    }
+    long rejoined = group.joins.size() < 2 ? 0 : group.joins.get(group.joins.size() - 1).nanos();
+    if (subscription.fromEnd() && rejoined + MAX_DELIVERY_DELAY > message.send.startNanos()) {
+      long started = pulls(message).firstKey();
+      RiskInterval first = Risk.UNCOMMITTED_OFFSET.during(started, rejoined).changedAt(started);
+      return Optional.of(List.of(first.of(name)));
+    }
+    return skippedByReset(message);
   }
 
   /**
@@ -222,10 +238,7 @@ final class DeliveryRules {
    * explain a message that later messages of its queue had overtaken before.
    */
   private Optional<List<RiskInterval>> skippedByReset(QueuedMessage message) {
-    for (ResetOp reset :
-        group.deliveries.containsKey(message)
-            ? List.<ResetOp>of()
-            : group.resets.tailMap(message.send.startNanos()).values()) {
+    for (ResetOp reset : group.resets.tailMap(message.send.startNanos()).values()) {
       RiskInterval clock = Risk.WALL_CLOCK.during(message.send.startNanos(), reset.endNanos());
       boolean older = message.send.startNanos() < reset.targetNanos() + TOLERANCE;
       if (older || judge.wouldWaive(clock)) {
@@ -277,8 +290,9 @@ final class DeliveryRules {
         checkDeliveryDelay(message, delivery);
         checkDelivered(message, delivery, history);
       } else if (isSubscribed(message)) {
-        skippedByReset(message).ifPresent(risks -> risks.forEach(judge::rule));
-        status = ObligationStatus.of(EXPIRED, "a reset skipped it");
+        skipped(message).ifPresent(risks -> risks.forEach(judge::rule));
+        String cause = subscription.fromEnd() ? "a new member" : "a reset";
+        status = ObligationStatus.of(EXPIRED, cause + " skipped it");
       } else if (group.undeliveredDeadLetters.contains(message)) {
         status = ObligationStatus.of(WAIVED, "lost pops made it a dead letter");
       } else if (delivery == null) {
@@ -448,12 +462,14 @@ final class DeliveryRules {
       }
       long at = reset.startNanos();
       long deadline = reset.endNanos() + MAX_DELIVERY_DELAY;
+      // A group replays before it goes on, so no later fault explains that it did not.
+      Long movedOn = pulls(message).higherKey(deadline);
       if (reset.ok()
           && delivery.last().nanos() < at
           && (deadline < model.now || !model.closed)
           && !judge.waives(
               Risk.OFFSET_RESET
-                  .during(message.send.startNanos(), model.now)
+                  .during(message.send.startNanos(), movedOn == null ? model.now : movedOn)
                   .changedAt(reset.endNanos()),
               Risk.WALL_CLOCK.during(message.send.startNanos(), at))) {
         return reset;
@@ -464,7 +480,7 @@ final class DeliveryRules {
 
   /**
    * A group that gets nothing else from a queue must get a message soon. If a disruption explains
-   * the start of the wait, it must explain its end too.
+   * the start of the wait, it must explain its end too. Newer messages show no backlog.
    */
   private void checkDeliveryDelay(QueuedMessage message, @Nullable Delivery delivery) {
     if (group.joins.isEmpty() || message.visibleNanos > model.now || delivery == null) {
@@ -491,11 +507,28 @@ final class DeliveryRules {
             .filter(from -> full.subSet(from + 1, from + MAX_DELIVERY_DELAY).isEmpty())
             .mapToObj(from -> firstDelivery(message, from))
             .reduce(RiskInterval::and);
-    if (idle.isPresent()) {
+    Optional<RiskInterval> risk = idle.or(() -> overtaken(message, due, first.nanos()));
+    if (risk.isPresent()) {
       String what =
-          "waited %d s in its queue while %%s was idle".formatted((first.nanos() - due) / SECOND);
-      late(message, what, first.witness(message), sinceRecovery(due, first.nanos()), idle.get());
+          "waited %d s in its queue while %%s %s"
+              .formatted(
+                  (first.nanos() - due) / SECOND, idle.isPresent() ? "was idle" : "got newer ones");
+      late(message, what, first.witness(message), sinceRecovery(due, first.nanos()), risk.get());
     }
+  }
+
+  /** Returns the risk of a message that came long after a newer message of its queue. */
+  private Optional<RiskInterval> overtaken(QueuedMessage message, long due, long came) {
+    var others = pulls(message).subMap(due, true, came - MAX_DELIVERY_DELAY, false);
+    if (others.isEmpty() || others.lastEntry().getValue() <= due) {
+      return Optional.empty();
+    }
+    var newer = others.entrySet().stream().filter(one -> one.getValue() > due);
+    long passed = newer.findFirst().orElseThrow().getKey();
+    RiskInterval start = firstDelivery(message, due);
+    RiskInterval risk = start.risk().during(start.fromNanos(), Math.max(start.toNanos(), passed));
+    return Optional.of(
+        risk.of(start.subject()).and(ending(start.risk(), came).of(start.subject())));
   }
 
   /**
@@ -504,17 +537,17 @@ final class DeliveryRules {
    */
   private RiskInterval firstDelivery(QueuedMessage message, long due) {
     long oldest = due - (subscription.kind().isOrderly() ? MAX_LOCK_WAIT : MAX_LONG_POLL);
-    Long pulled = pulls.getOrDefault(message.queue, new TreeSet<>()).floor(due);
-    long since =
-        pulled == null || subscription.kind() == ConsumerKind.PUSH_POP
-            ? oldest
-            : Math.max(oldest, pulled);
-    long deadline = Math.min(due + MAX_DELIVERY_DELAY, model.now);
-    // A pop has no owner: no rebalance delays it, and the pop of a client that is gone may take the
-    // message.
-    return subscription.kind() == ConsumerKind.POP
-        ? Risk.FIRST_DELIVERY.during(oldest, deadline)
-        : Risk.FIRST_DELIVERY.during(since, deadline).of(subscription.group());
+    long pulled = Objects.requireNonNullElse(pulls(message).floorKey(due), oldest);
+    // The pop of a client that is gone may take the message, unless it ended with its master.
+    long replaced =
+        model.faults.during(Set.of(Disruption.MASTER_LOSS), "@" + message.queue).last(due);
+    boolean pops =
+        subscription.kind() == ConsumerKind.POP || subscription.kind() == ConsumerKind.PUSH_POP;
+    long since = Math.max(oldest, pops ? Math.min(pulled, replaced + 1) : pulled);
+    RiskInterval risk =
+        Risk.FIRST_DELIVERY.during(since, Math.min(due + MAX_DELIVERY_DELAY, model.now));
+    // A pop has no owner, so no rebalance delays it.
+    return subscription.kind() == ConsumerKind.POP ? risk : risk.of(subscription.group());
   }
 
   /** A group gets its first retry soon after the delay. Later delays are the broker's choice. */
@@ -538,19 +571,21 @@ final class DeliveryRules {
           again.witness(message),
           sinceRecovery(risk.toNanos(), again.nanos()),
           risk,
-          Risk.WALL_CLOCK.during(first.nanos(), again.nanos()));
+          waited(Risk.WALL_CLOCK, first.nanos(), risk.toNanos(), again.nanos()));
     }
   }
 
-  /**
-   * Returns the risk of a wait that missed its deadline. A disruption must explain its end too:
-   * after the last one, the message may be hidden once more and retried once more.
-   */
+  /** Returns the risk of a wait that missed its deadline. A disruption must explain its end too. */
   private RiskInterval waited(Risk risk, long from, long deadline, long ended) {
+    return risk.during(from, deadline).and(ending(risk, ended));
+  }
+
+  /** After the last disruption, a message may be hidden once more and retried once more. */
+  private RiskInterval ending(Risk risk, long ended) {
     long hidden =
         subscription.kind() == ConsumerKind.PUSH_POP ? Redeliveries.MAX_INVISIBLE_TIME : 0;
     long retry = subscription.retryMillis() * 1_000_000 + MAX_RETRY_DELAY;
-    return risk.during(from, deadline).and(risk.during(ended - hidden - retry, ended));
+    return risk.during(ended - hidden - retry, ended);
   }
 
   /** A message goes to the dead-letter queue as soon as its last retry has failed, not before. */
@@ -586,7 +621,7 @@ final class DeliveryRules {
           sinceRecovery(last, dead.time()),
           own,
           backlog,
-          Risk.WALL_CLOCK.during(last, dead.time()));
+          waited(Risk.WALL_CLOCK, last, dead.time(), dead.time()));
     }
   }
 

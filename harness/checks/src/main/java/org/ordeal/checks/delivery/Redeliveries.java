@@ -11,10 +11,8 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import org.ordeal.checks.delivery.GroupModel.ConsumerStep;
 import org.ordeal.checks.delivery.GroupModel.Delivery;
 import org.ordeal.checks.delivery.GroupModel.Group;
@@ -30,7 +28,7 @@ import org.ordeal.history.messaging.Subscription.ConsumerKind;
 import org.ordeal.history.typed.Op.AckOp;
 import org.ordeal.history.typed.Op.ConsumeOp;
 import org.ordeal.history.typed.Op.HideOp;
-import org.ordeal.history.typed.Op.RebalanceOp;
+import org.ordeal.history.typed.Op.JoinOp;
 
 /**
  * Finds the deliveries to one group that nothing has asked for. A message is owed once for each
@@ -47,6 +45,9 @@ final class Redeliveries {
   /** Longest invisible time of a push consumer that pops: a proxy's default. */
   static final long MAX_INVISIBLE_TIME = 60 * SECOND;
 
+  /** Period in which every member of a group reads its share again ({@code RebalanceService}). */
+  private static final long REBALANCE_INTERVAL = 20 * SECOND;
+
   private final Group group;
   private final Subscription subscription;
   private final AnomalyJudge judge;
@@ -56,14 +57,14 @@ final class Redeliveries {
   private final Map<String, String> keys = new HashMap<>();
 
   /** By queue: the times of first deliveries. */
-  private final Map<String, NavigableSet<Long>> pulls;
+  private final Map<String, TreeMap<Long, Long>> pulls;
 
   /** By queue and offset: when the messages were sent that came only once. */
   private final Map<String, TreeMap<Long, Long>> singles = new HashMap<>();
 
   Redeliveries(
       Group group,
-      Map<String, NavigableSet<Long>> pulls,
+      Map<String, TreeMap<Long, Long>> pulls,
       AnomalyJudge judge,
       AnomalyCollector anomalies,
       DeliveryHistory history) {
@@ -121,7 +122,7 @@ final class Redeliveries {
       // the delay is the broker's choice.
       long underWay = pops ? MAX_INVISIBLE_TIME + MAX_RETRY_DELAY : MAX_LONG_POLL;
       Long movedOn =
-          pulls.getOrDefault(message.queue, new TreeSet<>()).floor(again.nanos() - underWay);
+          pulls.getOrDefault(message.queue, new TreeMap<>()).floorKey(again.nanos() - underWay);
       if (copies == 1
           && movedOn != null
           && earlier.stream().allMatch(step -> step.ok() && step.hiddenUntil() < movedOn)) {
@@ -182,10 +183,8 @@ final class Redeliveries {
     long sent = message.send.startNanos();
     List<RiskInterval> risks = new ArrayList<>();
     if (before.is(ConsumeOp.class)) {
-      risks.add(
-          Risk.UNCOMMITTED_OFFSET
-              .during(handOverBegan(message, nanos), nanos)
-              .changedAt(before.endNanos()));
+      long since = earlier.size() < group.members ? handOverBegan(message, nanos) : sent;
+      risks.add(Risk.UNCOMMITTED_OFFSET.during(since, nanos).changedAt(before.endNanos()));
       if (pops) {
         risks.add(
             Risk.POP_CHECKPOINT.during(sent, nanos).changedAt(before.nanos() + MAX_INVISIBLE_TIME));
@@ -225,30 +224,23 @@ final class Redeliveries {
   }
 
   /**
-   * While a queue changes hands, two members get each of its messages. Such a stretch began after
-   * the last message that came once. It ends with the next such message, or with a member's report
-   * of its new share. A stretch that never ends is no hand-over. The order is that of the queue:
-   * sends overtake each other, and a stretch can end inside a batch.
+   * While a queue changes hands, each member may get a message once. Such a stretch began after the
+   * last message that came once. It ends with the next such message, or when a member leaves or
+   * reports its new share. A stretch that never ends is no hand-over. The order is that of the
+   * queue: sends overtake each other, and a stretch can end inside a batch.
    */
   private long handOverBegan(QueuedMessage message, long repeatNanos) {
     long sent = message.send.startNanos();
     TreeMap<Long, Long> once = singles.get(message.queue);
     var next = group.changes.higherEntry(repeatNanos);
-    // The report must belong to a rebalance that had begun before the repeat.
-    boolean reported =
-        next != null
-            && next.getValue() instanceof RebalanceOp
-            && !group
-                .changes
-                .subMap(next.getKey() - DeliveryRules.MAX_DELIVERY_DELAY, next.getKey())
-                .isEmpty();
+    boolean reported = next != null && !(next.getValue() instanceof JoinOp);
     if (once == null
         || message.offset < 0
         || !(reported || once.higherKey(message.offset) != null)) {
       return sent;
     }
     var last = once.lowerEntry(message.offset);
-    return last == null ? 0 : Math.min(sent, last.getValue());
+    return Math.max(sent - REBALANCE_INTERVAL, last == null ? 0 : Math.min(sent, last.getValue()));
   }
 
   private ObligationStatus rule(

@@ -86,8 +86,12 @@ class GroupsCheckTest {
   }
 
   private void kill(double from, double to) {
-    at(from).nemesis(OperationType.INVOKE, "kill", Map.of("stage", "inject"));
-    at(to).nemesis(OperationType.INFO, "kill", Map.of("stage", "healed"));
+    kill(from, to, List.of());
+  }
+
+  private void kill(double from, double to, List<String> nodes) {
+    at(from).nemesis(OperationType.INVOKE, "kill", Map.of("stage", "inject", "nodes", nodes));
+    at(to).nemesis(OperationType.INFO, "kill", Map.of("stage", "healed", "nodes", nodes));
     if (recovers) {
       script.event(new CaughtUp());
     }
@@ -480,6 +484,24 @@ class GroupsCheckTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"33,", "29, never-delivered"})
+  void shouldLetNoFaultWaiveAResetFromWhichTheGroupHadGoneOn(int fresh, String anomaly) {
+    join();
+    send(18, "a");
+    consume(18.1, "a");
+    at(20).on(group.group()).done("reset-offsets", 4_000L, 4_000L);
+    if (fresh > 30) {
+      kill(30, 31);
+    }
+    send(fresh, "b");
+    consume(fresh, "b");
+    if (fresh < 30) {
+      kill(30, 31);
+    }
+    assertFinds(anomaly);
+  }
+
+  @ParameterizedTest
   @CsvSource({"10,", "18, never-delivered"})
   void shouldLetAResetSkipOnlyWhatIsOlderThanItsTime(int sent, String anomaly) {
     join();
@@ -717,15 +739,16 @@ class GroupsCheckTest {
     assertFinds(anomaly);
   }
 
-  @Test
-  void shouldLetARetryComeLateThatWasScheduledByAWrongClock() {
+  @ParameterizedTest
+  @CsvSource({"130,", "200, late-delivery"})
+  void shouldLetARetryWaitUntilAWrongClockHasCaughtUp(int comes, String anomaly) {
     join();
     send(1, "a", "b", "c");
     at(2).nemesis(OperationType.INVOKE, "clock", Map.of("stage", "inject"));
     queue.forEach(value -> giveBack(3, value));
     at(4).nemesis(OperationType.INFO, "clock", Map.of("stage", "healed")).event(new CaughtUp());
-    queue.forEach(value -> consume(140, value));
-    assertFinds(null);
+    queue.forEach(value -> consume(comes, value));
+    assertFinds(anomaly);
   }
 
   @ParameterizedTest
@@ -849,12 +872,7 @@ class GroupsCheckTest {
 
   /** The load may end while the former owner of a queue has not yet given it up. */
   @ParameterizedTest
-  @CsvSource({
-    "rebalance, 23,",
-    "rebalance, 100, redelivered",
-    "leave, 23, redelivered",
-    "join, 23, redelivered"
-  })
+  @CsvSource({"rebalance, 23,", "rebalance, 100,", "leave, 23,", "join, 23, redelivered"})
   void shouldEndAHandOverByTheReportOfAMember(String next, int second, String anomaly) {
     join();
     send(1, "old");
@@ -869,10 +887,18 @@ class GroupsCheckTest {
 
   /** Another member's pop shows nothing of a long poll whose client is gone. */
   @ParameterizedTest
-  @CsvSource({"PUSH_POP, 33,", "PUSH_POP, 100, late-delivery", "PUSH, 33, late-delivery"})
-  void shouldLetAnAbandonedPopDelayABatch(ConsumerKind kind, int sent, String anomaly) {
+  @CsvSource({
+    "PUSH_POP, c0, 33,",
+    "PUSH_POP, n0, 33, late-delivery",
+    "PUSH_POP, c0, 100, late-delivery",
+    "PUSH, c0, 33, late-delivery"
+  })
+  void shouldLetAnAbandonedPopDelayABatch(
+      ConsumerKind kind, String killed, int sent, String anomaly) {
     join(kind, Filter.ALL, false, 1);
-    kill(30, 31);
+    script.nemesis(
+        OperationType.INFO, "role", Map.of("node", "n0", "group", "b", "role", "leader"));
+    kill(30, 31, List.of(killed));
     send(32, "first");
     consume(32, "first");
     send(sent, "a", "b", "c");
@@ -973,5 +999,56 @@ class GroupsCheckTest {
         .containsEntry("ordeal-push", new GroupsCheck.GroupCounts(2, 0, 0));
     assertThat(GroupsCheck.count(history, AnomalyJudge.STRICT, nanos -> nanos > 10_000_000_000L))
         .containsEntry("ordeal-push", new GroupsCheck.GroupCounts(3, 2, 1));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "PUSH, 12, false,",
+    "PUSH, 130, false, late-delivery",
+    "PUSH_POP, 130, false, late-delivery",
+    "PUSH_POP, 70, true,",
+    "PUSH_POP, 200, true, late-delivery"
+  })
+  void shouldLetNoNewerMessageVouchForALateOne(
+      ConsumerKind kind, int comes, boolean fault, String anomaly) {
+    join(kind, Filter.ALL, false, 1);
+    send(1, "first");
+    consume(1.5, "first");
+    send(2, "a", "b", "c");
+    if (fault) {
+      kill(2.5, 3);
+    }
+    for (int second = 5; second < comes; second += 5) {
+      send(second, "newer" + second);
+      consume(second, "newer" + second);
+    }
+    consume(comes, "a", "b", "c");
+    assertFinds(anomaly);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"21, 1,", "21, 2, redelivered", "60, 1, redelivered"})
+  void shouldLetAHandOverRepeatOnlyRecentMessagesOnceForEachMember(
+      int sent, int repeats, String anomaly) {
+    join();
+    send(1, "old");
+    consume(1, "old");
+    change(20, "join");
+    send(sent, "a", "b");
+    consume(sent + 1, "a", "b");
+    IntStream.range(0, repeats).forEach(_ -> consume(sent + 2, "a"));
+    assertFinds(anomaly);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"5,", "60, never-delivered"})
+  void shouldLetANewMemberStartAtTheEndOnlyBeforeTheFirstCommit(int restarted, String anomaly) {
+    join(ConsumerKind.PUSH, Filter.ALL, true, 1);
+    send(1, "first");
+    consume(2, "first");
+    send(3, "skipped");
+    kill(restarted, restarted + 1, List.of("c0"));
+    change(restarted + 1, "join");
+    assertFinds(anomaly);
   }
 }
