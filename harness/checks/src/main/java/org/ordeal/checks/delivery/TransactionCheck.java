@@ -46,7 +46,9 @@ import org.ordeal.history.typed.Sighting;
  *   <li>{@code committed-missing}: the half message was acknowledged or asked about, the decision
  *       to commit was told, every queue was read to its end, the clients had waited for the broker,
  *       and the message is not there;
- *   <li>{@code late-delivery}: commits had no effect until the broker asked and was told again;
+ *   <li>{@code late-delivery}: commits had no effect until the broker asked and was told again, or
+ *       the message was first seen, by anyone, {@link DelayCheck#LATE_TIMEOUT} after its last
+ *       commit;
  *   <li>{@code never-asked}: the same of a half message on which no decision was told.
  * </ul>
  *
@@ -84,6 +86,7 @@ public final class TransactionCheck extends JudgedCheck {
     String reason =
         queues.endHeldMessages(judge, half -> absent(queues, half, settled)).orElse(null);
     long ignored = ignoredCommits(history, anomalies, judge);
+    history.ok(SendOp.class).forEach(half -> checkDelay(all, half, anomalies, judge));
     long asked = history.all(DecisionOp.class).filter(DecisionOp::asked).count();
     var decisions = history.all(DecisionOp.class).map(DecisionOp::decision).distinct().toList();
     if (!settled) {
@@ -123,20 +126,41 @@ public final class TransactionCheck extends JudgedCheck {
         RiskInterval lost = Risk.TRANSACTION_COMMIT.during(half.startNanos(), seen.endNanos());
         if (!judge.waives(
             lost.changedAt(commits.get(0).endNanos()), Risk.STRAGGLER.at(seen.endNanos()))) {
-          AnomalyKind kind = AnomalyKind.LATE_DELIVERY;
-          anomalies.end(half.completion(), ObligationStatus.violated(kind));
-          anomalies.add(
-              kind,
-              commits.get(0).key(),
-              "The commit of message %s had no effect: the message came only after the broker had asked about it."
-                  .formatted(half.message()),
-              AnomalyDetails.of(half.message().value()),
-              commits.get(0).invocation(),
-              commits.get(1).invocation());
+          String what = "had no effect: the message came only after the broker had asked about it";
+          late(anomalies, half, commits.get(0), what, commits.get(1).invocation());
         }
       }
     }
     return ignored;
+  }
+
+  private static void checkDelay(
+      History all, SendOp half, AnomalyCollector anomalies, AnomalyJudge judge) {
+    Sighting seen = all.sightings(half.message()).findFirst().orElse(null);
+    if (seen == null || seen.isFinal()) {
+      return;
+    }
+    long due = seen.endNanos() - DelayCheck.LATE_TIMEOUT.toNanos();
+    half.message()
+        .decided(COMMIT)
+        .filter(commit -> commit.invokedAt() < seen.completedAt())
+        .reduce((a, b) -> b)
+        .filter(last -> last.endNanos() < due)
+        .filter(last -> !judge.waives(Risk.FIRST_DELIVERY.during(due, seen.endNanos())))
+        .ifPresent(last -> late(anomalies, half, last, "took effect late", seen.witness()));
+  }
+
+  private static void late(
+      AnomalyCollector anomalies, SendOp half, DecisionOp commit, String what, Operation shown) {
+    AnomalyKind kind = AnomalyKind.LATE_DELIVERY;
+    anomalies.end(half.completion(), ObligationStatus.violated(kind));
+    anomalies.add(
+        kind,
+        commit.key(),
+        "The commit of message %s %s.".formatted(half.message(), what),
+        AnomalyDetails.of(half.message().value()),
+        commit.invocation(),
+        shown);
   }
 
   /** Returns the first invocation that told a decision before a position; null for none. */

@@ -14,6 +14,7 @@ import org.ordeal.checks.delivery.Script;
 import org.ordeal.checks.delivery.TransactionCheck;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
+import org.ordeal.history.ClusterEvent.CaughtUp;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.Verdict;
 
@@ -216,5 +217,17 @@ class TransactionCheckTest {
     assertThat(result.count(AnomalyKind.LATE_DELIVERY)).isEqualTo(failed);
     assertThat(result.waived().values().stream().mapToLong(n -> n).sum())
         .isEqualTo(counted - failed);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"10, 0, 0", "120, 0, 1", "120, 110, 0", "120, 20, 1"})
+  void shouldWantACommittedMessageSoonAfterTheRecovery(int seen, int recovered, long late) {
+    Script script = three();
+    if (recovered > 0) {
+      killed(script).at(recovered * 1_000L).event(new CaughtUp());
+    }
+    script.at(seen * 1_000L).done("poll", 0L, List.of(List.of(0L, "a")));
+    CheckResult result = settled(script).readToEnd("a", "c").check(check);
+    assertThat(result.count(AnomalyKind.LATE_DELIVERY)).isEqualTo(late);
   }
 }
