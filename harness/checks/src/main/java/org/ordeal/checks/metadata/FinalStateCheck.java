@@ -25,6 +25,7 @@ import org.ordeal.history.OperationType;
 import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.history.anomaly.AnomalyDetails.MetadataKind;
 import org.ordeal.history.anomaly.AnomalyDetails.ObservedState;
+import org.ordeal.history.messaging.MessageType;
 import org.ordeal.history.typed.History;
 import org.ordeal.history.typed.IndexedMessage;
 import org.ordeal.history.typed.Op;
@@ -36,6 +37,7 @@ import org.ordeal.history.typed.Op.PullAheadOp;
 import org.ordeal.history.typed.Op.ReadBehindOp;
 import org.ordeal.history.typed.Op.RoutesOp;
 import org.ordeal.history.typed.Op.ScanEndOp;
+import org.ordeal.history.typed.Op.SendOp;
 import org.ordeal.history.typed.Op.TimeLookupOp;
 import org.ordeal.history.typed.Op.TransactionDecision;
 import org.ordeal.history.typed.Sighting;
@@ -81,6 +83,9 @@ public final class FinalStateCheck {
 
   private final RiskInterval idleRisk;
 
+  /** By node: the end and the start of the send of each message that it found by a key. */
+  private final Map<String, TreeMap<Long, Long>> indexed = new HashMap<>();
+
   /** The time until which sent messages may have expired. */
   private long expiredUntilNanos = NO_EXPIRY;
 
@@ -100,7 +105,25 @@ public final class FinalStateCheck {
         expiredUntilNanos = Math.max(expiredUntilNanos, old.beforeNanos() + SECOND);
       }
     }
+    history.ok(LookupOp.class).filter(FinalStateCheck::isByKey).forEach(this::takeKey);
     history.all(Op.class).forEach(this::take);
+  }
+
+  private static boolean isByKey(LookupOp lookup) {
+    return Objects.requireNonNull(lookup.path()).usesKeyIndex();
+  }
+
+  private void takeKey(LookupOp lookup) {
+    TreeMap<Long, Long> found = indexed.computeIfAbsent(lookup.node(), any -> new TreeMap<>());
+    history
+        .sends(history.message(lookup.wanted()))
+        .filter(send -> lookup.found().contains(lookup.wanted()))
+        .forEach(send -> found.put(indexedNanos(send), send.startNanos()));
+  }
+
+  /** A message that is held back enters the index at any later time. */
+  private static long indexedNanos(SendOp send) {
+    return send.ok() && !send.held() ? send.endNanos() : Long.MAX_VALUE;
   }
 
   private void take(Op op) {
@@ -111,17 +134,13 @@ public final class FinalStateCheck {
     } else if (op instanceof RoutesOp) {
       answered(op);
     } else if (op instanceof LookupOp lookup && answered(op)) {
-      if (!lookup.found().contains(lookup.wanted()) && !isWaived(lookup)) {
-        notFound(
-            op,
-            Objects.requireNonNull(lookup.path()),
-            "the message " + lookup.wanted(),
-            lookup.found());
+      if (!lookup.found().contains(lookup.wanted()) && !(isByKey(lookup) && isWaived(lookup))) {
+        notFound(op, Objects.requireNonNull(lookup.path()), lookup.wanted(), lookup.found());
       }
     } else if (op instanceof TimeLookupOp lookup && answered(op)) {
       if (!borders(lookup.found(), lookup.wanted())
           && !judge.waives(Risk.TIME_INDEX.during(0, op.endNanos()))) {
-        notFound(op, Lookup.TIME, "a message of the time " + lookup.wanted(), lookup.found());
+        notFound(op, Lookup.TIME, String.valueOf(lookup.wanted()), lookup.found());
       }
     } else if (op instanceof IdleStateOp state) {
       idleState(state);
@@ -141,14 +160,15 @@ public final class FinalStateCheck {
     anomalies.add(kind, op.completion().key(), summary, details.node(op.node()), op.completion());
   }
 
+  /** An index that has passed its former end, and taken a message, skips no later message. */
   private boolean isWaived(LookupOp lookup) {
     long sent =
         history.sends(history.message(lookup.wanted())).mapToLong(Op::startNanos).min().orElse(0);
     RiskInterval entry = Risk.KEY_ENTRY.during(sent, lookup.endNanos());
-    return Objects.requireNonNull(lookup.path()).usesKeyIndex()
-        && judge.waives(
-            entry.in(lookup.key()).and(entry.of(lookup.node())),
-            Risk.KEY_INDEX_END.during(0, sent).in(lookup.key()));
+    var older = indexed.getOrDefault(lookup.node(), new TreeMap<>()).lowerEntry(sent);
+    return judge.waives(
+        entry.in(lookup.key()).and(entry.of(lookup.node())),
+        Risk.KEY_INDEX_END.during(older == null ? 0 : older.getValue(), sent).in(lookup.key()));
   }
 
   private void idleState(IdleStateOp answer) {
@@ -221,10 +241,12 @@ public final class FinalStateCheck {
 
   private void notFound(Op lookup, Lookup path, String wanted, List<?> found) {
     AnomalyKind kind = path.usesKeyIndex() ? AnomalyKind.NOT_FOUND_BY_KEY : AnomalyKind.NOT_FOUND;
+    String which = path == Lookup.TIME ? "a message of the time" : "the message";
     String summary =
-        "%s serves %s of %s, but does not find it by its %s."
-            .formatted(lookup.node(), wanted, lookup.key(), path.describe());
-    report(kind, lookup, summary, AnomalyDetails.NONE.with("found", found));
+        "%s serves %s %s of %s, but does not find it by its %s."
+            .formatted(lookup.node(), which, wanted, lookup.key(), path.describe());
+    AnomalyDetails details = path == Lookup.TIME ? AnomalyDetails.NONE : AnomalyDetails.of(wanted);
+    report(kind, lookup, summary, details.with("found", found));
   }
 
   /**
@@ -262,18 +284,32 @@ public final class FinalStateCheck {
     }
   }
 
-  /** A restart may bring a message that was held back, but none that must never be seen. */
+  /** A restart may bring a message that was held back, or whose send had no clear answer. */
   private void appeared(Sighting seen) {
-    boolean undone = seen.message().decided(TransactionDecision.ROLLBACK).findAny().isPresent();
-    if (undone || history.send(seen.message()) == null) {
-      anomalies.add(
-          undone ? AnomalyKind.ROLLED_BACK_VISIBLE : AnomalyKind.UNEXPECTED,
-          seen.key(),
-          "Since all brokers were restarted, %s serves %s, which %s."
-              .formatted(seen.node(), seen.message(), undone ? "was rolled back" : "nobody sent"),
-          AnomalyDetails.NONE.offset(seen.offset()).otherMessage(seen.message().value()),
-          seen.witness());
+    IndexedMessage message = seen.message();
+    SendOp send = history.send(message);
+    if (send == null) {
+      appeared(seen, AnomalyKind.UNEXPECTED, "nobody sent");
+    } else if (message.decided(TransactionDecision.ROLLBACK).findAny().isPresent()) {
+      appeared(seen, AnomalyKind.ROLLED_BACK_VISIBLE, "was rolled back");
+    } else if (MessageType.of(send.key()) == MessageType.TRANSACTION
+        && message.decided(TransactionDecision.COMMIT).findAny().isEmpty()) {
+      appeared(seen, AnomalyKind.UNCOMMITTED_VISIBLE, "nobody committed");
+    } else if (!MessageType.of(send.key()).isHeld()
+        && history.survived(message)
+        && !history.finalPlaces(message).contains(seen.place())) {
+      appeared(seen, AnomalyKind.DUPLICATE, "has another offset too");
     }
+  }
+
+  private void appeared(Sighting seen, AnomalyKind kind, String why) {
+    anomalies.add(
+        kind,
+        seen.key(),
+        "Since all brokers were restarted, %s serves %s, which %s."
+            .formatted(seen.node(), seen.message(), why),
+        AnomalyDetails.NONE.offset(seen.offset()).otherMessage(seen.message().value()),
+        seen.witness());
   }
 
   private void compare(
@@ -310,10 +346,13 @@ public final class FinalStateCheck {
 
   /** Returns the result; empty for a history without an inspection. */
   public Optional<CheckResult> result() {
+    if (!indexed.isEmpty() && indexed.values().stream().allMatch(Map::isEmpty)) {
+      reason = "No broker found any message by its key, so the index of keys was not seen to work.";
+    }
     String open = reason != null || !restarted ? reason : notRepeated();
     long operations = counts.values().stream().mapToLong(Long::longValue).sum();
     String passed =
-        "%d answers of NameServers had every route, %d lookups found their message, and %d copies of messages were read again after a restart of all brokers. %s"
+        "%d answers of NameServers had every route, %d lookups were answered, and %d copies of messages were read again after a restart of all brokers. %s"
             .formatted(
                 count(LogOperations.ROUTES),
                 count(LogOperations.LOOKUP),

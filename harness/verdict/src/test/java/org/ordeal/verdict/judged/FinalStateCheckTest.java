@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -15,12 +16,15 @@ import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.checks.metadata.FinalStateCheck;
 import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
+import org.ordeal.history.BrokerRole;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.ClusterEvent;
 import org.ordeal.history.ClusterEvent.BrokersRestarted;
+import org.ordeal.history.ClusterEvent.CaughtUp;
 import org.ordeal.history.ClusterEvent.FaultChanged;
 import org.ordeal.history.ClusterEvent.FaultInfo;
 import org.ordeal.history.ClusterEvent.MessagesExpired;
+import org.ordeal.history.ClusterEvent.RoleChanged;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.FaultTraits;
@@ -127,6 +131,7 @@ class FinalStateCheckTest {
   @ParameterizedTest
   @CsvSource({"KEY, NOT_FOUND_BY_KEY", "UNIQUE_KEY, NOT_FOUND_BY_KEY", "ID, NOT_FOUND"})
   void shouldWantTheMessageAmongThoseFound(String path, AnomalyKind kind) throws IOException {
+    history.add(new Operation(0, 0, 2, OperationType.INVOKE, "send", "a", "q0", "n0", null));
     add(LogOperations.LOOKUP, List.of(path, "a", List.of("b", "a")), null);
     assertThat(result().verdict()).isEqualTo(Verdict.PASS);
 
@@ -355,5 +360,46 @@ class FinalStateCheckTest {
     add(LogOperations.LOOKUP, List.of("KEY", wanted, List.of()), null);
 
     assertThat(result().count(AnomalyKind.NOT_FOUND_BY_KEY)).isEqualTo(missed);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "q0, a, DUPLICATE",
+    "q0, d,",
+    "t__delay-g0-0, a,",
+    "t__transaction-g0-0, d, UNCOMMITTED_VISIBLE"
+  })
+  void shouldLetOnlyAHeldOrUnansweredMessageAppearAtTheRestart(
+      String topic, String value, @Nullable AnomalyKind kind) throws IOException {
+    history.add(new Operation(0, 0, 2, OperationType.INVOKE, "send", value, topic, "n0", null));
+    drainAndRestart();
+    read(LogOperations.ROUND_READ, 0, "abc" + value);
+
+    assertThat(result().anomalies().stream().map(found -> found.kind()).toList())
+        .isEqualTo(kind == null ? List.of() : List.of(kind));
+  }
+
+  /** The messages a and b are sent after a restart of all brokers, and b is not found. */
+  @ParameterizedTest
+  @CsvSource({"a, FAIL", "c, PASS", "none, UNKNOWN"})
+  void shouldLetATruncationHideKeysOnlyUntilTheIndexTakesOneAgain(String found, Verdict verdict)
+      throws IOException {
+    system = SystemTraits.apache("Apache", "5.5.1");
+    for (String node : List.of("n1", "n0")) {
+      add(new RoleChanged(node, "g0", BrokerRole.LEADER, OptionalLong.empty()));
+    }
+    add(new CaughtUp());
+    for (String value : List.of("a", "b", "c")) {
+      int at = history.size();
+      history.add(new Operation(at, at, 2, OperationType.INVOKE, "send", value, "q0", "n0", null));
+      List<Object> stored = List.of((long) at, value);
+      history.add(
+          new Operation(at + 1, at + 1, 2, OperationType.OK, "send", stored, "q0", "n0", null));
+    }
+    add(LogOperations.LOOKUP, List.of("KEY", "b", List.of()), null);
+    if (!found.equals("none")) {
+      add(LogOperations.LOOKUP, List.of("KEY", found, List.of(found)), null);
+    }
+    assertThat(result().verdict()).isEqualTo(verdict);
   }
 }
