@@ -279,13 +279,17 @@ public final class Judge {
     List<String> needNoFinalRead = new ArrayList<>(evidence.nodes().withoutMessages());
     needNoFinalRead.addAll(unrecovered);
     inconclusive.addAll(liveness.gaps(evidence.acknowledged(), needNoFinalRead));
+    boolean down = !unrecovered.isEmpty();
+    if (starvation.explainsUnrecovered(unrecovered)) {
+      unrecovered.clear();
+    }
     List<String> behind = unrecovered.stream().filter(liveness::isUpAndBehind).toList();
     unrecovered.removeAll(behind);
     liveness
         .failure(
             behind,
             !inconclusive.isEmpty() || info.audit() != null,
-            !unrecovered.isEmpty() || found.values().stream().anyMatch(waivers::fails))
+            down || found.values().stream().anyMatch(waivers::fails))
         .map(starvation::apply)
         .or(() -> Optional.of(liveness.passed()))
         .map(ofLiveness::applyTo)
@@ -302,10 +306,6 @@ public final class Judge {
     if (inconclusive.isEmpty() && !evidence.queues().isEmpty()) { // a round ends too early for this
       liveness.withoutFreshSends().ifPresent(inconclusive::add);
     }
-    if (starvation.explainsUnrecovered(unrecovered)) {
-      unrecovered.clear();
-    }
-    starvation.reason(inconclusive).ifPresent(inconclusive::addFirst);
     List<InconclusiveReason> ofFaults = List.of();
     if (inconclusive.isEmpty()
         && found.values().stream().noneMatch(one -> one.verdict() == Verdict.UNKNOWN)) {
@@ -321,6 +321,7 @@ public final class Judge {
       ofFaults = inconclusive.isEmpty() ? proofs.inconclusiveReasons() : ofFaults;
       inconclusive.addAll(ofFaults);
     }
+    starvation.reason(inconclusive).ifPresent(inconclusive::addFirst);
     if (!found.isEmpty() || !inconclusive.isEmpty()) {
       // Only beside other checks: a correct disk proves nothing about the system that runs on it.
       evidence.proofs().forEach(proof -> found.put(proof.check(), proof));

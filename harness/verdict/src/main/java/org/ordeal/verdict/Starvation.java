@@ -60,9 +60,6 @@ final class Starvation {
   private final Set<String> starved = new TreeSet<>();
   private final Set<String> missed = new LinkedHashSet<>();
 
-  /** Whether slow sends alone have explained a deadline. */
-  private boolean slow;
-
   /** Takes a run whose waits for a recovery last as long as {@code timeout}. */
   Starvation(History history, RunEvidence evidence, Duration timeout) {
     this.history = history;
@@ -80,7 +77,7 @@ final class Starvation {
 
   /** Returns a result without the kinds of anomaly that a slow machine explains. */
   CheckResult apply(CheckResult result) {
-    if (result.inconclusiveKind() == Kind.SATURATED && starved(0, lastNanos(SendOp.class))) {
+    if (result.inconclusiveKind() == Kind.SATURATED && starvedUnderLoad(Long.MAX_VALUE)) {
       missed.add(result.check());
     }
     Set<AnomalyKind> left = result.violations();
@@ -184,35 +181,45 @@ final class Starvation {
   }
 
   private boolean during(long from, long to) {
-    if (starved(from, to)) {
-      return true;
-    }
-    boolean overloaded = saturated || timeline.during(Disruption.SLOW_SEND).coversQuarter(from, to);
-    slow |= overloaded;
-    return overloaded;
+    return starved(from, to)
+        || saturated
+        || timeline.during(Disruption.SLOW_SEND).coversQuarter(from, to);
+  }
+
+  private boolean starvedUnderLoad(long until) {
+    long start = history.all(SendOp.class).mapToLong(Op::startNanos).findFirst().orElse(0);
+    return starved(start, Math.min(until, lastNanos(SendOp.class)));
   }
 
   private boolean starved(long from, long to) {
     boolean enough = timeline.during(Disruption.STARVED).coversQuarter(from, to);
-    samples.subMap(from, enough ? to : from).values().forEach(one -> starved.addAll(one.starved()));
+    if (enough) { // An election may have carried the starvation into this time.
+      samples.headMap(to).values().forEach(one -> starved.addAll(one.starved()));
+    }
     return enough;
   }
 
   /**
    * Returns the reason that stands first in the verdict, if overload has explained anything.
    *
-   * @param others the run's other inconclusive reasons
+   * @param others the run's other inconclusive reasons. Starvation can cause a stall, and whatever
+   *     another try may settle
    */
   Optional<InconclusiveReason> reason(List<InconclusiveReason> others) {
     long end = lastNanos(SendOp.class); // A load ends when its cluster stops serving.
     for (InconclusiveReason other : others) {
       if ((other.kind() == Kind.NOT_SERVING && starved(Math.max(0, end - timeoutNanos), end))
-          || (other.kind() == Kind.SATURATED
-              && starved(0, Math.min(end, timeline.firstFaultNanos())))) {
+          || (other.kind() == Kind.SATURATED && starvedUnderLoad(timeline.firstFaultNanos()))) {
         missed.add("the cluster's service");
       }
     }
-    boolean machine = !slow && !starved.isEmpty();
+    if (InconclusiveReason.spoiled(others)
+        && !InconclusiveReason.byMachine(others)
+        && missed.isEmpty()
+        && starvedUnderLoad(end)) {
+      missed.add("the run");
+    }
+    boolean machine = !starved.isEmpty();
     String why =
         machine
             ? "The machine was too busy to judge %s: %s waited for a processor. Run it with more processors to spare, or with a lower --rate."

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,14 +22,17 @@ import org.ordeal.checks.delivery.Script;
 import org.ordeal.checks.explanation.AnomalyJudge;
 import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
+import org.ordeal.history.BrokerRole;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.ClusterEvent.CaughtUp;
 import org.ordeal.history.ClusterEvent.ProcessorTime;
 import org.ordeal.history.ClusterEvent.ProcessorsUsed;
 import org.ordeal.history.ClusterEvent.RecoveryEnded;
+import org.ordeal.history.ClusterEvent.RoleChanged;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.FaultTraits;
+import org.ordeal.history.InconclusiveReason;
 import org.ordeal.history.Note;
 import org.ordeal.history.Note.NoteKind;
 import org.ordeal.history.Operation;
@@ -60,6 +64,18 @@ class LivenessVerdictTest {
           new ProcessorTime(500, 500, 500),
           "takes-all",
           new ProcessorTime(1_800, 9_000, 900));
+
+  private static final FaultRecord KILL =
+      new FaultRecord(
+          "kill",
+          FaultTraits.UNKNOWN,
+          FaultTarget.LEADER,
+          List.of(),
+          Map.of(),
+          SECOND,
+          2 * SECOND,
+          true,
+          List.of());
 
   private final List<Operation> lines = new ArrayList<>();
 
@@ -252,21 +268,68 @@ class LivenessVerdictTest {
     if (refused) {
       script.on(key).invoke(900, "send", value).end(900, OperationType.FAIL, value, "no");
     }
-    var kill =
-        new FaultRecord(
-            "kill",
-            FaultTraits.UNKNOWN,
-            FaultTarget.LEADER,
-            List.of(),
-            Map.of(),
-            SECOND,
-            2 * SECOND,
-            true,
-            List.of());
     var why =
-        new LivenessCheck(History.of(script.source()), List.of(kill), AnomalyJudge.STRICT)
+        new LivenessCheck(History.of(script.source()), List.of(KILL), AnomalyJudge.STRICT)
             .withoutFreshSends();
     assertThat(why.map(one -> one.message().replaceAll(".* but no |\\.$", "")))
         .isEqualTo(Optional.ofNullable(missing));
+  }
+
+  /** Timers are accepted after the healing at 2 s and refused at 5 s. */
+  @ParameterizedTest
+  @CsvSource({"3, false", "6, true"})
+  void shouldLetNoSendFromBeforeTheRecoveryVouchForAFeature(int recovered, boolean missing)
+      throws IOException {
+    Script script = new Script();
+    script.at(1_000).nemesis(OperationType.INVOKE, "kill", Map.of("stage", "inject"));
+    script.at(2_000).nemesis(OperationType.INFO, "kill", Map.of("stage", "healed"));
+    script.event(new RecoveryEnded(true, List.of(), null));
+    for (int second = 3; second < 7; second++) {
+      if (second == recovered) {
+        script.at(second * 1_000L).event(new CaughtUp());
+      }
+      script.at(second * 1_000L + 1).on("t-g0-0").sent("m" + second, second).on("t__delay-g0-0");
+      if (second == 4) {
+        script.done("send", "1500ms-a", "1500ms-a");
+      }
+    }
+    script.invoke(900, "send", "1500ms-b").end(900, OperationType.FAIL, "1500ms-b", "no");
+
+    var check = new LivenessCheck(History.of(script.source()), List.of(KILL), AnomalyJudge.STRICT);
+
+    assertThat(check.withoutFreshSends().isPresent()).isEqualTo(missing);
+  }
+
+  /** The master last acknowledges at 10 s, and its successor is seen at 40 s. */
+  @ParameterizedTest
+  @CsvSource({"9, UNKNOWN", "2, FAIL"})
+  void shouldGiveTheOutageOfAnElectionToTheStarvationBeforeIt(int starvedAt, Verdict verdict) {
+    lines.add(new RoleChanged("n0", "g0", BrokerRole.LEADER, OptionalLong.empty()).at(0, 0));
+    add(10, "send", "q", "a", List.of(0L, "a"));
+    sample(starvedAt, starvedAt + 3, "starved", "idle");
+    var refused =
+        new Operation(0, 15 * SECOND, 2, OperationType.INVOKE, "send", "b", "q", "n0", null);
+    lines.add(refused);
+    lines.add(
+        new RoleChanged("n1", "g0", BrokerRole.LEADER, OptionalLong.empty()).at(0, 40 * SECOND));
+    lines.sort(Comparator.comparingLong(Operation::time));
+
+    var outage =
+        new Anomaly(AnomalyKind.NOT_SERVING, "q", "", List.of(refused), AnomalyDetails.NONE);
+
+    assertThat(afterStarvation(outage)).isEqualTo(verdict);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"TOO_SHORT, starved, true", "TOO_SHORT, idle, false", "NOT_HEALED, starved, false"})
+  void shouldBlameTheMachineOnlyForWhatAnotherTryMaySettle(
+      InconclusiveReason.Kind kind, String broker, boolean blamed) throws IOException {
+    RunDirectory run = load("sound-apache");
+    sample(0, 200, broker, "idle");
+
+    Results results =
+        judge(run, run.evidence().orElseThrow().with(new InconclusiveReason(kind, "")));
+
+    assertThat(results.starved()).as(results.reason()).isEqualTo(blamed);
   }
 }

@@ -1,12 +1,10 @@
 package org.ordeal.checks.availability;
 
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.ordeal.history.messaging.Feature;
 import org.ordeal.history.typed.Op.SendOp;
@@ -21,12 +19,17 @@ final class FreshSends {
 
   private final long healedNanos;
   private final Map<String, Long> before = new TreeMap<>();
-  private final Set<String> refused = new TreeSet<>();
-  private final Set<String> accepted = new HashSet<>();
+  private final long recoveredNanos;
+
+  /** By kind: when the last such send since the healing ended. */
+  private final Map<String, Long> refused = new TreeMap<>();
+
+  private final Map<String, Long> accepted = new HashMap<>();
   private long allBefore;
   private long allAfter;
 
-  FreshSends(long healedNanos) {
+  FreshSends(long healedNanos, long recoveredNanos) {
+    this.recoveredNanos = recoveredNanos;
     this.healedNanos = healedNanos;
   }
 
@@ -39,20 +42,26 @@ final class FreshSends {
       kinds.forEach(kind -> before.merge(kind, samples, Long::sum));
       allBefore += samples;
     } else if (send.ok()) {
-      accepted.addAll(kinds);
+      kinds.forEach(kind -> accepted.put(kind, send.endNanos()));
       allAfter += samples;
     } else if (serving && send.startNanos() > healedNanos) {
-      refused.addAll(kinds);
+      kinds.forEach(kind -> refused.put(kind, send.startNanos()));
     }
   }
 
-  /** Names a kind that was refused, or is absent although it was frequent, and never accepted. */
+  /**
+   * Names a kind that was refused, or is absent although it was frequent. A success from before
+   * both the refusal and the recovery vouches for nothing.
+   */
   Optional<String> missing() {
     Stream<String> frequent =
         before.keySet().stream()
             .filter(kind -> before.getOrDefault(kind, 0L) * allAfter > EXPECTED * allBefore);
-    return Stream.concat(refused.stream(), frequent)
-        .filter(kind -> !accepted.contains(kind))
+    return Stream.concat(refused.keySet().stream(), frequent)
+        .filter(
+            kind ->
+                accepted.getOrDefault(kind, -1L)
+                    < Math.min(refused.getOrDefault(kind, 0L), recoveredNanos))
         .findFirst()
         .map(
             "With no fault active, the cluster acknowledged other messages, but no %s."::formatted);

@@ -182,9 +182,11 @@ public final class LivenessCheck {
     this.judge = judge;
     this.faults = faults.stream().filter(FaultRecord::tookEffect).toList();
     lastHealNanos = this.faults.stream().mapToLong(FaultRecord::lastNanos).max().orElse(0);
-    fresh = new FreshSends(lastHealNanos);
-    groups = FaultTimeline.of(history).roles().groups();
-    firstFaultNanos = FaultTimeline.of(history).firstFaultNanos();
+    FaultTimeline timeline = FaultTimeline.of(history);
+    fresh =
+        new FreshSends(lastHealNanos, timeline.during(Disruption.UNRECOVERED).endOf(lastHealNanos));
+    groups = timeline.roles().groups();
+    firstFaultNanos = timeline.firstFaultNanos();
     history.forEach((line, position) -> take(history.op(position), line));
   }
 

@@ -21,6 +21,7 @@ import org.ordeal.checks.explanation.TimeSpans;
 import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.ClusterEvent;
+import org.ordeal.history.ClusterEvent.CaughtUp;
 import org.ordeal.history.ClusterEvent.FaultChanged;
 import org.ordeal.history.Explanation;
 import org.ordeal.history.FaultProof;
@@ -36,6 +37,7 @@ import org.ordeal.history.NodeKind;
 import org.ordeal.history.Operation;
 import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.history.anomaly.AnomalyDetails.DeliveryStage;
+import org.ordeal.history.anomaly.AnomalyDetails.ObservedState;
 import org.ordeal.history.messaging.MessageType;
 import org.ordeal.history.text.Labeled;
 import org.ordeal.history.typed.History;
@@ -138,7 +140,8 @@ final class Blame {
     facts.compute(Aspect.GROUP, (_, _) -> anomaly.details().group());
     SendOp send = send(anomaly);
     if (send != null) {
-      from = undated || kind == AnomalyKind.UNEXPECTED ? storedNanos(send) : from;
+      boolean ofStored = kind == AnomalyKind.UNEXPECTED || kind == AnomalyKind.NOT_FOUND_BY_KEY;
+      from = undated || ofStored ? storedNanos(send) : from;
       MessageType type = MessageType.of(send.key());
       facts.put(
           Aspect.MESSAGE_KIND,
@@ -340,7 +343,8 @@ final class Blame {
                 hit ->
                     hit.role() == NodeRole.NO_BROKER
                         ? proof.leaderChanged()
-                            || OF_SERVICE.contains(anomaly.kind())
+                            || (OF_SERVICE.contains(anomaly.kind())
+                                && anomaly.details().observed() != ObservedState.PROCESS_ENDED)
                             || (NodeKind.isClientOfBrokers(hit.node())
                                 && anomaly.details().group() != null)
                         : group.isEmpty() || hit.group().isEmpty() || hit.group().equals(group));
@@ -375,14 +379,20 @@ final class Blame {
                 .thenComparing(fault -> !fault.traits().takes(LossCause.UNREPLICATED)));
   }
 
-  /** Returns the last fault that hit one of some nodes or groups. */
+  /** Returns the last fault that hit one of some nodes or groups, and whose effect was not over. */
   Optional<FaultRecord> lastOf(List<String> names) {
+    long caughtUp =
+        history.events().stream()
+            .filter(op -> op.event() instanceof CaughtUp)
+            .mapToLong(Op::endNanos)
+            .reduce(-1, Math::max);
     return proofs.stream()
         .filter(
             proof ->
                 proof.nodes().stream()
                     .anyMatch(hit -> names.contains(hit.node()) || names.contains(hit.group())))
         .filter(proof -> record(proof).acted())
+        .filter(proof -> lasts(proof) || record(proof).lastNanos() > caughtUp)
         .max(
             Comparator.comparing(Blame::disrupts)
                 .thenComparingLong(proof -> record(proof).startNanos()))

@@ -24,6 +24,7 @@ import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.checks.explanation.Disruption;
 import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.checks.explanation.RoleTimeline;
 import org.ordeal.checks.explanation.RoleTimeline.TakeOver;
@@ -61,9 +62,6 @@ public final class Proofs {
 
   /** Seconds before a fault in which an acknowledgement is exposed; the first that suffices. */
   private static final List<Integer> REACHES = List.of(1, 2, 5, 10);
-
-  /** Time after the healing in which an election still counts as the fault's. */
-  private static final long ELECTION_NANOS = 15 * SECOND;
 
   private final List<FaultRecord> acted;
   private final List<Exposure> exposures;
@@ -184,7 +182,7 @@ public final class Proofs {
               .filter(Proofs::canElect)
               .mapToLong(FaultRecord::startNanos)
               .filter(next -> next > end || (next == end && next > start && !hitLeader()))
-              .reduce(Math.max(end, end + ELECTION_NANOS), Math::min);
+              .reduce(timeline.during(Disruption.UNRECOVERED).endOf(end), Math::min);
       takeOver = leadershipTransfer(ordered, end).or(() -> election(ordered, until));
 
       faultFreeSince =
