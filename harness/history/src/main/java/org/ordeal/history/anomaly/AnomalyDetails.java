@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.holds.Awaited;
 import org.ordeal.history.holds.RequestKind;
+import org.ordeal.history.messaging.Subscription.ConsumerKind;
 import org.ordeal.history.text.Labeled;
 
 /**
@@ -160,6 +161,11 @@ public record AnomalyDetails(@JsonValue Map<String, Object> data) {
 
   public AnomalyDetails group(String group) {
     return with("group", group);
+  }
+
+  /** Returns the kind of the consumer group. */
+  public @Nullable ConsumerKind consumer() {
+    return Labeled.find(ConsumerKind.values(), text("consumer")).orElse(null);
   }
 
   public @Nullable DeliveryStage stage() {

@@ -3,6 +3,7 @@ package org.ordeal.history.messaging;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.history.text.Labeled;
 
 /**
  * What a consumer group asks for. It is the value of each {@code join}, so a history tells what is
@@ -29,7 +30,7 @@ public record Subscription(
   public static final long ORDERLY_HOLD_MILLIS = 6_000;
 
   /** Kinds of consumers. */
-  public enum ConsumerKind {
+  public enum ConsumerKind implements Labeled {
     /** A listener that gets messages side by side. */
     PUSH,
     /** The same with queues that the broker assigns, and pops instead of pulls. */

@@ -1,7 +1,6 @@
 package org.ordeal.verdict.findings;
 
 import java.util.List;
-import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.AnomalyKind;
@@ -10,12 +9,13 @@ import org.ordeal.history.anomaly.AnomalyDetails.DeliveryStage;
 import org.ordeal.history.anomaly.AnomalyDetails.MetadataKind;
 import org.ordeal.history.anomaly.AnomalyDetails.ObservedState;
 import org.ordeal.history.holds.Awaited;
+import org.ordeal.history.messaging.Subscription.ConsumerKind;
 
 /**
  * Conditions on the fields of one anomaly; see {@link AnomalyDetails}. A condition that is null
  * always holds, and a field that the anomaly lacks satisfies no other. Immutable.
  *
- * @param groups the consumer group is one of these
+ * @param consumer the kind of the consumer group
  * @param damaged the message is damaged, and the name of each damaged part matches this pattern
  * @param maxEarlyMillis the message was seen at most this long before it was due
  * @param log is found in the first error that the broker logged
@@ -26,7 +26,7 @@ public record AnomalyMatch(
     @Nullable ObservedState observed,
     @Nullable MetadataKind metadata,
     @Nullable Awaited awaited,
-    @Nullable Set<String> groups,
+    @Nullable ConsumerKind consumer,
     @Nullable Boolean misplaced,
     @Nullable Pattern damaged,
     @Nullable Long maxEarlyMillis,
@@ -42,7 +42,7 @@ public record AnomalyMatch(
         && (observed == null || observed == fields.observed())
         && (metadata == null || metadata == fields.metadata())
         && (awaited == null || awaited == fields.awaited())
-        && (groups == null || groups.contains(fields.group()))
+        && (consumer == null || consumer == fields.consumer())
         && (misplaced == null || misplaced == fields.misplaced())
         && (damaged == null
             || (!parts.isEmpty() && parts.stream().allMatch(damaged.asMatchPredicate())))

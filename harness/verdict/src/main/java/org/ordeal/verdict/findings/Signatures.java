@@ -4,6 +4,10 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.ordeal.history.FaultTraits.Trait.CUTS_NETWORK;
 import static org.ordeal.history.FaultTraits.Trait.IN_TURN;
 
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -58,6 +62,8 @@ public record Signatures(List<RunFailure> runs, List<ImageFailure> images) {
    * @param trace is found in the log files of a node, and of each that ended, did not come back, or
    *     lost messages at its restart or after it had acknowledged them. If it has the named group
    *     {@code group}, and perhaps {@code message}, every occurrence needs a match with its own
+   * @param traceSeconds the last witness of each occurrence is at most so far from its match, whose
+   *     named group {@code time} is the time of the line, in the zone of Apache's logs
    * @param traceSuffices whether the trace proves the defect even without a failure
    * @param fault the fault that must have acted
    * @param most the most occurrences that the defect explains
@@ -76,6 +82,7 @@ public record Signatures(List<RunFailure> runs, List<ImageFailure> images) {
       @Nullable List<AnomalyMatch> match,
       @Nullable Pattern log,
       @Nullable Pattern trace,
+      @Nullable Integer traceSeconds,
       boolean traceSuffices,
       @Nullable DefectTrigger fault,
       @Nullable Integer most,
@@ -84,6 +91,8 @@ public record Signatures(List<RunFailure> runs, List<ImageFailure> images) {
       boolean cutsLog,
       boolean shadowed,
       boolean tearsEntry) {
+
+    private static final ZoneOffset LOG_ZONE = ZoneOffset.ofHours(8);
 
     private static final int SECTOR_BYTES = 512;
 
@@ -104,7 +113,10 @@ public record Signatures(List<RunFailure> runs, List<ImageFailure> images) {
               || results.checks().values().stream()
                   .anyMatch(one -> one.violations().contains(beside)))
           && (trace == null || tracedNodes(run).findAny().isPresent())
-          && (fault == null || run.proofs().stream().anyMatch(proof -> fault.acted(proof, run)));
+          && (fault == null
+              || run.proofs().stream().anyMatch(proof -> fault.acted(proof, run))
+              || failure.evidence().incidents().stream()
+                  .anyMatch(one -> fault.needsNone(one, run)));
     }
 
     /** Returns whether a failure that resembles the defect meets the conditions on the whole. */
@@ -153,7 +165,11 @@ public record Signatures(List<RunFailure> runs, List<ImageFailure> images) {
               && (trace == null || isTraced(trace, one, run));
       return Optional.of(one)
           .filter(_ -> fits)
-          .flatMap(_ -> fault == null ? Optional.of(one) : fault.cause(one, run).map(one::blaming));
+          .flatMap(
+              _ ->
+                  fault == null || fault.needsNone(one, run)
+                      ? Optional.of(one)
+                      : fault.cause(one, run).map(one::blaming));
     }
 
     /**
@@ -198,7 +214,16 @@ public record Signatures(List<RunFailure> runs, List<ImageFailure> images) {
           .anyMatch(
               found ->
                   found.group("group").equals(details.group())
-                      && (!ofMessage || found.group("message").equals(details.message())));
+                      && (!ofMessage || found.group("message").equals(details.message()))
+                      && (traceSeconds == null
+                          || secondsBetween(found.group("time"), one, run) <= traceSeconds));
+    }
+
+    private static long secondsBetween(String logged, Incident one, Recognizer run) {
+      Instant line = LocalDateTime.parse(logged.replace(' ', 'T')).toInstant(LOG_ZONE);
+      Instant shown =
+          Instant.parse(run.info().origin().startedAt()).plusNanos(one.anomaly().shownNanos());
+      return Duration.between(line, shown).abs().toSeconds();
     }
 
     /** Returns the nodes whose logs have the trace, by name. */
@@ -277,6 +302,17 @@ public record Signatures(List<RunFailure> runs, List<ImageFailure> images) {
           .map(run::fault)
           .filter(fault -> isInTime(fault, one, run))
           .min(Comparator.comparing(fault -> !fault.equals(one.fault())));
+    }
+
+    /** Returns whether a leader was deposed without a fault, as a starved leader is. */
+    boolean needsNone(Incident one, Recognizer run) {
+      long from = one.fromNanos();
+      long to = sinceSeconds == null ? Long.MAX_VALUE : from + SECONDS.toNanos(sinceSeconds);
+      return effects.contains(Trait.DEPOSES_LEADER)
+          && hits == Reach.FAIL_OVER
+          && run.timeline()
+              .during(Disruption.UNPROVOKED_ELECTION)
+              .overlaps(from, Math.min(to, one.toNanos()));
     }
 
     private boolean reaches(FaultProof proof, Anomaly anomaly, Recognizer run) {

@@ -500,12 +500,12 @@
     runs:
       - anomalies: [never-delivered]
         check: deliveries
-        match: [{stage: retry, groups: [ordeal-push, ordeal-tag-filters, ordeal-sql-filters]}]
+        match: [{stage: retry, consumer: push}]
         most: 10
         fault: {effects: [drops-unsynced, fails-syncs], hits: LEADER, withinSeconds: 1}
       - anomalies: [never-delivered]
         check: deliveries
-        match: [{stage: retry, groups: [ordeal-push, ordeal-tag-filters, ordeal-sql-filters]}]
+        match: [{stage: retry, consumer: push}]
         most: 10
         fault: {effects: [ends-process, cuts-network], hits: FAIL_OVER, withinSeconds: 1}
         trace: 'AutoSwitchHAClient - truncate dirty files to \d+'
@@ -531,6 +531,52 @@
       needs: 消费者刚退回消息，Master 就断电或被 Controller 替换。
       guarantee: *at-least-once-zh
       upstream: 源码用 `setWaitStoreMsgOK(false)` 明确关闭了等待。
+
+- id: moved-offset
+  title: A consumer that was ahead of its master skips its unfinished messages
+  assessment:
+    harm: UNDELIVERED
+    likelihood: RARE
+    needs: A push consumer returns from a slave to a master whose queue is shorter, while it still holds unfinished messages.
+    guarantee: *at-least-once
+    status: UNREPORTED
+  releases: {since: 5.5.1, orEarlier: true, seen: [5.5.1]}
+  configuration: {topologies: [dledger, controller, sync-master, async-master]}
+  signatures:
+    runs:
+      - anomalies: [never-delivered]
+        check: deliveries
+        match: [{stage: retry, consumer: push}]
+        most: 10
+        # After a reset of offsets, the two numbers are equal.
+        trace: '^(?<time>.{19})\S* WARN \S+ - PULL_OFFSET_MOVED:correction offset.*? groupId=(?<group>[^,]+), requestOffset=(\d+), newOffset=(?!\3,)'
+        traceSeconds: 10 # A client repeats a message after 5 s if it could not send it back.
+  remedy:
+    text: No remedy is known.
+  analysis:
+    effect: The consumer commits the end of the master's queue as its offset. Messages that it had not finished never come again.
+    cause: |-
+      Each broker builds its queues from its log in the background, so a slave can serve a message before the master does. A consumer that has no route to the master reads from a slave. When it returns, it may ask for an offset beyond the end of the master's queue, and the master answers `PULL_OFFSET_MOVED`.
+
+      `DefaultMQPushConsumerImpl.pullMessage` then drops all messages that it holds of that queue, and commits the offset that the master named (case `OFFSET_ILLEGAL`). It does not compare that offset with the oldest unfinished message.
+    seen: Seen once in DLedger mode, 9 s after the master had been cut off. The client had twice failed to send the message at offset 121 back, and then committed 127.
+    diagram: |
+      Consumer->>Slave: pull, up to 128
+      Note over Consumer: 121 is unfinished
+      Consumer->>Master: pull 129
+      Master->>Consumer: offset moved, to 127
+      Consumer->>Master: commit 127
+    chinese:
+      title: 位点超前于 Master 的消费者会跳过未完成的消息
+      effect: 消费者把 Master 队列的末尾提交为自己的位点。它尚未完成的消息再也不会投递。
+      cause: |-
+        每个 Broker 都在后台根据日志构建队列，所以 Slave 可能先于 Master 提供某条消息。没有 Master 路由的消费者会从 Slave 读取。它回到 Master 时，请求的位点可能超过 Master 队列的末尾，Master 于是返回 `PULL_OFFSET_MOVED`。
+
+        随后 `DefaultMQPushConsumerImpl.pullMessage` 丢弃它持有的该队列的全部消息，并提交 Master 给出的位点（`OFFSET_ILLEGAL` 分支）。它不会把该位点与最早的未完成消息比较。
+      seen: 在 DLedger 模式下出现过一次，发生在 Master 被隔离之后 9 秒。客户端两次未能退回位点 121 的消息，随后提交了 127。
+      remedy: 尚无已知对策。
+      needs: Push 消费者仍持有未完成的消息时，从 Slave 回到队列较短的 Master。
+      guarantee: *at-least-once-zh
 
 - id: emptied-config
   title: Two failed writes erase all topics or groups
@@ -847,9 +893,8 @@
   signatures:
     runs:
       - anomalies: [late-delivery]
-        trace: 'new consumer connected, group: (?!ordeal-push-pop )(?<group>\S+) .*? ! R:' # Netty writes ! for a closed channel
-        # It expires after 120 s, is found within 10 s, and a client rebalances within 20 s.
-        fault: {effects: [stalls-syncs, silences, slows-process], hits: BROKER, lasts: true, withinSeconds: 150}
+        trace: '^(?<time>.{19})\S* INFO \S+ - new consumer connected, group: (?!ordeal-push-pop )(?<group>\S+) .*? ! R:' # Netty writes ! for a closed channel
+        traceSeconds: 150 # It expires after 120 s, is found within 10 s, and a client rebalances within 20 s.
   remedy:
     text: No remedy is known. The broker drops the connection after channelExpiredTimeout.
   analysis:
@@ -1516,7 +1561,7 @@
   signatures:
     runs:
       - anomalies: [not-found-by-key]
-        fault: {effects: [ends-process], hits: BROKER, lasts: true, onNode: true}
+        fault: {effects: [ends-process], hits: BROKER, onNode: true}
     images:
       # Until the checkpoint has the time of a full index file, that file counts as unfinished too.
       - anomalies: [not-found-by-key]

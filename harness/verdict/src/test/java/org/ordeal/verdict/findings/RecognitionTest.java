@@ -184,7 +184,7 @@ class RecognitionTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"silences", "slows-process"})
+  @CsvSource({"silences", "slows-network"})
   void shouldKnowAClosedConsumerWhateverHeldUpItsHeartbeat(String effect) throws IOException {
     assertThat(ids("closed-consumer", "stalls-syncs", effect)).containsExactly("closed-consumer");
   }
@@ -246,7 +246,7 @@ class RecognitionTest {
       textBlock =
           """
           unsynced-retries | "time":195 | "time":295
-          unsynced-retries | "group":"ordeal-push" | "group":"ordeal-pop"
+          unsynced-retries | "consumer":"push" | "consumer":"push-pop"
           unsynced-retries | "stage":"retry" | "stage":"first-delivery"
           unsynced-retries.fail-over | truncate dirty | keep
           unsynced-retries.fail-over | "leaderChanged":true | "leaderChanged":false
@@ -257,7 +257,10 @@ class RecognitionTest {
           separated-master.delivers | "leaderChanged":true | "leaderChanged":false
           closed-consumer  | ! R: | - R:
           closed-consumer  | group: ordeal-push | group: ordeal-lite-pull
-          closed-consumer  | stalls-syncs | slows-syncs
+          closed-consumer  | 00:55:38 | 00:45:38
+          moved-offset     | newOffset=127 | newOffset=129
+          moved-offset     | groupId=ordeal-push | groupId=ordeal-resets
+          moved-offset     | 19:26:43 | 19:27:43
           slow-demotion    | 59686ms | 596ms
           slow-demotion    | ReplicasManager_ScheduledService_3 | Thread-19
           dropped-pops     | ordeal:426#62 | ordeal:426#6
