@@ -104,7 +104,12 @@ public record Groups(ClientEnvironment environment, Layout layout, Set<Feature> 
     return new Layout.Queue(MixAll.getDLQTopic(subscription.group()), brokers, 0);
   }
 
-  /** Creates the topics of dead letters, and tells the brokers which group pops. */
+  /**
+   * Creates the topics of retries and dead letters, and tells the brokers which group pops. A
+   * broker would create the former during a group's first heartbeat. If all groups start at once on
+   * a cold broker, such heartbeats time out, and some queues get no consumer (finding
+   * closed-consumer).
+   */
   public void setUp() throws Exception {
     for (Subscription subscription : subscriptions().values()) {
       for (String brokers : layout.groups()) {
@@ -117,6 +122,11 @@ public record Groups(ClientEnvironment environment, Layout layout, Set<Feature> 
         if (environment.config().speaksGrpc()) {
           setUpForProxies(subscription, brokers);
           continue;
+        }
+        if (subscription.kind() != ConsumerKind.POP
+            && subscription.kind() != ConsumerKind.ORDERLY_POP) {
+          String retries = MixAll.getRetryTopic(subscription.group());
+          environment.wire().createTopic(master(brokers), retries, 1, REQUEST_MILLIS);
         }
         for (String topic :
             subscription.kind() == ConsumerKind.PUSH_POP
