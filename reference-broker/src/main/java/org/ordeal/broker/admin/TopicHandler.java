@@ -198,11 +198,24 @@ record TopicHandler(
 
   /** All topics: TopicConfigSerializeWrapper. */
   void showAll(Exchange exchange) {
+    list(exchange, this::allTopics);
+  }
+
+  /** A leader that was replaced during a pause would otherwise list what it knew before. */
+  private void list(Exchange exchange, BrokerContext.AnswerSource answer) {
+    if (node.leads()) {
+      node.readCaughtUp(exchange, answer);
+    } else {
+      node.read(exchange, answer);
+    }
+  }
+
+  private Command allTopics() {
     var body = Bodies.object();
     body.set("dataVersion", node.version(node.replica().topicVersion()));
     var table = body.putObject("topicConfigTable");
     node.topics().all().forEach((name, topic) -> table.set(name, Topics.json(topic)));
-    exchange.reply(Command.success(body));
+    return Command.success(body);
   }
 
   /** The topics that every broker has. */
@@ -275,7 +288,11 @@ record TopicHandler(
   }
 
   /** All groups: SubscriptionGroupWrapper. */
-  void showAllGroups(Exchange exchange) throws BadRequestException {
+  void showAllGroups(Exchange exchange) {
+    list(exchange, this::allGroups);
+  }
+
+  private Command allGroups() throws BadRequestException {
     var body = Bodies.object();
     body.set("dataVersion", node.version(node.replica().subscriptionGroupVersion()));
     body.putObject("forbiddenTable");
@@ -284,7 +301,6 @@ record TopicHandler(
     for (var each : new TreeMap<>(node.replica().subscriptionGroups()).values()) {
       table.set(each.groupName(), Bodies.readAny(each.json().getBytes(StandardCharsets.UTF_8)));
     }
-    exchange.reply(
-        Command.success(body).withField("totalGroupNum", Integer.toString(table.size())));
+    return Command.success(body).withField("totalGroupNum", Integer.toString(table.size()));
   }
 }
