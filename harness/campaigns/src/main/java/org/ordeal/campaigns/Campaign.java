@@ -290,6 +290,7 @@ public final class Campaign<R> {
     RunOutcome worst = null;
     RunPlan next = plan;
     while (true) {
+      long begunNanos = System.nanoTime();
       RunOutcome run = testbed.execute(next, invocation.forJob(new JobLink(digest, worst != null)));
       Verdict verdict = run.results().verdict();
       worst = worst == null || BY_HARM.compare(run.results(), worst.results()) > 0 ? run : worst;
@@ -300,7 +301,8 @@ public final class Campaign<R> {
           plan.request().faults().pace() == Pace.PLANNED
               && verdict == Verdict.FAIL
               && !run.results().failedOnlyByKnownExposure();
-      boolean late = !rest.isEmpty() && invocation.nanosLeft() < 0;
+      boolean late =
+          !rest.isEmpty() && invocation.nanosLeft() < (System.nanoTime() - begunNanos) / 2;
       if (late) {
         testbed.output().log("No time is left for the remaining faults.");
       }

@@ -105,12 +105,13 @@ public final class RunCommand extends Subcommand {
 
   /**
    * Lets a run whose faults and time the user has left to us end after three minutes, or after five
-   * with a broker that recovers more slowly. The last round and the final read take a third.
+   * with a broker that recovers more slowly. The last retries, the final reads and the judge take
+   * the rest.
    */
   private @Nullable Instant roundsUntil(RunSpec request) {
     boolean chosen = Stream.of("--time", "--faults", "--spec", "--schedule").anyMatch(this::given);
     boolean reference = Systems.traits(request.system()).lineage() == Lineage.REFERENCE;
-    return chosen ? null : Instant.now().plusSeconds(reference ? 120 : 200);
+    return chosen ? null : Instant.now().plusSeconds(reference ? 135 : 235);
   }
 
   @Override

@@ -76,6 +76,17 @@ final class CatchUp {
     return unfit;
   }
 
+  /** Makes the run unknown, and returns the reason. Only a stuck cluster is judged as recovered. */
+  String giveUp(String why, boolean stuck) throws InterruptedException {
+    if (stuck) {
+      FailureAnalysis.dumpThreads(recovery.cluster(), recovery.journal());
+    } else {
+      recovery.journal().write(new RecoveryEnded(false, List.of(), why));
+    }
+    facts.addInconclusive(NOT_SERVING, "With no fault active, %s.".formatted(why));
+    return why;
+  }
+
   private void hold(boolean wanted) throws InterruptedException {
     if (held != wanted) {
       held = wanted;
@@ -120,13 +131,7 @@ final class CatchUp {
         String why =
             "the cluster %s with %s"
                 .formatted(stuck ? "made no progress" : "did not catch up", what);
-        if (!stuck) {
-          recovery.journal().write(new RecoveryEnded(false, List.of(), why));
-        } else {
-          FailureAnalysis.dumpThreads(recovery.cluster(), recovery.journal());
-        }
-        facts.addInconclusive(NOT_SERVING, "With no fault active, %s.".formatted(why));
-        return why;
+        return giveUp(why, stuck);
       }
       if (now - told > MAX_DELAY.toNanos() / 2) {
         recovery.progress().detail("waiting for " + what);

@@ -13,7 +13,7 @@ import org.ordeal.model.run.RunInfo.JobLink;
  *
  * @param command the user's arguments; the values of secret properties are taken out
  * @param job null unless the run has its cluster to itself in a campaign
- * @param roundsUntil no further round of faults begins after it; null for no limit
+ * @param roundsUntil no further round of faults begins that would end after it; null for no limit
  */
 public record Invocation(
     List<String> command, Path store, @Nullable JobLink job, @Nullable Instant roundsUntil) {

@@ -47,7 +47,8 @@ import org.ordeal.workloads.recorder.HistoryMerge;
  * is the cluster's last, and the final read decides it.
  *
  * @param startNanos when the load starts
- * @param limitNanos no round but the first begins after it
+ * @param limitNanos no round but the first begins that would end after it, if it took as long as
+ *     the average round
  * @param program of the user; null for none
  */
 record RoundLoop(
@@ -135,7 +136,7 @@ record RoundLoop(
       if (unfit == null) {
         fleet.hold(false);
         unfit = awaitCaughtUp(round + 1, sinceBack);
-        late = clock.nanos() > limitNanos;
+        late = clock.nanos() + (clock.nanos() - firstRoundNanos()) / (round + 1) > limitNanos;
         if (unfit == null && (last || late || round + 1 == rounds())) {
           unfit = sendFresh();
         }
@@ -181,6 +182,10 @@ record RoundLoop(
         && awaitFlow(0, flow(), 0)) {}
   }
 
+  private long firstRoundNanos() {
+    return startNanos + plan.timetable().rounds().getFirst().startMillis() * 1_000_000;
+  }
+
   private int rounds() {
     return plan.timetable().rounds().size();
   }
@@ -220,8 +225,7 @@ record RoundLoop(
         program.restoreTopics();
       }
     } catch (IOException | EnvironmentException refused) {
-      // The recovery reports a master that does not answer at all.
-      if (emptied.stream().allMatch(node -> recovery.cluster().logEnd(node).isPresent())) {
+      if (!recovery.nodeEnded()) { // The recovery reports a master that has ended.
         facts.cannotJudgeRecovery("The topics could not be created again: " + refused.getMessage());
       }
     }
@@ -268,7 +272,8 @@ record RoundLoop(
     boolean old = faults.stream().anyMatch(fault -> fault.traits().takes(LossCause.DAMAGED));
     if (!reader.roundRead(old)) {
       FailureAnalysis.dumpThreads(recovery.cluster(), recovery.journal());
-      return "the replicas did not converge";
+      String why = "the replicas did not converge";
+      return facts.timedOut() ? why : catchUp.giveUp(why, false);
     }
     // A later election would fix the routes, and hide that they were missing.
     boolean thorough = !plan.workload().features().isEmpty();
@@ -398,7 +403,7 @@ record RoundLoop(
     if (done == all.size()) {
       return plan.request().faults().pace() == Pace.EAGER ? clock.nanos() : plannedEnd();
     }
-    long first = startNanos + all.getFirst().startMillis() * 1_000_000;
+    long first = firstRoundNanos();
     long since = Math.max(first, facts.lastRoundNanos());
     long usual =
         (plan.workload().holdsMessages() ? 15 : 5) * FLOW_NANOS; // counts as one more round
@@ -409,7 +414,7 @@ record RoundLoop(
         Math.max(clock.nanos(), since + nanos(all.subList(done, done + 1)) + more)
             + nanos(all.subList(done + 1, all.size()))
             + more * (all.size() - done - 1);
-    end = Math.min(end, Math.max(clock.nanos(), limitNanos) + more / 2);
+    end = Math.min(end, Math.max(clock.nanos() + more / 4, limitNanos - more / 2));
     return plan.request().faults().pace() == Pace.EAGER ? end : Math.max(end, plannedEnd());
   }
 
