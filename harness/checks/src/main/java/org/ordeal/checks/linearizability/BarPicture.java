@@ -52,10 +52,8 @@ final class BarPicture {
       if (argument != null) {
         text.append(' ').append(Values.show(argument));
       }
-      if (completion != null && !java.util.Objects.equals(completion.value(), argument)) {
+      if (completion != null && (argument == null || !argument.equals(completion.value()))) {
         text.append(" -> ").append(Values.show(completion.value()));
-      } else if (completion != null && argument == null) {
-        text.append(" -> null");
       }
       return text.toString();
     }

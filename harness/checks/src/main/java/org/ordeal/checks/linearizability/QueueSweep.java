@@ -186,12 +186,8 @@ final class QueueSweep {
     int worst = NONE;
     int worstBefore = NONE;
     for (int event : events) {
-      int row = event >> 1;
-      if (event < 0 || partition.f[row] != QueueModel.ENQUEUE) {
-        continue;
-      }
-      int value = partition.a[row];
-      if (enqueue[value] == NONE) {
+      int value = enqueuedAt(event);
+      if (value == NONE) {
         continue;
       }
       if ((event & 1) == 1) {
@@ -217,6 +213,13 @@ final class QueueSweep {
         rows(enqueue[worstBefore], dequeue[worstBefore], enqueue[worst], dequeue[worst]));
   }
 
+  /** Returns the value of an event of an enqueue that counts, or {@link #NONE}. */
+  private int enqueuedAt(int event) {
+    int row = event >> 1;
+    boolean enqueues = event >= 0 && partition.f[row] == QueueModel.ENQUEUE;
+    return enqueues && enqueue[partition.a[row]] != NONE ? partition.a[row] : NONE;
+  }
+
   private static int[] rows(int... rows) {
     return Arrays.stream(rows).filter(row -> row != NONE).toArray();
   }
@@ -235,12 +238,8 @@ final class QueueSweep {
     int deadline = Partition.NEVER;
     for (int position = events.length - 1; position >= 0; position--) {
       int event = events[position];
-      int row = event >> 1;
-      if (event < 0 || partition.f[row] != QueueModel.ENQUEUE) {
-        continue;
-      }
-      int value = partition.a[row];
-      if (enqueue[value] == NONE) {
+      int value = enqueuedAt(event);
+      if (value == NONE) {
         continue;
       }
       if ((event & 1) == 0) {

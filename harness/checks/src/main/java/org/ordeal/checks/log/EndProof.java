@@ -20,10 +20,7 @@ record EndProof(long end, int invokedAt, int position, @Nullable EndProof before
 
   /** Returns the chain with a further proof. */
   static @Nullable EndProof add(@Nullable EndProof chain, long end, int invokedAt, int position) {
-    EndProof rest = chain;
-    while (rest != null && rest.end <= end) {
-      rest = rest.before;
-    }
+    EndProof rest = beyond(chain, end);
     if (end <= 0 || (rest != null && rest.depth >= MAX_PROOFS)) {
       return rest;
     }

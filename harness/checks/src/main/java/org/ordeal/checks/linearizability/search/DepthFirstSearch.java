@@ -2,6 +2,7 @@ package org.ordeal.checks.linearizability.search;
 
 import com.carrotsearch.hppc.LongHashSet;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import org.ordeal.checks.linearizability.search.Automaton.Transition;
 
 /**
@@ -96,10 +97,7 @@ final class DepthFirstSearch {
     int depth = 0;
     int state = automaton.initial();
     long set = 0;
-    int left = 0;
-    for (int row = 0; row < size; row++) {
-      left += partition.completed(row) ? 1 : 0;
-    }
+    long left = IntStream.range(0, size).filter(partition::completed).count();
     int event = next[END];
     int choice = 0;
     // Operations that completed are tried first: one that crashed need not take effect.

@@ -2,6 +2,7 @@ package org.ordeal.checks.linearizability.search;
 
 import com.carrotsearch.hppc.IntArrayList;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -95,9 +96,7 @@ public final class FrontierEngine {
     this.freeSlots = new int[slots];
     this.liveEffects = new int[slots];
     this.liveObservers = new long[words];
-    for (int i = 0; i < slots; i++) {
-      freeSlots[i] = slots - 1 - i;
-    }
+    Arrays.setAll(freeSlots, i -> slots - 1 - i);
     this.freeCount = slots;
     this.usages = new UsageVectors(limits);
     this.frontier = new ConfigurationSet(words, usages, limits);
