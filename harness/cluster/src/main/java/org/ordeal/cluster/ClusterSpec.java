@@ -1,5 +1,7 @@
 package org.ordeal.cluster;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -66,27 +68,27 @@ public record ClusterSpec(
   public static final int MAX_CLIENTS = 20;
 
   public ClusterSpec {
-    require(groups >= 1, "A cluster needs at least one group, not " + groups + ".");
-    require(nodes >= 1, "A group needs at least one broker, not " + nodes + ".");
-    require(
+    checkArgument(groups >= 1, "A cluster needs at least one group, not " + groups + ".");
+    checkArgument(nodes >= 1, "A group needs at least one broker, not " + nodes + ".");
+    checkArgument(
         groups * nodes <= MAX_BROKERS,
         "A cluster has at most %d brokers, not %d groups of %d."
             .formatted(MAX_BROKERS, groups, nodes));
-    require(
+    checkArgument(
         nameServers >= 1 && nameServers <= MAX_NAME_SERVERS,
         "A cluster has 1 to %d NameServers, not %d.".formatted(MAX_NAME_SERVERS, nameServers));
-    require(
+    checkArgument(
         proxies >= 0 && proxies <= MAX_PROXIES,
         "A cluster has 0 to %d proxies, not %d.".formatted(MAX_PROXIES, proxies));
-    require(
+    checkArgument(
         clients >= 0 && clients <= MAX_CLIENTS,
         "A cluster has 0 to %d client nodes, not %d.".formatted(MAX_CLIENTS, clients));
-    require(
+    checkArgument(
         topology != Topology.SINGLE || nodes == 1,
         "The topology single has one broker a group, not "
             + nodes
             + "; take --groups for several brokers.");
-    require(
+    checkArgument(
         !topology.hasFixedMaster() || nodes >= 2,
         "The topology " + topology.label() + " needs a master and a slave: at least 2 brokers.");
     brokerProperties = Map.copyOf(brokerProperties);
@@ -186,12 +188,6 @@ public record ClusterSpec(
   private boolean standaloneControllers() {
     return topology == Topology.CONTROLLER
         && Configuration.standaloneControllers(nameServerProperties);
-  }
-
-  private static void require(boolean holds, String message) {
-    if (!holds) {
-      throw new IllegalArgumentException(message);
-    }
   }
 
   /** Returns the property that gives a broker its part in the topology; none for other nodes. */

@@ -67,8 +67,7 @@ public final class Systems {
   }
 
   private static SystemProvider provider(String name) {
-    int colon = name.indexOf(':');
-    String scheme = colon < 0 ? name : name.substring(0, colon);
+    String scheme = name.split(":", 2)[0];
     for (SystemProvider provider : providers()) {
       if (provider.scheme().equals(scheme)) {
         return provider;

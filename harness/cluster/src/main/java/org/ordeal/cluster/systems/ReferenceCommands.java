@@ -71,8 +71,7 @@ record ReferenceCommands(Function<PlannedNode, InetSocketAddress> addresses)
       throws FaultException {
     try {
       WireAnswer answer =
-          WireConnection.call(
-              WireEndpoint.plain(addresses.apply(leader)), code, fields, new byte[0], TIMEOUT);
+          WireConnection.call(WireEndpoint.plain(addresses.apply(leader)), code, fields, TIMEOUT);
       if (!answer.succeeded()) {
         throw new FaultException(
             "%s refused request %d %s: %s".formatted(leader.name(), code, fields, answer.remark()));

@@ -69,11 +69,7 @@ public final class BrokerTopics {
         for (String topic : topics) {
           if (table.has(topic)) {
             WireConnection.call(
-                slave,
-                UPDATE_AND_CREATE_TOPIC,
-                fields(topic, table.get(topic)),
-                new byte[0],
-                timeout);
+                slave, UPDATE_AND_CREATE_TOPIC, fields(topic, table.get(topic)), timeout);
           }
         }
       }
@@ -90,7 +86,7 @@ public final class BrokerTopics {
     try {
       WireAnswer answer =
           WireConnection.call(
-              broker, GET_CONSUME_STATS, Map.of("consumerGroup", consumers), new byte[0], timeout);
+              broker, GET_CONSUME_STATS, Map.of("consumerGroup", consumers), timeout);
       JsonNode stats = JSON.valueToTree(LenientJson.parse(answer.text()));
       return stats.path("offsetTable").properties().stream()
           .filter(

@@ -38,7 +38,7 @@ public final class OldMessages {
     header.put("m", "true"); // a batch
     try {
       if (number == 0) {
-        WireConnection.call(leader, UPDATE_AND_CREATE_TOPIC, topic, new byte[0], TIMEOUT);
+        WireConnection.call(leader, UPDATE_AND_CREATE_TOPIC, topic, TIMEOUT);
       } else if (number == 1) {
         createGroup(leader);
       } else if (number == 2) {
@@ -67,7 +67,7 @@ public final class OldMessages {
   private static void commit(WireEndpoint leader) throws IOException {
     Map<String, String> offset =
         Map.of("consumerGroup", TOPIC, "topic", TOPIC, "queueId", "1", "commitOffset", "7");
-    WireConnection.call(leader, UPDATE_CONSUMER_OFFSET, offset, new byte[0], TIMEOUT);
+    WireConnection.call(leader, UPDATE_CONSUMER_OFFSET, offset, TIMEOUT);
   }
 
   private static byte[] batch(int number) {

@@ -101,11 +101,8 @@ public final class RoleObserver {
     try {
       WireAnswer answer =
           WireConnection.call(
-              controller,
-              CONTROLLER_GET_REPLICA_INFO,
-              Map.of("brokerName", group),
-              new byte[0],
-              timeout);
+              controller, CONTROLLER_GET_REPLICA_INFO, Map.of("brokerName", group), timeout);
+
       return answer.succeeded() ? answer.json().path("syncStateSet").size() : 0;
     } catch (IOException e) {
       return 0;

@@ -104,7 +104,14 @@ public final class WireConnection implements AutoCloseable {
   /** Sends one request without fields and body, and waits for the answer. */
   public static WireAnswer call(WireEndpoint server, int code, Duration timeout)
       throws IOException {
-    return call(server, code, Map.of(), new byte[0], timeout);
+    return call(server, code, Map.of(), timeout);
+  }
+
+  /** Sends one request with fields and no body, and returns the answer. */
+  public static WireAnswer call(
+      WireEndpoint server, int code, Map<String, String> fields, Duration timeout)
+      throws IOException {
+    return call(server, code, fields, new byte[0], timeout);
   }
 
   /** Sends bytes; a connection that the server has closed is seen when the answer is awaited. */
