@@ -29,12 +29,10 @@ public interface FaultEnvironment {
    * @throws IllegalArgumentException where there is none
    */
   default TargetNode target(String name) {
-    for (TargetNode node : targets()) {
-      if (node.name().equals(name)) {
-        return node;
-      }
-    }
-    throw new IllegalArgumentException("No node is called '" + name + "'.");
+    return targets().stream()
+        .filter(node -> node.name().equals(name))
+        .findFirst()
+        .orElseThrow(() -> new IllegalArgumentException("No node is called '" + name + "'."));
   }
 
   /**

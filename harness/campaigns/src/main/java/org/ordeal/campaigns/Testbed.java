@@ -137,10 +137,7 @@ public class Testbed {
    * @throws EnvironmentException where this machine lacks the runtime, or cannot get the system
    */
   public SystemUnderTest system(RunSpec spec) {
-    Optional<String> missing = runtime(spec).missing();
-    if (missing.isPresent()) {
-      throw new EnvironmentException(missing.get());
-    }
+    runtime(spec).requireAvailable();
     return systems.computeIfAbsent(spec.system(), name -> Systems.resolve(name, output::log));
   }
 

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.model.failure.Suggestions;
@@ -94,11 +95,7 @@ public final class KnownKeys {
   }
 
   private static String number(String version) {
-    StringBuilder padded = new StringBuilder();
-    for (String part : version.split("\\.")) {
-      padded.append("%4s".formatted(part));
-    }
-    return padded.toString();
+    return Stream.of(version.split("\\.")).map("%4s"::formatted).collect(Collectors.joining());
   }
 
   public String oldest() {
