@@ -12,6 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -51,6 +52,10 @@ public final class Consumers implements AutoCloseable {
   private final long seed;
   private final BooleanSupplier loaded;
   private final CountDownLatch closed = new CountDownLatch(1);
+
+  /** Members first join one at a time, or their heartbeats would time out on a cold broker. */
+  private final Semaphore starting = new Semaphore(1, true);
+
   private final List<Thread> members = new ArrayList<>();
   private final List<Thread> readers = new ArrayList<>();
   private final Set<Subscription> consuming = ConcurrentHashMap.newKeySet();
@@ -113,7 +118,9 @@ public final class Consumers implements AutoCloseable {
   private void live(Feature feature, Subscription subscription, boolean first) {
     boolean resets = feature == Feature.RESETS;
     pause(feature == Feature.LITE_PULL || feature == Feature.START_AT_END ? STAY_MILLIS / 2 : 0);
+    starting.acquireUninterruptibly();
     AutoCloseable member = join(subscription, feature.label());
+    starting.release();
     while (resets && !consuming.contains(subscription) && pause(PAUSE_MILLIS)) {}
     for (int turn = 0; pause(resets && turn > 0 ? 3 * STAY_MILLIS : STAY_MILLIS); turn++) {
       if (turn > 0 && !loaded.getAsBoolean()) {
