@@ -52,6 +52,12 @@ public enum HarnessSetting {
       "a thread spins whenever no transaction ends (finding idle-transactions)",
       "transactionOpBatchInterval: 3000 -> 86400000",
       "transactionOpMsgMaxSize: 4096 -> 1"),
+  /** Only for {@code application}: the workload {@code timers} keeps the interval. */
+  TIMER_FLUSH(
+      BROKER,
+      Need.TUNING,
+      "each flush of the timer wheel compares 37 MB, byte by byte",
+      "timerFlushIntervalMs: 1000 -> 3000"),
   REGISTRATION(
       BROKER,
       Need.TUNING,

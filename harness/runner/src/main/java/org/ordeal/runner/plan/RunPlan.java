@@ -470,6 +470,9 @@ public record RunPlan(
     if (savesProcessors && wakesUp && workload.features().contains(Feature.TRANSACTIONS.label())) {
       properties.putAll(HarnessSetting.TRANSACTION_BATCHES.settings());
     }
+    if (savesProcessors && workload.features().contains(Feature.TIMERS.label())) {
+      properties.putAll(HarnessSetting.TIMER_FLUSH.settings());
+    }
 
     int clients =
         request.load().clients() == null ? defaults.clientNodes() : request.load().clients();
