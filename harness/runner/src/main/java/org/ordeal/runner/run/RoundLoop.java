@@ -21,6 +21,7 @@ import org.ordeal.history.NodeKind;
 import org.ordeal.history.Note.NoteKind;
 import org.ordeal.history.Results;
 import org.ordeal.history.Schedule;
+import org.ordeal.model.configuration.SystemTraits.Lineage;
 import org.ordeal.model.configuration.SystemTraits.Behaviour;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.EnvironmentException;
@@ -405,8 +406,9 @@ record RoundLoop(
     }
     long first = firstRoundNanos();
     long since = Math.max(first, facts.lastRoundNanos());
-    long usual =
-        (plan.workload().holdsMessages() ? 15 : 5) * FLOW_NANOS; // counts as one more round
+    // The usual time of a recovery counts as one more round. Apache's timers catch up slowly.
+    int seconds = plan.traits().lineage() == Lineage.REFERENCE ? 15 : 60;
+    long usual = (plan.workload().holdsMessages() ? seconds : 5) * FLOW_NANOS;
     long more = (since - first - nanos(all.subList(0, done)) + usual) / (done + 1);
     long overrun = clock.nanos() - first - nanos(all.subList(0, done + 1));
     more = Math.max(more, (overrun + usual) / (done + 2));
