@@ -64,7 +64,7 @@ public record EventResult(
         "not tested",
         "bad",
         Verdict.FAIL,
-        "did not happen, on a cluster that violated a guarantee"),
+        "could not be tested, on a cluster that violated a guarantee"),
     LOST("lost", "loss", Verdict.PASS, "lost messages, as these settings allow"),
     /** Nothing was lost this time, but the settings allow a loss, or a defect causes some. */
     AT_RISK("at risk", "unsure", Verdict.PASS, "may lose messages"),
@@ -129,12 +129,12 @@ public record EventResult(
       TestEvent event, Results round, boolean guaranteed, boolean elects, String report) {
     boolean happened =
         round.faults().isEmpty() || round.faults().stream().anyMatch(FaultRecord::tookEffect);
-    if (!happened) {
+    if (!happened || (event != TestEvent.ACKS && failsWithoutFault(round))) {
       // A failure must not get lost, but it is not the event's.
       EventStatus status =
           round.verdict() == Verdict.FAIL ? EventStatus.FAILED_UNTESTED : EventStatus.NOT_TRIED;
       String why =
-          "The event was not seen to happen. "
+          (happened ? "The failure needs no fault. " : "The event was not seen to happen. ")
               + (round.verdict() == Verdict.FAIL
                   ? "The cluster failed all the same: " + Headline.of(round).line()
                   : round.reason());
@@ -222,6 +222,17 @@ public record EventResult(
         remedy,
         null,
         report);
+  }
+
+  /** A known defect that needs no fault fails only the events that can make it do harm. */
+  private static boolean failsWithoutFault(Results round) {
+    return !round.failures().isEmpty()
+        && round.failures().stream()
+            .allMatch(
+                one ->
+                    one.known() == null
+                        && !one.evidence().patterns().isEmpty()
+                        && one.evidence().faultNanos().isEmpty());
   }
 
   private static boolean outlastsFault(WritesAfterFault outage) {

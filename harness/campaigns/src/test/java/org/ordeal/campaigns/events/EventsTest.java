@@ -371,6 +371,16 @@ class EventsTest {
     assertThat(report(false, result).verdict()).isEqualTo(verdict);
   }
 
+  @ParameterizedTest
+  @CsvSource({"true, FAILED", "false, FAILED_UNTESTED"})
+  void shouldFailAnEventOnlyIfTheFailureNamesAFault(boolean named, EventStatus status) {
+    var evidence = new Results.FailureEvidence(named ? List.of(1L) : List.of(), List.of("lost"), null, List.of());
+    var failure = new Failure("Gone.", Map.of(AnomalyKind.LOST, 1L), List.of(), null, null, null, evidence);
+    Results round = round(Verdict.FAIL, 1).withFailures(List.of(failure));
+
+    assertThat(EventResult.of(TestEvent.KILL, round, true, true, "").outcome()).isEqualTo(status);
+  }
+
   /** A master and slave of 4.9.7: all lose power, then the master loses its disk. */
   @Test
   void shouldKeepTheResultOfAnEventAlthoughALaterOneDamagesTheCluster() throws IOException {
