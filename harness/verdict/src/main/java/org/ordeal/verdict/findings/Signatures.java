@@ -4,7 +4,6 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.ordeal.history.FaultTraits.Trait.CUTS_NETWORK;
 import static org.ordeal.history.FaultTraits.Trait.IN_TURN;
 
-import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
@@ -62,8 +61,8 @@ public record Signatures(List<RunFailure> runs, List<ImageFailure> images) {
    * @param trace is found in the log files of a node, and of each that ended, did not come back, or
    *     lost messages at its restart or after it had acknowledged them. If it has the named group
    *     {@code group}, and perhaps {@code message}, every occurrence needs a match with its own
-   * @param traceSeconds the last witness of each occurrence is at most so far from its match, whose
-   *     named group {@code time} is the time of the line, in the zone of Apache's logs
+   * @param traceSeconds the last witness of each occurrence is at most so long after its match; or before
+   *     it, if negative. The named group {@code time} is the line's time, in the zone of Apache's logs
    * @param traceSuffices whether the trace proves the defect even without a failure
    * @param fault the fault that must have acted
    * @param most the most occurrences that the defect explains
@@ -215,15 +214,15 @@ public record Signatures(List<RunFailure> runs, List<ImageFailure> images) {
               found ->
                   found.group("group").equals(details.group())
                       && (!ofMessage || found.group("message").equals(details.message()))
-                      && (traceSeconds == null
-                          || secondsBetween(found.group("time"), one, run) <= traceSeconds));
+                      && (traceSeconds == null || isNear(found.group("time"), traceSeconds, one, run)));
     }
 
-    private static long secondsBetween(String logged, Incident one, Recognizer run) {
+    private static boolean isNear(String logged, int seconds, Incident one, Recognizer run) {
       Instant line = LocalDateTime.parse(logged.replace(' ', 'T')).toInstant(LOG_ZONE);
       Instant shown =
           Instant.parse(run.info().origin().startedAt()).plusNanos(one.anomaly().shownNanos());
-      return Duration.between(line, shown).abs().toSeconds();
+      long after = (shown.toEpochMilli() - line.toEpochMilli()) / 1_000;
+      return Math.min(0, seconds) <= after && after <= Math.max(0, seconds);
     }
 
     /** Returns the nodes whose logs have the trace, by name. */

@@ -550,7 +550,7 @@
         most: 10
         # After a reset of offsets, the two numbers are equal.
         trace: '^(?<time>.{19})\S* WARN \S+ - PULL_OFFSET_MOVED:correction offset.*? groupId=(?<group>[^,]+), requestOffset=(\d+), newOffset=(?!\3,)'
-        traceSeconds: 10 # A client repeats a message after 5 s if it could not send it back.
+        traceSeconds: -10 # A client repeats a message after 5 s if it could not send it back.
   remedy:
     text: No remedy is known.
   analysis:
@@ -979,65 +979,6 @@
       guarantee: &double-write-zh 同步复制可以避免单点故障，包括磁盘损坏（docs/en/Feature.md 第 4 节）。
       upstream: "#3015 和 #3388 报告了信任 Slave 位点的其他后果。#5579 建议清空不再复制的 Slave。"
 
-- id: short-queues
-  title: A killed DLedger broker hides its newest messages
-  assessment:
-    harm: UNDELIVERED
-    likelihood: COMMON
-    needs: A broker is killed, and starts again.
-    guarantee: *dledger
-    status: REPORTED
-    upstream: "It came with #7599. #9084 (2024) names the wrong sum, and was closed as stale."
-  releases: {since: 5.2.0, seen: [5.5.1]}
-  configuration: {topologies: [dledger]}
-  signatures:
-    runs:
-      - anomalies: [divergence]
-        beside: gone-after-restart
-        match: [{observed: short-queue}]
-        trace: dledger maxPhyOffsetOfConsumeQueue
-      - anomalies: [gone-after-restart]
-        cutsLog: true
-        mostPercent: 35 # 48 bytes are cut for each entry, and no entry has less than 139
-        match: [{observed: absent}]
-        trace: dledger maxPhyOffsetOfConsumeQueue
-  remedy:
-    text: Set recheckReputOffsetFromCq=true.
-    properties: {recheckReputOffsetFromCq: "true"}
-    prevents: true
-    trial: With it, one run passed.
-  analysis:
-    effect: After a kill, the queues lack the newest messages of the log, even on the leader.
-    cause: |-
-      After an unclean stop, `DLedgerCommitLog.dledgerRecoverAbnormally` reads the last files of the log, and adds up sizes to find the log's end. It adds the size of each message (line 356 in 5.5.1), but DLedger stores a header of 48 bytes before each message. So the computed end is too low by 48 bytes for each message in the last file.
-
-      If the synced part of the consume queues reaches beyond that position, the broker truncates the queues there. It then resumes dispatching at DLedger's committed position, which is further on. The messages between the two positions stay in the log, but no queue points to them.
-    seen: Seen in 2 runs; in the first, two brokers each hid 79 messages.
-    run:
-      system: rocketmq:5.5.1
-      cluster: {topology: dledger, nameServers: 1, properties: {flushConsumeQueueThoroughInterval: "1000"}}
-      load: {workload: durability, timeMillis: 10000, clients: 1}
-      faults: {requests: [], recoveryMillis: 20000}
-    repair: "Add `getBufferSize()`, which includes the header, in place of `getMsgSize()`, as #9084 proposes. With this change, the finding's command passed in one run: all three brokers served all 1,383 messages after their restart."
-    diagram: |
-      Note over Log: killed, counts its length too short
-      Log->>Queue: cut the newest entries
-      Queue-xConsumer: messages missing
-    chinese:
-      title: 被杀的 DLedger Broker 隐藏最新的消息
-      effect: 进程被杀后，队列缺少日志中最新的消息，Leader 也不例外。
-      cause: |-
-        非正常停止后，`DLedgerCommitLog.dledgerRecoverAbnormally` 读取日志的最后几个文件，并累加长度以确定日志末尾。它累加的是每条消息的长度（5.5.1 的第 356 行），但 DLedger 在每条消息之前还存有 48 字节的头部。因此，最后一个文件中每有一条消息，算出的末尾就少 48 字节。
-
-        如果消费队列已刷盘的部分超过该位置，Broker 就在该处截断队列，随后却从更靠后的 DLedger 已提交位置继续分发。两个位置之间的消息仍在日志中，但没有任何队列指向它们。
-      seen: 出现于 2 次运行；第一次有两个 Broker 各隐藏了 79 条消息。
-      remedy: 设置 recheckReputOffsetFromCq=true。
-      trial: 设置后，一次运行通过。
-      needs: Broker 被杀后重新启动。
-      guarantee: *dledger-zh
-      upstream: "由 #7599 引入。#9084（2024 年）指出了该计算错误，但因长期无人处理而被关闭。"
-      repair: "按 #9084 的建议，累加包含头部的 `getBufferSize()`，而不是 `getMsgSize()`。这样修改后，该发现的命令运行一次并通过：重启后，三个 Broker 都能返回全部 1,383 条消息。"
-
 - id: early-master
   title: A DLedger broker that is elected at its start gives out used offsets
   assessment:
@@ -1142,6 +1083,81 @@
       guarantee: *dledger-zh
       upstream: "由 #7355 的修复 #7599 引入。#6609 是 Controller 模式下的同类错误，已经修复。"
       repair: 恢复时只分发 DLedger 已提交位置之前的条目；其余条目若之后被提交，Broker 自会分发。我们用一次运行试验了该修改：杀掉带有未提交条目的 Leader。原 Leader 截断了日志，运行通过：三个 Broker 返回的 916 条已确认消息完全一致。该发现自己的命令也通过了一次运行。
+
+- id: short-queues
+  title: A killed DLedger broker hides its newest messages
+  assessment:
+    harm: UNDELIVERED
+    likelihood: COMMON
+    needs: A broker is killed, and starts again.
+    guarantee: *dledger
+    status: REPORTED
+    upstream: "It came with #7599. #9084 (2024) names the wrong sum, and was closed as stale."
+  releases: {since: 5.2.0, seen: [5.5.1]}
+  configuration: {topologies: [dledger]}
+  signatures:
+    runs:
+      - anomalies: [divergence]
+        beside: gone-after-restart
+        match: [{observed: short-queue}]
+        trace: dledger maxPhyOffsetOfConsumeQueue
+      - anomalies: [gone-after-restart]
+        cutsLog: true
+        mostPercent: 35 # 48 bytes are cut for each entry, and no entry has less than 139
+        match: [{observed: absent}]
+        trace: dledger maxPhyOffsetOfConsumeQueue
+      # Under load, later entries follow the cut, and a master gives the offsets out again.
+      - anomalies: &cut [unreadable, offset-gap, inconsistent-offset, nonmonotonic-offset, divergence, poll-skip, nonmonotonic-poll]
+        beside: offset-gap
+        mostPercent: 35
+        trace: dledger maxPhyOffsetOfConsumeQueue
+        fault: {effects: [ends-process], hits: BROKER, lasts: true}
+      - anomalies: *cut
+        beside: unreadable
+        mostPercent: 35
+        trace: dledger maxPhyOffsetOfConsumeQueue
+        fault: {effects: [ends-process], hits: BROKER, lasts: true}
+      - anomalies: [never-delivered] # only what the queues had before the kill
+        check: deliveries
+        beside: offset-gap
+        trace: dledger maxPhyOffsetOfConsumeQueue
+        fault: {effects: [ends-process], hits: BROKER}
+  remedy:
+    text: Set recheckReputOffsetFromCq=true.
+    properties: {recheckReputOffsetFromCq: "true"}
+    prevents: true
+    trial: With it, one run passed.
+  analysis:
+    effect: After a kill, the queues lack the newest messages of the log, even on the leader. If the load goes on, the queues have gaps, and the leader gives their offsets to new messages.
+    cause: |-
+      After an unclean stop, `DLedgerCommitLog.dledgerRecoverAbnormally` reads the last files of the log, and adds up sizes to find the log's end. It adds the size of each message (line 356 in 5.5.1), but DLedger stores a header of 48 bytes before each message. So the computed end is too low by 48 bytes for each message in the last file.
+
+      If the synced part of the consume queues reaches beyond that position, the broker truncates the queues there. It then resumes dispatching at DLedger's committed position, which is further on. The messages between the two positions stay in the log, but no queue points to them.
+    seen: Seen in 2 runs; in the first, two brokers each hid 79 messages. Seen under load in a default run that killed all brokers.
+    run:
+      system: rocketmq:5.5.1
+      cluster: {topology: dledger, nameServers: 1, properties: {flushConsumeQueueThoroughInterval: "1000"}}
+      load: {workload: durability, timeMillis: 10000, clients: 1}
+      faults: {requests: [], recoveryMillis: 20000}
+    repair: "Add `getBufferSize()`, which includes the header, in place of `getMsgSize()`, as #9084 proposes. With this change, the finding's command passed in one run: all three brokers served all 1,383 messages after their restart."
+    diagram: |
+      Note over Log: killed, counts its length too short
+      Log->>Queue: cut the newest entries
+      Queue-xConsumer: messages missing
+    chinese:
+      title: 被杀的 DLedger Broker 隐藏最新的消息
+      effect: 进程被杀后，队列缺少日志中最新的消息，Leader 也不例外。如果负载继续，队列会出现空洞，Leader 还会把这些位点分配给新消息。
+      cause: |-
+        非正常停止后，`DLedgerCommitLog.dledgerRecoverAbnormally` 读取日志的最后几个文件，并累加长度以确定日志末尾。它累加的是每条消息的长度（5.5.1 的第 356 行），但 DLedger 在每条消息之前还存有 48 字节的头部。因此，最后一个文件中每有一条消息，算出的末尾就少 48 字节。
+
+        如果消费队列已刷盘的部分超过该位置，Broker 就在该处截断队列，随后却从更靠后的 DLedger 已提交位置继续分发。两个位置之间的消息仍在日志中，但没有任何队列指向它们。
+      seen: 出现于 2 次运行；第一次有两个 Broker 各隐藏了 79 条消息。在一次杀死所有 Broker 的默认运行中，也在负载下出现。
+      remedy: 设置 recheckReputOffsetFromCq=true。
+      trial: 设置后，一次运行通过。
+      needs: Broker 被杀后重新启动。
+      guarantee: *dledger-zh
+      upstream: "由 #7599 引入。#9084（2024 年）指出了该计算错误，但因长期无人处理而被关闭。"
+      repair: "按 #9084 的建议，累加包含头部的 `getBufferSize()`，而不是 `getMsgSize()`。这样修改后，该发现的命令运行一次并通过：重启后，三个 Broker 都能返回全部 1,383 条消息。"
 
 - id: stale-queue-entries
   title: Entries of a queue outlive their messages

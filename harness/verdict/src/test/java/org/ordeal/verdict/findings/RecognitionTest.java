@@ -258,6 +258,7 @@ class RecognitionTest {
           closed-consumer  | ! R: | - R:
           closed-consumer  | group: ordeal-push | group: ordeal-lite-pull
           closed-consumer  | 00:55:38 | 00:45:38
+          closed-consumer  | 00:55:38 | 00:58:38
           moved-offset     | newOffset=127 | newOffset=129
           moved-offset     | groupId=ordeal-push | groupId=ordeal-resets
           moved-offset     | 19:26:43 | 19:27:43

@@ -117,6 +117,20 @@ class SameCauseTest {
     assertThat(judge(directory).failures()).anyMatch(one -> one.known() == null);
   }
 
+  /** One queue of a real run that killed all brokers under load. */
+  @Test
+  void shouldKnowWhatFollowsFromCutQueuesOnlyIfABrokerLoggedTheCut() throws IOException {
+    Path real = Path.of("src/test/signatures/cut-queues");
+    Files.copy(real.resolve("run.json"), directory.resolve("run.json"));
+    Files.copy(real.resolve("history.jsonl.gz"), directory.resolve("history.jsonl.gz"));
+    Files.writeString(
+        directory.resolve("evidence.json"),
+        Files.readString(real.resolve("evidence.json")).replace("dledger maxPhyOffset", ""));
+
+    assertThat(judge(real).failures()).hasSizeGreaterThan(3).allMatch(one -> one.known() != null);
+    assertThat(judge(directory).failures()).anyMatch(one -> one.known() == null);
+  }
+
   /** One queue of a real run, in which the master's disk was lost 42 s after the harm. */
   @Test
   void shouldBlameNoLaterFaultForAMessageThatGotAUsedOffset() throws IOException {
