@@ -12,6 +12,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.ordeal.checks.delivery.GroupsCheck;
+import org.ordeal.history.messaging.Subscription.ConsumerKind;
 import org.ordeal.checks.explanation.Disruption;
 import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.history.Anomaly;
@@ -48,6 +50,9 @@ final class Starvation {
 
   /** Least time that counts as the wait for a cluster that does not serve. */
   private static final long WAIT_NANOS = 20_000_000_000L;
+
+  /** Least time for which a run has seen a short queue stand still before it gives up. */
+  private static final long STILL_NANOS = 10_000_000_000L;
 
   /** Late messages that prove something beside others which a slow machine explains. */
   private static final int MIN_LATE = 3;
@@ -114,7 +119,10 @@ final class Starvation {
     var times = late.operations().stream().mapToLong(Operation::time).summaryStatistics();
     // The time before the last recovery has its own explanation, and must not dilute the rest.
     long recovered = timeline.during(Disruption.UNRECOVERED).last(times.getMax());
+    // A pop whose answer is lost in a short stall hides its messages for long.
+    boolean pops = late.details().consumer() == ConsumerKind.POP || late.details().consumer() == ConsumerKind.PUSH_POP;
     return during(times.getMin(), times.getMax())
+        || (pops && starved(times.getMin(), times.getMin() + GroupsCheck.MAX_DELAY.toNanos()))
         || during(Math.max(times.getMin(), recovered), times.getMax());
   }
 
@@ -156,8 +164,12 @@ final class Starvation {
     return true;
   }
 
-  /** Returns whether overload explains every wait for nodes that timed out, and all still ran. */
-  boolean explainsUnrecovered(List<String> names) {
+  /**
+   * Returns whether overload explains every wait for nodes that timed out, and all still ran.
+   *
+   * @param behind whether one of them answers with a short queue. Only starvation explains that
+   */
+  boolean explainsUnrecovered(List<String> names, boolean behind) {
     List<Long> gaveUp =
         history.all(Op.class).filter(Starvation::timedOut).map(Op::endNanos).toList();
     Set<String> ended = new HashSet<>();
@@ -166,7 +178,7 @@ final class Starvation {
     return !names.isEmpty()
         && Collections.disjoint(names, ended)
         && (saturated || !gaveUp.isEmpty())
-        && gaveUp.stream().allMatch(at -> during(at - timeoutNanos, at))
+        && gaveUp.stream().allMatch(at -> behind ? starved(at - STILL_NANOS, at) : during(at - timeoutNanos, at))
         && missed.add("the recovery of " + String.join(", ", names));
   }
 

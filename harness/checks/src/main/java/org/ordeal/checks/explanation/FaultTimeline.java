@@ -165,7 +165,9 @@ public final class FaultTimeline {
                 .filter(one -> one.provoked && one.beganAt < election.beganAt)
                 .anyMatch(one -> one.recoveredNanos >= election.beganNanos);
     if (!election.provoked) {
-      long end = Math.min(election.endNanos(Disruption.OUT_OF_SERVICE), sampledNanos);
+      // If the cluster never served again, nothing shows that the election was all that it lacked.
+      long served = election.endNanos(Disruption.OUT_OF_SERVICE);
+      long end = served == Long.MAX_VALUE ? election.healedNanos : served;
       record(Disruption.UNPROVOKED_ELECTION, null, election.beganNanos, end);
       if (recorded(Disruption.STARVED, null).overlaps(election.beganNanos, election.healedNanos)) {
         record(Disruption.STARVED, null, election.beganNanos, end);
