@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -94,6 +95,10 @@ public final class FaultTimeline {
 
   private final List<FaultWindow> windows = new ArrayList<>();
   private final Map<String, FaultWindow> open = new HashMap<>();
+
+  /** The nodes that any fault names. */
+  private final Set<String> targets = new HashSet<>();
+
   private final Map<String, Replicas> groups = new TreeMap<>();
   private final Map<String, Replicas> byNode = new HashMap<>();
   private final NavigableMap<Long, String> started = new TreeMap<>();
@@ -206,15 +211,15 @@ public final class FaultTimeline {
 
   /**
    * Returns one subject that stands for all which the same faults hit: any queue of its broker
-   * group.
+   * group, or any consumer group or node that no fault names.
    */
   public @Nullable String scope(@Nullable String subject) {
-    return subject == null || !subject.contains("@")
-        ? subject
-        : scopes.computeIfAbsent(
-            Subscription.placeOf(subject),
-            queue ->
-                "@any-%s-0".formatted(LogOperations.groupOf(queue, groups.keySet()).orElse("")));
+    if (subject == null || !subject.contains("@")) {
+      return subject == null || targets.contains(subject) ? subject : "any";
+    }
+    return scopes.computeIfAbsent(
+        Subscription.placeOf(subject),
+        queue -> "@any-%s-0".formatted(LogOperations.groupOf(queue, groups.keySet()).orElse("")));
   }
 
   /**
@@ -284,10 +289,9 @@ public final class FaultTimeline {
         SendOp send = history.send(seen.message());
         long sentAt = send == null ? -1 : send.invokedAt();
         // A message without an offset names no queue, so any delivery to the group stands for it.
-        recovery.carried(
-            List.of(Subscription.groupOf(op.key())), sentAt, op.completedAt(), op.endNanos());
+        recovery.carried(Subscription.groupOf(op.key()), sentAt, op.completedAt(), op.endNanos());
         if (seen.offset() >= 0) {
-          recovery.carried(List.of(op.key()), sentAt, op.completedAt(), op.endNanos());
+          recovery.carried(op.key(), sentAt, op.completedAt(), op.endNanos());
         }
       }
     }
@@ -386,6 +390,7 @@ public final class FaultTimeline {
   }
 
   private void take(FaultInfo fault, Stage stage, long nanos, long position) {
+    targets.addAll(fault.nodes());
     if (stage == Stage.BEGINNING) {
       windows.stream()
           .filter(window -> window.settledAt < position)

@@ -31,8 +31,8 @@ final class RecoveryTracker {
   /** The faults for which the run has waited since the last fault began. */
   private final Set<FaultWindow> awaited = new HashSet<>();
 
-  private final Set<List<?>> paths = new HashSet<>();
-  private final Set<List<?>> working = new HashSet<>();
+  private final Set<Object> paths = new HashSet<>();
+  private final Set<Object> working = new HashSet<>();
   private long disturbedAt;
 
   RecoveryTracker(Collection<Replicas> groups) {
@@ -86,7 +86,7 @@ final class RecoveryTracker {
   }
 
   /** Takes the success of a path with a message that was sent at {@code sentAt}. */
-  void carried(List<?> path, long sentAt, long position, long nanos) {
+  void carried(Object path, long sentAt, long position, long nanos) {
     paths.add(path);
     if (!waiting.isEmpty()
         && sentAt > disturbedAt
