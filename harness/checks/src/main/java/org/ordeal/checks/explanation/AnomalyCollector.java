@@ -202,7 +202,7 @@ public final class AnomalyCollector {
         counts,
         examples(),
         details,
-        explanations.list(FaultTimeline.of(history)),
+        explanations.list(() -> FaultTimeline.of(history)),
         times.list(),
         null,
         Map.of(),

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Explanation;
 import org.ordeal.history.Explanation.Suspect;
@@ -36,12 +37,12 @@ public final class Explanations {
     occurrences.add(new Occurrence(anomaly, needed, why -> {}));
   }
 
-  /** Returns the explanations of a result. */
-  public List<Explanation> list(FaultTimeline faults) {
+  /** Returns the explanations of a result. Without an occurrence, it needs no timeline. */
+  public List<Explanation> list(Supplier<FaultTimeline> faults) {
     Map<CauseKey, List<Occurrence>> alike = new LinkedHashMap<>();
     for (Occurrence one : occurrences) {
       List<List<Suspect>> needed =
-          one.needed.stream().map(suspects -> faults.candidates(one.anomaly, suspects)).toList();
+          one.needed.stream().map(some -> faults.get().candidates(one.anomaly, some)).toList();
       if (!needed.isEmpty() && needed.stream().noneMatch(List::isEmpty)) {
         alike.computeIfAbsent(new CauseKey(one.anomaly, needed), any -> new ArrayList<>()).add(one);
       }

@@ -10,10 +10,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.ordeal.checks.delivery.BatchCheck;
 import org.ordeal.checks.explanation.AnomalyCollector;
-import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.BrokerRole;
 import org.ordeal.history.CheckResult;
@@ -54,7 +54,7 @@ public final class HoldCheck {
 
   private final History history;
   private final AckRule rule;
-  private final Map<String, String> groups;
+  private final Map<String, String> groups = new TreeMap<>();
   private final Set<String> leaders = new HashSet<>();
   private final AnomalyCollector anomalies;
   private final Set<RequestKind> controlled = EnumSet.noneOf(RequestKind.class);
@@ -70,13 +70,13 @@ public final class HoldCheck {
   public HoldCheck(History history, List<FaultRecord> faults, AckRule rule) {
     this.history = history;
     this.rule = rule;
-    groups = FaultTimeline.of(history).roles().groups();
     anomalies = new AnomalyCollector(history);
     for (NemesisOp op : history.events()) {
-      if (op.event() instanceof RoleChanged change
-          && (change.role() == BrokerRole.LEADER
-              || rule.quorum() != QuorumKind.MASTER_AND_SLAVES)) {
-        leaders.add(change.node());
+      if (op.event() instanceof RoleChanged change) {
+        groups.put(change.node(), change.group());
+        if (change.role() == BrokerRole.LEADER || rule.quorum() != QuorumKind.MASTER_AND_SLAVES) {
+          leaders.add(change.node());
+        }
       }
     }
     Map<Integer, HoldInterval> holds = HoldInterval.in(history, faults, groups.keySet());

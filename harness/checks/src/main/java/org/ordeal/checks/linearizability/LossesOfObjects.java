@@ -54,7 +54,7 @@ final class LossesOfObjects {
         explanations.addJoint(AnomalyKind.NOT_LINEARIZABLE, explaining(partition, windows, limits));
       }
     }
-    return explanations.list(faults);
+    return explanations.list(() -> faults);
   }
 
   /** Returns sets of faults: one fault of each explains the failure; empty where nothing does. */

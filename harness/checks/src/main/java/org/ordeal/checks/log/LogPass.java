@@ -46,7 +46,6 @@ final class LogPass {
 
   final History history;
   final AnomalyCollector anomalies;
-  final FaultTimeline faults;
   final Expiry expiry;
   final PossibleConsequences consequences = new PossibleConsequences();
   final Map<String, QueueLog> queues = new LinkedHashMap<>();
@@ -66,7 +65,6 @@ final class LogPass {
   LogPass(History history, Predicate<Op> wanted) {
     this.history = history;
     expiry = history.shared(Expiry.class, Expiry::new);
-    faults = FaultTimeline.of(history);
     anomalies = new AnomalyCollector(history);
     messages = history.messages().stream().map(TrackedMessage::new).toList();
     history.positions().filter(at -> wanted.test(history.op(at))).forEach(this::take);
@@ -105,6 +103,11 @@ final class LogPass {
   static IllegalArgumentException unfit(Op op, String why) {
     return new IllegalArgumentException(
         "The %s at index %d %s.".formatted(op.invocation().f(), op.invocation().index(), why));
+  }
+
+  /** Returns the timeline, which takes a pass over the history: only anomalies need it. */
+  FaultTimeline faults() {
+    return FaultTimeline.of(history);
   }
 
   TrackedMessage message(Sighting seen) {
@@ -316,7 +319,7 @@ final class LogPass {
   }
 
   private Suspects explain(AnomalyKind kind, Sighting told, int missedAt) {
-    return faults.explain(kind, told.key(), message(told).between(told.completedAt(), missedAt));
+    return faults().explain(kind, told.key(), message(told).between(told.completedAt(), missedAt));
   }
 
   /** Returns the faults that explain why a message is gone in the end. */
@@ -330,7 +333,7 @@ final class LogPass {
             .orElse(message.seenAt());
     var gone = new Disappearance(message.sentAt(), storedAt, message.lastSeenAt, message.missedAt);
     SendOp send = history.send(message.id);
-    return faults.explain(kind, send == null ? null : send.key(), gone.of(message.id));
+    return faults().explain(kind, send == null ? null : send.key(), gone.of(message.id));
   }
 
   /**
@@ -341,7 +344,7 @@ final class LogPass {
       AnomalyKind kind, Op read, long end, EndProof proof, AnomalyDetails details, String summary) {
     int at = read.completedAt();
     var beyond = new Disappearance(proof.invokedAt(), proof.position(), proof.position(), at);
-    Suspects explaining = faults.explain(kind, read.key(), beyond);
+    Suspects explaining = faults().explain(kind, read.key(), beyond);
     Sighting first = queue(read).latest(end);
     if (first != null) {
       explaining.and(explain(kind, first, at));

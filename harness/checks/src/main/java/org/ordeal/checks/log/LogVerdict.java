@@ -149,7 +149,7 @@ final class LogVerdict {
     Suspects faults =
         before.inFinalRead() && message.inFinalRead() && !message.resent()
             ? Suspects.none()
-            : pass.faults.explain(kind, send.key(), before.between(storedAt, toldAt));
+            : pass.faults().explain(kind, send.key(), before.between(storedAt, toldAt));
     AnomalyDetails details = message.at(offset).with("earlierOffset", after.offset());
     String summary =
         "%s got offset %d, though %s had been acknowledged at offset %d before it was sent."

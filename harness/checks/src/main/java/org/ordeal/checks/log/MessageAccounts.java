@@ -90,8 +90,8 @@ final class MessageAccounts {
   }
 
   private Suspects explain(AnomalyKind kind, SendOp copy, long missedAt) {
-    return pass.faults.explain(
-        kind, copy.key(), Disappearance.of(copy, missedAt).of(copy.message()));
+    return pass.faults()
+        .explain(kind, copy.key(), Disappearance.of(copy, missedAt).of(copy.message()));
   }
 
   /** Returns the class of a send; {@code own} is false if an earlier send has its place. */
@@ -136,7 +136,7 @@ final class MessageAccounts {
         .reads()
         .anyMatch(
             read ->
-                read.complete && read.served.containsKey(offset) && pass.faults.leads(read.node));
+                read.complete && read.served.containsKey(offset) && pass.faults().leads(read.node));
   }
 
   private void account(TrackedMessage message, SendOp send, long offset, MessageClass found) {
@@ -170,7 +170,7 @@ final class MessageAccounts {
         pass.history.sightings(message.id).filter(Sighting::isFinal).map(Sighting::node).toList();
     return queue
         .reads()
-        .filter(read -> (read.complete || read.endsShort) && pass.faults.leads(read.node))
+        .filter(read -> (read.complete || read.endsShort) && pass.faults().leads(read.node))
         .anyMatch(read -> !having.contains(read.node));
   }
 
