@@ -1,24 +1,30 @@
 package org.ordeal.checks.explanation;
 
-import java.util.Map;
-import java.util.NavigableMap;
+import com.carrotsearch.hppc.LongArrayList;
+import java.util.Arrays;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /** A union of closed intervals, in nanoseconds. Not thread-safe. */
 public final class TimeSpans {
-  /** The ends of disjoint intervals, by their starts. */
-  private final TreeMap<Long, Long> ends = new TreeMap<>();
+  /** The disjoint intervals, in order. Every delivery asks several times, so nothing is boxed. */
+  private final LongArrayList starts = new LongArrayList();
+
+  private final LongArrayList ends = new LongArrayList();
 
   /** The ends of the intervals as they were added, by their starts. */
   private final TreeMap<Long, Long> parts = new TreeMap<>();
 
   void add(long from, long to) {
     parts.merge(from, to, Math::max);
-    NavigableMap<Long, Long> joined = overlapping(from, to);
-    long start = joined.isEmpty() ? from : Math.min(from, joined.firstKey());
-    long end = joined.isEmpty() ? to : Math.max(to, joined.lastEntry().getValue());
-    joined.clear();
-    ends.put(start, end);
+    long start = overlaps(from, from) ? starts.get(floor(from)) : from;
+    long end = endOf(to);
+    int first = firstLasting(from);
+    int after = Math.max(first, floor(to) + 1);
+    starts.removeRange(first, after);
+    ends.removeRange(first, after);
+    starts.insert(first, start);
+    ends.insert(first, end);
   }
 
   void addAll(TimeSpans others) {
@@ -26,21 +32,26 @@ public final class TimeSpans {
   }
 
   void addOverlapping(TimeSpans others, TimeSpans with) {
-    others.ends.entrySet().stream()
-        .filter(span -> with.overlaps(span.getKey(), span.getValue()))
-        .forEach(span -> add(span.getKey(), span.getValue()));
+    IntStream.range(0, others.starts.size())
+        .filter(i -> with.overlaps(others.starts.get(i), others.ends.get(i)))
+        .forEach(i -> add(others.starts.get(i), others.ends.get(i)));
   }
 
-  private NavigableMap<Long, Long> overlapping(long from, long to) {
-    Map.Entry<Long, Long> before = ends.floorEntry(from);
-    long start = before != null && before.getValue() >= from ? before.getKey() : from;
-    return start > to ? new TreeMap<>() : ends.subMap(start, true, to, true);
+  /** Returns the index of the last interval that began by a time; -1 if there is none. */
+  private int floor(long nanos) {
+    int found = Arrays.binarySearch(starts.buffer, 0, starts.size(), nanos);
+    return found >= 0 ? found : -found - 2;
+  }
+
+  /** Returns the index of the first interval that lasted until a time, or else their number. */
+  private int firstLasting(long nanos) {
+    return floor(nanos) + (overlaps(nanos, nanos) ? 0 : 1);
   }
 
   /** Returns whether an interval began by {@code to} and lasted until {@code from}. */
   public boolean overlaps(long from, long to) {
-    Map.Entry<Long, Long> span = ends.floorEntry(to);
-    return span != null && span.getValue() >= from;
+    int last = floor(to);
+    return last >= 0 && ends.get(last) >= from;
   }
 
   /** Counts the added intervals that overlap a time, up to {@code max}, which is at least 1. */
@@ -51,7 +62,7 @@ public final class TimeSpans {
     return max == 1
         ? 1
         : parts
-            .subMap(ends.floorKey(first(Math.min(from, to), to)), true, to, true)
+            .subMap(starts.get(firstLasting(Math.min(from, to))), true, to, true)
             .values()
             .stream()
             .filter(end -> end >= from)
@@ -61,7 +72,7 @@ public final class TimeSpans {
 
   /** Returns the end of the interval around a time; that time if it lies in none. */
   public long endOf(long nanos) {
-    return overlaps(nanos, nanos) ? ends.floorEntry(nanos).getValue() : nanos;
+    return overlaps(nanos, nanos) ? ends.get(floor(nanos)) : nanos;
   }
 
   /**
@@ -70,14 +81,11 @@ public final class TimeSpans {
    */
   public long afterFreeTime(long from, long nanos) {
     long until = from + nanos;
-    for (var span : overlapping(from, Long.MAX_VALUE).entrySet()) {
-      if (span.getKey() > until) {
-        break;
-      }
-      if (span.getValue() == Long.MAX_VALUE) {
+    for (int i = firstLasting(from); i < starts.size() && starts.get(i) <= until; i++) {
+      if (ends.get(i) == Long.MAX_VALUE) {
         return Long.MAX_VALUE;
       }
-      until += span.getValue() - Math.max(from, span.getKey());
+      until += ends.get(i) - Math.max(from, starts.get(i));
     }
     return until;
   }
@@ -89,12 +97,12 @@ public final class TimeSpans {
 
   /** Returns the last moment in an interval up to a time; 0 if there is none. */
   public long last(long until) {
-    Map.Entry<Long, Long> span = ends.floorEntry(until);
-    return span == null ? 0 : Math.min(until, span.getValue());
+    int last = floor(until);
+    return last < 0 ? 0 : Math.min(until, ends.get(last));
   }
 
   /** Returns the first moment in an interval between two times; {@code to} if there is none. */
   public long first(long from, long to) {
-    return !overlaps(from, to) ? to : overlaps(from, from) ? from : ends.ceilingKey(from);
+    return overlaps(from, to) ? Math.max(from, starts.get(firstLasting(from))) : to;
   }
 }
