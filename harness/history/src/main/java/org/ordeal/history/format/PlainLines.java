@@ -13,8 +13,8 @@ import org.ordeal.history.OperationType;
 
 /**
  * Shortcut of {@link JsonLines} for the usual line of a client: fields in the order of {@link
- * HistoryWriter}, no blanks, ASCII without escapes, and natural numbers. It declines any other line
- * and reports no errors, so the JSON parser alone defines the format. Not thread-safe.
+ * HistoryWriter}, no blanks, ASCII without escapes, and no fractions or maps. It declines any other
+ * line and reports no errors, so the JSON parser alone defines the format. Not thread-safe.
  */
 final class PlainLines {
   private static final int MAX_DIGITS = 18;
@@ -26,55 +26,58 @@ final class PlainLines {
   /** Recent texts by their hash. Names and values recur, and a decoded history keeps them all. */
   private final @Nullable String[] recent = new String[1 << 14];
 
+  /** The current line twice: a text is faster to compare, and bytes are faster to scan. */
+  private String line = "";
+
   private byte[] bytes = {};
   private int at;
-  private int end;
   private boolean plain;
 
   /** Returns the operation of the current line; null if the line is not plain. */
-  @Nullable Operation read(LineSource line) {
-    bytes = line.buffer();
-    at = line.start();
-    end = line.end();
+  @Nullable Operation read(LineSource source) {
+    bytes = Arrays.copyOfRange(source.buffer(), source.start(), source.end());
+    line = new String(bytes, StandardCharsets.ISO_8859_1);
+    at = 0;
     plain = true;
     long index = skip("{\"index\":") ? number() : -1;
     long time = skip(",\"time\":") ? number() : -1;
     long process = skip(",\"process\":") ? number() : -1;
     OperationType type = skip(",\"type\":\"") ? TYPES.get(text()) : null;
     String f = skip(",\"f\":\"") ? text() : null;
-    Object value = skip(",\"value\":") ? value(0) : null;
+    Object value = skip(",\"value\":") && !skip("null") ? value() : null;
     String key = skip(",\"key\":\"") ? text() : null;
     String node = skip(",\"node\":\"") ? text() : null;
     String error = skip(",\"error\":\"") ? text() : null;
     boolean numbered = index >= 0 && time >= 0 && process >= 0 && process <= Integer.MAX_VALUE;
-    return plain && numbered && type != null && f != null && skip("}") && at == end
+    return plain && numbered && type != null && f != null && skip('}') && at == bytes.length
         ? new Operation(index, time, (int) process, type, f, value, key, node, error)
         : null;
   }
 
   /** Moves past a text if it comes next. */
   private boolean skip(String next) {
-    boolean found = next.length() <= end - at && isAt(at, next);
+    boolean found = line.startsWith(next, at);
     at += found ? next.length() : 0;
     return found;
   }
 
-  private boolean isAt(int from, String text) {
-    for (int i = text.length() - 1; i >= 0; i--) {
-      if (bytes[from + i] != text.charAt(i)) {
-        return false;
-      }
-    }
-    return true;
+  private boolean skip(char next) {
+    boolean found = at < bytes.length && bytes[at] == next;
+    at += found ? 1 : 0;
+    return found;
+  }
+
+  private Object value() {
+    return skip("true") ? Boolean.TRUE : skip("false") ? Boolean.FALSE : value(0);
   }
 
   private Object value(int depth) {
-    if (depth == MAX_DEPTH || !skip("[")) {
-      return skip("\"") ? text() : number();
+    if (depth == MAX_DEPTH || !skip('[')) {
+      return skip('"') ? text() : skip('-') ? -number() : number();
     }
     List<Object> list = new ArrayList<>();
-    while (plain && !skip("]")) {
-      plain = list.isEmpty() || skip(",");
+    while (plain && !skip(']')) {
+      plain = list.isEmpty() || skip(',');
       list.add(value(depth + 1));
     }
     return List.copyOf(list);
@@ -83,7 +86,7 @@ final class PlainLines {
   private long number() {
     int from = at;
     long number = 0;
-    while (at < end && bytes[at] >= '0' && bytes[at] <= '9') {
+    while (at < bytes.length && bytes[at] >= '0' && bytes[at] <= '9') {
       number = 10 * number + bytes[at++] - '0';
     }
     plain &= at > from && at - from <= MAX_DIGITS && (at == from + 1 || bytes[from] != '0');
@@ -93,18 +96,18 @@ final class PlainLines {
   /** Reads a text whose opening quotation mark has been skipped. */
   private String text() {
     int from = at;
-    int last = Math.min(end, from + MAX_TEXT_BYTES);
+    int last = Math.min(bytes.length, from + MAX_TEXT_BYTES);
     int hash = 0;
     while (at < last && bytes[at] >= ' ' && bytes[at] != '"' && bytes[at] != '\\') {
       hash = 31 * hash + bytes[at++];
     }
     int slot = hash & (recent.length - 1);
     String text = recent[slot];
-    if (text == null || text.length() != at - from || !isAt(from, text)) {
-      text = new String(bytes, from, at - from, StandardCharsets.ISO_8859_1);
+    if (text == null || text.length() != at - from || !line.startsWith(text, from)) {
+      text = line.substring(from, at);
       recent[slot] = text;
     }
-    plain &= skip("\"");
+    plain &= skip('"');
     return text;
   }
 }

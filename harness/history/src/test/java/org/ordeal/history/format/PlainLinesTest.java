@@ -12,7 +12,7 @@ import org.ordeal.history.Operation;
 
 class PlainLinesTest {
   private static final String LINE =
-      "{'index':0,'time':10,'process':7,'type':'ok','f':'poll','value':[[3,'a#1'],[]],'key':'q','node':'n0','error':'e'}"
+      "{'index':0,'time':10,'process':7,'type':'ok','f':'poll','value':[[3,'a#1'],[-1],[]],'key':'q','node':'n0','error':'e'}"
           .replace('\'', '"');
 
   /** Whatever one byte is changed to, the shortcut declines or agrees with the JSON parser. */
