@@ -142,7 +142,7 @@ public final class BatchCheck extends DescribedCheck {
   private static Collection<List<Sighting>> lastReads(History history) {
     Map<String, List<Sighting>> open = new HashMap<>();
     Map<String, List<Sighting>> ended = new HashMap<>();
-    for (Op op : history.all(Op.class).filter(Op::isFinalRead).toList()) {
+    for (Op op : history.finalReads().toList()) {
       String replica = op.node() + " " + op.key();
       if (op instanceof ScanOp) {
         ended.remove(replica); // read once more, after a restart: that counts

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.DescribedCheck;
 import org.ordeal.checks.explanation.AnomalyCollector;
@@ -91,9 +92,7 @@ final class DeliveryHistory {
 
     Receipts(History history) {
       replicas = new ReplicaFinalReads(history);
-      history
-          .all(Op.class)
-          .filter(op -> op instanceof PollOp || op.isFinalRead())
+      Stream.concat(history.all(PollOp.class), history.finalReads())
           .forEach(read -> keys.add(read.key()));
       Set<String> stored = new HashSet<>();
       Map<QueueOffset, Sighting> last = new HashMap<>();

@@ -42,10 +42,10 @@ final class Duplicates {
     Map<QueueOffset, Long> overtaken = overtaken(history);
     for (IndexedMessage message : history.messages()) {
       SendOp send = history.send(message);
-      Set<QueueOffset> places = new HashSet<>(history.finalPlaces(message));
-      if (send == null || places.size() < 2) {
+      if (send == null || history.finalPlaces(message).size() < 2) {
         continue;
       }
+      Set<QueueOffset> places = new HashSet<>(history.finalPlaces(message));
       List<Sighting> copies =
           history
               .sightings(message)
@@ -87,7 +87,7 @@ final class Duplicates {
   private static Map<QueueOffset, Long> overtaken(History history) {
     Map<QueueOffset, Long> overtaken = new HashMap<>();
     Map<List<?>, Long> newest = new HashMap<>();
-    Stream<Sighting> stored = history.sightings().filter(one -> one.isDirect() && one.isFinal());
+    Stream<Sighting> stored = history.finalReads().flatMap(read -> read.sightings().stream());
     for (Sighting seen : stored.sorted(Comparator.comparingLong(Sighting::offset)).toList()) {
       SendOp send = history.send(seen.message());
       if (send != null) {

@@ -87,7 +87,7 @@ final class QueuedMessage {
         }
       }
     }
-    boolean read = history.ok(Op.class).anyMatch(Op::isFinalRead);
+    boolean read = history.finalReads().anyMatch(Op::ok);
     all.forEach(
         (indexed, message) -> {
           var queue = queues.getOrDefault(message.queue, new TreeMap<>());

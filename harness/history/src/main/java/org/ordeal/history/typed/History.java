@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
@@ -35,6 +36,8 @@ import org.ordeal.history.messaging.MessageType;
 import org.ordeal.history.messaging.Subscription;
 import org.ordeal.history.typed.Op.FileSearchOp;
 import org.ordeal.history.typed.Op.NemesisOp;
+import org.ordeal.history.typed.Op.ScanEndOp;
+import org.ordeal.history.typed.Op.ScanOp;
 import org.ordeal.history.typed.Op.SendOp;
 
 /**
@@ -210,6 +213,12 @@ public final class History implements HistorySource {
     return Arrays.stream(all, from, to).filter(visible::get).mapToObj(at -> type.cast(ops[at]));
   }
 
+  /** Returns the operations of the final read, in order of completion. */
+  public Stream<Op> finalReads() {
+    Stream<Op> scans = Stream.concat(all(ScanOp.class), all(ScanEndOp.class));
+    return scans.filter(Op::isFinalRead).sorted(Comparator.comparingInt(Op::completedAt));
+  }
+
   /** Counts the numbers from 0 on that pass a test which fails for all later ones, by bisection. */
   private static int count(int size, IntPredicate early) {
     int low = 0;
@@ -351,13 +360,13 @@ public final class History implements HistorySource {
   }
 
   private History keys(Predicate<String> wanted) {
-    Map<String, Boolean> decided = new HashMap<>();
+    Map<String, Boolean> decided = new HashMap<>(Map.of("", true));
+    Function<String, Boolean> decide = wanted::test;
     return only(
         op ->
-            op.key().isEmpty()
-                || op instanceof NemesisOp
+            op instanceof NemesisOp
                 || op instanceof FileSearchOp
-                || decided.computeIfAbsent(op.key(), wanted::test));
+                || decided.computeIfAbsent(op.key(), decide));
   }
 
   /**
