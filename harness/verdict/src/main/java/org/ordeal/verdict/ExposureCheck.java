@@ -9,7 +9,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.HdrHistogram.Histogram;
@@ -178,14 +180,7 @@ record ExposureCheck(
         IntStream.of(1, info.spec().cluster().groupSize() / 2 + 1)
             .distinct()
             .filter(_ -> !sends.isEmpty())
-            .mapToObj(
-                disks ->
-                    measure(
-                        copies,
-                        sends.stream()
-                            .filter(send -> !metHold(send, copies.nanos(send.message(), disks)))
-                            .toList(),
-                        disks))
+            .mapToObj(disks -> measure(copies, sends, disks))
             .toList();
     var acknowledged = sends.stream().mapToLong(SendOp::endNanos).summaryStatistics();
     long load = sends.isEmpty() ? 0 : acknowledged.getMax() - acknowledged.getMin();
@@ -193,17 +188,15 @@ record ExposureCheck(
     return sends.isEmpty() || required() == 0 ? measured : judge(copies, measured, run, sends);
   }
 
-  /** Returns whether a hold began while a message was exposed, so that its time is the hold's. */
-  private boolean metHold(SendOp send, long durable) {
-    return durable != DurableCopies.NEVER
-        && evidence.faults().stream()
-            .filter(fault -> fault.traits().has(Trait.TESTS_ACKNOWLEDGEMENTS))
-            .anyMatch(hold -> send.endNanos() < hold.startNanos() && hold.startNanos() < durable);
-  }
-
   private TimeToDurable measure(DurableCopies copies, List<SendOp> sends, int disks) {
     Histogram times = new Histogram(3);
+    long lost = 0;
     long lostNanos = 0;
+    TreeSet<Long> holds =
+        evidence.faults().stream()
+            .filter(fault -> fault.traits().has(Trait.TESTS_ACKNOWLEDGEMENTS))
+            .map(FaultRecord::startNanos)
+            .collect(Collectors.toCollection(TreeSet::new));
     // The closing restart is Ordeal's own doing, and delays the next sync.
     long[] restarts =
         whole.events().stream()
@@ -212,15 +205,18 @@ record ExposureCheck(
             .toArray();
     for (SendOp send : sends) {
       long durable = copies.nanos(send.message(), disks);
-      if (durable != DurableCopies.NEVER) {
+      // If a hold began while a message was exposed, its time is the hold's.
+      Long nextHold = holds.higher(send.endNanos());
+      if (durable == DurableCopies.NEVER) {
+        lost++;
+        lostNanos = Math.max(lostNanos, untilFault(send));
+      } else if (nextHold == null || nextHold >= durable) {
         long until =
             LongStream.of(restarts).filter(at -> at > send.endNanos()).reduce(durable, Math::min);
         times.recordValue(Math.max(0, until - send.endNanos()));
-      } else {
-        lostNanos = Math.max(lostNanos, untilFault(send));
       }
     }
-    return TimeToDurable.of(disks, sends.size() - times.getTotalCount(), lostNanos, times);
+    return TimeToDurable.of(disks, lost, lostNanos, times);
   }
 
   /**

@@ -133,7 +133,8 @@ final class RoundRange {
     NavigableMap<Integer, Operation> lines = new TreeMap<>();
     Map<String, Op> roles = new HashMap<>();
     List<Op> inherited = new ArrayList<>();
-    for (NemesisOp op : whole.range(Long.MIN_VALUE, afterNanos).events()) {
+    var earlier = whole.all(NemesisOp.class).takeWhile(op -> op.startNanos() <= afterNanos);
+    for (NemesisOp op : earlier.toList()) {
       switch (op.event()) {
         case RoleChanged change -> roles.put(change.node(), op);
         case LogRead _, MessagesExpired _ -> inherited.add(op);

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -89,7 +90,7 @@ public final class DelayCheck extends JudgedCheck {
     private long underClockSkew;
 
     /** By queue and beginning of a long quiet time: its last empty poll. */
-    private final Map<String, Map<Long, PollOp>> nothing = new HashMap<>();
+    private final Map<String, TreeMap<Long, PollOp>> nothing = new HashMap<>();
 
     private final TimeSpans clockSkew;
     private final TimeSpans disruptions;
@@ -209,7 +210,10 @@ public final class DelayCheck extends JudgedCheck {
 
     /** Reports a message for which a consumer asked in vain, whatever fault came afterwards. */
     private boolean reportIfMissed(SendOp send, Sighting read, long dueNanos) {
-      for (var quiet : nothing.getOrDefault(read.key(), Map.of()).entrySet()) {
+      TreeMap<Long, PollOp> polls = nothing.getOrDefault(read.key(), new TreeMap<>());
+      // Earlier quiet times were over when the message was due.
+      long since = Objects.requireNonNullElse(polls.floorKey(dueNanos), dueNanos);
+      for (var quiet : polls.tailMap(since).entrySet()) {
         PollOp poll = quiet.getValue();
         long late = poll.startNanos() - Math.max(dueNanos, quiet.getKey());
         if (late > LATE_TIMEOUT.toNanos() && poll.from() <= read.offset()) {

@@ -65,12 +65,9 @@ public final class DurableCopies implements DurableTimes {
 
   /** Returns when so many disks had a message, in nanoseconds of the run, or {@link #NEVER}. */
   public long nanos(IndexedMessage message, int copies) {
-    return disks.values().stream()
-        .mapToLong(disk -> disk.since[message.number()])
-        .sorted()
-        .skip(copies - 1L)
-        .findFirst()
-        .orElse(NEVER);
+    long[] times = disks.values().stream().mapToLong(one -> one.since[message.number()]).toArray();
+    Arrays.sort(times);
+    return copies <= times.length ? times[copies - 1] : NEVER;
   }
 
   /**

@@ -100,9 +100,9 @@ final class FaultWindow {
    * seen.
    */
   boolean covers(LossCause cause, Disappearance gone) {
-    return takes(cause)
-        && beganAt < gone.missedAt()
-        && Math.max(gone.sentAt(), gone.presentAt()) <= settledAt;
+    return beganAt < gone.missedAt()
+        && Math.max(gone.sentAt(), gone.presentAt()) <= settledAt
+        && takes(cause);
   }
 
   /** Returns whether something is young enough to be taken, where nothing was measured. */

@@ -130,14 +130,11 @@ public final class Proofs {
    */
   private FaultRecord arranging(FaultRecord fault) {
     return acted.stream()
-        .filter(
-            outer ->
-                fault.stakes(true).contains(Stake.LEADER_AHEAD)
-                    && outer.nodes().equals(fault.nodes()))
-        .filter(
-            outer ->
-                outer.startNanos() < fault.startNanos() && fault.startNanos() < outer.lastNanos())
+        .filter(outer -> outer.startNanos() < fault.startNanos())
+        .filter(outer -> fault.startNanos() < outer.lastNanos())
+        .filter(outer -> outer.nodes().equals(fault.nodes()))
         .findFirst()
+        .filter(_ -> fault.stakes(true).contains(Stake.LEADER_AHEAD))
         .orElse(fault);
   }
 
