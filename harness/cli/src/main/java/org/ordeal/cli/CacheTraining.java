@@ -29,8 +29,7 @@ import org.ordeal.workloads.control.Request;
 
 /**
  * Training run for the ahead-of-time cache (JEP 483) that the harness and its client nodes share.
- * It loads the classes of the command line, the proxies, a client node and the judge, and needs no
- * broker.
+ * It loads the classes of the command line, the proxies and a client node, and needs no broker.
  */
 public final class CacheTraining {
 
@@ -41,14 +40,14 @@ public final class CacheTraining {
 
   private CacheTraining() {}
 
-  /** Trains in a temporary directory and on some stored runs, cleans up and ends the JVM. */
-  public static void main(String[] runs) throws IOException, InterruptedException {
+  /** Trains in a temporary directory, removes it and ends the JVM. */
+  public static void main(String[] arguments) throws IOException, InterruptedException {
     Path directory = Files.createTempDirectory("ordeal-training");
     System.setProperty("user.home", directory.toString()); // for the Apache client's log
     int exit = 1;
     try {
       status(directory);
-      train(directory, runs);
+      train(directory);
       exit = 0;
     } catch (IOException | RuntimeException failed) {
       System.err.println("The training for the ahead-of-time cache broke off: " + failed);
@@ -58,12 +57,11 @@ public final class CacheTraining {
     System.exit(exit); // The Apache client leaves threads behind.
   }
 
-  static void train(Path directory, String... runs) throws IOException, InterruptedException {
+  static void train(Path directory) throws IOException, InterruptedException {
     PrintWriter nowhere = new PrintWriter(Writer.nullWriter());
     Main.execute(nowhere, nowhere, "cluster", "--help");
     Main.execute(nowhere, nowhere, "run", WORKLOAD, "--faults", "kill,partition", "--dry-run");
     Main.execute(nowhere, nowhere, "--help");
-    List.of(runs).forEach(run -> Main.execute(nowhere, nowhere, "check", run));
     HttpClient.newHttpClient().close();
     try (EmbeddedToxiproxy proxies = EmbeddedToxiproxy.start(LOOPBACK, 0)) {
       // Nothing can listen on port 0, so the proxy accepts each connection and closes it.
