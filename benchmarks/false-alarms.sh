@@ -31,7 +31,7 @@ try() (
   cat outcome
 )
 
-for machine in quiet busy; do
+for machine in busy quiet; do
   turn=0
   for topology in dledger controller sync-master single async-master; do
     turn=$((turn + 1))
