@@ -280,7 +280,8 @@ public final class Judge {
     needNoFinalRead.addAll(unrecovered);
     inconclusive.addAll(liveness.gaps(evidence.acknowledged(), needNoFinalRead));
     boolean down = !unrecovered.isEmpty();
-    if (starvation.explainsUnrecovered(unrecovered, unrecovered.stream().anyMatch(liveness::isUpAndBehind))) {
+    if (starvation.explainsUnrecovered(
+        unrecovered, unrecovered.stream().anyMatch(liveness::isUpAndBehind))) {
       unrecovered.clear();
     }
     List<String> behind = unrecovered.stream().filter(liveness::isUpAndBehind).toList();

@@ -13,7 +13,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.ordeal.checks.delivery.GroupsCheck;
-import org.ordeal.history.messaging.Subscription.ConsumerKind;
 import org.ordeal.checks.explanation.Disruption;
 import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.history.Anomaly;
@@ -29,6 +28,7 @@ import org.ordeal.history.Verdict;
 import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.history.anomaly.AnomalyDetails.DeliveryStage;
 import org.ordeal.history.anomaly.AnomalyDetails.ObservedState;
+import org.ordeal.history.messaging.Subscription.ConsumerKind;
 import org.ordeal.history.typed.History;
 import org.ordeal.history.typed.Op;
 import org.ordeal.history.typed.Op.ConsumeOp;
@@ -120,7 +120,9 @@ final class Starvation {
     // The time before the last recovery has its own explanation, and must not dilute the rest.
     long recovered = timeline.during(Disruption.UNRECOVERED).last(times.getMax());
     // A pop whose answer is lost in a short stall hides its messages for long.
-    boolean pops = late.details().consumer() == ConsumerKind.POP || late.details().consumer() == ConsumerKind.PUSH_POP;
+    boolean pops =
+        late.details().isConsumer(ConsumerKind.POP)
+            || late.details().isConsumer(ConsumerKind.PUSH_POP);
     return during(times.getMin(), times.getMax())
         || (pops && starved(times.getMin(), times.getMin() + GroupsCheck.MAX_DELAY.toNanos()))
         || during(Math.max(times.getMin(), recovered), times.getMax());
@@ -178,7 +180,8 @@ final class Starvation {
     return !names.isEmpty()
         && Collections.disjoint(names, ended)
         && (saturated || !gaveUp.isEmpty())
-        && gaveUp.stream().allMatch(at -> behind ? starved(at - STILL_NANOS, at) : during(at - timeoutNanos, at))
+        && gaveUp.stream()
+            .allMatch(at -> behind ? starved(at - STILL_NANOS, at) : during(at - timeoutNanos, at))
         && missed.add("the recovery of " + String.join(", ", names));
   }
 

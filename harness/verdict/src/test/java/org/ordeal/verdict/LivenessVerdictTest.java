@@ -336,12 +336,17 @@ class LivenessVerdictTest {
   /** The run gives up on a replica at 100 s. */
   @ParameterizedTest
   @CsvSource({"90, true, true", "70, true, false", "70, false, true"})
-  void shouldExplainAShortQueueOnlyByStarvationWhileItStoodStill(int since, boolean behind, boolean explained) {
+  void shouldExplainAShortQueueOnlyByStarvationWhileItStoodStill(
+      int since, boolean behind, boolean explained) {
     sample(since, since + 19, "starved", "idle");
     lines.add(new RecoveryEnded(false, List.of("n0"), "short").at(0, 100 * SECOND));
     lines.sort(Comparator.comparingLong(Operation::time));
 
-    var starvation = new Starvation(History.of(lines.iterator()), RunEvidence.of(List.of(), List.of()), Duration.ofSeconds(60));
+    var starvation =
+        new Starvation(
+            History.of(lines.iterator()),
+            RunEvidence.of(List.of(), List.of()),
+            Duration.ofSeconds(60));
 
     assertThat(starvation.explainsUnrecovered(List.of("n0"), behind)).isEqualTo(explained);
   }
@@ -349,13 +354,20 @@ class LivenessVerdictTest {
   /** A message of second 0 comes at second 60. The machine stalled for three seconds. */
   @ParameterizedTest
   @CsvSource({"push-pop, 1, UNKNOWN", "push-pop, 20, FAIL", "push, 1, FAIL"})
-  void shouldLetAStallHideAPopWhoseAnswerItMayHaveLost(String consumer, int since, Verdict verdict) {
+  void shouldLetAStallHideAPopWhoseAnswerItMayHaveLost(
+      String consumer, int since, Verdict verdict) {
     add(0, "send", "q", "a", List.of(0L, "a"));
     Operation sent = lines.getLast();
     sample(since, since + 3, "starved", "idle");
     add(60, "consume", "g@q", List.of(0L, "a"), List.of(0L, "a"));
 
-    var late = new Anomaly(AnomalyKind.LATE_DELIVERY, "q", "", List.of(sent, lines.getLast()), AnomalyDetails.NONE.with("consumer", consumer));
+    var late =
+        new Anomaly(
+            AnomalyKind.LATE_DELIVERY,
+            "q",
+            "",
+            List.of(sent, lines.getLast()),
+            AnomalyDetails.NONE.with("consumer", consumer));
 
     assertThat(afterStarvation(late)).isEqualTo(verdict);
   }

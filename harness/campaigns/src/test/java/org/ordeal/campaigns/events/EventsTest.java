@@ -374,8 +374,11 @@ class EventsTest {
   @ParameterizedTest
   @CsvSource({"true, FAILED", "false, FAILED_UNTESTED"})
   void shouldFailAnEventOnlyIfTheFailureNamesAFault(boolean named, EventStatus status) {
-    var evidence = new Results.FailureEvidence(named ? List.of(1L) : List.of(), List.of("lost"), null, List.of());
-    var failure = new Failure("Gone.", Map.of(AnomalyKind.LOST, 1L), List.of(), null, null, null, evidence);
+    var evidence =
+        new Results.FailureEvidence(
+            named ? List.of(1L) : List.of(), List.of("lost"), null, List.of());
+    var failure =
+        new Failure("Gone.", Map.of(AnomalyKind.LOST, 1L), List.of(), null, null, null, evidence);
     Results round = round(Verdict.FAIL, 1).withFailures(List.of(failure));
 
     assertThat(EventResult.of(TestEvent.KILL, round, true, true, "").outcome()).isEqualTo(status);

@@ -11,7 +11,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.holds.Awaited;
 import org.ordeal.history.holds.RequestKind;
-import org.ordeal.history.messaging.Subscription.ConsumerKind;
 import org.ordeal.history.text.Labeled;
 
 /**
@@ -163,9 +162,9 @@ public record AnomalyDetails(@JsonValue Map<String, Object> data) {
     return with("group", group);
   }
 
-  /** Returns the kind of the consumer group. */
-  public @Nullable ConsumerKind consumer() {
-    return Labeled.find(ConsumerKind.values(), text("consumer")).orElse(null);
+  /** Returns whether the consumer group is of a kind, which is a {@code ConsumerKind}. */
+  public boolean isConsumer(Labeled kind) {
+    return kind.label().equals(text("consumer"));
   }
 
   public @Nullable DeliveryStage stage() {

@@ -42,7 +42,7 @@ public record AnomalyMatch(
         && (observed == null || observed == fields.observed())
         && (metadata == null || metadata == fields.metadata())
         && (awaited == null || awaited == fields.awaited())
-        && (consumer == null || consumer == fields.consumer())
+        && (consumer == null || fields.isConsumer(consumer))
         && (misplaced == null || misplaced == fields.misplaced())
         && (damaged == null
             || (!parts.isEmpty() && parts.stream().allMatch(damaged.asMatchPredicate())))

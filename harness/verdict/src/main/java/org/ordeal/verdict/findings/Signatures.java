@@ -61,8 +61,9 @@ public record Signatures(List<RunFailure> runs, List<ImageFailure> images) {
    * @param trace is found in the log files of a node, and of each that ended, did not come back, or
    *     lost messages at its restart or after it had acknowledged them. If it has the named group
    *     {@code group}, and perhaps {@code message}, every occurrence needs a match with its own
-   * @param traceSeconds the last witness of each occurrence is at most so long after its match; or before
-   *     it, if negative. The named group {@code time} is the line's time, in the zone of Apache's logs
+   * @param traceSeconds the last witness of each occurrence is at most so long after its match; or
+   *     before it, if negative. The named group {@code time} is the line's time, in the zone of
+   *     Apache's logs
    * @param traceSuffices whether the trace proves the defect even without a failure
    * @param fault the fault that must have acted
    * @param most the most occurrences that the defect explains
@@ -214,7 +215,8 @@ public record Signatures(List<RunFailure> runs, List<ImageFailure> images) {
               found ->
                   found.group("group").equals(details.group())
                       && (!ofMessage || found.group("message").equals(details.message()))
-                      && (traceSeconds == null || isNear(found.group("time"), traceSeconds, one, run)));
+                      && (traceSeconds == null
+                          || isNear(found.group("time"), traceSeconds, one, run)));
     }
 
     private static boolean isNear(String logged, int seconds, Incident one, Recognizer run) {

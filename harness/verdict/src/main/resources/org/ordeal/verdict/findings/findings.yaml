@@ -1107,13 +1107,8 @@
         match: [{observed: absent}]
         trace: dledger maxPhyOffsetOfConsumeQueue
       # Under load, later entries follow the cut, and a master gives the offsets out again.
-      - anomalies: &cut [unreadable, offset-gap, inconsistent-offset, nonmonotonic-offset, divergence, poll-skip, nonmonotonic-poll]
+      - anomalies: [unreadable, offset-gap, inconsistent-offset, nonmonotonic-offset, divergence, poll-skip, nonmonotonic-poll]
         beside: offset-gap
-        mostPercent: 35
-        trace: dledger maxPhyOffsetOfConsumeQueue
-        fault: {effects: [ends-process], hits: BROKER, lasts: true}
-      - anomalies: *cut
-        beside: unreadable
         mostPercent: 35
         trace: dledger maxPhyOffsetOfConsumeQueue
         fault: {effects: [ends-process], hits: BROKER, lasts: true}
