@@ -164,7 +164,11 @@ final class Blame {
       facts.put(Aspect.LOG_PART, LogPart.SHADOWED.label());
     }
     // These messages were served after all faults, and went with the closing restart.
-    boolean atRestart = kind == AnomalyKind.GONE_AFTER_RESTART;
+    boolean atRestart =
+        kind == AnomalyKind.GONE_AFTER_RESTART
+            || (anomaly.details().observed() == ObservedState.SHORT_QUEUE
+                && anomaly.operations().stream()
+                    .anyMatch(read -> read.f().equals(LogOperations.ROUND_READ_END)));
     FaultRecord fault = atRestart ? null : fault(anomaly, from, to);
     if (anomaly.details().stage() == DeliveryStage.RETRY && fault != null) {
       // A retry exists from the last delivery on, and is due soon: the next faults come first.

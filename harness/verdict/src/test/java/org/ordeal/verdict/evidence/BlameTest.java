@@ -217,4 +217,20 @@ class BlameTest {
             .add(30, "poll", 0L, OperationType.OK, List.of(List.of(0L, read)));
     assertThat(failures(sketch)).hasSize(failures);
   }
+
+  /** A read that is no final read follows the closing restart, before which all replicas agreed. */
+  @ParameterizedTest
+  @CsvSource({"drain-end, true", "review-end, false"})
+  void shouldBlameNoFaultForAQueueThatTheClosingRestartCut(String read, boolean named)
+      throws IOException {
+    List<FaultRecord> faults = List.of(fault("restart", "n0", 10, 15));
+    History history = History.of(new Script().source());
+    var proofs = new Proofs(faults, FaultTimeline.of(history), 1, true).unjudged();
+    var end = new Operation(0, 90 * SECOND, 1, OperationType.FAIL, read, null, "q0", "n0", null);
+    var details = AnomalyDetails.NONE.node("n0").observed(AnomalyDetails.ObservedState.SHORT_QUEUE);
+    var anomaly = new Anomaly(AnomalyKind.DIVERGENCE, "q0", "", List.of(end), details);
+
+    assertThat(new Blame(history, faults, proofs).incident("serving", anomaly).fault() != null)
+        .isEqualTo(named);
+  }
 }
