@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -85,6 +86,9 @@ final class DeliveryRules {
   /** By queue: the times at which the group got its messages. */
   private final Map<String, TreeSet<Long>> arrivals = new HashMap<>();
 
+  /** By start: the ends of calls in which our own listener took half as long as a delivery may. */
+  private final TreeMap<Long, Long> slowListeners = new TreeMap<>(Map.of(Long.MIN_VALUE, 0L));
+
   /** By the key of a pop: the times of answers that had no room for another message. */
   private final Map<String, TreeSet<Long>> fullPops = new HashMap<>();
 
@@ -92,7 +96,7 @@ final class DeliveryRules {
    * By queue and by the time of a first delivery, which shows that a member had the queue: since
    * when the queue had offered the newest such message.
    */
-  private final Map<String, TreeMap<Long, Long>> pulls = new HashMap<>();
+  private final Map<String, NavigableMap<Long, Long>> pulls = new HashMap<>();
 
   /**
    * By the time of a first delivery: since when the oldest message waited that came then or later.
@@ -125,6 +129,9 @@ final class DeliveryRules {
           TreeSet<Long> times = arrivals.computeIfAbsent(message.queue, any -> new TreeSet<>());
           for (ConsumerStep step : delivery.steps) {
             times.add(step.nanos());
+            if (step.endNanos() - step.nanos() > MAX_DELIVERY_DELAY / 2) {
+              slowListeners.merge(step.nanos(), step.endNanos(), Math::max);
+            }
             if (step.op() instanceof PopOp pop
                 && pop.sightings().size() >= DeliveryOperations.POP_MESSAGES) {
               fullPops.computeIfAbsent(step.key(), any -> new TreeSet<>()).add(step.nanos());
@@ -187,7 +194,7 @@ final class DeliveryRules {
     return new GroupCounts(deliveries, missed, repeated);
   }
 
-  private TreeMap<Long, Long> pulls(QueuedMessage message) {
+  private NavigableMap<Long, Long> pulls(QueuedMessage message) {
     return pulls.getOrDefault(message.queue, new TreeMap<>());
   }
 
@@ -486,8 +493,11 @@ final class DeliveryRules {
     if (group.joins.isEmpty() || message.visibleNanos > model.now || delivery == null) {
       return;
     }
-    long due = Math.max(message.visibleNanos, group.joins.get(0).nanos() + 1);
     ConsumerStep first = delivery.steps.get(0);
+    long ready =
+        Math.max(
+            group.joins.get(0).nanos() + 1, slowListeners.lowerEntry(first.nanos()).getValue());
+    long due = Math.max(message.visibleNanos, ready);
     boolean disrupted = judge.wouldWaive(firstDelivery(message, due));
     count("timed", !disrupted);
     if (first.nanos() <= due + MAX_DELIVERY_DELAY) {

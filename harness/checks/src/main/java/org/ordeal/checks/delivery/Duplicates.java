@@ -64,7 +64,7 @@ final class Duplicates {
           String why =
               tooMany
                   ? "as copy %d after %s".formatted(i + 1, Plurals.counted(commits, "commit"))
-                  : "and no fault explains that";
+                  : "which no waiver covers";
           long seconds = (seen.endNanos() - copies.get(i - 1).endNanos()) / GroupModel.SECOND;
           anomalies.add(
               AnomalyKind.DUPLICATE,

@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import org.ordeal.checks.delivery.GroupModel.ConsumerStep;
@@ -57,14 +58,14 @@ final class Redeliveries {
   private final Map<String, String> keys = new HashMap<>();
 
   /** By queue: the times of first deliveries. */
-  private final Map<String, TreeMap<Long, Long>> pulls;
+  private final Map<String, NavigableMap<Long, Long>> pulls;
 
   /** By queue and offset: when the messages were sent that came only once. */
   private final Map<String, TreeMap<Long, Long>> singles = new HashMap<>();
 
   Redeliveries(
       Group group,
-      Map<String, TreeMap<Long, Long>> pulls,
+      Map<String, NavigableMap<Long, Long>> pulls,
       AnomalyJudge judge,
       AnomalyCollector anomalies,
       DeliveryHistory history) {
@@ -268,7 +269,7 @@ final class Redeliveries {
       what =
           early
               ? "was retried by %s before its delay was over"
-              : "came to %s again, and no fault or rebalancing explains that";
+              : "came to %s again, which no waiver covers";
     }
     history.undone(
         kind,

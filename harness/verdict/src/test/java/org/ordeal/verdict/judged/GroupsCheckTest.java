@@ -1051,4 +1051,17 @@ class GroupsCheckTest {
     change(restarted + 1, "join");
     assertFinds(anomaly);
   }
+
+  @ParameterizedTest
+  @CsvSource({"21,", "8, late-delivery"})
+  void shouldNotCallAGroupIdleWhileItsListenerWorks(int returns, String anomaly) {
+    join(ConsumerKind.LITE_PULL, Filter.ALL, false, 1);
+    send(1, "slow");
+    List<Object> held = List.of(0L, "slow");
+    at(1.5).on(group.key(QUEUE)).invoke(7, "consume", held);
+    send(2, "a", "b", "c");
+    at(returns).on(group.key(QUEUE)).ok(7, held);
+    consume(22, "a", "b", "c");
+    assertFinds(anomaly);
+  }
 }
