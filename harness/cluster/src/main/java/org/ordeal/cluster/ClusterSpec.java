@@ -68,8 +68,8 @@ public record ClusterSpec(
   public static final int MAX_CLIENTS = 20;
 
   public ClusterSpec {
-    checkArgument(groups >= 1, "A cluster needs at least one group, not " + groups + ".");
-    checkArgument(nodes >= 1, "A group needs at least one broker, not " + nodes + ".");
+    checkArgument(groups >= 1, "A cluster needs at least one group, not %s.", groups);
+    checkArgument(nodes >= 1, "A group needs at least one broker, not %s.", nodes);
     checkArgument(
         groups * nodes <= MAX_BROKERS,
         "A cluster has at most %d brokers, not %d groups of %d."
@@ -85,12 +85,12 @@ public record ClusterSpec(
         "A cluster has 0 to %d client nodes, not %d.".formatted(MAX_CLIENTS, clients));
     checkArgument(
         topology != Topology.SINGLE || nodes == 1,
-        "The topology single has one broker a group, not "
-            + nodes
-            + "; take --groups for several brokers.");
+        "The topology single has one broker a group, not %s; take --groups for several brokers.",
+        nodes);
     checkArgument(
         !topology.hasFixedMaster() || nodes >= 2,
-        "The topology " + topology.label() + " needs a master and a slave: at least 2 brokers.");
+        "The topology %s needs a master and a slave: at least 2 brokers.",
+        topology.label());
     brokerProperties = Map.copyOf(brokerProperties);
     nameServerProperties = Map.copyOf(nameServerProperties);
     files = Map.copyOf(files);

@@ -68,7 +68,8 @@ final class PlainLines {
   }
 
   private Object value() {
-    return skip("true") ? Boolean.TRUE : skip("false") ? Boolean.FALSE : value(0);
+    boolean yes = skip("true");
+    return yes || skip("false") ? yes : value(0);
   }
 
   private Object value(int depth) {
