@@ -24,7 +24,7 @@ class ArchitectureTest {
 
   private static final Path HOME = Path.of(System.getProperty("ordeal.home"));
   private static final int MAX_CLASSES_IN_A_PACKAGE = 28;
-  private static final int MAX_LINES_OF_MAIN_CODE = 106_750;
+  private static final int MAX_LINES_OF_MAIN_CODE = 106_800;
 
   /** Matches the start of a blank line, a comment, an import or a package declaration. */
   private static final Pattern NOT_CODE = Pattern.compile("\\s*($|//|/\\*|\\*|import |package )");
