@@ -108,7 +108,7 @@ public enum Waiver {
       "A slave copies offsets every 12 s (`SlaveSynchronize`)."),
   REBUILT_REPLICA(
       by(Set.of(FILE_DAMAGE, DISK_LOSS), EXPIRED_QUEUE),
-      "A replica that is rebuilt from the log cannot know a queue whose messages have expired."),
+      "A replica that is rebuilt from the log cannot know a queue whose messages have expired. Queues in RocksDB may be rebuilt whenever their broker ends."),
   STRAGGLERS(
       new Rare(Risk.STRAGGLER, 2),
       "A message may slip in before a long poll waits, and a commit may go with its connection."),

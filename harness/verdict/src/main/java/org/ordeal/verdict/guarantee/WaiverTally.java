@@ -107,6 +107,18 @@ public final class WaiverTally implements AnomalyJudge {
         new Exposed(Set.of(), (int) flush.plus(WRITE_BACK).toSeconds(), false, false, Set.of());
     ExposedRow times = new ExposedRow(unsynced, faults, evidence);
     enable(Waiver.NOTHING_REQUIRED, Risk.IDLE_STATE, _ -> guarantee.waived());
+    // Queues in RocksDB have no write-ahead log, and a run ages its files faster than they flush.
+    String store = run.run().configuration().properties().getOrDefault("storeType", "");
+    if (store.equals("defaultRocksDB")
+        && Waiver.REBUILT_REPLICA.holds(run.system(), run.required())) {
+      enable(
+          Waiver.REBUILT_REPLICA,
+          Risk.EXPIRED_QUEUE,
+          at ->
+              faults
+                  .during(Set.of(Disruption.BROKER_LOSS), at.subject())
+                  .overlaps(0, at.toNanos()));
+    }
     for (FaultRecord fault : all) {
       boolean damages = fault.traits().takes(LossCause.DAMAGED);
       if (fault.acted() && !guarantee.keeps() && (damages || fault.traits().dropsUnsynced())) {

@@ -52,6 +52,7 @@ class FinalStateCheckTest {
 
   private final List<Operation> history = new ArrayList<>();
   private boolean keeps = true;
+  private Map<String, String> settings = Map.of();
   private SystemTraits system = SystemTraits.reference("");
 
   @Test
@@ -104,10 +105,22 @@ class FinalStateCheckTest {
     if (forgotten == 0) {
       assertThat(result().reason())
           .contains(
-              guaranteed && trait != Trait.LOSES_DISK
+              guaranteed && trait != Trait.LOSES_DISK && settings.isEmpty()
                   ? "unchanged in 2 comparisons"
                   : "were not compared");
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "the end of q, ENDS_PROCESS, 0",
+    "the end of q, SILENCES, 1",
+    "the topic t, ENDS_PROCESS, 1"
+  })
+  void shouldLetRocksDbForgetOnlyAnExpiredQueueOfABrokerThatEnded(
+      String what, Trait trait, long forgotten) throws IOException {
+    settings = Map.of("storeType", "defaultRocksDB");
+    shouldWantIdleStateToOutlastFaults(what, 0L, trait, true, forgotten);
   }
 
   @ParameterizedTest
@@ -280,7 +293,7 @@ class FinalStateCheckTest {
         RunSpec.of("log")
             .withCluster(
                 keeps
-                    ? Servers.of(Topology.DLEDGER, Flush.SYNC)
+                    ? Servers.of(Topology.DLEDGER, Flush.SYNC).withProperties(settings)
                     : Servers.of(Topology.SINGLE, Flush.ASYNC));
     Waivers waivers =
         Waivers.of(SampleRuns.info(spec, new Guarantee(keeps, "")), faults)
