@@ -18,6 +18,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.ClusterNode;
 import org.ordeal.faults.NodeState;
+import org.ordeal.history.Operation;
 import org.ordeal.workloads.control.ClientControl;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Reply;
@@ -222,9 +223,10 @@ public final class ClientFleet implements Fleet {
   }
 
   @Override
-  public void awaitHeld(Layout layout) throws IOException, InterruptedException {
+  public void awaitHeld(Layout layout, Iterable<Operation> events)
+      throws IOException, InterruptedException {
     any().ask(new Request.Follow(layout), Reply.Done.class, ANSWER);
-    HeldMessages.await(directories());
+    HeldMessages.await(directories(), events);
   }
 
   @Override

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
+import org.ordeal.history.Operation;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Reply;
 import org.ordeal.workloads.control.Reply.LoadProgress;
@@ -50,7 +51,8 @@ public interface Fleet extends AutoCloseable {
       throws IOException, InterruptedException;
 
   /** Waits for the messages that brokers hold back, and for the consumer groups. */
-  void awaitHeld(Layout layout) throws IOException, InterruptedException;
+  void awaitHeld(Layout layout, Iterable<Operation> events)
+      throws IOException, InterruptedException;
 
   /** Reads every queue to its end from each node, into the history. */
   ReadResult finalRead(String workload, Layout layout, List<ServingNode> nodes, Duration timeout)

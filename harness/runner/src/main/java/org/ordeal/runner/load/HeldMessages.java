@@ -3,13 +3,13 @@ package org.ordeal.runner.load;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import org.ordeal.checks.delivery.GroupsCheck;
 import org.ordeal.checks.explanation.FaultTimeline;
+import org.ordeal.history.Operation;
 import org.ordeal.history.typed.History;
 import org.ordeal.history.typed.IndexedMessage;
 import org.ordeal.history.typed.Op.PollOp;
@@ -36,8 +36,13 @@ final class HeldMessages {
 
   private HeldMessages() {}
 
-  /** Waits until no message is awaited, or none has come for long. Clients follow meanwhile. */
-  static void await(List<Path> clients) throws IOException, InterruptedException {
+  /**
+   * Waits until no message is awaited, or none has come for long. Clients follow meanwhile.
+   *
+   * @param events of the nemesis. Nobody waits for a replay that a fault may have undone
+   */
+  static void await(List<Path> clients, Iterable<Operation> events)
+      throws IOException, InterruptedException {
     long start = System.nanoTime();
     long changed = start;
     long took = 0;
@@ -45,7 +50,7 @@ final class HeldMessages {
       // Reading the logs must leave processor time to the cluster.
       Thread.sleep(PAUSE.plusNanos(3 * took));
       long begun = System.nanoTime();
-      History history = History.of(HistoryMerge.open(clients, Collections.emptyIterator()));
+      History history = History.of(HistoryMerge.open(clients, events.iterator()));
       long ofGroups = GroupsCheck.awaited(history, new WaiverTally(FaultTimeline.of(history)));
       long left = ofGroups + awaited(history).size();
       long now = System.nanoTime();

@@ -265,7 +265,7 @@ record FinalReadStage(
     try {
       facts.toRead(nodes.stream().map(ServingNode::node).toList());
       if (!dead && plan.workload().hasConsumers()) {
-        fleet.awaitHeld(layout);
+        fleet.awaitHeld(layout, facts.history(startMillis).events());
       }
       return onEveryReplica(() -> fleet.finalRead(plan.program(), layout, nodes, timeout));
     } catch (IOException ours) {

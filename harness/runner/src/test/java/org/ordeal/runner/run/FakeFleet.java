@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.ClusterNode;
 import org.ordeal.cluster.RunningCluster;
 import org.ordeal.history.LogOperations;
+import org.ordeal.history.Operation;
 import org.ordeal.runner.load.Fleet;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Reply;
@@ -222,5 +223,5 @@ final class FakeFleet implements Fleet {
   }
 
   @Override
-  public void awaitHeld(Layout layout) {}
+  public void awaitHeld(Layout layout, Iterable<Operation> events) {}
 }

@@ -15,6 +15,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.RunningCluster;
 import org.ordeal.history.LogOperations;
+import org.ordeal.history.Operation;
 import org.ordeal.runner.load.Fleet;
 import org.ordeal.workloads.client.MessageBody;
 import org.ordeal.workloads.control.Layout;
@@ -214,5 +215,5 @@ final class OneLogFleet implements Fleet {
   }
 
   @Override
-  public void awaitHeld(Layout layout) {}
+  public void awaitHeld(Layout layout, Iterable<Operation> events) {}
 }
