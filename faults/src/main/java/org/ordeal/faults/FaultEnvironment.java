@@ -105,7 +105,7 @@ public interface FaultEnvironment {
   default void confirmUpgrade(String node) throws FaultException {}
 
   /** Which faults hold which nodes; one object for the life of the environment. */
-  NodeHolds holds();
+  NodeClaims claims();
 
   /**
    * The fault disks, one under each broker's store and called as the broker; empty where {@link

@@ -118,8 +118,8 @@ class SelectionTest {
     }
 
     @Override
-    public NodeHolds holds() {
-      return new NodeHolds();
+    public NodeClaims claims() {
+      return new NodeClaims();
     }
 
     @Override

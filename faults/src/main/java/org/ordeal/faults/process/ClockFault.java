@@ -96,7 +96,7 @@ public final class ClockFault extends ProcessFault {
     protected void activate() throws FaultException {
       long offset = Attribute.longValue(attributes(), OFFSET);
       long drift = Attribute.longValue(attributes(), DRIFT);
-      environment.holds().holdAlone(nodes(), SHIFTED, request.id());
+      environment.claims().claimAlone(nodes(), SHIFTED, request.id());
       began();
       try {
         for (TargetNode node : hit) {
@@ -120,7 +120,7 @@ public final class ClockFault extends ProcessFault {
     }
 
     private void release() {
-      nodes().forEach(node -> environment.holds().release(node, SHIFTED, request.id()));
+      nodes().forEach(node -> environment.claims().release(node, SHIFTED, request.id()));
     }
 
     @Override

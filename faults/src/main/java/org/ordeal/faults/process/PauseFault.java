@@ -48,14 +48,14 @@ public final class PauseFault extends ProcessFault {
       for (TargetNode node : hit) {
         log.add(node.name(), "before: " + node.stateEvidence());
         anyRan |= node.state() == NodeState.RUNNING;
-        environment.holds().hold(node.name(), PAUSED, request.id());
+        environment.claims().claim(node.name(), PAUSED, request.id());
       }
       began();
       try {
         NodeActions.onEach(hit, TargetNode::pause);
       } catch (FaultException | InterruptedException e) {
         for (TargetNode node : hit) {
-          if (environment.holds().release(node.name(), PAUSED, request.id())) {
+          if (environment.claims().release(node.name(), PAUSED, request.id())) {
             node.resume();
           }
         }
@@ -78,7 +78,7 @@ public final class PauseFault extends ProcessFault {
           // Somebody else let it go on: nobody knows for how long it really stood still.
           tookEffect(false);
         }
-        if (!environment.holds().release(node.name(), PAUSED, request.id())) {
+        if (!environment.claims().release(node.name(), PAUSED, request.id())) {
           log.add(node.name(), "stays frozen: another fault holds it there");
         } else if (node.state() != NodeState.GONE) {
           mine.add(node);

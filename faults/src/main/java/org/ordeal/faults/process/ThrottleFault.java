@@ -49,7 +49,7 @@ public final class ThrottleFault extends ProcessFault {
     @Override
     protected void activate() throws FaultException, InterruptedException {
       double share = ((Number) attributes().getOrDefault(SHARE, 1)).doubleValue();
-      environment.holds().holdAlone(nodes(), THROTTLED, request.id());
+      environment.claims().claimAlone(nodes(), THROTTLED, request.id());
       began();
       try {
         for (TargetNode node : hit) {
@@ -69,7 +69,7 @@ public final class ThrottleFault extends ProcessFault {
     }
 
     private void release() {
-      nodes().forEach(node -> environment.holds().release(node, THROTTLED, request.id()));
+      nodes().forEach(node -> environment.claims().release(node, THROTTLED, request.id()));
     }
 
     /** A node that had nothing to do was not held back: then nothing shows that it would be. */

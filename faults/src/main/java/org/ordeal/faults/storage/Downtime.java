@@ -9,7 +9,7 @@ import org.ordeal.faults.EvidenceLog;
 import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.NodeActions;
-import org.ordeal.faults.NodeHolds;
+import org.ordeal.faults.NodeClaims;
 import org.ordeal.faults.NodeState;
 import org.ordeal.faults.TargetNode;
 import org.ordeal.faults.disk.DiskControl;
@@ -45,7 +45,7 @@ public final class Downtime {
    * @return whether all are gone
    */
   public boolean kill() throws FaultException, InterruptedException {
-    hit.forEach(node -> environment.holds().hold(node.name(), NodeHolds.DOWN, id));
+    hit.forEach(node -> environment.claims().claim(node.name(), NodeClaims.DOWN, id));
     NodeActions.onEach(hit, TargetNode::kill);
     boolean gone = true;
     for (TargetNode node : hit) {
@@ -67,7 +67,7 @@ public final class Downtime {
           loss.files().stream()
               .filter(file -> file.firstLostByte() >= 0)
               .collect(toMap(FileLoss::path, FileLoss::firstLostByte, Math::min));
-      environment.holds().dropped(loss.disk(), dropped);
+      environment.claims().dropped(loss.disk(), dropped);
       log.add(
           loss.disk(),
           "its disk lost %d unsynced pages (%d survived, %d of them torn) and %d changes of metadata (%d survived); epoch %d"
@@ -103,7 +103,7 @@ public final class Downtime {
   List<TargetNode> start() throws FaultException, InterruptedException {
     List<TargetNode> mine = new ArrayList<>();
     for (TargetNode node : hit) {
-      if (environment.holds().release(node.name(), NodeHolds.DOWN, id)) {
+      if (environment.claims().release(node.name(), NodeClaims.DOWN, id)) {
         mine.add(node);
       } else {
         log.add(node.name(), "stays down: another fault holds it there");

@@ -29,7 +29,7 @@ import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.Injection;
 import org.ordeal.faults.InjectionRequest;
 import org.ordeal.faults.NetworkLink;
-import org.ordeal.faults.NodeHolds;
+import org.ordeal.faults.NodeClaims;
 import org.ordeal.faults.StandInBroker;
 import org.ordeal.faults.toxiproxy.EmbeddedToxiproxy;
 import org.ordeal.history.FaultRecord.Evidence;
@@ -171,7 +171,7 @@ class LinkInjectionTest {
 
   /** Two brokers and a link each way. */
   private static final class World implements FaultEnvironment {
-    private final NodeHolds holds = new NodeHolds();
+    private final NodeClaims claims = new NodeClaims();
     private final List<Broker> brokers = List.of(new Broker("n0"), new Broker("n1"));
     private final Map<String, NetworkLink> links = new HashMap<>();
 
@@ -218,8 +218,8 @@ class LinkInjectionTest {
     }
 
     @Override
-    public NodeHolds holds() {
-      return holds;
+    public NodeClaims claims() {
+      return claims;
     }
 
     @Override

@@ -23,7 +23,7 @@ import org.ordeal.faults.GroupCommands;
 import org.ordeal.faults.Injection;
 import org.ordeal.faults.InjectionRequest;
 import org.ordeal.faults.NetworkLink;
-import org.ordeal.faults.NodeHolds;
+import org.ordeal.faults.NodeClaims;
 import org.ordeal.faults.NodeState;
 import org.ordeal.faults.NotRecoveredException;
 import org.ordeal.faults.PlannedNode;
@@ -169,7 +169,7 @@ class GroupFaultsTest {
     private final Map<String, String> members =
         new TreeMap<>(Map.of("n0", "n0:40911", "n1", "n1:40911", "n2", "n2:40911"));
     private String leader = "n0";
-    private final NodeHolds holds = new NodeHolds();
+    private final NodeClaims claims = new NodeClaims();
     private boolean stuckAfterVainHandOver;
     private boolean fixed;
     private boolean leaderless;
@@ -242,8 +242,8 @@ class GroupFaultsTest {
     }
 
     @Override
-    public NodeHolds holds() {
-      return holds;
+    public NodeClaims claims() {
+      return claims;
     }
 
     @Override

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.NetworkLink;
-import org.ordeal.faults.NodeHolds;
+import org.ordeal.faults.NodeClaims;
 import org.ordeal.faults.NodeState;
 import org.ordeal.faults.StandInBroker;
 import org.ordeal.faults.disk.DiskControl;
@@ -32,7 +32,7 @@ final class DiskWorld implements FaultEnvironment, AutoCloseable {
   private final @Nullable DiskLinks links;
   private final List<Broker> brokers =
       List.of(new Broker("n0"), new Broker("n1"), new Broker("n2"));
-  private final NodeHolds holds = new NodeHolds();
+  private final NodeClaims claims = new NodeClaims();
 
   /** Mounts the disks below the directory; nothing is written back by age. */
   DiskWorld(DiskControl control, Path directory) throws DiskException {
@@ -103,8 +103,8 @@ final class DiskWorld implements FaultEnvironment, AutoCloseable {
   }
 
   @Override
-  public NodeHolds holds() {
-    return holds;
+  public NodeClaims claims() {
+    return claims;
   }
 
   @Override

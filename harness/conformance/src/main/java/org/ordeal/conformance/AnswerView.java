@@ -13,7 +13,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32;
 import org.ordeal.cluster.wire.LenientJson;
-import org.ordeal.cluster.wire.WireAnswer;
+import org.ordeal.cluster.wire.WireCommand;
 import org.ordeal.conformance.Observation.Reaction;
 import org.ordeal.conformance.RequestTemplates.BodyKind;
 
@@ -60,7 +60,7 @@ final class AnswerView {
     return view.values;
   }
 
-  private void answer(WireAnswer answer, BodyKind kind, String about) {
+  private void answer(WireCommand answer, BodyKind kind, String about) {
     values.put("code", Integer.toString(answer.code()));
     if (answer.binary()) {
       values.put("header", "binary");

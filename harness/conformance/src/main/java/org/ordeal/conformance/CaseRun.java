@@ -17,7 +17,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
-import org.ordeal.cluster.wire.WireAnswer;
+import org.ordeal.cluster.wire.WireCommand;
 import org.ordeal.cluster.wire.WireConnection;
 import org.ordeal.cluster.wire.WireConnection.Incoming;
 import org.ordeal.cluster.wire.WireFormat;
@@ -113,7 +113,7 @@ final class CaseRun implements AutoCloseable {
   private record Seen(Observation observation, BodyKind kind) {
     /** Returns the result of a step that is no request, and has printed a text. */
     static Seen success(String printed, BodyKind kind) {
-      WireAnswer answer = WireAnswer.success(printed.getBytes(StandardCharsets.UTF_8));
+      WireCommand answer = WireCommand.success(printed.getBytes(StandardCharsets.UTF_8));
       return new Seen(new Observation(Reaction.ANSWERED, answer), kind);
     }
 
@@ -417,7 +417,7 @@ final class CaseRun implements AutoCloseable {
     WireConnection connection = connection(step, Receiver.BROKER);
     int code = (Integer) step.arguments().getOrDefault("code", 0);
     Observation observation = Observation.of(connection.request(code, timeout));
-    WireAnswer request = observation.answer();
+    WireCommand request = observation.answer();
     if (request != null && step.arguments().containsKey("reply")) {
       Map<String, Object> reply = CaseFiles.map(step.arguments().get("reply"));
       byte[] body = writer.bytes(reply.getOrDefault("body", ""));

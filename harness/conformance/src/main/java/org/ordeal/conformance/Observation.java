@@ -2,7 +2,7 @@ package org.ordeal.conformance;
 
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.ordeal.cluster.wire.WireAnswer;
+import org.ordeal.cluster.wire.WireCommand;
 import org.ordeal.cluster.wire.WireConnection.Incoming;
 
 /**
@@ -11,7 +11,7 @@ import org.ordeal.cluster.wire.WireConnection.Incoming;
  * @param outcome what happened
  * @param answer the received command; null if there is none
  */
-record Observation(Reaction outcome, @Nullable WireAnswer answer) {
+record Observation(Reaction outcome, @Nullable WireCommand answer) {
 
   /** Reaction of a server to a request. */
   enum Reaction {
@@ -36,7 +36,7 @@ record Observation(Reaction outcome, @Nullable WireAnswer answer) {
   }
 
   /** Returns the received command. */
-  Optional<WireAnswer> command() {
+  Optional<WireCommand> command() {
     return Optional.ofNullable(answer);
   }
 }

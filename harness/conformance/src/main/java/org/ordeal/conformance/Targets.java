@@ -22,7 +22,7 @@ import org.ordeal.cluster.Runtimes;
 import org.ordeal.cluster.StoreDisks;
 import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.cluster.Systems;
-import org.ordeal.cluster.wire.WireAnswer;
+import org.ordeal.cluster.wire.WireCommand;
 import org.ordeal.cluster.wire.WireConnection;
 import org.ordeal.cluster.wire.WireEndpoint;
 import org.ordeal.conformance.CaseFiles.Area;
@@ -167,7 +167,7 @@ public final class Targets {
   public static Target discover(
       String system, InetSocketAddress nameServer, @Nullable InetSocketAddress broker) {
     try {
-      WireAnswer answer =
+      WireCommand answer =
           WireConnection.call(
               WireEndpoint.plain(nameServer), WireConnection.GET_BROKER_CLUSTER_INFO, TIMEOUT);
       for (JsonNode found : answer.json().path("brokerAddrTable")) {

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
-import org.ordeal.cluster.wire.WireAnswer;
+import org.ordeal.cluster.wire.WireCommand;
 import org.ordeal.conformance.Observation.Reaction;
 import org.ordeal.conformance.RequestTemplates.BodyKind;
 
@@ -74,7 +74,7 @@ record Transcript(
     }
 
     boolean succeeded() {
-      return !mistimed() && observation.command().filter(WireAnswer::succeeded).isPresent();
+      return !mistimed() && observation.command().filter(WireCommand::succeeded).isPresent();
     }
 
     boolean mistimed() {

@@ -9,7 +9,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.ordeal.cluster.wire.WireAnswer;
+import org.ordeal.cluster.wire.WireCommand;
 import org.ordeal.conformance.Observation.Reaction;
 import org.ordeal.conformance.RequestTemplates.BodyKind;
 import org.ordeal.conformance.Transcript.StepResult;
@@ -57,7 +57,7 @@ class AnswerComparisonTest {
               Step.read("ask"),
               new Observation(
                   Reaction.ANSWERED,
-                  new WireAnswer(code, 1, 1, false, "", Map.of(), new byte[0], "")),
+                  new WireCommand(code, 1, 1, false, "", Map.of(), new byte[0], "")),
               BodyKind.NONE,
               "",
               Timing.IN_TIME));

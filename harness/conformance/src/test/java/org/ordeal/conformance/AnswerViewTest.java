@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.cluster.wire.LenientJson;
-import org.ordeal.cluster.wire.WireAnswer;
+import org.ordeal.cluster.wire.WireCommand;
 import org.ordeal.conformance.Observation.Reaction;
 import org.ordeal.conformance.RequestTemplates.BodyKind;
 
@@ -21,7 +21,8 @@ class AnswerViewTest {
     return AnswerView.of(
         new Observation(
             Reaction.ANSWERED,
-            new WireAnswer(0, 1, 1, binary, "", fields, body.getBytes(StandardCharsets.UTF_8), "")),
+            new WireCommand(
+                0, 1, 1, binary, "", fields, body.getBytes(StandardCharsets.UTF_8), "")),
         BodyKind.JSON,
         "",
         UnaryOperator.identity());

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.ordeal.cluster.wire.WireAnswer;
+import org.ordeal.cluster.wire.WireCommand;
 import org.ordeal.conformance.CaseRetries.CasePass;
 import org.ordeal.conformance.Observation.Reaction;
 import org.ordeal.conformance.RequestTemplates.BodyKind;
@@ -67,7 +67,7 @@ class CaseRetriesTest {
   }
 
   private static Transcript transcript(ConformanceCase of, int code) {
-    WireAnswer answer = new WireAnswer(code, 1, 1, false, "", Map.of(), new byte[0], "");
+    WireCommand answer = new WireCommand(code, 1, 1, false, "", Map.of(), new byte[0], "");
     return new Transcript(
         of,
         new PassNames(TARGET, "abcdef", 0),

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.cluster.RunningCluster;
 import org.ordeal.cluster.Systems;
 import org.ordeal.cluster.systems.ReferenceProvider;
-import org.ordeal.cluster.wire.WireAnswer;
+import org.ordeal.cluster.wire.WireCommand;
 import org.ordeal.conformance.Transcript.StepResult;
 import org.ordeal.reports.ConformanceReport.CaseStatus;
 import org.ordeal.reports.ConformanceReport.Difference;
@@ -191,8 +191,8 @@ class ConformanceSuiteChaosIT {
     return at;
   }
 
-  private static WireAnswer answered(WireAnswer answer, int code, byte[] body) {
-    return new WireAnswer(
+  private static WireCommand answered(WireCommand answer, int code, byte[] body) {
+    return new WireCommand(
         code,
         answer.opaque(),
         answer.flag(),
@@ -204,7 +204,7 @@ class ConformanceSuiteChaosIT {
   }
 
   /** Returns whether a case that passed differs once all answers to a request are changed. */
-  private boolean changed(String call, UnaryOperator<WireAnswer> change) {
+  private boolean changed(String call, UnaryOperator<WireCommand> change) {
     return transcripts.stream()
         .filter(one -> one.entries().stream().anyMatch(entry -> entry.step().call().equals(call)))
         .filter(transcript -> judge.judge(transcript).comparison().outcome() == CaseStatus.SAME)
@@ -213,7 +213,7 @@ class ConformanceSuiteChaosIT {
   }
 
   private static Transcript with(
-      Transcript transcript, String call, UnaryOperator<WireAnswer> change) {
+      Transcript transcript, String call, UnaryOperator<WireCommand> change) {
     List<StepResult> entries =
         transcript.entries().stream()
             .map(

@@ -274,7 +274,6 @@
     }));
   }
   function control() {
-    if (faults.length === 0) { return; }
     at("control").hidden = false;
     at("quick").replaceChildren(...QUICK.filter(([, name]) => faults.some(f => f.name === name)).map(([text, name]) => {
       const button = make("button", "act harm", text);
@@ -319,7 +318,7 @@
   function show(next) {
     const first = state === null;
     state = next;
-    set(at("what"), "Ordeal \u00b7 " + state.system + " \u00b7 " + state.configuration + (state.phase === "" ? "" : " \u00b7 " + state.phase));
+    set(at("what"), "Ordeal \u00b7 " + state.system + " \u00b7 " + state.configuration);
     if (first) { control(); }
     headline(...summary());
     tiles();
@@ -338,11 +337,7 @@
   };
   stream.onerror = () => {
     document.body.classList.add("gone");
-    if (state !== null && state.phase !== "") {
-      headline("plain", "Over", "The run has ended. Its report is in the store: 'ordeal show' shows it.");
-    } else {
-      headline("plain", "Not connected", "The cluster was stopped, or its keeper does not answer. This page tries again by itself.");
-    }
+    headline("plain", "Not connected", "The cluster was stopped, or its keeper does not answer. This page tries again by itself.");
   };
   addEventListener("resize", () => { if (state !== null) { wires(); } });
 })();

@@ -2,7 +2,6 @@ package org.ordeal.workloads.client;
 
 import static org.apache.rocketmq.remoting.protocol.RequestCode.DELETE_SUBSCRIPTIONGROUP;
 import static org.apache.rocketmq.remoting.protocol.RequestCode.DELETE_TOPIC_IN_BROKER;
-import static org.apache.rocketmq.remoting.protocol.RequestCode.DELETE_TOPIC_IN_NAMESRV;
 import static org.apache.rocketmq.remoting.protocol.RequestCode.GET_ALL_SUBSCRIPTIONGROUP_CONFIG;
 import static org.apache.rocketmq.remoting.protocol.RequestCode.GET_ALL_TOPIC_CONFIG;
 import static org.apache.rocketmq.remoting.protocol.RequestCode.GET_BROKER_CLUSTER_INFO;
@@ -65,7 +64,6 @@ import org.apache.rocketmq.remoting.protocol.header.PullMessageResponseHeader;
 import org.apache.rocketmq.remoting.protocol.header.QueryConsumerOffsetRequestHeader;
 import org.apache.rocketmq.remoting.protocol.header.QueryConsumerOffsetResponseHeader;
 import org.apache.rocketmq.remoting.protocol.header.UpdateConsumerOffsetRequestHeader;
-import org.apache.rocketmq.remoting.protocol.header.namesrv.DeleteTopicFromNamesrvRequestHeader;
 import org.apache.rocketmq.remoting.protocol.header.namesrv.GetRouteInfoRequestHeader;
 import org.apache.rocketmq.remoting.protocol.route.TopicRouteData;
 import org.apache.rocketmq.remoting.protocol.subscription.SubscriptionGroupConfig;
@@ -231,14 +229,6 @@ public final class BrokerWire implements AutoCloseable {
     DeleteTopicRequestHeader header = new DeleteTopicRequestHeader();
     header.setTopic(topic);
     invoke(address, DELETE_TOPIC_IN_BROKER, header, timeoutMillis);
-  }
-
-  /** Deletes the route of a topic on one NameServer. */
-  public void deleteRoute(String nameServer, String topic, long timeoutMillis)
-      throws RemotingException, MQBrokerException, InterruptedException {
-    DeleteTopicFromNamesrvRequestHeader header = new DeleteTopicFromNamesrvRequestHeader();
-    header.setTopic(topic);
-    invoke(nameServer, DELETE_TOPIC_IN_NAMESRV, header, timeoutMillis);
   }
 
   /** Deletes a consumer group on one broker. */

@@ -37,7 +37,7 @@ import org.ordeal.model.run.RunSpec;
 record GuaranteeRule(
     Scope scope,
     Optional<Long> nodes,
-    Least least,
+    Minimums least,
     Optional<Double> bound,
     Limits limits,
     List<Tolerance> tolerated,
@@ -72,7 +72,7 @@ record GuaranteeRule(
   private static final Duration MAX_WARM_UP = Duration.ofMinutes(20);
 
   /** Amounts that the runs with a trial must reach together. */
-  record Least(long trials, long runs, long seeds, long acknowledged) {}
+  record Minimums(long trials, long runs, long seeds, long acknowledged) {}
 
   static GuaranteeRule of(PolicyEntry entry) {
     Function<String, Tolerance> parser =
@@ -82,7 +82,7 @@ record GuaranteeRule(
     return new GuaranteeRule(
         Scope.of(entry),
         entry.count("nodes"),
-        new Least(
+        new Minimums(
             entry.count("trials").orElse(1L),
             entry.count("runs").orElse(1L),
             entry.count("seeds").orElse(1L),
@@ -101,7 +101,7 @@ record GuaranteeRule(
     if (!limits.onSpeed()) {
       return Stream.of(this);
     }
-    Least measured = new Least(1, least.runs, 1, 1);
+    Minimums measured = new Minimums(1, least.runs, 1, 1);
     return Stream.of(
         new GuaranteeRule(scope, nodes, least, bound, limits.withoutSpeed(), tolerated, regression),
         new GuaranteeRule(scope, nodes, measured, Optional.empty(), limits, tolerated, regression));

@@ -7,11 +7,11 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.cli.console.Console;
 import org.ordeal.cli.console.Subcommand;
 import org.ordeal.cli.kubernetes.AuditJobOptions;
-import org.ordeal.cli.live.AuditTarget.WithLoad;
 import org.ordeal.live.audit.AuditRequest;
 import org.ordeal.live.audit.AuditRequest.Breaker;
 import org.ordeal.live.audit.AuditRequest.ClusterAddress;
 import org.ordeal.live.audit.Audits;
+import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.failure.UsageException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -32,10 +32,28 @@ import picocli.CommandLine.Option;
       "  ordeal audit --endpoint rocketmq-proxy:8081 --topic audit --group audit --tls",
       "  ordeal audit resume store/latest"
     },
-    subcommands = {AuditResumeCommand.class, AuditCanaryCommand.class})
+    subcommands = AuditResumeCommand.class)
 public final class AuditCommand extends Subcommand {
 
-  @Mixin private WithLoad where;
+  private static final int MAX_RATE = 10_000;
+  private static final Duration MIN_TIME = Duration.ofSeconds(5);
+
+  @Mixin private AuditTarget where;
+
+  @Option(
+      names = "--rate",
+      paramLabel = "N",
+      defaultValue = "50",
+      description = "Messages per second. Default: ${DEFAULT-VALUE}.")
+  private int rate;
+
+  @Option(
+      names = "--require",
+      paramLabel = "GUARANTEE",
+      description =
+          "Losses that are failures: documented (by the brokers' configuration), keeps (all) or none."
+              + " Default: ${DEFAULT-VALUE}.")
+  private Requirement require = Requirement.DOCUMENTED;
 
   @Option(
       names = "--endpoint",
@@ -75,8 +93,14 @@ public final class AuditCommand extends Subcommand {
 
   @Override
   public Integer call() {
+    if (rate < 1 || rate > MAX_RATE) {
+      throw new UsageException("--rate takes 1 to %d, not %d.".formatted(MAX_RATE, rate));
+    }
+    if (time.compareTo(MIN_TIME) < 0) {
+      throw new UsageException("--time must be at least %d s.".formatted(MIN_TIME.toSeconds()));
+    }
     AuditRequest request =
-        where.request(commandLine(), "--time", time, new Breaker(during, faultLog));
+        where.request(commandLine(), time, rate, new Breaker(during, faultLog), require);
     ClusterAddress target = request.target();
     boolean asJob = kubernetes.asked(spec);
     String door = endpoint;

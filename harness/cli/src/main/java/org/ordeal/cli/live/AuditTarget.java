@@ -92,39 +92,4 @@ final class AuditTarget {
     }
     return account;
   }
-
-  /** The options of the audits that send messages. */
-  static final class WithLoad {
-    private static final int MAX_RATE = 10_000;
-    private static final Duration MIN_TIME = Duration.ofSeconds(5);
-
-    @Mixin private AuditTarget where;
-
-    @Option(
-        names = "--rate",
-        paramLabel = "N",
-        defaultValue = "50",
-        description = "Messages per second. Default: ${DEFAULT-VALUE}.")
-    private int rate;
-
-    @Option(
-        names = "--require",
-        paramLabel = "GUARANTEE",
-        description =
-            "Losses that are failures: documented (by the brokers' configuration), keeps (all) or none."
-                + " Default: ${DEFAULT-VALUE}.")
-    private Requirement require = Requirement.DOCUMENTED;
-
-    /** Returns the request to send for a time, which the named option gave. */
-    AuditRequest request(List<String> command, String option, Duration time, Breaker breaker) {
-      if (rate < 1 || rate > MAX_RATE) {
-        throw new UsageException("--rate takes 1 to %d, not %d.".formatted(MAX_RATE, rate));
-      }
-      if (time.compareTo(MIN_TIME) < 0) {
-        throw new UsageException(
-            "%s must be at least %d s.".formatted(option, MIN_TIME.toSeconds()));
-      }
-      return where.request(command, time, rate, breaker, require);
-    }
-  }
 }

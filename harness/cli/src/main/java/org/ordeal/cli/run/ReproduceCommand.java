@@ -129,7 +129,7 @@ public final class ReproduceCommand extends Subcommand {
     Invocation invocation = new Invocation(commandLine(), store.path());
     SingleRun replay =
         new SingleRun(console, repeat(stored, executed), invocation, caveats(stored));
-    return dryRun ? replay.dryRun() : replay.run(console.progress());
+    return dryRun ? replay.dryRun() : replay.run();
   }
 
   /** Returns the caveats of the recorded run, whose cluster the replay shares. */

@@ -9,8 +9,6 @@ import org.ordeal.cli.console.Console;
 import org.ordeal.cli.console.Subcommand;
 import org.ordeal.cli.options.RunOptions;
 import org.ordeal.cluster.Systems;
-import org.ordeal.live.manual.LiveServer;
-import org.ordeal.live.manual.RunWatch;
 import org.ordeal.model.configuration.SystemTraits.Lineage;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.RunSpec;
@@ -47,9 +45,6 @@ public final class RunCommand extends Subcommand {
       names = "--dry-run",
       description = "Print the schedule as JSON, in the format that --schedule reads, and exit.")
   private boolean dryRun;
-
-  @Option(names = "--watch", description = "Serve a page on loopback that shows the run live.")
-  private boolean watch;
 
   @Option(names = "--json", description = "Print results.json to standard output at the end.")
   private boolean json;
@@ -127,16 +122,6 @@ public final class RunCommand extends Subcommand {
     Invocation invocation =
         new Invocation(commandLine(), options.store.path(), null, roundsUntil(request));
     SingleRun run = new SingleRun(console, request, invocation, options.like.notes());
-    if (dryRun) {
-      return run.dryRun();
-    }
-    if (!watch) {
-      return run.run(console.progress());
-    }
-    RunWatch watched = new RunWatch(console.progress());
-    try (LiveServer page = LiveServer.start(watched, 0)) {
-      console.log("live page " + page.address());
-      return run.run(watched);
-    }
+    return dryRun ? run.dryRun() : run.run();
   }
 }

@@ -39,7 +39,8 @@ record SingleRun(Console console, RunSpec spec, Invocation invocation, List<Note
   }
 
   /** Executes the run, and returns its exit code. */
-  int run(Progress progress) {
+  int run() {
+    Progress progress = console.progress();
     RunPlan plan = Testbed.plan(spec);
     console.seed(plan.request().seed(), plan.traits());
     console.naming(spec.cluster().names());

@@ -25,7 +25,7 @@ import org.ordeal.campaigns.ConformanceSession;
 import org.ordeal.campaigns.Output;
 import org.ordeal.campaigns.Testbed;
 import org.ordeal.cli.CommandRun;
-import org.ordeal.cluster.wire.WireAnswer;
+import org.ordeal.cluster.wire.WireCommand;
 import org.ordeal.cluster.wire.WireFormat;
 import org.ordeal.conformance.ConformanceSuite;
 import org.ordeal.conformance.Targets;
@@ -88,7 +88,7 @@ class WrongBrokerTest {
     }
   }
 
-  private byte[] answer(WireAnswer request) {
+  private byte[] answer(WireCommand request) {
     if (request.code() == CLUSTER_INFO) {
       String address = "127.0.0.1:" + server.getLocalPort();
       return frame(
@@ -113,7 +113,7 @@ class WrongBrokerTest {
   }
 
   private static byte[] frame(
-      WireAnswer request, int code, Map<String, String> fields, String body) {
+      WireCommand request, int code, Map<String, String> fields, String body) {
     return WireFormat.frame(
         Map.of("code", code, "opaque", request.opaque(), "flag", 1, "extFields", fields),
         body.getBytes(StandardCharsets.UTF_8),

@@ -22,7 +22,7 @@ import org.ordeal.cluster.ClusterSpec;
 import org.ordeal.cluster.NodeProgram;
 import org.ordeal.cluster.wire.RoleObserver;
 import org.ordeal.cluster.wire.RunKeys;
-import org.ordeal.cluster.wire.WireAnswer;
+import org.ordeal.cluster.wire.WireCommand;
 import org.ordeal.cluster.wire.WireConnection;
 import org.ordeal.cluster.wire.WireEndpoint;
 import org.ordeal.faults.PlannedNode;
@@ -194,7 +194,7 @@ public record ClusterSecurity(ClusterSpec spec) {
   /** Only a request without TLS is refused by closing the connection; silence proves nothing. */
   private Optional<String> refusal(WireEndpoint broker) throws ClusterException {
     try {
-      WireAnswer answer = WireConnection.call(broker, RoleObserver.GET_BROKER_CONFIG, TIMEOUT);
+      WireCommand answer = WireConnection.call(broker, RoleObserver.GET_BROKER_CONFIG, TIMEOUT);
       return answer.succeeded() ? Optional.empty() : Optional.of(answer.remark());
     } catch (IOException closed) {
       if (broker.tls() || tls().isEmpty() || closed instanceof SocketTimeoutException) {

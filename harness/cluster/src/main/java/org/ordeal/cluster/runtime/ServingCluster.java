@@ -41,14 +41,14 @@ import org.ordeal.cluster.wire.BrokerTopics;
 import org.ordeal.cluster.wire.OldMessages;
 import org.ordeal.cluster.wire.Probes;
 import org.ordeal.cluster.wire.RoleObserver;
-import org.ordeal.cluster.wire.WireAnswer;
+import org.ordeal.cluster.wire.WireCommand;
 import org.ordeal.cluster.wire.WireConnection;
 import org.ordeal.cluster.wire.WireEndpoint;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.GroupCommands;
 import org.ordeal.faults.NetworkLink;
-import org.ordeal.faults.NodeHolds;
+import org.ordeal.faults.NodeClaims;
 import org.ordeal.faults.NodeState;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.disk.DiskControl;
@@ -82,7 +82,7 @@ public final class ServingCluster implements RunningCluster {
   private final @Nullable Disks disks;
   private final List<ClusterNode> nodes;
   private final Teardown teardown;
-  private final NodeHolds holds = new NodeHolds();
+  private final NodeClaims claims = new NodeClaims();
 
   /**
    * Puts proxies between nodes that have not been started yet.
@@ -285,8 +285,8 @@ public final class ServingCluster implements RunningCluster {
   }
 
   @Override
-  public NodeHolds holds() {
-    return holds;
+  public NodeClaims claims() {
+    return claims;
   }
 
   @Override
@@ -482,7 +482,7 @@ public final class ServingCluster implements RunningCluster {
   @Override
   public boolean acknowledges(String broker) {
     return Probes.send(dialled(node(broker).member()), Duration.ofSeconds(10))
-        .filter(WireAnswer::succeeded)
+        .filter(WireCommand::succeeded)
         .isPresent();
   }
 

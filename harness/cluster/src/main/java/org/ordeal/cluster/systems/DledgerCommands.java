@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
-import org.ordeal.cluster.wire.WireAnswer;
+import org.ordeal.cluster.wire.WireCommand;
 import org.ordeal.cluster.wire.WireConnection;
 import org.ordeal.cluster.wire.WireEndpoint;
 import org.ordeal.faults.FaultException;
@@ -72,7 +72,7 @@ record DledgerCommands(Function<PlannedNode, WireEndpoint> addresses) implements
 
   private JsonNode call(PlannedNode to, int code, ObjectNode request) throws FaultException {
     try {
-      WireAnswer answer =
+      WireCommand answer =
           WireConnection.call(
               addresses.apply(to), code, Map.of(), JSON.writeValueAsBytes(request), TIMEOUT);
       JsonNode body = answer.json();

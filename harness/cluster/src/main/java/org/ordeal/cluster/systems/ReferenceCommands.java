@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
-import org.ordeal.cluster.wire.WireAnswer;
+import org.ordeal.cluster.wire.WireCommand;
 import org.ordeal.cluster.wire.WireConnection;
 import org.ordeal.cluster.wire.WireEndpoint;
 import org.ordeal.faults.FaultException;
@@ -67,10 +67,10 @@ record ReferenceCommands(Function<PlannedNode, InetSocketAddress> addresses)
     call(leader, ADD_MEMBER, Map.of("member", member.name(), "address", address));
   }
 
-  private WireAnswer call(PlannedNode leader, int code, Map<String, String> fields)
+  private WireCommand call(PlannedNode leader, int code, Map<String, String> fields)
       throws FaultException {
     try {
-      WireAnswer answer =
+      WireCommand answer =
           WireConnection.call(WireEndpoint.plain(addresses.apply(leader)), code, fields, TIMEOUT);
       if (!answer.succeeded()) {
         throw new FaultException(

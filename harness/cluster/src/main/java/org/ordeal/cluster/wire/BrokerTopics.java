@@ -84,7 +84,7 @@ public final class BrokerTopics {
    */
   public static OptionalLong backlog(WireEndpoint broker, String consumers, Duration timeout) {
     try {
-      WireAnswer answer =
+      WireCommand answer =
           WireConnection.call(
               broker, GET_CONSUME_STATS, Map.of("consumerGroup", consumers), timeout);
       JsonNode stats = JSON.valueToTree(LenientJson.parse(answer.text()));
@@ -118,7 +118,7 @@ public final class BrokerTopics {
   }
 
   private static JsonNode ask(WireEndpoint broker, int code, Duration timeout) throws IOException {
-    WireAnswer answer = WireConnection.call(broker, code, timeout);
+    WireCommand answer = WireConnection.call(broker, code, timeout);
     return answer.succeeded() ? answer.json() : JSON.missingNode();
   }
 

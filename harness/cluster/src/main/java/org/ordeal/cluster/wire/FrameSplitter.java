@@ -16,7 +16,7 @@ public final class FrameSplitter {
 
   /** Takes a command, and throws if it cannot read it. */
   public interface CommandSink {
-    void take(WireAnswer command) throws IOException;
+    void take(WireCommand command) throws IOException;
   }
 
   private final CommandSink commands;

@@ -80,11 +80,11 @@ public final class Probes {
   public static Optional<String> refusesWrites(WireEndpoint broker, Duration timeout) {
     return send(broker, timeout)
         .filter(answer -> answer.code() == SERVICE_NOT_AVAILABLE)
-        .map(WireAnswer::remark);
+        .map(WireCommand::remark);
   }
 
   /** Sends a message to the probe topic; empty if no answer comes. */
-  public static Optional<WireAnswer> send(WireEndpoint broker, Duration timeout) {
+  public static Optional<WireCommand> send(WireEndpoint broker, Duration timeout) {
     Map<String, String> fields = new HashMap<>(Map.of("defaultTopic", "TBW102"));
     Stream.of("topic", "producerGroup").forEach(f -> fields.put(f, ClusterAccess.OWN.probeTopic()));
     Stream.of("queueId", "sysFlag", "flag", "bornTimestamp").forEach(f -> fields.put(f, "0"));

@@ -53,7 +53,7 @@ public final class RoleObserver {
     int other = kind == NodeKind.CONTROLLER ? GET_CONTROLLER_CONFIG : GET_NAMESRV_CONFIG;
     Properties properties = new Properties();
     try {
-      WireAnswer answer =
+      WireCommand answer =
           WireConnection.call(server, kind == NodeKind.BROKER ? GET_BROKER_CONFIG : other, timeout);
       properties.load(new StringReader(answer.succeeded() ? answer.text() : ""));
     } catch (IOException silent) {
@@ -74,7 +74,7 @@ public final class RoleObserver {
   /** Returns the addresses of a group's brokers by id; none if the NameServer does not answer. */
   public static JsonNode registered(WireEndpoint nameServer, String group, Duration timeout) {
     try {
-      WireAnswer answer =
+      WireCommand answer =
           WireConnection.call(nameServer, WireConnection.GET_BROKER_CLUSTER_INFO, timeout);
       return answer.succeeded()
           ? answer.json().path("brokerAddrTable").path(group).path("brokerAddrs")
@@ -87,7 +87,7 @@ public final class RoleObserver {
   /** Returns whether a controller says that it leads; false where it does not answer in time. */
   public static boolean leadsControllers(WireEndpoint controller, Duration timeout) {
     try {
-      WireAnswer answer = WireConnection.call(controller, CONTROLLER_GET_METADATA_INFO, timeout);
+      WireCommand answer = WireConnection.call(controller, CONTROLLER_GET_METADATA_INFO, timeout);
       return answer.succeeded() && Boolean.parseBoolean(answer.fields().get("isLeader"));
     } catch (IOException e) {
       return false;
@@ -99,7 +99,7 @@ public final class RoleObserver {
    */
   public static int syncStateSetSize(WireEndpoint controller, String group, Duration timeout) {
     try {
-      WireAnswer answer =
+      WireCommand answer =
           WireConnection.call(
               controller, CONTROLLER_GET_REPLICA_INFO, Map.of("brokerName", group), timeout);
 

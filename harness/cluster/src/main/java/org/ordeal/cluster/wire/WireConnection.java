@@ -31,13 +31,13 @@ public final class WireConnection implements AutoCloseable {
   private final Socket socket;
   private final Duration timeout;
   private final Object writing = new Object();
-  private final Map<Integer, WireAnswer> answers = new HashMap<>();
-  private final Deque<WireAnswer> requests = new ArrayDeque<>();
+  private final Map<Integer, WireCommand> answers = new HashMap<>();
+  private final Deque<WireCommand> requests = new ArrayDeque<>();
   private boolean closed;
   private volatile long readAtNanos = System.nanoTime();
 
   /** Result of waiting: what came, or why nothing did. */
-  public record Incoming(Optional<WireAnswer> command, boolean closed) {}
+  public record Incoming(Optional<WireCommand> command, boolean closed) {}
 
   /**
    * Connects to a server. The bound holds for the dial and for each write.
@@ -90,7 +90,7 @@ public final class WireConnection implements AutoCloseable {
    * @throws java.io.EOFException if the server closed the connection instead of answering
    * @throws IOException on anything else
    */
-  public static WireAnswer call(
+  public static WireCommand call(
       WireEndpoint server, int code, Map<String, String> fields, byte[] body, Duration timeout)
       throws IOException {
     var sent = server.account() == null ? fields : server.account().sign(fields, body);
@@ -102,13 +102,13 @@ public final class WireConnection implements AutoCloseable {
   }
 
   /** Sends one request without fields and body, and waits for the answer. */
-  public static WireAnswer call(WireEndpoint server, int code, Duration timeout)
+  public static WireCommand call(WireEndpoint server, int code, Duration timeout)
       throws IOException {
     return call(server, code, Map.of(), timeout);
   }
 
   /** Sends one request with fields and no body, and returns the answer. */
-  public static WireAnswer call(
+  public static WireCommand call(
       WireEndpoint server, int code, Map<String, String> fields, Duration timeout)
       throws IOException {
     return call(server, code, fields, new byte[0], timeout);
@@ -153,8 +153,8 @@ public final class WireConnection implements AutoCloseable {
     return await(
         timeout,
         () -> {
-          for (Iterator<WireAnswer> each = requests.iterator(); each.hasNext(); ) {
-            WireAnswer request = each.next();
+          for (Iterator<WireCommand> each = requests.iterator(); each.hasNext(); ) {
+            WireCommand request = each.next();
             if (code == 0 || request.code() == code) {
               each.remove();
               return Optional.of(request);
@@ -164,11 +164,11 @@ public final class WireConnection implements AutoCloseable {
         });
   }
 
-  private synchronized Incoming await(Duration timeout, Supplier<Optional<WireAnswer>> search)
+  private synchronized Incoming await(Duration timeout, Supplier<Optional<WireCommand>> search)
       throws InterruptedException {
     long deadline = System.nanoTime() + timeout.toNanos();
     while (true) {
-      Optional<WireAnswer> found = search.get();
+      Optional<WireCommand> found = search.get();
       long left = deadline - System.nanoTime();
       if (found.isPresent() || closed || left <= 0) {
         return new Incoming(found, closed);
@@ -189,7 +189,7 @@ public final class WireConnection implements AutoCloseable {
     }
   }
 
-  private synchronized void keep(WireAnswer command) {
+  private synchronized void keep(WireCommand command) {
     if (command.answers()) {
       answers.put(command.opaque(), command);
     } else {

@@ -118,12 +118,12 @@ public final class WireFormat {
    * @throws java.io.EOFException if the stream ends first
    * @throws IOException if it is no command
    */
-  public static WireAnswer read(InputStream in) throws IOException {
+  public static WireCommand read(InputStream in) throws IOException {
     return parse(next(in));
   }
 
   /** Parses a frame of at least 4 bytes, without its first length. */
-  static WireAnswer parse(byte[] frame) throws IOException {
+  static WireCommand parse(byte[] frame) throws IOException {
     byte[] header = Arrays.copyOfRange(frame, 4, bodyStart(frame));
     byte[] body = Arrays.copyOfRange(frame, bodyStart(frame), frame.length);
     try {
@@ -145,13 +145,13 @@ public final class WireFormat {
         body);
   }
 
-  private static WireAnswer json(byte[] header, byte[] body) throws IOException {
+  private static WireCommand json(byte[] header, byte[] body) throws IOException {
     JsonNode read = JSON.readTree(header);
     Map<String, String> fields = new LinkedHashMap<>();
     read.path("extFields")
         .properties()
         .forEach(field -> fields.put(field.getKey(), field.getValue().asText()));
-    return new WireAnswer(
+    return new WireCommand(
         read.path("code").asInt(),
         read.path("opaque").asInt(),
         read.path("flag").asInt(),
@@ -162,7 +162,7 @@ public final class WireFormat {
         read.path("language").asText());
   }
 
-  private static WireAnswer binary(byte[] header, byte[] body) {
+  private static WireCommand binary(byte[] header, byte[] body) {
     ByteBuffer in = ByteBuffer.wrap(header);
     int code = in.getShort();
     int language = in.get() & 0xFF;
@@ -176,7 +176,7 @@ public final class WireFormat {
       String name = text(in, in.getShort());
       fields.put(name, text(in, in.getInt()));
     }
-    return new WireAnswer(
+    return new WireCommand(
         code,
         opaque,
         flag,

@@ -69,7 +69,7 @@ class RouteGatewayTest {
           RouteGateway.open(
               hosts, "ns0:" + nobody + ";ns1:" + server.getLocalPort(), address -> address)) {
         String[] address = gateway.address().split(":", 2);
-        WireAnswer answer =
+        WireCommand answer =
             WireConnection.call(
                 WireEndpoint.plain(new InetSocketAddress(address[0], Integer.parseInt(address[1]))),
                 WireConnection.GET_BROKER_CLUSTER_INFO,

@@ -20,7 +20,7 @@ class WireFormatTest {
         WireFormat.frame(Map.of("code", 7, "extFields", Map.of("a", "b")), new byte[3], binary);
     byte[] route = "{0:\"n0:1\"}".getBytes(StandardCharsets.UTF_8);
 
-    WireAnswer read = read(WireFormat.withBody(new ByteArrayInputStream(frame), body -> route));
+    WireCommand read = read(WireFormat.withBody(new ByteArrayInputStream(frame), body -> route));
 
     assertThat(read.code()).isEqualTo(7);
     assertThat(read.binary()).isEqualTo(binary);
@@ -35,7 +35,7 @@ class WireFormatTest {
     assertThatThrownBy(() -> read(HexFormat.of().parseHex(hex))).isInstanceOf(IOException.class);
   }
 
-  private static WireAnswer read(byte[] frame) throws IOException {
+  private static WireCommand read(byte[] frame) throws IOException {
     return WireFormat.read(new ByteArrayInputStream(frame));
   }
 }

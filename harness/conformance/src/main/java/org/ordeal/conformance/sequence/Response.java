@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
-import org.ordeal.cluster.wire.WireAnswer;
+import org.ordeal.cluster.wire.WireCommand;
 
 /**
  * A command of a server.
@@ -17,7 +17,7 @@ import org.ordeal.cluster.wire.WireAnswer;
  * @param values all its values by path, such as {@code body.consumerIdList[0]}; made on demand
  */
 public record Response(
-    WireAnswer answer, List<Map<String, String>> messages, Supplier<Map<String, String>> values) {
+    WireCommand answer, List<Map<String, String>> messages, Supplier<Map<String, String>> values) {
 
   int code() {
     return answer.code();

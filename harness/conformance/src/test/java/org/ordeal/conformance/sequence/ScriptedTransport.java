@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.function.Function;
-import org.ordeal.cluster.wire.WireAnswer;
+import org.ordeal.cluster.wire.WireCommand;
 
 /** A broker whose answers a test gives. Any other request succeeds. */
 final class ScriptedTransport implements Transport {
@@ -17,7 +17,7 @@ final class ScriptedTransport implements Transport {
 
   static Response reply(int code, Map<String, String> fields, List<Message> messages) {
     return new Response(
-        new WireAnswer(code, 0, 1, false, "", fields, new byte[0], ""),
+        new WireCommand(code, 0, 1, false, "", fields, new byte[0], ""),
         messages.stream().map(Message::values).toList(),
         () -> fields);
   }

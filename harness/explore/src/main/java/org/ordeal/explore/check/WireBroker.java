@@ -15,7 +15,7 @@ import org.apache.rocketmq.common.message.MessageDecoder;
 import org.apache.rocketmq.common.sysflag.MessageSysFlag;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
-import org.ordeal.cluster.wire.WireAnswer;
+import org.ordeal.cluster.wire.WireCommand;
 import org.ordeal.cluster.wire.WireConnection;
 import org.ordeal.cluster.wire.WireConnection.Incoming;
 import org.ordeal.cluster.wire.WireFormat;
@@ -50,7 +50,7 @@ public final class WireBroker implements FullAccess, AutoCloseable {
     fields.putAll(Map.of("queueOffset", offset, "maxMsgNums", 32, "sysFlag", WITH_SUBSCRIPTION));
     fields.putAll(Map.of("commitOffset", 0, "suspendTimeoutMillis", 0, "subVersion", 0));
     fields.putAll(Map.of("subscription", subscription, "expressionType", "TAG"));
-    WireAnswer answer = ask(RequestCode.PULL_MESSAGE, fields, NOTHING);
+    WireCommand answer = ask(RequestCode.PULL_MESSAGE, fields, NOTHING);
     return switch (answer.code()) {
       case ResponseCode.PULL_NOT_FOUND,
           ResponseCode.PULL_RETRY_IMMEDIATELY,
@@ -64,7 +64,7 @@ public final class WireBroker implements FullAccess, AutoCloseable {
   public byte[] query(String key) throws IOException, InterruptedException {
     Map<String, Object> fields = new HashMap<>(Map.of("topic", Ledger.TOPIC, "key", key));
     fields.putAll(Map.of("maxNum", 64, "beginTimestamp", 0, "endTimestamp", Long.MAX_VALUE));
-    WireAnswer answer = ask(RequestCode.QUERY_MESSAGE, fields, NOTHING);
+    WireCommand answer = ask(RequestCode.QUERY_MESSAGE, fields, NOTHING);
     return answer.code() == ResponseCode.QUERY_NOT_FOUND ? NOTHING : succeeded(answer).body();
   }
 
@@ -75,7 +75,7 @@ public final class WireBroker implements FullAccess, AutoCloseable {
     String text = MessageDecoder.messageProperties2String(properties);
     Map<String, String> fields = WireRequests.send(Ledger.GROUP, Ledger.TOPIC, queue, text);
     fields.putAll(Map.of("f", "" + system, "g", "" + System.currentTimeMillis(), "h", "" + flag));
-    WireAnswer answer = succeeded(ask(RequestCode.SEND_MESSAGE_V2, fields, body));
+    WireCommand answer = succeeded(ask(RequestCode.SEND_MESSAGE_V2, fields, body));
     String id = answer.fields().getOrDefault("msgId", "");
     // The id ends with the position in the commit log.
     long position =
@@ -100,14 +100,14 @@ public final class WireBroker implements FullAccess, AutoCloseable {
   @Override
   public Set<String> topics() throws IOException, InterruptedException {
     Set<String> names = new HashSet<>();
-    WireAnswer answer = succeeded(ask(RequestCode.GET_ALL_TOPIC_CONFIG, Map.of(), NOTHING));
+    WireCommand answer = succeeded(ask(RequestCode.GET_ALL_TOPIC_CONFIG, Map.of(), NOTHING));
     answer.json().path("topicConfigTable").fieldNames().forEachRemaining(names::add);
     return names;
   }
 
   @Override
   public long offset(int queue) throws IOException, InterruptedException {
-    WireAnswer answer = ask(RequestCode.QUERY_CONSUMER_OFFSET, ofQueue(queue), NOTHING);
+    WireCommand answer = ask(RequestCode.QUERY_CONSUMER_OFFSET, ofQueue(queue), NOTHING);
     return answer.code() == ResponseCode.QUERY_NOT_FOUND ? 0 : number(succeeded(answer), "offset");
   }
 
@@ -143,7 +143,7 @@ public final class WireBroker implements FullAccess, AutoCloseable {
     ask(RequestCode.CLEAN_EXPIRED_CONSUMEQUEUE, Map.of(), NOTHING);
   }
 
-  private WireAnswer ask(int code, Map<String, ?> fields, byte[] body)
+  private WireCommand ask(int code, Map<String, ?> fields, byte[] body)
       throws IOException, InterruptedException {
     Map<String, String> texts = new HashMap<>();
     fields.forEach((name, value) -> texts.put(name, value.toString()));
@@ -160,14 +160,14 @@ public final class WireBroker implements FullAccess, AutoCloseable {
                             .formatted(code, timeout.toSeconds())));
   }
 
-  private static WireAnswer succeeded(WireAnswer answer) throws Refusal {
+  private static WireCommand succeeded(WireCommand answer) throws Refusal {
     if (!answer.succeeded()) {
       throw new Refusal("code %d, %s".formatted(answer.code(), answer.remark()));
     }
     return answer;
   }
 
-  private static long number(WireAnswer answer, String field) throws Refusal {
+  private static long number(WireCommand answer, String field) throws Refusal {
     try {
       return Long.parseLong(answer.fields().getOrDefault(field, ""));
     } catch (NumberFormatException absent) {

@@ -326,30 +326,6 @@ final class ApacheCluster implements LiveCluster {
     }
   }
 
-  /** Deletes a topic of an audit on the masters, and then its routes, also if one refuses. */
-  void deleteTopic(String topic) throws IOException, InterruptedException {
-    List<String> masters =
-        look(topic).brokers().stream().filter(Broker::leads).map(Broker::address).toList();
-    AdminQuery<Boolean> delete =
-        address -> {
-          if (masters.contains(address)) {
-            wire.deleteTopic(address, topic, CHANGE_MILLIS);
-          } else {
-            wire.deleteRoute(address, topic, CHANGE_MILLIS);
-          }
-          return true;
-        };
-    Map<String, AdminReply<Boolean>> replies = askAll(masters, delete);
-    replies.putAll(askAll(nameServers, delete));
-    for (Map.Entry<String, AdminReply<Boolean>> reply : replies.entrySet()) {
-      if (reply.getValue().value() == null) {
-        throw new IOException(
-            "%s did not confirm the deletion of %s: %s."
-                .formatted(reply.getKey(), topic, reply.getValue().silence()));
-      }
-    }
-  }
-
   private static IOException refusal(String member, String what, Exception cause) {
     return new IOException("%s did not %s: %s.".formatted(member, what, text(cause)), cause);
   }

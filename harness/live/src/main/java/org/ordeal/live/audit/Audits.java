@@ -1,15 +1,10 @@
 package org.ordeal.live.audit;
 
-import java.io.Closeable;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.nio.file.Path;
-import java.time.Duration;
-import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.systems.RocketmqProvider;
 import org.ordeal.live.audit.AuditRequest.ClusterAddress;
 import org.ordeal.live.audit.AuditedEndpoint.EndpointClient;
-import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.runner.clock.RunClock;
@@ -112,46 +107,6 @@ public final class Audits {
     try (BrokerWire wire = wire(there.target())) {
       AuditContext context = context(wire, there, progress, interruption);
       return new Resume(there, ledger, copy, context).execute();
-    }
-  }
-
-  /**
-   * Audits a cluster period after period; see {@link Canary}.
-   *
-   * @param request of each period
-   * @param time after which no period begins
-   * @param metricsAt where the metrics are served; null for nowhere
-   * @throws EnvironmentException where the first period cannot begin, or the port is taken
-   */
-  public static Canary.Summary canary(
-      AuditRequest request,
-      Duration time,
-      @Nullable InetSocketAddress metricsAt,
-      Progress progress,
-      Interruption interruption) {
-    RunClock clock = RunClock.startingNow();
-    CanaryMetrics metrics = new CanaryMetrics(clock, progress);
-    Canary.Periods periods =
-        new Canary.Periods() {
-          @Override
-          public RunOutcome audit(Progress counting) throws InterruptedException {
-            return Audits.audit(request, counting, interruption);
-          }
-
-          @Override
-          public void release(RunOutcome period) throws IOException, InterruptedException {
-            try (BrokerWire wire = wire(request.target())) {
-              ApacheCluster.open(wire, request.target(), Injector.NONE, clock)
-                  .deleteTopic(AuditLedger.open(period.directory()).audit().topic());
-            }
-          }
-        };
-    try (Closeable _ = metricsAt == null ? () -> {} : metrics.serve(metricsAt)) {
-      return new Canary(periods, metrics, progress, interruption, clock).run(time);
-    } catch (IOException taken) {
-      throw new EnvironmentException(
-          "The metrics cannot be served at %s: %s.".formatted(metricsAt, taken.getMessage()),
-          taken);
     }
   }
 

@@ -13,7 +13,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.faults.Fault;
-import org.ordeal.faults.NodeHolds;
+import org.ordeal.faults.NodeClaims;
 import org.ordeal.history.ClusterEvent.Stage;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultRecord.Evidence;
@@ -55,7 +55,7 @@ final class PlatformFaults implements AutoCloseable {
     this.log = log;
     this.nemesis =
         new Nemesis(
-            new PlatformStep.RemoteCluster(clock, Set.of(), List.of(), new NodeHolds()),
+            new PlatformStep.RemoteCluster(clock, Set.of(), List.of(), new NodeClaims()),
             new FaultCatalogue(
                 faults.stream()
                     .<Fault>map(step -> new PlatformStep(step.fault(), this::inject))

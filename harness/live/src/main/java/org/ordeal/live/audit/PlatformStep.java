@@ -10,7 +10,7 @@ import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.Injection;
 import org.ordeal.faults.InjectionRequest;
 import org.ordeal.faults.NetworkLink;
-import org.ordeal.faults.NodeHolds;
+import org.ordeal.faults.NodeClaims;
 import org.ordeal.faults.TargetNode;
 import org.ordeal.faults.WitnessedInjection;
 import org.ordeal.history.FaultTraits;
@@ -26,7 +26,7 @@ record PlatformStep(String name, RunClock.Task platform) implements Fault {
 
   /** An audited cluster: only its platform can touch its nodes and links. */
   record RemoteCluster(
-      RunClock clock, Set<FaultRequirement> offers, List<TargetNode> targets, NodeHolds holds)
+      RunClock clock, Set<FaultRequirement> offers, List<TargetNode> targets, NodeClaims claims)
       implements FaultEnvironment {
     @Override
     public List<NetworkLink> links(String from, String to) {

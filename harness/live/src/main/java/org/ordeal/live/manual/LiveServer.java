@@ -10,7 +10,6 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -87,11 +86,7 @@ public final class LiveServer implements AutoCloseable {
   private void answer(HttpExchange exchange, String name) throws IOException {
     boolean get = exchange.getRequestMethod().equals("GET");
     if (get && name.isEmpty()) {
-      send(
-          exchange,
-          200,
-          HTML,
-          Templates.livePage(view.control().map(LiveView.Control::faults).orElse(List.of())));
+      send(exchange, 200, HTML, Templates.livePage(view.faults()));
     } else if (get && name.equals("events")) {
       events(exchange);
     } else if (exchange.getRequestMethod().equals("POST")) {
@@ -106,8 +101,7 @@ public final class LiveServer implements AutoCloseable {
     exchange.sendResponseHeaders(200, 0);
     try (OutputStream out = exchange.getResponseBody()) {
       do {
-        ObjectNode state = json.valueToTree(view.state());
-        String event = "data: " + state.put("phase", view.phase()) + "\n\n";
+        String event = "data: " + json.writeValueAsString(view.state()) + "\n\n";
         out.write(event.getBytes(StandardCharsets.UTF_8));
         out.flush();
       } while (!stop.await(EVENT_MILLIS, TimeUnit.MILLISECONDS));
@@ -161,38 +155,35 @@ public final class LiveServer implements AutoCloseable {
   }
 
   private CommandResult carryOut(String name, JsonNode command) throws InterruptedException {
-    LiveView.Control control =
-        view.control()
-            .orElseThrow(() -> new UsageException("A run can be watched, and not changed."));
+
     return switch (name) {
-      case "inject" -> new CommandResult(control.inject(command.path("fault").asText()));
+      case "inject" -> new CommandResult(view.inject(command.path("fault").asText()));
       case "heal" ->
           new CommandResult(
-              control.heal(
-                  command.has("number") ? (Integer) command.path("number").asInt() : null));
-      case "send" -> new CommandResult(control.send(command.path("count").asInt()));
-      case "read" -> new CommandResult(control.read());
+              view.heal(command.has("number") ? (Integer) command.path("number").asInt() : null));
+      case "send" -> new CommandResult(view.send(command.path("count").asInt()));
+      case "read" -> new CommandResult(view.read());
       case "messages" -> {
         String topic = command.path("topic").asText();
-        List<LiveView.Stored> messages = control.messages(topic);
+        List<LiveView.Stored> messages = view.messages(topic);
         String message = "The topic %s has %,d messages.".formatted(topic, messages.size());
         yield new CommandResult(ExitCode.PASS.number(), message, null, messages);
       }
       case "check" -> {
         ProgramResult result =
-            control.check(command.path("topic").asText(), command.path("group").asText());
+            view.check(command.path("topic").asText(), command.path("group").asText());
         yield new CommandResult(
             ExitCode.PASS.number(), String.join("\n", result.lines()), result, null);
       }
-      case "forget" -> new CommandResult(control.reset());
-      case "leaders" -> new CommandResult(control.awaitLeaders());
+      case "forget" -> new CommandResult(view.reset());
+      case "leaders" -> new CommandResult(view.awaitLeaders());
       case "topic" ->
           new CommandResult(
-              control.createTopic(
+              view.createTopic(
                   command.path("topic").asText(),
                   command.path("queues").asInt(),
                   command.path("attributes").asText()));
-      case "rate" -> new CommandResult(control.rate(command.path("perSecond").asInt(-1)));
+      case "rate" -> new CommandResult(view.rate(command.path("perSecond").asInt(-1)));
       default ->
           throw UsageException.unknownName(
               "command",

@@ -24,7 +24,7 @@ import org.ordeal.verdict.program.ProgramRound.FlowScope;
 import org.ordeal.verdict.program.QueueReading;
 
 /** A cluster for manual tests: watched, and open to faults and messages. Thread-safe. */
-public final class ManualCluster implements LiveView, LiveView.Control, AutoCloseable {
+public final class ManualCluster implements LiveView, AutoCloseable {
 
   private static final int MAX_PER_SECOND = 1_000;
   private static final int MAX_BURST = 1_000_000;
@@ -73,11 +73,6 @@ public final class ManualCluster implements LiveView, LiveView.Control, AutoClos
   @Override
   public ClusterState state() {
     return sampler.state(nameServer);
-  }
-
-  @Override
-  public Optional<Control> control() {
-    return Optional.of(this);
   }
 
   @Override

@@ -12,7 +12,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.ClusterNode;
 import org.ordeal.cluster.RoleReport;
 import org.ordeal.cluster.RunningCluster;
@@ -51,16 +50,15 @@ final class StateSampler implements AutoCloseable {
   private volatile boolean closed;
   private long sampledMillis;
   private volatile List<NodeLink> connections;
-  private final @Nullable SendStatistics sent;
+  private final SendStatistics sent;
 
   /**
    * Starts to sample.
    *
    * @param faults gives the progress of every fault
-   * @param sent the page's own sends; null if it sends nothing
+   * @param sent the page's own sends
    */
-  StateSampler(
-      RunningCluster cluster, Supplier<List<FaultStatus>> faults, @Nullable SendStatistics sent) {
+  StateSampler(RunningCluster cluster, Supplier<List<FaultStatus>> faults, SendStatistics sent) {
     this.wire =
         new BrokerWire(ClusterAccess.own(false, new ClusterSecurity(cluster.spec()).account()));
     this.queues = new StoredQueues(wire);
@@ -158,7 +156,7 @@ final class StateSampler implements AutoCloseable {
     double seconds = Math.max(1, now - sampledMillis) / 1e3;
     sampledMillis = now;
     synchronized (samples) {
-      samples.add((sent == null ? new SendStatistics() : sent).sample(now, stored, seconds));
+      samples.add(sent.sample(now, stored, seconds));
       if (samples.size() > MAX_SAMPLES) {
         samples.removeFirst();
       }
@@ -188,7 +186,7 @@ final class StateSampler implements AutoCloseable {
         taken,
         queues.topics(),
         queues.consumers(),
-        sent == null ? null : sent.messages(cluster.nanos()));
+        sent.messages(cluster.nanos()));
   }
 
   private NodeView node(ClusterNode node) {

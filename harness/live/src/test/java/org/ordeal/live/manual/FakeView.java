@@ -4,7 +4,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.live.manual.ClusterState.LeaderPeriod;
 import org.ordeal.live.manual.ClusterState.NodeView;
@@ -12,17 +11,9 @@ import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.verdict.program.ProgramResult;
 
 /** A cluster that is nothing but what it was told. */
-final class FakeView implements LiveView, LiveView.Control {
+final class FakeView implements LiveView {
 
   final List<String> commands = Collections.synchronizedList(new ArrayList<>());
-  private final boolean open;
-
-  /**
-   * @param open whether it takes commands
-   */
-  FakeView(boolean open) {
-    this.open = open;
-  }
 
   @Override
   public ClusterState state() {
@@ -39,11 +30,6 @@ final class FakeView implements LiveView, LiveView.Control {
         List.of(),
         List.of(),
         null);
-  }
-
-  @Override
-  public Optional<Control> control() {
-    return open ? Optional.of(this) : Optional.empty();
   }
 
   @Override

@@ -19,7 +19,7 @@ class LiveServerTest {
 
   private static final String JSON = "Content-Type: application/json";
 
-  private final FakeView view = new FakeView(true);
+  private final FakeView view = new FakeView();
   private final LiveServer server = LiveServer.start(view, 0);
   private final URI page = URI.create(server.address());
 
@@ -149,24 +149,5 @@ class LiveServerTest {
     assertThat(post("heal", "{}", "Content-Type: text/plain").status()).contains("415");
     assertThat(post("heal", "{}").status()).contains("415");
     assertThat(view.commands).isEmpty();
-  }
-
-  @Test
-  void shouldLetPeopleOnlyWatchARun() throws Exception {
-    try (LiveServer run = LiveServer.start(new FakeView(false), 0)) {
-      URI address = URI.create(run.address());
-      try (java.net.http.HttpClient client = java.net.http.HttpClient.newHttpClient()) {
-        String answer =
-            client
-                .send(
-                    java.net.http.HttpRequest.newBuilder(address.resolve("heal"))
-                        .header("Content-Type", "application/json")
-                        .POST(java.net.http.HttpRequest.BodyPublishers.ofString("{}"))
-                        .build(),
-                    java.net.http.HttpResponse.BodyHandlers.ofString())
-                .body();
-        assertThat(answer).contains("\"exitCode\":64").contains("A run can be watched");
-      }
-    }
   }
 }

@@ -68,7 +68,7 @@ public final class LogWatch implements AutoCloseable {
     for (ClusterNode node : cluster.brokerNodes()) {
       logs.put(node.name(), new CommitLogTail(node.name(), node.store(), clock::nanos));
     }
-    cluster.holds().beforeStart(this::beforeStart);
+    cluster.claims().beforeStart(this::beforeStart);
     readings = new RepeatedTask(clock, "logs", () -> INTERVAL, this::followAll);
   }
 
@@ -86,9 +86,9 @@ public final class LogWatch implements AutoCloseable {
   private void follow(String node, CommitLogTail log, boolean report) {
     log.attend(faulted());
     try {
-      if (!cluster.holds().isDown(node)) {
+      if (!cluster.claims().isDown(node)) {
         requireReadable(node, "");
-        log.follow(report, () -> !cluster.holds().isDown(node));
+        log.follow(report, () -> !cluster.claims().isDown(node));
         write(log, node, report);
       }
     } catch (IOException | UncheckedIOException unreadable) {
@@ -101,7 +101,7 @@ public final class LogWatch implements AutoCloseable {
   /** Events must be written in the order in which they were made: each builds on the last. */
   private void write(CommitLogTail log, String node, boolean report) {
     synchronized (log) {
-      if (report && !cluster.holds().isDown(node)) {
+      if (report && !cluster.claims().isDown(node)) {
         journal.write(log.report());
       }
     }

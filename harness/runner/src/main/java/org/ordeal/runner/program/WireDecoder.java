@@ -30,7 +30,7 @@ import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.wire.FrameSplitter;
-import org.ordeal.cluster.wire.WireAnswer;
+import org.ordeal.cluster.wire.WireCommand;
 import org.ordeal.faults.toxiproxy.link.LinkTap;
 import org.ordeal.history.typed.Op.OffsetRange;
 import org.ordeal.verdict.program.WireEvent;
@@ -86,7 +86,7 @@ final class WireDecoder implements LinkTap {
   private final Consumer<WireEvent> events;
   private final FrameSplitter requests = new FrameSplitter(this::asked, this::unreadable);
   private final FrameSplitter answers = new FrameSplitter(this::answered, this::unreadable);
-  private final Map<Integer, Consumer<WireAnswer>> waiting = new HashMap<>();
+  private final Map<Integer, Consumer<WireCommand>> waiting = new HashMap<>();
   private boolean introduced;
   private long now;
 
@@ -118,14 +118,14 @@ final class WireDecoder implements LinkTap {
                 .formatted(source.client(), source.server(), why)));
   }
 
-  private void answered(WireAnswer answer) {
-    Consumer<WireAnswer> next = answer.answers() ? waiting.remove(answer.opaque()) : null;
+  private void answered(WireCommand answer) {
+    Consumer<WireCommand> next = answer.answers() ? waiting.remove(answer.opaque()) : null;
     if (next != null) {
       next.accept(answer);
     }
   }
 
-  private void asked(WireAnswer request) throws IOException {
+  private void asked(WireCommand request) throws IOException {
     String group = text(request, "consumerGroup");
     if (request.answers() || !MasterQueues.isUserGroup(group)) {
       return;
@@ -184,13 +184,13 @@ final class WireDecoder implements LinkTap {
     }
   }
 
-  private static String text(WireAnswer command, String field) {
+  private static String text(WireCommand command, String field) {
     return command
         .fields()
         .getOrDefault(field, command.fields().getOrDefault(SHORT.getOrDefault(field, field), ""));
   }
 
-  private static long number(WireAnswer command, String field) {
+  private static long number(WireCommand command, String field) {
     return number(text(command, field));
   }
 
@@ -202,13 +202,13 @@ final class WireDecoder implements LinkTap {
     return new Layout.Queue(topic, brokers, (int) id).key();
   }
 
-  private void onSuccess(WireAnswer request, Function<WireAnswer, WireEvent> event) {
+  private void onSuccess(WireCommand request, Function<WireCommand, WireEvent> event) {
     waiting.put(
         request.opaque(),
-        answer -> Optional.of(answer).filter(WireAnswer::succeeded).map(event).ifPresent(events));
+        answer -> Optional.of(answer).filter(WireCommand::succeeded).map(event).ifPresent(events));
   }
 
-  private void sendBack(WireAnswer request, String group, String handle, long level) {
+  private void sendBack(WireCommand request, String group, String handle, long level) {
     long max =
         text(request, "maxReconsumeTimes").matches("\\d+")
             ? number(request, "maxReconsumeTimes")
@@ -219,7 +219,7 @@ final class WireDecoder implements LinkTap {
         request, _ -> new SendBackSeen(now, group, handle, dead ? -1 : (int) level, (int) max));
   }
 
-  private void send(WireAnswer request) {
+  private void send(WireCommand request) {
     String topic = text(request, "topic");
     Map<String, String> properties =
         MessageDecoder.string2messageProperties(text(request, "properties"));
@@ -267,7 +267,7 @@ final class WireDecoder implements LinkTap {
     }
   }
 
-  private void stored(String topic, WireAnswer answer) {
+  private void stored(String topic, WireCommand answer) {
     boolean weaker =
         answer.code() >= ResponseCode.FLUSH_DISK_TIMEOUT
             && answer.code() <= ResponseCode.FLUSH_SLAVE_TIMEOUT;
@@ -372,7 +372,7 @@ final class WireDecoder implements LinkTap {
                 .collect(joining("||"));
   }
 
-  private void commit(WireAnswer request, String group) {
+  private void commit(WireCommand request, String group) {
     events.accept(
         new CommitSeen(
             now,
@@ -381,7 +381,7 @@ final class WireDecoder implements LinkTap {
             number(request, "commitOffset")));
   }
 
-  private void fetch(WireAnswer request, String group) {
+  private void fetch(WireCommand request, String group) {
     String topic = text(request, "topic");
     boolean pops = request.code() == RequestCode.POP_MESSAGE;
     int flags = (int) number(request, "sysFlag");
@@ -425,7 +425,7 @@ final class WireDecoder implements LinkTap {
         });
   }
 
-  private List<WireCopy> copies(WireAnswer answer, String topic) {
+  private List<WireCopy> copies(WireCommand answer, String topic) {
     List<WireCopy> copies = new ArrayList<>();
     for (ByteBuffer in = ByteBuffer.wrap(answer.body());
         answer.succeeded() && in.hasRemaining(); ) {
@@ -446,7 +446,7 @@ final class WireDecoder implements LinkTap {
   /**
    * The retries of pops are in the topic {@code %RETRY%GROUP_TOPIC}, or {@code %RETRY%GROUP+TOPIC}.
    */
-  private String receipt(WireAnswer request, String group) {
+  private String receipt(WireCommand request, String group) {
     String topic = text(request, "topic");
     boolean retry = topic.startsWith(RETRY) && !topic.equals(RETRY + group);
     return receipt(

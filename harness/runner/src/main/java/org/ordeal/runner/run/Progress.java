@@ -1,10 +1,6 @@
 package org.ordeal.runner.run;
 
-import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
-import org.ordeal.cluster.RunningCluster;
-import org.ordeal.runner.nemesis.FaultStatus;
 
 /** Receives the progress of a run. Safe for use by several threads. */
 public interface Progress {
@@ -46,17 +42,6 @@ public interface Progress {
 
   /** Ends the live line, if there is one. */
   default void end() {}
-
-  /**
-   * Reports that the cluster serves, until {@link #stopping}.
-   *
-   * @param cluster may be asked, and must not be changed
-   * @param faults gives the progress of every fault that was begun
-   */
-  default void serving(RunningCluster cluster, Supplier<List<FaultStatus>> faults) {}
-
-  /** Reports that the cluster is about to be stopped, and must not be queried any more. */
-  default void stopping() {}
 
   /** Returns a listener that ignores everything. */
   static Progress silent() {

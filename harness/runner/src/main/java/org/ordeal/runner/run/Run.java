@@ -259,7 +259,6 @@ public final class Run {
       if (!disksAreProven(cluster)) {
         return;
       }
-      progress.serving(cluster, nemesis::progress);
       ProgramSpec spec = plan.request().load().program();
       try (var _ = ProcessorWatch.start(cluster, journal, events);
           RunningProgram program =
@@ -274,7 +273,6 @@ public final class Run {
                   : null) {
         load(run, cluster, journal, fleet, nemesis, events, program);
       } finally {
-        progress.stopping();
         facts.nodesEnded(cluster.nanos());
         closeQuietly(nemesis);
         Documents.write(run.executed(), nemesis.executed());

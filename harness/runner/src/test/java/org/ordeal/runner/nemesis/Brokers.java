@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.NetworkLink;
-import org.ordeal.faults.NodeHolds;
+import org.ordeal.faults.NodeClaims;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.TargetNode;
 import org.ordeal.history.NodeKind;
@@ -22,7 +22,7 @@ import org.ordeal.runner.clock.RunClock;
 public final class Brokers implements FaultEnvironment {
 
   private final List<TargetNode> nodes;
-  private final NodeHolds holds = new NodeHolds();
+  private final NodeClaims claims = new NodeClaims();
   private final RunClock clock;
 
   public volatile @Nullable String leader;
@@ -68,8 +68,8 @@ public final class Brokers implements FaultEnvironment {
   }
 
   @Override
-  public NodeHolds holds() {
-    return holds;
+  public NodeClaims claims() {
+    return claims;
   }
 
   @Override

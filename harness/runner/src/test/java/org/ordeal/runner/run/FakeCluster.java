@@ -22,7 +22,7 @@ import org.ordeal.cluster.RunningCluster;
 import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.NetworkLink;
-import org.ordeal.faults.NodeHolds;
+import org.ordeal.faults.NodeClaims;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.disk.DiskControl;
 import org.ordeal.faults.disk.DiskException;
@@ -38,7 +38,7 @@ final class FakeCluster implements RunningCluster {
   private final FakeWorld world;
   private final ClusterRuntime.Launch launch;
   private final List<ClusterNode> nodes;
-  private final NodeHolds holds = new NodeHolds();
+  private final NodeClaims claims = new NodeClaims();
 
   FakeCluster(FakeWorld world, ClusterRuntime.Launch launch) {
     this.world = world;
@@ -66,8 +66,8 @@ final class FakeCluster implements RunningCluster {
   }
 
   @Override
-  public NodeHolds holds() {
-    return holds;
+  public NodeClaims claims() {
+    return claims;
   }
 
   @Override

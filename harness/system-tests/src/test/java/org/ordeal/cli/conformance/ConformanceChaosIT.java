@@ -24,7 +24,7 @@ import org.ordeal.cluster.RunningCluster;
 import org.ordeal.cluster.Systems;
 import org.ordeal.cluster.systems.ReferenceProvider;
 import org.ordeal.cluster.wire.LenientJson;
-import org.ordeal.cluster.wire.WireAnswer;
+import org.ordeal.cluster.wire.WireCommand;
 import org.ordeal.cluster.wire.WireConnection;
 import org.ordeal.cluster.wire.WireEndpoint;
 import org.ordeal.conformance.CaseFiles;
@@ -128,7 +128,7 @@ public class ConformanceChaosIT {
   }
 
   private static Map<String, Object> clusters(Target target) throws IOException {
-    WireAnswer answer =
+    WireCommand answer =
         WireConnection.call(
             WireEndpoint.plain(target.nameServer()),
             WireConnection.GET_BROKER_CLUSTER_INFO,

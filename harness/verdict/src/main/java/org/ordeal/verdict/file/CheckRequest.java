@@ -112,9 +112,7 @@ public record CheckRequest(
     for (Convention convention : Convention.values()) {
       history = conventions.contains(convention) ? convention.resolve(history) : history;
     }
-    if (JepsenDrains.MODELS.contains(model)) {
-      history = JepsenDrains.expand(history);
-    }
+
     List<CheckResult> results = new ArrayList<>();
     try {
       if (engine != CheckEngine.KNOSSOS) {

@@ -8,10 +8,10 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Holds on nodes by several faults: of two that both took a node down, healing the first leaves it
+ * Claims on nodes by several faults: of two that both took a node down, healing the first leaves it
  * down. Thread-safe.
  */
-public final class NodeHolds {
+public final class NodeClaims {
 
   /** The condition of a node whose process a fault has ended. */
   public static final String DOWN = "down";
@@ -46,36 +46,36 @@ public final class NodeHolds {
   }
 
   /**
-   * Notes that an injection wants a node to stay so.
+   * Claims a node: it stays in a condition until all claims are released.
    *
    * @param node name of the node
    * @param condition what it shall stay, such as {@code down} or {@code paused}
    * @param injection id of the injection's order
    */
-  public synchronized void hold(String node, String condition, String injection) {
+  public synchronized void claim(String node, String condition, String injection) {
     holders.computeIfAbsent(key(node, condition), any -> new HashSet<>()).add(injection);
   }
 
   /**
-   * Notes the same for a condition that only one injection at a time can keep up, such as a share
-   * of a processor: the end of either would end both.
+   * Claims nodes for a condition that only one injection at a time can keep up, such as a share of
+   * a processor: the end of either would end both.
    *
    * @throws FaultException if another holds one of the nodes so; then none is held
    */
-  public synchronized void holdAlone(List<String> nodes, String condition, String injection)
+  public synchronized void claimAlone(List<String> nodes, String condition, String injection)
       throws FaultException {
     for (String node : nodes) {
       if (holders.containsKey(key(node, condition))) {
         throw new FaultException("%s is %s by another fault already.".formatted(node, condition));
       }
     }
-    nodes.forEach(node -> hold(node, condition, injection));
+    nodes.forEach(node -> claim(node, condition, injection));
   }
 
   /**
-   * Takes the note back.
+   * Releases this fault's claim on the node.
    *
-   * @return whether nobody else wants the node to stay so
+   * @return true if no claim is left
    */
   public boolean release(String node, String condition, String injection) {
     if (condition.equals(DOWN) && isDown(node)) {

@@ -21,7 +21,7 @@ import java.util.Map;
  * @param language of the sender's library, such as {@code GO}; empty if it is not known
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
-public record WireAnswer(
+public record WireCommand(
     int code,
     int opaque,
     int flag,
@@ -37,13 +37,13 @@ public record WireAnswer(
   private static final ObjectMapper JSON =
       JsonMapper.builder().enable(JsonReadFeature.ALLOW_UNQUOTED_FIELD_NAMES).build();
 
-  public WireAnswer {
+  public WireCommand {
     fields = Map.copyOf(fields);
   }
 
   /** Returns a success without fields, for steps that no server answers. */
-  public static WireAnswer success(byte[] body) {
-    return new WireAnswer(0, 0, ANSWER, false, "", Map.of(), body, "");
+  public static WireCommand success(byte[] body) {
+    return new WireCommand(0, 0, ANSWER, false, "", Map.of(), body, "");
   }
 
   /** Returns whether it answers a request. */
