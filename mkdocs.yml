@@ -9,7 +9,7 @@ exclude_docs: |
   /requirements.txt
   __pycache__/
 not_in_nav: |
-  /developers/protocol/*
+  /protocol/cases/*
   /developers/workloads/*
 validation:
   omitted_files: warn
@@ -51,12 +51,21 @@ nav:
       - schemas.md
       - glossary.md
       - troubleshooting.md
+  - Protocol:
+      - protocol/README.md
+      - protocol/frames.md
+      - protocol/messages.md
+      - protocol/sequences.md
+      - protocol/guarantees.md
+      - protocol/requests.md
+      - protocol/cases/README.md
+      - protocol/differences.md
   - Developers:
       - developers/architecture.md
       - developers/adding.md
       - Checking: [developers/judge.md, developers/checks.md, developers/linearizability.md, developers/workloads/README.md]
       - Faults: [developers/process-faults.md, developers/network-faults.md, developers/disk-model.md]
-      - The broker: [developers/reference-broker.md, developers/protocol/README.md]
+      - developers/reference-broker.md
       - Scores: [developers/detection.md, developers/forks.md, developers/reach.md, developers/track-record.md]
   - 中文:
       - index.zh.md

@@ -9,7 +9,6 @@ LINK = re.compile(r"\[([^\]]+)\]\((\.\./[^)#\s]+)(#[^)]*)?\)")
 # The sources from which docs/build writes pages. In a clone, a link leads to the source.
 GENERATED = {
     r"harness/verdict/src/test/findings/([\w.-]+)": r"findings/\1.html",
-    r"harness/conformance/src/main/resources/org/ordeal/conformance/cases": "developers/protocol/README.md",
 }
 # A clone has no reference pages, so the text names the command. On the site it becomes a link.
 HELP = re.compile(r"(?<!\[)`ordeal help (anomalies|faults|workloads)`")
