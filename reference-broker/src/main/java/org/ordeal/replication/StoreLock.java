@@ -9,6 +9,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import org.ordeal.replication.api.ReplicaConfig;
+import org.ordeal.store.ForeignStore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,9 +28,10 @@ final class StoreLock implements AutoCloseable {
   /**
    * Locks the directories of a store.
    *
-   * @throws IOException with a message, where another broker uses one of them
+   * @throws IOException with a message, where another broker uses or has written one of them
    */
   static StoreLock take(ReplicaConfig config) throws IOException {
+    ForeignStore.refuse(config.directory(), config.commitLogDirectory());
     var lock = new StoreLock();
     try {
       lock.add(config.directory(), "storePathRootDir");

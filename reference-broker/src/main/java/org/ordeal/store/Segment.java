@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Segment {
   static final int HEADER_BYTES = 64;
-  private static final int MAGIC = 0x4F524453; // ORDS
+  static final int MAGIC = 0x4F524453; // ORDS
   private static final int INDEX_MAGIC = 0x4F524449; // ORDI
   private static final int CRC_AT = 40;
 
