@@ -35,6 +35,8 @@ public record Headline(String what, String who, @Nullable Failure failure) {
   private static final ResourceBundle WORDS =
       ResourceBundle.getBundle("org.ordeal.reports.headlines");
 
+  private static final String FLUSH_UNTESTED = "; the flush mode was not tested";
+
   private Headline(String what, String who) {
     this(what, who, null);
   }
@@ -47,7 +49,7 @@ public record Headline(String what, String who, @Nullable Failure failure) {
   /** Returns a headline for each kind of failure, missing messages first; at least one. */
   public static List<Headline> all(Results results) {
     return switch (results.verdict()) {
-      case PASS -> List.of(ofPass(results));
+      case PASS -> List.of(ofPass(results).and(results.testedFlush() ? "" : FLUSH_UNTESTED));
       case FAIL -> ofFailures(results);
       case UNKNOWN ->
           List.of(
@@ -182,7 +184,11 @@ public record Headline(String what, String who, @Nullable Failure failure) {
   }
 
   private Headline asWaived() {
-    return new Headline(what + ", as these settings allow", who);
+    return and(", as these settings allow");
+  }
+
+  private Headline and(String clause) {
+    return new Headline(what + clause, who);
   }
 
   /** Returns both parts as one line. */

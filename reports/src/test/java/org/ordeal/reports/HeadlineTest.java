@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -18,6 +19,7 @@ import org.ordeal.history.Results.Failure;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.holds.AckTable;
 import org.ordeal.history.messages.MessageExposure;
+import org.ordeal.history.messages.MessageExposure.TimeToDurable;
 
 final class HeadlineTest {
 
@@ -84,6 +86,18 @@ final class HeadlineTest {
         .isEqualTo("No guarantee was violated");
   }
 
+  @Test
+  void shouldSayThatAPassWithoutDatedMessagesDidNotTestTheFlushMode() {
+    Results dated = results(Verdict.PASS, Map.of(), Obligations.NONE);
+    var notFound = new MessageExposure(List.of(), "no message was found in the files", 0);
+
+    assertThat(Headline.of(dated).what()).doesNotContain("flush mode");
+    for (MessageExposure none : List.of(MessageExposure.NONE, notFound)) {
+      assertThat(Headline.of(dated.withExposure(none)).what())
+          .endsWith("; the flush mode was not tested");
+    }
+  }
+
   private static String pass(Map<String, Long> counts, Obligations obligations) {
     return Headline.of(results(Verdict.PASS, counts, obligations)).what();
   }
@@ -107,6 +121,6 @@ final class HeadlineTest {
         List.of(),
         List.of(),
         AckTable.NONE,
-        MessageExposure.NONE);
+        new MessageExposure(List.of(TimeToDurable.of(1, 0, 0, new Histogram(3))), "", 1));
   }
 }

@@ -26,7 +26,9 @@ public final class FuseProbe {
       return new FuseSupport(Mechanism.NONE, missing);
     }
     Path device = Path.of("/dev/fuse");
-    if (!Files.exists(device)) {
+    if ("off".equals(System.getenv("ORDEAL_FUSE"))) {
+      missing.add("ORDEAL_FUSE=off forbids fault disks: unset this variable.");
+    } else if (!Files.exists(device)) {
       missing.add(
           "There is no /dev/fuse: load the kernel module (modprobe fuse), or start the container"
               + " with --device /dev/fuse --cap-add SYS_ADMIN.");

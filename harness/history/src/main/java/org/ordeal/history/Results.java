@@ -103,6 +103,12 @@ public record Results(
     return inconclusive.stream().anyMatch(why -> why.kind() == InconclusiveReason.Kind.STARVED);
   }
 
+  /** Returns whether fault disks have dated messages, or a fault has dropped unsynced data. */
+  public boolean testedFlush() {
+    return !exposure.times().isEmpty()
+        || faults.stream().anyMatch(fault -> fault.tookEffect() && fault.traits().dropsUnsynced());
+  }
+
   /** Returns the same results of a command that ended with another exit code. */
   public Results withExitCode(int code) {
     return with(code, failures, acknowledgements, exposure);

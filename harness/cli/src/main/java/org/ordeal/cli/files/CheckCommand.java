@@ -214,6 +214,9 @@ public final class CheckCommand extends Subcommand {
         out.println(
             "%s: %s: %s".formatted(run.path(), judgement.verdict().label(), judgement.reason()));
         Headline.labels(judgement).forEach(out::println);
+        if (judgement.verdict() == Verdict.PASS) {
+          out.println(Headline.of(judgement).line());
+        }
         judgement.acknowledgements().lines().forEach(out::println);
       }
       out.flush();

@@ -144,7 +144,9 @@ public record Disks(DiskDaemon daemon, @Nullable DiskLinks links, List<DiskSelfT
       return new Disks(daemon, links, List.copyOf(DiskSelfTest.prove(daemon.control(), names)));
     } catch (DiskException e) {
       throw new EnvironmentException(
-          "The fault disks of this run could not be mounted: " + e.getMessage(), e);
+          "The fault disks of this run could not be mounted (ORDEAL_FUSE=off leaves them out, and the flush mode untested): "
+              + e.getMessage(),
+          e);
     }
   }
 

@@ -69,6 +69,19 @@ public record FaultNeeds(
         systems.stream().findFirst());
   }
 
+  /** Returns these needs with fault disks, which record when each message becomes durable. */
+  FaultNeeds withDisks() {
+
+    return disks != null
+        ? this
+        : new FaultNeeds(requirements, StoreDisks.PLAIN, durableSetup, upgradeTo);
+  }
+
+  /** Returns whether a fault acts on the fault disks. */
+  public boolean hasDiskFaults() {
+    return requirements.containsKey(FaultRequirement.DISK);
+  }
+
   /** Returns whether the faults leave the members of the groups and their versions as they were. */
   public boolean keepsTheCluster() {
     return upgradeTo.isEmpty() && !requirements.containsKey(FaultRequirement.COMMANDS);
@@ -77,6 +90,7 @@ public record FaultNeeds(
   /** Returns whether both need the same disks and clocks under the nodes. */
   public boolean sameMachines(FaultNeeds other) {
     return Objects.equals(disks, other.disks)
+        && hasDiskFaults() == other.hasDiskFaults()
         && durableSetup == other.durableSetup
         && requirements.containsKey(FaultRequirement.CLOCK)
             == other.requirements.containsKey(FaultRequirement.CLOCK);

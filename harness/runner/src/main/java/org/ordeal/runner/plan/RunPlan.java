@@ -73,7 +73,7 @@ import org.ordeal.workloads.control.Request;
  * @param guarantee whether losses are failures
  * @param ratePerSecond operations a second, all clients together; for a full load, the most that a
  *     warm-up may choose
- * @param needs what the faults need
+ * @param needs what the faults and the test of the flush mode need
  */
 public record RunPlan(
     RunSpec request,
@@ -189,6 +189,9 @@ public record RunPlan(
       store.putAll(HarnessSetting.DELETES_FOR_ROOM.settings());
     }
     Guarantee documented = Guarantees.documented(configuration, schedule, groups(spec));
+    FaultNeeds needs = FaultNeeds.of(schedule, catalogue);
+    // Only a fault disk can test the flush mode, but it would distort a measurement of speed.
+    boolean testsFlush = offers.contains(FaultRequirement.DISK) && !request.load().measuresSpeed();
     return new RunPlan(
         request,
         workload,
@@ -196,7 +199,7 @@ public record RunPlan(
         timetable,
         Guarantees.required(request.requirement(), documented),
         rate(request.load(), workload),
-        FaultNeeds.of(schedule, catalogue));
+        testsFlush ? needs.withDisks() : needs);
   }
 
   private static void checkProgram(ProgramSpec program, ClusterSpec spec, ClusterRuntime runtime) {

@@ -158,7 +158,7 @@ final class Scheduler {
           "--rounds %d needs faults that can be repeated, and these give %d. See 'ordeal help faults'."
               .formatted(count, all.rounds().size()));
     }
-    boolean disks = FaultNeeds.of(all.schedule(), validator.catalogue()).disks() != null;
+    boolean disks = FaultNeeds.of(all.schedule(), validator.catalogue()).hasDiskFaults();
     long lead = Math.max(warmUpMillis, disks ? WRITE_BACK_MILLIS : Timetable.MIN_GAP_MILLIS);
     // The steps of a longer round keep their distances.
     List<FaultRound> noticed =

@@ -193,7 +193,9 @@ public final class Run {
       if ((plan.request().faults().mixed() || plan.testsAcknowledgements())
           && plan.needs().disks() == null) {
         facts.note(new Note(NoteKind.NO_DISK_FAULTS, NO_DISKS));
-        progress.detail(NO_DISKS);
+      }
+      if (plan.needs().disks() == null && !plan.request().load().measuresSpeed()) {
+        progress.log("The flush mode cannot be tested without FUSE: see 'ordeal doctor'.");
       }
       progress.phase("start");
       try {
@@ -299,7 +301,7 @@ public final class Run {
    * misreads, is hit by no disk fault, and such a run would pass.
    */
   private boolean logsAreOnFaultDisks(RunningCluster cluster) throws InterruptedException {
-    if (plan.needs().disks() == null) {
+    if (!plan.needs().hasDiskFaults()) {
       return true;
     }
     List<String> without =

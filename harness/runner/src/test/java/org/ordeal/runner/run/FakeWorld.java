@@ -53,6 +53,7 @@ public final class FakeWorld {
     NO_CANARY_OF_ALL_DISKS
   }
 
+  final Set<FaultRequirement> offers = EnumSet.allOf(FaultRequirement.class);
   final RunClock clock = new SimulatedClock();
   final AtomicInteger closed = new AtomicInteger();
   final AtomicLong routedNanos = new AtomicLong();
@@ -156,7 +157,7 @@ public final class FakeWorld {
 
     @Override
     public Set<FaultRequirement> offers() {
-      return EnumSet.allOf(FaultRequirement.class);
+      return offers;
     }
 
     @Override

@@ -260,6 +260,27 @@ class RunTest {
     assertThat(required.exitCode().number()).isEqualTo(1);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "SYNC, true, false, true",
+    "ASYNC, true, false, true",
+    "SYNC, false, false, false",
+    "SYNC, true, true, false"
+  })
+  void shouldUseFaultDisksWithFuseUnlessTheRunMeasuresSpeed(
+      Flush flush, boolean fuse, boolean speed, boolean disks) {
+    FakeWorld world = new FakeWorld(Flaw.NONE);
+    if (!fuse) {
+      world.offers.remove(FaultRequirement.DISK);
+    }
+    RunSpec spec =
+        request("durability", Topology.DLEDGER, flush, KILL, Requirement.DOCUMENTED)
+            .withWarmUp(speed ? Duration.ofMinutes(1) : null);
+
+    assertThat(plan(world, spec).needs().disks() != null).isEqualTo(disks);
+    assertThat(plan(world, spec).needs().hasDiskFaults()).isFalse();
+  }
+
   @Test
   void shouldShowWhatTheCanarySaidOfTheDisks() {
     RunOutcome outcome =
@@ -268,8 +289,9 @@ class RunTest {
     assertThat(outcome.results().checks())
         .hasEntrySatisfying(
             "disk-canary", proof -> assertThat(proof.verdict()).isEqualTo(Verdict.PASS));
-    RunOutcome without =
-        run(new FakeWorld(Flaw.NONE), Conduct.TAKES, KILL, Requirement.DOCUMENTED, Flush.SYNC);
+    FakeWorld noFuse = new FakeWorld(Flaw.NONE);
+    noFuse.offers.remove(FaultRequirement.DISK);
+    RunOutcome without = run(noFuse, Conduct.TAKES, KILL, Requirement.DOCUMENTED, Flush.SYNC);
     assertThat(without.results().checks()).doesNotContainKey("disk-canary");
   }
 

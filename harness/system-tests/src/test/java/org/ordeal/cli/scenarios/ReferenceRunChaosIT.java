@@ -92,9 +92,29 @@ class ReferenceRunChaosIT {
     assertThat(results.verdict()).isEqualTo(Verdict.PASS);
     assertThat(results.messages().acknowledged()).isPositive();
     assertThat(results.messages().lost()).isZero();
+    assertThat(results.testedFlush()).isEqualTo(FuseSupport.probe().available());
     assertThat(results.faults()).isNotEmpty().allMatch(fault -> fault.tookEffect());
     assertThat(run.report()).exists();
     assertThat(run.file("junit.xml")).exists();
     assertThat(run.latency()).exists();
+  }
+
+  @Test
+  void shouldFailABrokerThatAcknowledgesBeforeItSyncsWithoutAnyDiskFault() {
+    CommandRun command =
+        CommandRun.of(
+            "run",
+            "durability",
+            "--system=mutant:ack-before-fsync",
+            "--nameservers=1",
+            "--clients=1",
+            "--faults=none",
+            "--time=10s",
+            "--seed=1",
+            "--store=" + store);
+
+    assertThat(command.code()).as(command.output()).isOne();
+    assertThat(RunDirectory.existing(store.resolve("latest")).readResults().violations())
+        .containsExactly("not-durable");
   }
 }
