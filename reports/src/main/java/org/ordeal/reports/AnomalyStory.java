@@ -8,7 +8,6 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
-import org.ordeal.history.BrokerRole;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.Operation;
@@ -94,7 +93,7 @@ record AnomalyStory(int number, Anomaly anomaly, List<FaultRecord> faults, List<
         .forEach(fault -> events.add(new StoryStep(fault.effectNanos(), "fault", fault)));
     long first = events.stream().mapToLong(StoryStep::nanos).reduce(from, Math::min);
     roles.stream()
-        .filter(span -> span.role() == BrokerRole.LEADER && span.from() > first)
+        .filter(span -> span.elected() && span.from() > first)
         .forEach(span -> events.add(new StoryStep(span.from(), "leader", span)));
     Comparator<StoryStep> byTime = Comparator.comparingLong(StoryStep::nanos);
     events.stream()

@@ -53,6 +53,7 @@ public final class HistorySummary {
   private final TimeBins bins = new TimeBins();
   private final Set<String> kinds = new TreeSet<>();
   private final Map<String, RoleSpan> open = new LinkedHashMap<>();
+  private final Map<String, RoleChanged> answers = new TreeMap<>();
   private final List<RoleSpan> spans = new ArrayList<>();
   private final List<List<Object>> events = new ArrayList<>();
   private final ReplicaContents replicas;
@@ -67,9 +68,19 @@ public final class HistorySummary {
     errors = new LogSelection(focusSeconds, MAX_ERROR_CHARACTERS);
   }
 
-  /** Span of time in which a node had a role. */
+  /**
+   * Span of time in which a node had a role.
+   *
+   * @param elected whether it leads, and its answer before had another role or term
+   */
   public record RoleSpan(
-      String node, String group, BrokerRole role, String term, long from, long to) {}
+      String node,
+      String group,
+      BrokerRole role,
+      String term,
+      boolean elected,
+      long from,
+      long to) {}
 
   /** A summary of nothing, with the reason why. */
   public static HistorySummary none(String why) {
@@ -160,12 +171,14 @@ public final class HistorySummary {
 
   private void role(Operation operation, RoleChanged change) {
     String node = change.node();
+    boolean changed = change.role().answered() && !change.equals(answers.put(node, change));
     RoleSpan begun =
         new RoleSpan(
             node,
             change.group(),
             change.role(),
             change.term().isPresent() ? Long.toString(change.term().getAsLong()) : "",
+            changed && change.role() == BrokerRole.LEADER,
             operation.time(),
             operation.time());
     RoleSpan before = open.get(node);
@@ -180,7 +193,15 @@ public final class HistorySummary {
 
   private void close(RoleSpan span, long to) {
     if (spans.size() < MAX_SPANS) {
-      spans.add(new RoleSpan(span.node(), span.group(), span.role(), span.term(), span.from(), to));
+      spans.add(
+          new RoleSpan(
+              span.node(),
+              span.group(),
+              span.role(),
+              span.term(),
+              span.elected(),
+              span.from(),
+              to));
     }
   }
 

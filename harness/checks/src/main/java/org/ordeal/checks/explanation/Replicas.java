@@ -58,7 +58,7 @@ final class Replicas {
   boolean take(RoleChanged change, long position) {
     boolean wasLed = !leads.isEmpty();
     String node = change.node();
-    RoleChanged before = change.role() == BrokerRole.DOWN ? null : answers.put(node, change);
+    RoleChanged before = change.role().answered() ? answers.put(node, change) : null;
     roles.remove(node);
     boolean continues =
         before != null && before.role() == BrokerRole.LEADER && before.term().equals(change.term());
@@ -129,7 +129,9 @@ final class Replicas {
 
   /** Returns whether every member is up, and one of them leads. */
   boolean isWhole() {
-    return !leaderless() && !hasTwoLeaders() && !roles.containsValue(BrokerRole.DOWN);
+    return !leaderless()
+        && !hasTwoLeaders()
+        && roles.values().stream().allMatch(BrokerRole::answered);
   }
 
   boolean leaderless() {

@@ -81,7 +81,7 @@ public final class RoleTimeline {
         switch (last == null ? BrokerRole.DOWN : last.getValue()) {
           case LEADER -> NodeRole.LEADER;
           case FOLLOWER -> NodeRole.FOLLOWER;
-          case DOWN -> NodeKind.isNoBroker(node) ? NodeRole.NO_BROKER : NodeRole.UNKNOWN;
+          case NO_ANSWER, DOWN -> NodeKind.isNoBroker(node) ? NodeRole.NO_BROKER : NodeRole.UNKNOWN;
         };
     return new Hit(node, groups.getOrDefault(node, ""), role);
   }

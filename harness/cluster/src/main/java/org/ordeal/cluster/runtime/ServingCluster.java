@@ -549,12 +549,13 @@ public final class ServingCluster implements RunningCluster {
   }
 
   private RoleReport role(PlannedNode broker) {
-    WireEndpoint address = dialled(broker);
+    NodeState state = node(broker.name()).state();
+    BrokerRole silent = state == NodeState.GONE ? BrokerRole.DOWN : BrokerRole.NO_ANSWER;
     // A frozen or dead process answers nobody: no need to wait for that.
     RoleObserver.Claim claim =
-        node(broker.name()).state() == NodeState.RUNNING
-            ? RoleObserver.ask(address, ROLE_TIMEOUT)
-            : new RoleObserver.Claim(BrokerRole.DOWN, OptionalLong.empty());
+        state == NodeState.RUNNING
+            ? RoleObserver.ask(dialled(broker), ROLE_TIMEOUT)
+            : new RoleObserver.Claim(silent, OptionalLong.empty());
     return new RoleReport(broker.name(), broker.group(), claim.role(), claim.term(), nanos());
   }
 

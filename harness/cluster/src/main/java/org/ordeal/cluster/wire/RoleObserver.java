@@ -34,17 +34,14 @@ public final class RoleObserver {
    *
    * @param term its term, where it tells one
    */
-  public record Claim(BrokerRole role, OptionalLong term) {
+  public record Claim(BrokerRole role, OptionalLong term) {}
 
-    static final Claim DOWN = new Claim(BrokerRole.DOWN, OptionalLong.empty());
-  }
-
-  /** Asks a broker for its role; {@link BrokerRole#DOWN} where it does not answer in time. */
+  /** Asks a broker for its role; {@link BrokerRole#NO_ANSWER} after the timeout. */
   public static Claim ask(WireEndpoint broker, Duration timeout) {
     Properties properties = settings(broker, NodeKind.BROKER, timeout);
     BrokerRole role = Leadership.claimedIn(properties) ? BrokerRole.LEADER : BrokerRole.FOLLOWER;
     return properties.isEmpty()
-        ? Claim.DOWN
+        ? new Claim(BrokerRole.NO_ANSWER, OptionalLong.empty())
         : new Claim(role, term(properties.getProperty("term", "")));
   }
 

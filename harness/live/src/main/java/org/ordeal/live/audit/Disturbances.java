@@ -186,7 +186,7 @@ final class Disturbances {
     BrokerRole role =
         broker.leads()
             ? BrokerRole.LEADER
-            : broker.answers() ? BrokerRole.FOLLOWER : BrokerRole.DOWN;
+            : broker.answers() ? BrokerRole.FOLLOWER : BrokerRole.NO_ANSWER;
     roles
         .update(List.of(new RoleReport(name, group, role, OptionalLong.empty(), nanos)))
         .forEach(change -> events.add(change.at(0, nanos)));

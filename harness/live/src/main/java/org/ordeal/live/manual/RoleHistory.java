@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.ordeal.cluster.RoleReport;
-import org.ordeal.history.BrokerRole;
 import org.ordeal.live.manual.ClusterState.LeaderPeriod;
 import org.ordeal.runner.nemesis.Roles;
 
@@ -43,7 +42,7 @@ final class RoleHistory {
       Optional<Long> silentSince =
           roles
               .of(before.node())
-              .filter(report -> report.role() == BrokerRole.DOWN)
+              .filter(report -> !report.role().answered())
               .map(report -> report.nanos() / 1_000_000);
       // A busy leader that misses one poll is still the leader.
       boolean busy =

@@ -29,7 +29,9 @@ public final class Roles {
     List<ClusterEvent> changes = new ArrayList<>();
     for (RoleReport report : latest) {
       RoleReport before = reports.get(report.node());
-      if (before != null && event(before).equals(event(report))) {
+      boolean stillDown =
+          before != null && before.role() == BrokerRole.DOWN && !report.role().answered();
+      if (stillDown || (before != null && event(before).equals(event(report)))) {
         continue;
       }
       reports.put(report.node(), report);

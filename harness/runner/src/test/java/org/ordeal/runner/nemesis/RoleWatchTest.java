@@ -48,6 +48,21 @@ class RoleWatchTest {
     assertThat(roles.leaderChanges()).isZero();
   }
 
+  @Test
+  void shouldTellNoAnswerFromDownAndKeepAStartingBrokerDown() throws Exception {
+    Supplier<RoleReport> late =
+        () -> new RoleReport("n0", "g0", BrokerRole.NO_ANSWER, OptionalLong.empty(), 0);
+    Supplier<RoleReport> gone =
+        () -> new RoleReport("n0", "g0", BrokerRole.DOWN, OptionalLong.empty(), 0);
+
+    watch(List.of(leads("n0", 1), late, gone, late, leads("n0", 2)));
+
+    assertThat(events)
+        .map(event -> ((RoleChanged) event).role())
+        .containsExactly(
+            BrokerRole.LEADER, BrokerRole.NO_ANSWER, BrokerRole.DOWN, BrokerRole.LEADER);
+  }
+
   private Roles watch(List<Supplier<RoleReport>> polls) throws InterruptedException {
     Iterator<Supplier<RoleReport>> next = polls.iterator();
     RunningCluster cluster =
