@@ -13,12 +13,14 @@ jobs:
     timeout-minutes: 180
     steps:
       - uses: actions/checkout@v4
-      # Build your broker here.
+      # Build your broker here. Apache's build puts its version into the names of two folders.
+      - run: mvn -B -Prelease-all -DskipTests clean install # with the JDK that your broker needs
+      - run: ln -sfnT distribution/target/rocketmq-*/rocketmq-*/ candidate
       # Replace OWNER by the GitHub user or organization that has your copy of Ordeal:
       # for https://github.com/acme/ordeal, write acme/ordeal@main. A commit hash in place of main pins the version.
       - uses: OWNER/ordeal@main
         with:
-          system: dist:distribution/target/rocketmq # your build, unpacked
+          system: dist:candidate # your build, unpacked
           baseline: rocketmq:5.5.1 # your last release
           # only: stage-1 # a few minutes, for pull requests
       - uses: actions/upload-artifact@v4

@@ -89,8 +89,16 @@ public class Testbed {
   public static RunPlan plan(RunSpec spec) {
     Optional<SystemUnderTest> outline = Systems.outline(spec.system());
     RunPlan plan = RunPlan.of(spec, Workloads.all(), FaultCatalogue.ofClassPath(), runtime(spec));
-    plan.needs().upgradeTo().ifPresent(Systems::check);
+    plan.needs().upgradeTo().ifPresent(Systems::traits);
     outline.ifPresent(plan::check);
+    return plan;
+  }
+
+  /** Plans as {@link #plan} does, and also refuses a build that is missing on this machine. */
+  public static RunPlan planHere(RunSpec spec) {
+    RunPlan plan = plan(spec);
+    String upgrade = plan.needs().upgradeTo().orElse(spec.rolledOut().system());
+    Stream.of(spec.system(), upgrade).distinct().forEach(Systems::checkExists);
     return plan;
   }
 

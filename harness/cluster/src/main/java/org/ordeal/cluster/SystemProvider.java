@@ -46,6 +46,9 @@ public interface SystemProvider {
     return Optional.empty();
   }
 
+  /** Throws as {@link #resolve} does, as far as that needs no download and no build. */
+  default void checkExists(String argument) {}
+
   /**
    * Finds the software, downloading what is not on this machine yet.
    *

@@ -52,13 +52,9 @@ public final class Systems {
     return provider(name).traits(argument(name));
   }
 
-  /**
-   * Rejects an unknown family of systems, without resolving anything.
-   *
-   * @throws UsageException where there is no such family of systems
-   */
-  public static void check(String name) {
-    provider(name);
+  /** Throws a {@link UsageException} for an unknown family, or a local build that is missing. */
+  public static void checkExists(String name) {
+    provider(name).checkExists(argument(name));
   }
 
   private static String argument(String name) {

@@ -37,6 +37,11 @@ public final class MutantProvider implements SystemProvider {
   }
 
   @Override
+  public void checkExists(String argument) {
+    var _ = Subjects.named(argument);
+  }
+
+  @Override
   public SystemUnderTest resolve(String argument, Consumer<String> progress) {
     Subject subject = Subjects.named(argument);
     SystemUnderTest original = new ReferenceProvider().resolve("", progress);

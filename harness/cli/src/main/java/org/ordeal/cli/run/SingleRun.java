@@ -28,7 +28,7 @@ record SingleRun(Console console, RunSpec spec, Invocation invocation, List<Note
 
   /** Prints the schedule in the format that {@code --schedule} reads, and returns the exit code. */
   int dryRun() {
-    RunPlan plan = Testbed.plan(spec);
+    RunPlan plan = Testbed.planHere(spec);
     console.testbed().noting(notes).notes(plan).forEach(note -> console.log(note.message()));
     console.seed(plan.request().seed(), plan.traits());
     if (!plan.spec().tuned()) {
@@ -41,7 +41,7 @@ record SingleRun(Console console, RunSpec spec, Invocation invocation, List<Note
   /** Executes the run, and returns its exit code. */
   int run() {
     Progress progress = console.progress();
-    RunPlan plan = Testbed.plan(spec);
+    RunPlan plan = Testbed.planHere(spec);
     console.seed(plan.request().seed(), plan.traits());
     console.naming(spec.cluster().names());
     console.paragraph("Testing: " + plan.guarantee().message());

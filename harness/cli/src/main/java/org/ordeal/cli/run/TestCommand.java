@@ -157,7 +157,7 @@ public final class TestCommand extends Subcommand {
     } else if (events.contains(TestEvent.CHANGE)) {
       throw new UsageException("The event change needs --to, with the new files or release.");
     }
-    RunPlan plan = Testbed.plan(cluster);
+    RunPlan plan = Testbed.planHere(cluster);
     Console console = Console.of(spec, json);
     console.naming(servers.names());
     Testbed testbed = console.testbed().showing(console.progress()).noting(like.notes());

@@ -55,6 +55,11 @@ public final class DistributionProvider implements SystemProvider {
   }
 
   @Override
+  public void checkExists(String argument) {
+    var _ = resolve(argument, _ -> {});
+  }
+
+  @Override
   public SystemUnderTest resolve(String directory, Consumer<String> progress) {
     if (directory.isEmpty()) {
       throw new UsageException("The system 'dist' needs a directory: dist:<directory>.");

@@ -56,6 +56,11 @@ public final class ExecProvider implements SystemProvider {
   }
 
   @Override
+  public void checkExists(String argument) {
+    var _ = resolve(argument, _ -> {});
+  }
+
+  @Override
   public SystemUnderTest resolve(String command, Consumer<String> progress) {
     List<String> args = new ArrayList<>(List.of(command.strip().split("\\s+")));
     List<Path> build = new ArrayList<>();
