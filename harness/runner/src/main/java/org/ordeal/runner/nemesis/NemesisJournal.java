@@ -2,7 +2,6 @@ package org.ordeal.runner.nemesis;
 
 import java.io.Closeable;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,6 +31,7 @@ public final class NemesisJournal implements Closeable {
   private final @Nullable HistoryWriter writer;
   private final LongSupplier nanos;
   private long turns;
+  private @Nullable IOException unwritten;
 
   /**
    * @param file where the lines go
@@ -95,12 +95,12 @@ public final class NemesisJournal implements Closeable {
   private void keep(Operation operation) {
     operations.add(operation);
     try {
-      if (writer != null) {
+      if (writer != null && unwritten == null) {
         writer.write(operation);
         writer.flush();
       }
     } catch (IOException e) {
-      throw new UncheckedIOException(e);
+      unwritten = e; // Thrown by close: the caller may still have to heal a fault.
     }
   }
 
@@ -113,6 +113,9 @@ public final class NemesisJournal implements Closeable {
   public synchronized void close() throws IOException {
     if (writer != null) {
       writer.close();
+    }
+    if (unwritten != null) {
+      throw unwritten;
     }
   }
 }

@@ -57,8 +57,7 @@ record FailureAnalysis(RunningCluster cluster, NemesisJournal journal, HostDisk 
         .filter(node -> names.contains(node.name()))
         .forEach(node -> outOfHeap(node).ifPresent(blamed::add));
     cluster.disks().ifPresent(disks -> ask(disks, blamed));
-    hostDisk.look();
-    hostDisk.full().or(hostDisk::refused).ifPresent(blamed::add);
+    hostDisk.refused().ifPresent(blamed::add);
     Map<String, Object> seen = new TreeMap<>();
     for (ClusterNode from : cluster.nodes()) {
       for (ClusterNode to : cluster.nodes()) {

@@ -3,11 +3,15 @@ package org.ordeal.runner.run;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
+import org.ordeal.model.failure.EnvironmentException;
+import org.ordeal.runner.clock.RepeatedTask;
+import org.ordeal.runner.clock.RunClock;
 
 /**
  * The machine's own file system, which holds the stores of all brokers, also those on fault disks.
- * For use by one thread.
+ * Thread-safe.
  */
 final class HostDisk {
 
@@ -40,8 +44,8 @@ final class HostDisk {
   }
 
   private final Gauge gauge;
-  private long minUsable = Long.MAX_VALUE;
-  private double maxUsed;
+  private volatile long minUsable = Long.MAX_VALUE;
+  private volatile double maxUsed;
 
   HostDisk(Gauge gauge) {
     this.gauge = gauge;
@@ -60,8 +64,8 @@ final class HostDisk {
         });
   }
 
-  /** Samples the current space. */
-  void look() {
+  /** Samples the current space, and returns whether there has always been room. */
+  private synchronized boolean look() {
     try {
       Room room = gauge.read();
       minUsable = Math.min(minUsable, room.usable());
@@ -69,19 +73,35 @@ final class HostDisk {
     } catch (IOException unknown) {
       // The next sample may succeed.
     }
+    return minUsable >= MIN_ROOM;
   }
 
-  /** Returns a sentence where the disk was full at some time, so that writes may have failed. */
-  Optional<String> full() {
-    return minUsable >= MIN_ROOM
-        ? Optional.empty()
-        : Optional.of(
-            "The machine's own disk was full: %d MiB were left. What the brokers could not write is not held against the system. Make room, or name another place with --store."
-                .formatted(minUsable >> 20));
+  /** Samples the space until it is closed, and interrupts the caller once if the disk is full. */
+  RepeatedTask watch(RunClock clock) {
+    Thread runner = Thread.currentThread();
+    return new RepeatedTask(
+        clock,
+        "host disk",
+        () -> Duration.ofMillis(250),
+        () -> {
+          if (minUsable >= MIN_ROOM && !look()) {
+            runner.interrupt();
+          }
+        });
+  }
+
+  /** Throws an {@link EnvironmentException} if the disk was ever full: writes may have failed. */
+  void requireRoom() {
+    if (!look()) {
+      throw new EnvironmentException(
+          "The run was stopped because the disk of its store is full: %d MiB were left. Free some room, or give another --store."
+              .formatted(minUsable >> 20));
+    }
   }
 
   /** Returns a sentence where so much was in use that brokers refuse to store. */
   Optional<String> refused() {
+    look();
     return maxUsed < BROKERS_REFUSE
         ? Optional.empty()
         : Optional.of(

@@ -198,7 +198,8 @@ public final class Run {
         progress.log("The flush mode cannot be tested without FUSE: see 'ordeal doctor'.");
       }
       progress.phase("start");
-      try {
+      HostDisk disk = HostDisk.of(run.path());
+      try (var _ = disk.watch(clock)) {
         onCluster(run, context.runtime().launch(launch(run)));
       } catch (InterruptedException ended) {
         facts.addInconclusive(ENDED);
@@ -211,8 +212,10 @@ public final class Run {
         // Not the machine's fault: what was under way was ended with the run.
         facts.addInconclusive(ENDED);
       } finally {
+        Thread.interrupted(); // An interrupted thread can neither read nor write files.
         eraseSecrets(run);
         plan.spec().members().forEach(one -> facts.readLogs(one.name(), run.node(one.name())));
+        disk.requireRoom(); // A full disk is the cause of whatever else went wrong.
       }
     } catch (OrdealException refused) {
       facts.addInconclusive(String.valueOf(refused.getMessage()));
@@ -257,7 +260,7 @@ public final class Run {
               cluster, context.catalogue(), plan.schedule(), journal, events, progress::detail);
       nemesis.recordSettings(plan.traits(), plan.configuration());
       nemesis.useClients(new HoldClients(plan, fleet, cluster.groups(), progress::detail));
-      facts.begin(nemesis, journal, fleet, HostDisk.of(run.path()));
+      facts.begin(nemesis, journal, fleet);
       if (!disksAreProven(cluster)) {
         return;
       }
@@ -432,7 +435,7 @@ public final class Run {
         program.close();
       }
       fleet.stop(plan.longTimeout());
-      facts.loadEnded(cluster.nanos());
+      facts.loadEnded(cluster.nanos(), HostDisk.of(run.path()));
       if (plan.canFailOver()
           && !plan.testsAcknowledgements()
           && !plan.schedule().faults().isEmpty()

@@ -12,7 +12,6 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Queue;
 import java.util.SequencedSet;
 import java.util.Set;
@@ -54,7 +53,6 @@ final class RunFacts {
   private final List<Note> notes = new ArrayList<>();
   private @Nullable Nemesis nemesis;
   private @Nullable NemesisJournal journal;
-  private @Nullable HostDisk hostDisk;
   private List<Path> clients = List.of();
   private long loadEndNanos = Long.MAX_VALUE;
   private long endNanos = Long.MAX_VALUE;
@@ -74,10 +72,9 @@ final class RunFacts {
   private long acknowledged;
   private long skipped;
 
-  void begin(Nemesis runner, NemesisJournal written, Fleet fleet, HostDisk disk) {
+  void begin(Nemesis runner, NemesisJournal written, Fleet fleet) {
     nemesis = runner;
     journal = written;
-    hostDisk = disk;
     clients = fleet.directories();
   }
 
@@ -180,8 +177,7 @@ final class RunFacts {
    * weighed with it instead.
    */
   boolean roundEnds(long nanos) {
-    if (inconclusive.stream().anyMatch(reason -> reason.kind() != INCOMPLETE_READ)
-        || (hostDisk != null && hostDisk.full().isPresent())) {
+    if (inconclusive.stream().anyMatch(reason -> reason.kind() != INCOMPLETE_READ)) {
       return false;
     }
     Round open = rounds.removeLast();
@@ -220,14 +216,9 @@ final class RunFacts {
     }
   }
 
-  void loadEnded(long nanos) {
+  void loadEnded(long nanos, HostDisk disk) {
     loadEndNanos = nanos;
-    HostDisk disk = hostDisk;
-    if (disk != null) {
-      disk.full()
-          .or(() -> acknowledged == 0 ? disk.refused() : Optional.empty())
-          .ifPresent(this::addInconclusive);
-    }
+    disk.refused().filter(_ -> acknowledged == 0).ifPresent(this::addInconclusive);
     if (skipped > 0) {
       notes.add(
           new Note(
@@ -248,9 +239,6 @@ final class RunFacts {
   }
 
   void progress(LoadProgress now) {
-    if (hostDisk != null) {
-      hostDisk.look();
-    }
     skipped = now.skipped();
     acknowledged = Math.max(acknowledged, now.acknowledged());
   }

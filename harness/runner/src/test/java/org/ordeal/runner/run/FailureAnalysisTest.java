@@ -36,18 +36,6 @@ class FailureAnalysisTest {
   }
 
   @Test
-  void shouldBlameTheMachineWhereItsDiskWasFull() {
-    HostDisk full = new HostDisk(() -> new HostDisk.Room(100L << 30, 5L << 30, 3 << 20));
-    assertThat(full.full()).isEmpty();
-    full.look();
-    assertThat(full.full()).hasValueSatisfying(s -> assertThat(s).contains("3 MiB were left"));
-    HostDisk roomy = new HostDisk(() -> room(0.5));
-    roomy.look();
-    assertThat(roomy.full()).isEmpty();
-    assertThat(roomy.refused()).isEmpty();
-  }
-
-  @Test
   void shouldBlameTheHeapOnlyForABrokerThatEndedForWantOfIt() throws Exception {
     assertThat(blamed(0.1, "Terminating due to java.lang.OutOfMemoryError: Java heap space"))
         .singleElement()
