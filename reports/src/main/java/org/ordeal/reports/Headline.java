@@ -6,19 +6,25 @@ import static java.util.stream.Collectors.toList;
 import static org.ordeal.history.Obligations.ObligationState.WAIVED;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.ResourceBundle;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
+import org.ordeal.history.CheckResult;
 import org.ordeal.history.MessageCounts;
 import org.ordeal.history.Results;
 import org.ordeal.history.Results.Failure;
+import org.ordeal.history.Verdict;
 import org.ordeal.history.anomaly.AnomalyDetails.ObservedState;
 import org.ordeal.reports.html.Figures;
 
@@ -112,6 +118,7 @@ public record Headline(String what, String who, @Nullable Failure failure) {
               behind ? "A replica lacks the end of a queue" : words.what, words.who, first));
       lost += first.anomalies().containsKey(AnomalyKind.LOST) ? count : 0;
     }
+    addOtherChecks(results, all);
     if (results.followerOnly() > 0) {
       all.add(lost > 0 ? 1 : 0, onSlavesOnly(results));
     }
@@ -127,6 +134,28 @@ public record Headline(String what, String who, @Nullable Failure failure) {
       all.add(of(AnomalyKind.LOST, waived, acknowledged).asWaived());
     }
     return all;
+  }
+
+  /**
+   * Adds the anomalies of each failed check that has no headline, since they follow from a loss.
+   */
+  private static void addOtherChecks(Results results, List<Headline> all) {
+    Set<AnomalyKind> named = EnumSet.noneOf(AnomalyKind.class);
+    results.failures().forEach(one -> one.kind().ifPresent(named::add));
+    for (CheckResult check : new TreeMap<>(results.checks()).values()) {
+      if (check.verdict() != Verdict.FAIL || !Collections.disjoint(named, check.violations())) {
+        continue;
+      }
+      for (AnomalyKind kind : check.violations()) {
+        List<Failure> causes =
+            byHarm(results).stream().filter(one -> one.anomalies().containsKey(kind)).toList();
+        long count = causes.stream().mapToLong(one -> one.anomalies().getOrDefault(kind, 0L)).sum();
+        if (count > 0 && named.add(kind)) {
+          Headline words = of(kind, count, results.messages().acknowledged());
+          all.add(new Headline(words.what, words.who, causes.getFirst()));
+        }
+      }
+    }
   }
 
   private static boolean isShortQueue(Failure failure) {
@@ -198,10 +227,12 @@ public record Headline(String what, String who, @Nullable Failure failure) {
 
   /** Returns what happened, and the id of its known defect or the word "new". */
   public String brief() {
-    return failure == null
-        ? what
-        : "%s (%s)"
-            .formatted(what, failure.known() == null ? "new" : "known: " + failure.known().id());
+    if (failure == null) {
+      return what;
+    }
+    String other = failure.isNew() ? "new" : "allowed without --require keeps";
+    return "%s (%s)"
+        .formatted(what, failure.known() == null ? other : "known: " + failure.known().id());
   }
 
   /** Says whether the failure is known or new; empty if the headline is of no failure. */

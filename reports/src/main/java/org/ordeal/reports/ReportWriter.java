@@ -50,7 +50,7 @@ public final class ReportWriter {
     model.putAll(Map.of("history", history, "latencies", latencies, "timeline", timeline));
     Map<String, Object> data = timeline.data();
     data.putAll(Map.of("logs", page.logs(), "names", run.info().names()));
-    model.putAll(Map.of("page", page, "data", data));
+    model.putAll(Map.of("page", page, "data", data, "excerpt", file == null));
     return Templates.writeRun(runDirectory.resolve("report.html"), model);
   }
 

@@ -21,6 +21,7 @@ import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.Operation;
 import org.ordeal.history.Results.DefectMatch;
+import org.ordeal.history.Results.Failure;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.typed.QueueOffset;
 import org.ordeal.reports.AnomalyStory.StoryStep;
@@ -74,7 +75,7 @@ record RunPage(RunFiles run) {
   }
 
   public boolean isNew() {
-    return run.results().failures().stream().anyMatch(failure -> failure.known() == null);
+    return run.results().failures().stream().anyMatch(Failure::isNew);
   }
 
   public List<DefectMatch> known() {

@@ -10,6 +10,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.ordeal.history.AnomalyKind;
+import org.ordeal.history.CheckResult;
+import org.ordeal.history.InconclusiveReason;
 import org.ordeal.history.MessageCounts;
 import org.ordeal.history.Obligations;
 import org.ordeal.history.Obligations.Category;
@@ -96,6 +98,37 @@ final class HeadlineTest {
       assertThat(Headline.of(dated.withExposure(none)).what())
           .endsWith("; the flush mode was not tested");
     }
+  }
+
+  @Test
+  void shouldNameEachViolatedCheckAlsoIfALossExplainsIt() {
+    Failure loss =
+        new Failure(
+            "",
+            Map.of(
+                AnomalyKind.LOST,
+                9L,
+                AnomalyKind.TRUNCATED,
+                4L,
+                AnomalyKind.VANISHED,
+                7L,
+                AnomalyKind.RESURRECTED,
+                3L));
+    Results results = results(Verdict.FAIL, Map.of("lost", 9L), Obligations.NONE, loss);
+    results = failing(results, "log", Map.of("lost", 9L, "truncated", 4L));
+    results = failing(results, "existence", Map.of("vanished", 7L, "resurrected", 3L));
+
+    assertThat(Headline.all(results))
+        .extracting(Headline::what)
+        .containsExactly(
+            Headline.of(AnomalyKind.LOST, 9, 3_307).what(),
+            Headline.of(AnomalyKind.VANISHED, 7, 3_307).what(),
+            Headline.of(AnomalyKind.RESURRECTED, 3, 3_307).what());
+  }
+
+  private static Results failing(Results results, String name, Map<String, Long> counts) {
+    var check = new CheckResult(name, Verdict.FAIL, "", 1, 0, counts, List.of(), Map.of());
+    return results.plus(check, InconclusiveReason.Kind.HARNESS, List.of(), List.of());
   }
 
   private static String pass(Map<String, Long> counts, Obligations obligations) {

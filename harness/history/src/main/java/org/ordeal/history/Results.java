@@ -379,10 +379,18 @@ public record Results(
       return new Failure(message, anomalies, unrecovered, acknowledged, null, id, evidence);
     }
 
-    public FailureLabel label() {
-      return known != null
-          ? FailureLabel.KNOWN
-          : resembles != null ? FailureLabel.RESEMBLES : FailureLabel.NEW;
+    /** Returns the same failure as one that the settings allow, with the advice for the user. */
+    public Failure allowed(String advice) {
+      var facts =
+          new FailureEvidence(
+              evidence.faultNanos, evidence.patterns, evidence.example, evidence.incidents, advice);
+      return new Failure(message, anomalies, unrecovered, acknowledged, known, resembles, facts);
+    }
+
+    /** Returns whether neither a known defect nor the settings explain it. */
+    @JsonIgnore
+    public boolean isNew() {
+      return known == null && evidence.allowed == null;
     }
 
     /** Returns its worst anomaly, from which the others follow; empty if it has none. */
@@ -407,21 +415,16 @@ public record Results(
           && baseline.evidence.patterns.containsAll(evidence.patterns);
     }
 
-    /** Says whether it is known and what to do, or that it is new. */
+    /** Says whether it is known or allowed and what to do, or that it is new. */
     public String recognition() {
+      if (known == null && evidence.allowed != null) {
+        return evidence.allowed;
+      }
       return DefectMatch.message(known)
           + (resembles == null
               ? ""
               : " It resembles %s, but lacks the evidence of that cause.".formatted(resembles));
     }
-  }
-
-  /** The relation of a failure to the known defects. */
-  public enum FailureLabel {
-    NEW,
-    /** It has the symptoms of a defect, without the evidence of its cause. It counts as new. */
-    RESEMBLES,
-    KNOWN
   }
 
   /**
@@ -433,16 +436,18 @@ public record Results(
    *     empty if some were only counted
    * @param example an occurrence that is not waived; null if it has none
    * @param incidents the occurrences of its worst anomaly. Neither stored nor compared
+   * @param allowed why only {@code --require keeps} makes it a failure, and what to do; else null
    */
   public record FailureEvidence(
       List<Long> faultNanos,
       List<String> patterns,
       @JsonInclude(NON_NULL) @Nullable Anomaly example,
-      @JsonIgnore List<Incident> incidents) {
+      @JsonIgnore List<Incident> incidents,
+      @JsonInclude(NON_NULL) @Nullable String allowed) {
 
     /** No facts. */
     public static final FailureEvidence NONE =
-        new FailureEvidence(List.of(), List.of(), null, List.of());
+        new FailureEvidence(List.of(), List.of(), null, List.of(), null);
 
     public FailureEvidence {
       faultNanos = faultNanos.stream().distinct().sorted().toList();

@@ -10,6 +10,7 @@ import static org.ordeal.history.Obligations.ObligationState.WAIVED;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -27,6 +28,7 @@ import org.ordeal.checks.delivery.GroupsCheck;
 import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.checks.log.EarlierReads;
 import org.ordeal.checks.metadata.FinalStateCheck;
+import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.FaultProof;
 import org.ordeal.history.HistoryFormatException;
@@ -37,6 +39,7 @@ import org.ordeal.history.Obligations;
 import org.ordeal.history.Obligations.Category;
 import org.ordeal.history.Obligations.ObligationState;
 import org.ordeal.history.Results;
+import org.ordeal.history.Results.Failure;
 import org.ordeal.history.Results.Unavailability;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.format.HistorySource;
@@ -45,10 +48,12 @@ import org.ordeal.history.messages.MessageExposure;
 import org.ordeal.history.messaging.Feature;
 import org.ordeal.history.text.Caveat;
 import org.ordeal.history.typed.History;
+import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.RunEvidence;
 import org.ordeal.model.run.RunInfo;
+import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.verdict.evidence.Accounts;
 import org.ordeal.verdict.evidence.Causes;
@@ -68,6 +73,11 @@ public final class Judge {
 
   /** The check whose verdict rests on consumers that were served. */
   private static final String CONSUMPTION = "consumption";
+
+  private static final String USE_SYNC =
+      "ASYNC_FLUSH allows this loss, and --require keeps forbids it. What to do: use SYNC_FLUSH.";
+  private static final String USE_OTHER_SETTINGS =
+      "These settings allow this, and --require keeps forbids it. What to do: look for safer settings with 'ordeal lint', or leave out --require keeps.";
 
   private final RunInfo info;
   private final RunEvidence evidence;
@@ -242,6 +252,31 @@ public final class Judge {
     return results(history, budget, () -> checks.judge(history, budget));
   }
 
+  /** Marks the failures that the run would not have without {@code --require keeps}. */
+  private Results markAllowed(Results strict, History history, CheckBudget budget)
+      throws IOException {
+    if (info.spec().requirement() != Requirement.KEEPS || strict.failures().isEmpty()) {
+      return strict;
+    }
+    RunSpec spec = info.spec().withRequirement(Requirement.DOCUMENTED);
+    Judge judge = new Judge(info.with(spec, info.criteria()), evidence, source, checks);
+    Results documented = judge.results(history, budget, () -> judge.checks.judge(history, budget));
+    if (!strict.inconclusive().containsAll(documented.inconclusive())) {
+      return strict;
+    }
+    RunSpec synced = spec.withCluster(spec.cluster().withMode(info.topology(), Flush.SYNC));
+    boolean syncKeeps =
+        Waivers.of(info.with(synced, info.criteria()), evidence.faults()).guarantee().keeps();
+    List<Failure> failures = new ArrayList<>();
+    for (Failure one : strict.failures()) {
+      List<String> kinds = one.anomalies().keySet().stream().map(AnomalyKind::id).toList();
+      boolean allowed = !kinds.isEmpty() && Collections.disjoint(kinds, documented.violations());
+      boolean unsynced = info.flush() == Flush.ASYNC && syncKeeps && one.acknowledged() != null;
+      failures.add(allowed ? one.allowed(unsynced ? USE_SYNC : USE_OTHER_SETTINGS) : one);
+    }
+    return strict.withFailures(failures);
+  }
+
   private Results results(
       History history, CheckBudget budget, Supplier<Map<String, CheckResult>> checking)
       throws IOException {
@@ -336,15 +371,17 @@ public final class Judge {
     List<FaultProof> proven =
         proofs.proven(judgement.failures(), accounts.violations(), ofRun.isEmpty());
     MessageCounts messages = accounts.messages(found.values());
-    return results(
-        judgement,
-        judgement.verdict() == Verdict.PASS
-            ? proofs.summary(proven, accounts.obligations(), unseen)
-            : String.join(" ", unrouted.values()),
-        messages,
-        accounts.obligations(),
-        recognizer(proven, timeline),
-        messages.acknowledged() == 0 ? List.of() : Availability.of(history).unavailability());
+    Results results =
+        results(
+            judgement,
+            judgement.verdict() == Verdict.PASS
+                ? proofs.summary(proven, accounts.obligations(), unseen)
+                : String.join(" ", unrouted.values()),
+            messages,
+            accounts.obligations(),
+            recognizer(proven, timeline),
+            messages.acknowledged() == 0 ? List.of() : Availability.of(history).unavailability());
+    return markAllowed(results, history, budget);
   }
 
   private Results results(

@@ -376,7 +376,7 @@ class EventsTest {
   void shouldFailAnEventOnlyIfTheFailureNamesAFault(boolean named, EventStatus status) {
     var evidence =
         new Results.FailureEvidence(
-            named ? List.of(1L) : List.of(), List.of("lost"), null, List.of());
+            named ? List.of(1L) : List.of(), List.of("lost"), null, List.of(), null);
     var failure =
         new Failure("Gone.", Map.of(AnomalyKind.LOST, 1L), List.of(), null, null, null, evidence);
     Results round = round(Verdict.FAIL, 1).withFailures(List.of(failure));

@@ -267,7 +267,7 @@ final class FakeRun {
             span,
             null,
             null,
-            new Results.FailureEvidence(List.of(), List.of("the newest"), null, List.of())));
+            new Results.FailureEvidence(List.of(), List.of("the newest"), null, List.of(), null)));
     return this;
   }
 

@@ -153,7 +153,7 @@ public final class Console implements Output {
     }
     lines.println();
     answer(results);
-    if (progress.brief && results.failures().stream().anyMatch(one -> one.known() == null)) {
+    if (progress.brief && results.failures().stream().anyMatch(Results.Failure::isNew)) {
       lines.println("What to do: find the cause in the report. This command shrinks the failure:");
       lines.println("  ordeal reproduce " + shown(run.path()));
     }

@@ -198,8 +198,12 @@ public final class CheckCommand extends Subcommand {
     for (RunDirectory run : runs) {
       if (!Files.isRegularFile(run.history())) {
         throw new UsageException(
-            "The run %s has no history.jsonl: it ended before anything was recorded."
-                .formatted(run.path()));
+            "The run %s has no history.jsonl: %s."
+                .formatted(
+                    run.path(),
+                    Files.exists(run.results())
+                        ? "it is an excerpt, which cannot be judged again ('ordeal show' shows its results)"
+                        : "it ended before anything was recorded"));
       }
       Results judgement = Judge.of(run).judgeOrRefuse(CheckBudget.ofTime(budget));
       List<CheckResult> results = new ArrayList<>(new TreeMap<>(judgement.checks()).values());

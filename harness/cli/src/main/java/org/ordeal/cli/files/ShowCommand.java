@@ -103,6 +103,9 @@ public final class ShowCommand extends Subcommand {
             "--rewrite needs a run, as in 'ordeal show store/latest --rewrite'.");
       }
       out().println(writeReports(run));
+      if (!Files.exists(new RunDirectory(run).history())) {
+        err().println("This is an excerpt of a run: without a history, its report has no charts.");
+      }
       return 0;
     }
     if (run != null && !Files.exists(run.resolve("report.html"))) {

@@ -112,7 +112,7 @@ public final class Causes {
             .toList();
     var evidence =
         new FailureEvidence(
-            fault.stream().map(FaultRecord::startNanos).toList(), patterns, null, List.of());
+            fault.stream().map(FaultRecord::startNanos).toList(), patterns, null, List.of(), null);
     return List.of(new Failure(message, Map.of(), unrecovered, null, null, null, evidence));
   }
 
@@ -277,7 +277,8 @@ public final class Causes {
                 .toList(),
             unlisted > 0 ? List.of() : incidents.stream().map(Incident::pattern).toList(),
             example.anomaly().explainedBy(null),
-            incidents);
+            incidents,
+            null);
     Map<AnomalyKind, Long> counts = new EnumMap<>(Map.of(kind, count));
     Failure.Span acknowledged = null;
     String message;

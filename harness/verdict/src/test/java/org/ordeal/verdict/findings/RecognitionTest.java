@@ -149,7 +149,7 @@ class RecognitionTest {
                             new Incident(check, explained, from, Long.MAX_VALUE, Map.of(), null)));
           }
         });
-    var evidence = new Results.FailureEvidence(List.of(), List.of("stored"), null, incidents);
+    var evidence = new Results.FailureEvidence(List.of(), List.of("stored"), null, incidents, null);
     return new Failure(
         failure.message(), failure.anomalies(), List.of(), lost, null, null, evidence);
   }

@@ -15,7 +15,6 @@ import org.ordeal.history.FaultProof;
 import org.ordeal.history.Obligations.ObligationState;
 import org.ordeal.history.Results;
 import org.ordeal.history.Results.Failure;
-import org.ordeal.history.Results.FailureLabel;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.format.HistorySource;
 import org.ordeal.history.format.HistoryWriter;
@@ -88,7 +87,8 @@ class SameCauseTest {
             .failures()
             .getFirst();
 
-    assertThat(gone.label()).isEqualTo(FailureLabel.RESEMBLES);
+    assertThat(gone.isNew()).isTrue();
+    assertThat(gone.resembles()).isEqualTo("short-queues");
     assertThat(gone.recognition()).startsWith("New").contains("resembles short-queues");
   }
 
