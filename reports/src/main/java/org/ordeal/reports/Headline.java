@@ -15,16 +15,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.ResourceBundle;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
-import org.ordeal.history.CheckResult;
 import org.ordeal.history.MessageCounts;
 import org.ordeal.history.Results;
 import org.ordeal.history.Results.Failure;
-import org.ordeal.history.Verdict;
 import org.ordeal.history.anomaly.AnomalyDetails.ObservedState;
 import org.ordeal.reports.html.Figures;
 
@@ -140,21 +137,18 @@ public record Headline(String what, String who, @Nullable Failure failure) {
    * Adds the anomalies of each failed check that has no headline, since they follow from a loss.
    */
   private static void addOtherChecks(Results results, List<Headline> all) {
-    Set<AnomalyKind> named = EnumSet.noneOf(AnomalyKind.class);
-    results.failures().forEach(one -> one.kind().ifPresent(named::add));
-    for (CheckResult check : new TreeMap<>(results.checks()).values()) {
-      if (check.verdict() != Verdict.FAIL || !Collections.disjoint(named, check.violations())) {
-        continue;
-      }
-      for (AnomalyKind kind : check.violations()) {
-        List<Failure> causes =
-            byHarm(results).stream().filter(one -> one.anomalies().containsKey(kind)).toList();
-        long count = causes.stream().mapToLong(one -> one.anomalies().getOrDefault(kind, 0L)).sum();
-        if (count > 0 && named.add(kind)) {
-          Headline words = of(kind, count, results.messages().acknowledged());
-          all.add(new Headline(words.what, words.who, causes.getFirst()));
-        }
-      }
+    var named = results.failures().stream().flatMap(one -> one.kind().stream()).toList();
+    Set<AnomalyKind> others = EnumSet.noneOf(AnomalyKind.class);
+    results.checks().values().stream()
+        .filter(check -> Collections.disjoint(named, check.violations()))
+        .forEach(check -> others.addAll(check.violations()));
+    for (AnomalyKind kind : others) {
+      var causes = byHarm(results).stream().filter(f -> f.anomalies().containsKey(kind)).toList();
+      long count = causes.stream().mapToLong(f -> f.anomalies().getOrDefault(kind, 0L)).sum();
+      Headline words = of(kind, count, results.messages().acknowledged());
+      causes.stream()
+          .limit(1)
+          .forEach(first -> all.add(new Headline(words.what, words.who, first)));
     }
   }
 

@@ -17,6 +17,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.ordeal.checks.CheckBudget;
@@ -76,7 +77,7 @@ public final class Judge {
 
   private static final String USE_SYNC =
       "ASYNC_FLUSH allows this loss, and --require keeps forbids it. What to do: use SYNC_FLUSH.";
-  private static final String USE_OTHER_SETTINGS =
+  private static final String USE_OTHERS =
       "These settings allow this, and --require keeps forbids it. What to do: look for safer settings with 'ordeal lint', or leave out --require keeps.";
 
   private final RunInfo info;
@@ -152,7 +153,7 @@ public final class Judge {
    * @param budget of each check
    */
   public Results judge(CheckBudget budget) {
-    return judge(budget, true);
+    return markAllowed(List.of(judge(budget, true)), budget).getFirst();
   }
 
   /** Judges a whole run, or a round, to which early acknowledgements are added later. */
@@ -194,11 +195,8 @@ public final class Judge {
     for (String name : checks.names()) {
       found.put(name, checks.judge(name, history, budget));
     }
-    return program(rounds)
-        .addTo(
-            rounds.sum(
-                results(history, budget, () -> WorkloadChecks.withTags(found, history, budget)),
-                budget));
+    Results bare = results(history, budget, () -> WorkloadChecks.withTags(found, history, budget));
+    return markAllowed(List.of(program(rounds).addTo(rounds.sum(bare, budget))), budget).getFirst();
   }
 
   /** Returns the results of each round of a series; none of another or an unreadable run. */
@@ -209,27 +207,12 @@ public final class Judge {
       }
       Rounds rounds = read();
       List<Results> each = rounds.eachWithExposure(results(rounds, budget), budget);
-      return IntStream.range(0, each.size())
-          .mapToObj(i -> program(rounds).addTo(each.get(i), i))
-          .toList();
+      var all =
+          IntStream.range(0, each.size()).mapToObj(i -> program(rounds).addTo(each.get(i), i));
+      return markAllowed(all.toList(), budget);
     } catch (IOException | HistoryFormatException | OutOfMemoryError unreadable) {
       return List.of();
     }
-  }
-
-  /**
-   * Returns whether a run with these results would have passed if only what is documented of its
-   * configuration had been required of it. Needs no history.
-   */
-  public static boolean passesAsDocumented(RunInfo info, Results results) {
-    return Judgement.of(
-                Waivers.of(info, results.faults()).as(info.traits(), Requirement.DOCUMENTED),
-                results.checks(),
-                results.unrecovered(),
-                Causes.withoutHistory(info),
-                results.inconclusive())
-            .verdict()
-        == Verdict.PASS;
   }
 
   private Results sum(Rounds rounds, CheckBudget budget) throws IOException {
@@ -253,28 +236,33 @@ public final class Judge {
   }
 
   /** Marks the failures that the run would not have without {@code --require keeps}. */
-  private Results markAllowed(Results strict, History history, CheckBudget budget)
-      throws IOException {
-    if (info.spec().requirement() != Requirement.KEEPS || strict.failures().isEmpty()) {
-      return strict;
+  private List<Results> markAllowed(List<Results> all, CheckBudget budget) {
+    if (info.spec().requirement() != Requirement.KEEPS
+        || all.stream().allMatch(one -> one.failures().isEmpty())) {
+      return all;
     }
     RunSpec spec = info.spec().withRequirement(Requirement.DOCUMENTED);
-    Judge judge = new Judge(info.with(spec, info.criteria()), evidence, source, checks);
-    Results documented = judge.results(history, budget, () -> judge.checks.judge(history, budget));
-    if (!strict.inconclusive().containsAll(documented.inconclusive())) {
-      return strict;
-    }
+    RunInfo usual = info.with(spec, info.criteria());
+    Results documented =
+        new Judge(usual, evidence, source, checks, durabilityLogs, program).judge(budget);
     RunSpec synced = spec.withCluster(spec.cluster().withMode(info.topology(), Flush.SYNC));
-    boolean syncKeeps =
-        Waivers.of(info.with(synced, info.criteria()), evidence.faults()).guarantee().keeps();
-    List<Failure> failures = new ArrayList<>();
-    for (Failure one : strict.failures()) {
-      List<String> kinds = one.anomalies().keySet().stream().map(AnomalyKind::id).toList();
-      boolean allowed = !kinds.isEmpty() && Collections.disjoint(kinds, documented.violations());
-      boolean unsynced = info.flush() == Flush.ASYNC && syncKeeps && one.acknowledged() != null;
-      failures.add(allowed ? one.allowed(unsynced ? USE_SYNC : USE_OTHER_SETTINGS) : one);
-    }
-    return strict.withFailures(failures);
+    Waivers ifSynced = Waivers.of(info.with(synced, info.criteria()), evidence.faults());
+    boolean syncHelps = info.flush() == Flush.ASYNC && ifSynced.guarantee().keeps();
+    UnaryOperator<Failure> mark =
+        one ->
+            isAbsent(one, documented)
+                ? one.allowed(syncHelps && one.acknowledged() != null ? USE_SYNC : USE_OTHERS)
+                : one;
+    return all.stream()
+        .map(one -> one.withFailures(one.failures().stream().map(mark).toList()))
+        .toList();
+  }
+
+  /** Returns whether other results are conclusive, and have no part of a failure. */
+  private static boolean isAbsent(Failure failure, Results other) {
+    List<String> kinds = failure.anomalies().keySet().stream().map(AnomalyKind::id).toList();
+    boolean apart = !kinds.isEmpty() && Collections.disjoint(kinds, other.violations());
+    return other.inconclusive().isEmpty() && (apart || other.verdict() == Verdict.PASS);
   }
 
   private Results results(
@@ -371,17 +359,15 @@ public final class Judge {
     List<FaultProof> proven =
         proofs.proven(judgement.failures(), accounts.violations(), ofRun.isEmpty());
     MessageCounts messages = accounts.messages(found.values());
-    Results results =
-        results(
-            judgement,
-            judgement.verdict() == Verdict.PASS
-                ? proofs.summary(proven, accounts.obligations(), unseen)
-                : String.join(" ", unrouted.values()),
-            messages,
-            accounts.obligations(),
-            recognizer(proven, timeline),
-            messages.acknowledged() == 0 ? List.of() : Availability.of(history).unavailability());
-    return markAllowed(results, history, budget);
+    return results(
+        judgement,
+        judgement.verdict() == Verdict.PASS
+            ? proofs.summary(proven, accounts.obligations(), unseen)
+            : String.join(" ", unrouted.values()),
+        messages,
+        accounts.obligations(),
+        recognizer(proven, timeline),
+        messages.acknowledged() == 0 ? List.of() : Availability.of(history).unavailability());
   }
 
   private Results results(

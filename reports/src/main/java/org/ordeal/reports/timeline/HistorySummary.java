@@ -172,15 +172,10 @@ public final class HistorySummary {
   private void role(Operation operation, RoleChanged change) {
     String node = change.node();
     boolean changed = change.role().answered() && !change.equals(answers.put(node, change));
-    RoleSpan begun =
-        new RoleSpan(
-            node,
-            change.group(),
-            change.role(),
-            change.term().isPresent() ? Long.toString(change.term().getAsLong()) : "",
-            changed && change.role() == BrokerRole.LEADER,
-            operation.time(),
-            operation.time());
+    boolean elected = changed && change.role() == BrokerRole.LEADER;
+    String term = change.term().isPresent() ? Long.toString(change.term().getAsLong()) : "";
+    long now = operation.time();
+    RoleSpan begun = new RoleSpan(node, change.group(), change.role(), term, elected, now, now);
     RoleSpan before = open.get(node);
     if (before != null) {
       if (before.role() == begun.role() && before.term().equals(begun.term())) {
@@ -194,14 +189,7 @@ public final class HistorySummary {
   private void close(RoleSpan span, long to) {
     if (spans.size() < MAX_SPANS) {
       spans.add(
-          new RoleSpan(
-              span.node(),
-              span.group(),
-              span.role(),
-              span.term(),
-              span.elected(),
-              span.from(),
-              to));
+          new RoleSpan(span.node, span.group, span.role, span.term, span.elected, span.from, to));
     }
   }
 

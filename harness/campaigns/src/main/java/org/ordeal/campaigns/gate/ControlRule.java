@@ -4,7 +4,6 @@ import java.util.List;
 import org.ordeal.campaigns.gate.Gate.RuleResult;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.run.RunSpec;
-import org.ordeal.verdict.Judge;
 
 /**
  * A waived loss that must have been seen, or the harness was too weak for its passes to mean
@@ -72,6 +71,8 @@ record ControlRule(Scope scope, long runs, long lost) implements RunRule {
   /** Expects the failure that {@code --require keeps} makes of a waived loss, and no other. */
   @Override
   public boolean expects(JudgedRun run) {
-    return run.is(Verdict.FAIL) && Judge.passesAsDocumented(run.info(), run.results());
+    var failures = run.results().failures();
+    return !failures.isEmpty()
+        && failures.stream().allMatch(one -> one.evidence().allowed() != null);
   }
 }

@@ -271,6 +271,12 @@ final class FakeRun {
     return this;
   }
 
+  /** Marks the last failure as one that only {@code --require keeps} makes. */
+  FakeRun allowed() {
+    failures.add(failures.removeLast().allowed("Allowed."));
+    return this;
+  }
+
   /** Has the last failure recognised as a known finding. */
   FakeRun known(String id) {
     Failure last = failures.removeLast();

@@ -455,7 +455,14 @@ class GateTest {
   @Test
   void shouldTakeAControlThatFailsOnlyBecauseMoreWasAskedThanIsGuaranteed() throws IOException {
     CheckResult lost = lost(3, 3);
-    control().seed(4).require("keeps", true).mayLoseTo(0).lost(3, 1).checked(lost).writeTo(store);
+    control()
+        .seed(4)
+        .require("keeps", true)
+        .mayLoseTo(0)
+        .lost(3, 1)
+        .allowed()
+        .checked(lost)
+        .writeTo(store);
     assertThat(decide(POLICY).open()).isTrue();
   }
 

@@ -75,11 +75,6 @@ public record Waivers(
     return new Waivers(run, run.traits(), run.spec().requirement(), faults, null);
   }
 
-  /** Returns the waivers that another system, or another requirement, would have in the run. */
-  public Waivers as(SystemTraits other, Requirement requirement) {
-    return new Waivers(run, other, requirement, faults, timeline);
-  }
-
   /** Returns these waivers with what the history tells of roles and recoveries. */
   public Waivers in(FaultTimeline history) {
     return new Waivers(run, system, required, faults, history);
@@ -194,14 +189,6 @@ public record Waivers(
   }
 
   private Ruling byLimitation(CheckResult result, AnomalyKind anomaly) {
-    // A control under --require keeps lists the keys that its crash took; it is a control all the
-    // same.
-    if (anomaly == AnomalyKind.NOT_FOUND_BY_KEY
-        && run.spec().requirement() == Requirement.KEEPS
-        && Waiver.KEYS_AFTER_FAULTS.holds(system, required)
-        && isUnrecovered("", Long.MAX_VALUE)) {
-      return new Ruling(WAIVED, Waiver.KEYS_AFTER_FAULTS.reason());
-    }
     Waiver row = limitation(result.check(), StaleTime.UNTIL_RECOVERY).orElse(null);
     if (row == null || !Occurrences.timed(anomaly)) {
       return new Ruling(VIOLATED, "");
@@ -281,7 +268,8 @@ public record Waivers(
     if (system.lineage() != Lineage.UNDECLARED || !fails(own)) {
       return own;
     }
-    Waivers apache = as(SystemTraits.apache("Apache RocketMQ", ""), required);
+    Waivers apache =
+        new Waivers(run, SystemTraits.apache("Apache RocketMQ", ""), required, faults, timeline);
     return apache.fails(apache.withLateReads(own, recheck))
         ? own
         : own.with(Verdict.UNKNOWN, own.reason() + " " + UNDECLARED);

@@ -292,23 +292,4 @@ class LimitationsTest {
     assertThat(state("rocketmq:5.5.1", false, "log", List.of(anomaly(STALE_READ, second)), KILL))
         .isEqualTo(state);
   }
-
-  @ParameterizedTest
-  @CsvSource({
-    "KEEPS, DOCUMENTED, WAIVED",
-    "KEEPS, KEEPS, VIOLATED",
-    "DOCUMENTED, DOCUMENTED, VIOLATED"
-  })
-  void shouldWaiveListedKeysOnlyWhenAControlIsJudgedAsDocumented(
-      Requirement ran, Requirement judged, RulingKind state) {
-    AnomalyKind kind = AnomalyKind.NOT_FOUND_BY_KEY;
-    var result =
-        new CheckResult(
-            "inspection", Verdict.FAIL, "Gone.", 1, 0, Map.of(kind.id(), 1L), List.of(), Map.of());
-    RunInfo run =
-        SampleRuns.info(RunSpec.of("log").withCluster(cluster).withRequirement(ran), KEEPS);
-    Waivers waivers = Waivers.of(run, List.of(KILL)).as(traits("rocketmq:5.5.1"), judged);
-
-    assertThat(waivers.rule(result, Set.of(kind)).state()).isEqualTo(state);
-  }
 }

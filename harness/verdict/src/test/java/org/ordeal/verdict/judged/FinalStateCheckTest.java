@@ -296,8 +296,12 @@ class FinalStateCheckTest {
                     ? Servers.of(Topology.DLEDGER, Flush.SYNC).withProperties(settings)
                     : Servers.of(Topology.SINGLE, Flush.ASYNC));
     Waivers waivers =
-        Waivers.of(SampleRuns.info(spec, new Guarantee(keeps, "")), faults)
-            .as(system, Requirement.DOCUMENTED);
+        new Waivers(
+            SampleRuns.info(spec, new Guarantee(keeps, "")),
+            system,
+            Requirement.DOCUMENTED,
+            faults,
+            null);
     return new FinalStateCheck(
         decoded, waivers.tally(FaultTimeline.of(decoded)).withIdleState(waivers));
   }
