@@ -51,7 +51,7 @@ final class ReportPageTest {
     assertThat(page)
         .contains(
             switch (verdict) {
-              case PASS -> "acknowledged messages was lost</h1>";
+              case PASS -> "acknowledged messages was lost; the flush mode was not tested</h1>";
               case FAIL -> "acknowledged messages were lost</h1>";
               case UNKNOWN -> "This run proves nothing";
             })

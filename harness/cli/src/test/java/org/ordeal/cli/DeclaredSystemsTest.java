@@ -2,8 +2,12 @@ package org.ordeal.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.cluster.Systems;
@@ -18,15 +22,17 @@ class DeclaredSystemsTest {
   @ParameterizedTest
   @CsvSource({
     "image:apache/rocketmq:5.5.0, controller, partition:leader, 24000",
-    "dist:/opt/no-such-release,   controller, partition:leader, 24000",
+    "dist:BUILD,                  controller, partition:leader, 24000",
     "image:example/fork:1,        dledger,    pause:leader,     10000",
   })
   void shouldPlanTheSameFaultsForEveryBuildOfApache(
-      String system, String topology, String fault, String millis) {
-    String plan = plan(system, topology, fault);
+      String system, String topology, String fault, String millis, @TempDir Path build)
+      throws IOException {
+    Files.createFile(Files.createDirectory(build.resolve("lib")).resolve("namesrv-broker.jar"));
+    String plan = plan(system.replace("BUILD", build.toString()), topology, fault);
 
     assertThat(plan).isEqualTo(plan("rocketmq:5.5.0", topology, fault)).contains(millis);
-    assertThat(plan("exec:./broker", topology, fault)).isNotEqualTo(plan);
+    assertThat(plan("exec:true", topology, fault)).isNotEqualTo(plan);
   }
 
   @ParameterizedTest
