@@ -175,7 +175,12 @@ class FindingsPageTest {
                   String.join(", ", defect.releases().seen()),
                   texts.get("seen"),
                   Files.exists(Path.of("../../docs", run))
-                      ? "[%s](%s)".formatted(pick("Stored run", "运行记录"), run)
+                      ? "[%s](%s)"
+                          .formatted(
+                              Files.exists(Path.of("../../docs", run, "history.jsonl.gz"))
+                                  ? pick("Stored run", "完整运行记录")
+                                  : pick("Excerpt of a run", "运行记录摘录"),
+                              run)
                       : "");
       String remedy = texts.get("remedy") + pick(" ", "") + texts.getOrDefault("trial", "");
       return Stream.of(

@@ -39,7 +39,7 @@ import org.ordeal.model.store.Documents;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.verdict.Judge;
 
-/** Each folder of {@code src/test/findings} has the shortened documents of a real run. */
+/** Recognises the excerpts of real runs in {@code src/test/findings}. */
 class RecognitionTest {
 
   private static final Path RUNS = Path.of("src/test/findings");
@@ -270,23 +270,23 @@ class RecognitionTest {
           torn-message     | ,"drops-unsynced" | ''
           emptied-config   | "time":59 | "time":99
           emptied-config | AdminBrokerThread_11 | TransactionFlushService
-          separated-master | 5\\.5\\.1                   | 5.3.3
-          separated-master | "topology":"controller"     | "topology":"dledger"
-          separated-master | SyncStateSet":"true"        | SyncStateSet":"false"
-          separated-master | Error happen                | Nothing
-          separated-master | cuts-network                | ends-process
-          separated-master | "leaderChanged":true        | "leaderChanged":false
-          separated-master | "took":true                 | "took":false
-          separated-master | "fromNanos":\\d+            | "fromNanos":1
-          separated-master | "toNanos":\\d+              | "toNanos":999000000000
-          separated-master | "setup":\\{                 | "setup":{"upgrade":{"system":"x","digest":""},
-          separated-master | "fromNanos":42              | "fromNanos":23
-          separated-master | "fromNanos":42              | "fromNanos":25
+          separated-master.excerpt | 5\\.5\\.1                   | 5.3.3
+          separated-master.excerpt | "topology":"controller"     | "topology":"dledger"
+          separated-master.excerpt | SyncStateSet":"true"        | SyncStateSet":"false"
+          separated-master.excerpt | Error happen                | Nothing
+          separated-master.excerpt | cuts-network                | ends-process
+          separated-master.excerpt | "leaderChanged":true        | "leaderChanged":false
+          separated-master.excerpt | "took":true                 | "took":false
+          separated-master.excerpt | "fromNanos":\\d+            | "fromNanos":1
+          separated-master.excerpt | "toNanos":\\d+              | "toNanos":999000000000
+          separated-master.excerpt | "setup":\\{                 | "setup":{"upgrade":{"system":"x","digest":""},
+          separated-master.excerpt | "fromNanos":42              | "fromNanos":23
+          separated-master.excerpt | "fromNanos":42              | "fromNanos":25
           slave-ahead      | -g0-                        | -g1-
           slave-ahead      | "loses-disk"                | "drops-unsynced"
-          failed-sync      | "flush":"sync"              | "flush":"async"
-          failed-sync      | dropped-by-failed-sync      | ended
-          failed-sync      | "role":"leader"             | "role":"follower"
+          failed-sync.excerpt      | "flush":"sync"              | "flush":"async"
+          failed-sync.excerpt      | dropped-by-failed-sync      | ended
+          failed-sync.excerpt      | "role":"leader"             | "role":"follower"
           slave-ahead      | "topology":"sync-master"    | "topology":"controller"
           slave-ahead      | ,"loses-disk"               | ''
           slave-ahead      | "role":"leader"             | "role":"follower"
@@ -330,7 +330,9 @@ class RecognitionTest {
     List<Failure> back = List.of(new Failure("Back.", Map.of(AnomalyKind.RESURRECTED, 1L)));
 
     assertThat(
-            ids(RUNS.resolve("separated-master"), results("separated-master").withFailures(back)))
+            ids(
+                RUNS.resolve("separated-master.excerpt"),
+                results("separated-master.excerpt").withFailures(back)))
         .containsExactly("vanished-topic");
     assertThat(ids(RUNS.resolve("emptied-config"), results("emptied-config").withFailures(back)))
         .containsExactly("new");
@@ -491,7 +493,7 @@ class RecognitionTest {
 
   @Test
   void shouldNameASlowDemotionOfDledgerThatFailedNothing() {
-    RunInfo info = Documents.read(RUNS.resolve("other-queues/run.json"), RunInfo.class);
+    RunInfo info = Documents.read(RUNS.resolve("other-queues.excerpt/run.json"), RunInfo.class);
     String line =
         "DLegerRoleChangeHandler_1 - join thread[TransactionalMessageCheckService], elapsed time: ";
     var traces = Map.of("n0", List.of(line + "12ms"), "n1", List.of(line + "60100ms"));

@@ -36,7 +36,7 @@ class SameCauseTest {
 
   /** Judges the run of short-queues with more messages missing after the closing restart. */
   private Results without(BiPredicate<String, Long> gone, String lineage) throws IOException {
-    Path real = RUNS.resolve("short-queues");
+    Path real = RUNS.resolve("short-queues.earlier");
     Path run = Files.createTempDirectory(directory, "run");
     Files.writeString(
         run.resolve("run.json"),
@@ -63,7 +63,7 @@ class SameCauseTest {
 
   @Test
   void shouldCountHiddenMessagesOnceAndEverywhereAlike() {
-    Results results = judge(RUNS.resolve("short-queues"));
+    Results results = judge(RUNS.resolve("short-queues.earlier"));
 
     Failure hidden = results.failures().getFirst();
     assertThat(results.recognition()).singleElement().asString().contains("(short-queues)");
