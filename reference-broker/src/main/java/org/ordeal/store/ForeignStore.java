@@ -33,7 +33,8 @@ public final class ForeignStore {
     refuseAny(named(log, APACHE_NAMES));
     var ownRoot = !named(root, "vote|identity").isEmpty();
     var ownLog = (ownRoot && log.startsWith(root)) || Files.exists(log.resolve("incarnation"));
-    var unknown = new ArrayList<>(named(log, "export|install"));
+    var unknown = new ArrayList<>(named(log.resolve("export"), ".*"));
+    unknown.addAll(named(log.resolve("install"), ".*"));
     for (var segment : named(log, LogFiles.SEGMENT)) {
       var head = ByteBuffer.allocate(Segment.HEADER_BYTES + Integer.BYTES);
       try (var file = FileChannel.open(segment)) {
