@@ -19,11 +19,15 @@ pipeline {
     stage('Build and test') {
       agent { label 'ordeal' }
       steps {
+        sh 'rm -rf target/ordeal' // A build that fails early must not publish the last build's page.
         sh 'mvn -B -ntp verify -Pintegration,chaos'
       }
       post {
         always {
           junit testResults: '**/target/surefire-reports/TEST-*.xml, **/target/failsafe-reports/TEST-*.xml'
+          // The page is target/ordeal/index.html among the artifacts.
+          archiveArtifacts artifacts: 'target/ordeal/**', excludes: '**/nodes/*/store/**', allowEmptyArchive: true
+          junit testResults: 'target/ordeal/junit.xml'
         }
       }
     }
@@ -65,6 +69,7 @@ pipeline {
       post {
         always {
           archiveArtifacts artifacts: 'store/**', excludes: '**/nodes/*/store/**', allowEmptyArchive: true
+          junit testResults: 'store/junit.xml'
         }
       }
     }

@@ -25,6 +25,9 @@ inputs:
   archive-sha256:
     description: SHA-256 of the archive, from the release's SHA256SUMS. Required with 'archive'.
     default: ""
+  artifact:
+    description: Name of the artifact with index.html, junit.xml and the reports of the runs; unique in a workflow. Empty for none.
+    default: ordeal-summary
 runs:
   using: composite
   steps:
@@ -54,3 +57,14 @@ runs:
         fi
         "$home/ordeal" gate --run --system "$SYSTEM" --policy "$POLICY" --store "$STORE" \
           ${BASELINE:+--baseline "$BASELINE"} ${ONLY:+--only "$ONLY"} ${SHARD:+--shard "$SHARD"} --summary "$GITHUB_STEP_SUMMARY"
+    - uses: actions/upload-artifact@v4
+      if: always() && inputs.artifact != '' && inputs.shard == ''
+      with:
+        name: ${{ inputs.artifact }}
+        path: |
+          ${{ inputs.store }}/index.html
+          ${{ inputs.store }}/summary.*
+          ${{ inputs.store }}/junit.xml
+          ${{ inputs.store }}/**/report.html
+          ${{ inputs.store }}/**/run.json
+          ${{ inputs.store }}/**/results.json

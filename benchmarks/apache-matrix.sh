@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Measures the newest Apache RocketMQ for docs/choosing.md, and replaces benchmarks/apache-matrix.
-# The faults of a row share clusters. Interrupted, it continues; use a new STORE for another commit.
+# Measures the newest Apache RocketMQ for docs/choosing.md, into benchmarks/apache-matrix/results.md.
+# Interrupted, it continues; use a new STORE for another commit.
 #
 #   benchmarks/apache-matrix.sh [SEEDS [TOPOLOGY:FLUSH[:hardened]...]]      default: 1 seed, the rows below
 #
@@ -35,7 +35,5 @@ for row in "${rows[@]}"; do
   measure disks "$disks" --recovery "$recovery"
 done
 
-rm -rf "$published/entries"
-mkdir "$published/entries"
-cp "$store"/*/matrix/entries/*.json "$published/entries/"
-"$root/ordeal" matrix --dir "$published" --page "$store/grid.html" # docs/images/grid.png is a picture of it
+# The runs are not published, so the links to them go.
+cat "$store"/*/matrix/summary.md | sed -E 's/\[(run [0-9]+)\]\([^)]*\)/\1/g' >"$published/results.md"

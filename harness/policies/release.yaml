@@ -4,7 +4,7 @@ name: release
 
 defaults: {stage: 2, workload: durability, topology: dledger, flush: sync}
 
-promises:
+guarantees:
   - {name: acks-dledger-sync, stage: 1, workload: acknowledgements}
   - {name: acks-dledger-async, workload: acknowledgements, flush: async}
   - {name: acks-single-sync, workload: acknowledgements, topology: single}

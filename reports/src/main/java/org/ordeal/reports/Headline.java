@@ -122,11 +122,7 @@ public record Headline(String what, String who, @Nullable Failure failure) {
     if (all.isEmpty()) {
       all.add(withoutAnomaly(results.unrecovered()));
     }
-    long waived =
-        results
-            .obligations()
-            .only(one -> one.kind().isMessage() && one.reason().equals(AnomalyKind.LOST.id()))
-            .count(WAIVED);
+    long waived = results.waivedLosses();
     if (waived > 0 && lost < results.messages().lost()) {
       all.add(of(AnomalyKind.LOST, waived, acknowledged).asWaived());
     }

@@ -8,7 +8,6 @@ import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -176,30 +175,6 @@ record RunPage(RunFiles run) {
     Map<String, Object> facts = new TreeMap<>(anomaly.details().data());
     facts.keySet().removeAll(SHOWN_OTHERWISE);
     return facts;
-  }
-
-  /**
-   * Returns the machine and the rest of {@code run.json}, with a dotted name for each nested part.
-   */
-  public Map<String, String> setting() {
-    Map<String, String> facts = new LinkedHashMap<>();
-    flatten(facts, "", run.info().machine());
-    flatten(facts, "", run.info().details());
-    return facts;
-  }
-
-  private static void flatten(Map<String, String> facts, String prefix, Map<?, ?> parts) {
-    new TreeMap<>(parts)
-        .forEach(
-            (name, part) -> {
-              if (part instanceof Map<?, ?> nested
-                  && nested.values().stream().anyMatch(Map.class::isInstance)) {
-                flatten(facts, prefix + name + ".", nested);
-              } else {
-                facts.merge(
-                    prefix + name, String.valueOf(part), (one, other) -> one + "; " + other);
-              }
-            });
   }
 
   /** Returns the sentence of the worst failure, of a run that has one. */

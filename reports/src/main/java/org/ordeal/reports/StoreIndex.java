@@ -20,6 +20,7 @@ import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.text.Labeled;
 import org.ordeal.reports.html.Templates;
+import org.ordeal.reports.summary.SummaryWriter;
 
 /** The pages of a store: every run, newest first, and the files of a directory. Stateless. */
 public final class StoreIndex {
@@ -125,7 +126,10 @@ public final class StoreIndex {
     return Map.of(
         "runs", having(all, "run.json").limit(MAX_RUNS).map(run -> RunRow.of(store, run)).toList(),
         "explorations", having(all, EXPLORATION).map(one -> ExplorationRow.of(store, one)).toList(),
-        "matrices", having(kinds, "matrix.html").map(Path::getFileName).toList());
+        "summaries",
+            having(Stream.concat(Stream.of(store), kinds.stream()).toList(), SummaryWriter.PAGE)
+                .map(one -> store.relativize(one.resolve(SummaryWriter.PAGE)).toString())
+                .toList());
   }
 
   private static Stream<Path> having(List<Path> directories, String file) {

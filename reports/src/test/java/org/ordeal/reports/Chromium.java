@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 
 import java.io.File;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,6 +36,10 @@ final class Chromium {
    * @return all that it said, its console included
    */
   static String run(Path scratch, Path page, String... arguments) throws Exception {
+    return run(scratch, page.toUri(), arguments);
+  }
+
+  static String run(Path scratch, URI page, String... arguments) throws Exception {
     Optional<Path> binary = find();
     assumeThat(binary).as("a Chromium on the path, to look at pages with").isPresent();
     Path profile = Files.createTempDirectory(scratch, "profile");
@@ -55,7 +60,7 @@ final class Chromium {
                 "--enable-logging=stderr",
                 "--user-data-dir=" + profile));
     command.addAll(List.of(arguments));
-    command.add(page.toUri().toString());
+    command.add(page.toString());
     Process process =
         new ProcessBuilder(command)
             .redirectErrorStream(true)

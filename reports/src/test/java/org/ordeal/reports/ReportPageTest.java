@@ -16,12 +16,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.ordeal.history.Results.DefectMatch;
 import org.ordeal.history.Verdict;
-import org.ordeal.reports.MatrixReport.CellGuarantee;
-import org.ordeal.reports.MatrixReport.CellStatus;
 import org.ordeal.reports.html.Templates;
 
 @Timeout(300)
@@ -198,54 +195,12 @@ final class ReportPageTest {
     Files.createDirectories(scratch.resolve("store/w x/cut"));
     Files.writeString(scratch.resolve("store/w x/cut/run.json"), "{}");
     Files.createDirectories(scratch.resolve("store/matrix"));
-    Files.writeString(scratch.resolve("store/matrix/matrix.html"), "");
+    Files.writeString(scratch.resolve("store/matrix/index.html"), "");
     String page = StoreIndex.page(scratch.resolve("store"));
     assertThat(page)
         .contains("4 runs: 1 failed, 1 inconclusive, 1 passed.")
-        .contains("Matrices: ", "href=\"./matrix/matrix.html\"")
+        .contains("Summaries: ", "href=\"./matrix/index.html\"")
         .contains("no results", "href=\"./w%20x/FAIL/report.html\"")
         .doesNotContain("<img", "\u2028");
-  }
-
-  @ParameterizedTest
-  @CsvSource({"12.5, true", "0, false"})
-  void shouldTellOnlyALatencyThatWasMeasured(double latencyMillis, boolean told) throws Exception {
-    MatrixReport.Cell cell =
-        new MatrixReport.Cell(
-            CellGuarantee.KEEPS,
-            CellStatus.HELD,
-            1,
-            0,
-            9,
-            0,
-            0,
-            0,
-            1,
-            "",
-            List.of(),
-            new MatrixReport.Cost(0, latencyMillis, 100),
-            List.of());
-    MatrixReport matrix =
-        new MatrixReport(
-            "reference",
-            "now",
-            1,
-            List.of("kill"),
-            List.of(new MatrixReport.Row("reference", "single", "sync", "", List.of(cell))));
-    String page = Files.readString(matrix.write(scratch, Map.of()));
-    assertThat(page.contains("99 % of sends within")).isEqualTo(told);
-    assertThat(page).contains("longest outage 100");
-  }
-
-  @Test
-  void shouldDrawAMatrix() throws Exception {
-    String page = Files.readString(SampleMatrix.matrix().write(scratch, Map.of()));
-    assertThat(page)
-        .contains("cases violated a guarantee", "7 of 10 runs lost", "1 never came back")
-        .contains("messages lost, as documented", "may lose", "inconclusive", "power-loss:all");
-    // Nothing that was lost is green.
-    assertThat(page)
-        .containsPattern("<td class=\"loss\"><button[^>]*>lost ")
-        .doesNotContainPattern("<td class=\"good\"><button[^>]*>lost");
   }
 }

@@ -4,7 +4,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import org.ordeal.history.Verdict;
 
 /** Writes sample pages and pictures of them into a directory, for people to look at. */
@@ -33,9 +32,6 @@ final class ScreenshotGallery {
     Path store = directory.resolve("store");
     Path index = Files.writeString(store.resolve("index.html"), StoreIndex.page(store));
     shoot(directory, index, "index", 1400, 500, false);
-    Path matrix = SampleMatrix.matrix().write(directory, Map.of());
-    shoot(directory, matrix, "matrix-wide", 1400, 1000, false);
-    shoot(directory, matrix, "matrix-phone-dark", 500, 900, true);
   }
 
   private static void shoot(

@@ -12,7 +12,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -52,7 +51,7 @@ public final class Campaign<R> {
   private @Nullable ResultJournal<R> journal;
   private Shard shard = new Shard(1, 1);
   private int maxTries = 1;
-  private int parallel = 1;
+
   private int maxRounds;
   private BiPredicate<RunPlan, RunPlan> compatible = (_, _) -> false;
 
@@ -61,7 +60,6 @@ public final class Campaign<R> {
   private final List<R> results = new ArrayList<>();
   private final long startNanos = System.nanoTime();
   private int executed;
-  private volatile boolean aborted;
 
   /** The progress of one job. */
   private final class JobState {
@@ -108,12 +106,6 @@ public final class Campaign<R> {
     return this;
   }
 
-  /** Runs some clusters at once, at least 1. The jobs' functions must then be thread-safe. */
-  public Campaign<R> parallel(int clusters) {
-    parallel = clusters;
-    return this;
-  }
-
   /**
    * Executes each run with faults as one round, and lets runs that differ only in faults, length
    * and seed share a cluster.
@@ -151,20 +143,14 @@ public final class Campaign<R> {
   public List<R> run(Function<List<R>, List<Job<R>>> wanted) throws InterruptedException {
     Callable<Boolean> worker =
         () -> {
-          try {
-            for (List<JobState> batch = next(wanted); !batch.isEmpty(); batch = next(wanted)) {
-              finish(batch, execute(batch.stream().map(state -> state.job).toList()));
-            }
-            return true;
-          } catch (InterruptedException | RuntimeException | Error failed) {
-            aborted = true; // the other workers end after their present clusters
-            throw failed;
+          for (List<JobState> batch = next(wanted); !batch.isEmpty(); batch = next(wanted)) {
+            finish(batch, execute(batch.stream().map(state -> state.job).toList()));
           }
+          return true;
         };
-    try (ExecutorService threads = Executors.newFixedThreadPool(parallel)) {
-      for (Future<Boolean> ended : threads.invokeAll(Collections.nCopies(parallel, worker))) {
-        ended.get();
-      }
+    // Ctrl-C interrupts the thread of a job, and the caller must still be able to write files.
+    try (ExecutorService thread = Executors.newSingleThreadExecutor()) {
+      thread.submit(worker).get();
     } catch (ExecutionException failed) {
       switch (failed.getCause()) {
         case InterruptedException asked -> throw asked;
@@ -176,7 +162,7 @@ public final class Campaign<R> {
     return List.copyOf(results);
   }
 
-  /** Takes the jobs of the next cluster; none if this worker has nothing left to do. */
+  /** Takes the jobs of the next cluster; none if nothing is left to do. */
   private synchronized List<JobState> next(Function<List<R>, List<Job<R>>> wanted)
       throws InterruptedException {
     List<JobState> open;
@@ -194,7 +180,7 @@ public final class Campaign<R> {
               .distinct()
               .toList();
     } while (results.size() > known);
-    if (open.isEmpty() || aborted) {
+    if (open.isEmpty()) {
       return List.of();
     }
     testbed.stopIfAsked();
@@ -202,7 +188,7 @@ public final class Campaign<R> {
     List<JobState> batch =
         open.stream()
             .filter(other -> other == first || shareCluster(first.job, other.job))
-            .limit(Math.max(1, Math.min(maxRounds, Math.ceilDiv(open.size(), parallel))))
+            .limit(Math.max(1, maxRounds))
             .toList();
     batch.forEach(state -> state.taken = true);
     if (!first.job.title().isEmpty()) {

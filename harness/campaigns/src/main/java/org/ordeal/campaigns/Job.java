@@ -56,11 +56,6 @@ public record Job<R>(int number, String title, String digest, JobBody<R> body) {
     return new Job<>(other, title, digest, body);
   }
 
-  /** Returns the same work with results of its own, which only a job with an equal key finds. */
-  public Job<R> keyed(Object key) {
-    return new Job<>(number, title, Documents.digest(List.of(digest, key)), body);
-  }
-
   /** Returns repetitions of this job, numbered from 0. */
   public List<Job<R>> times(int count) {
     return IntStream.range(0, count).mapToObj(this::numbered).toList();

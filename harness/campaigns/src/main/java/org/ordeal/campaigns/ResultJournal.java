@@ -59,15 +59,7 @@ public final class ResultJournal<R> {
 
   /** Appends a result of a specification. */
   public void add(String digest, R result) {
-    append(key(digest), result);
-  }
-
-  /** Appends a result from a file of another journal, under that file's key. */
-  public void adopt(Path source, R result) {
-    append(source.getFileName().toString().replaceFirst("-[^-]*$", ""), result);
-  }
-
-  private void append(String key, R result) {
+    String key = key(digest);
     int number = 0;
     while (Files.exists(file(key, number))) {
       number++;

@@ -131,7 +131,7 @@ class CampaignTest {
 
   @Test
   void shouldRunEachJobOfItsShardOnce() throws Exception {
-    campaign(PASS).sharded(new Shard(2, 3)).parallel(2).run(seeds(9));
+    campaign(PASS).sharded(new Shard(2, 3)).run(seeds(9));
 
     assertThat(clusters)
         .extracting(plan -> plan.request().seed())

@@ -511,7 +511,7 @@ class BadInputTest {
   void shouldSayThatADirectoryIsNoMatrix() {
     assertThat(ordeal("matrix", "--merge", store.toString(), "--dir", store + "/whole"))
         .isEqualTo(64);
-    assertThat(err.toString()).contains("no plan.json");
+    assertThat(err.toString()).contains("is no directory of a matrix");
     assertThat(store.resolve("whole")).doesNotExist();
   }
 

@@ -18,7 +18,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.cli.console.TerminalFilter;
 import org.ordeal.cli.console.VerdictColour;
-import org.ordeal.cli.run.MatrixCommand;
 import org.ordeal.history.Verdict;
 
 class CommandLineTest {
@@ -47,13 +46,6 @@ class CommandLineTest {
   void shouldGiveHelpWithAnExampleForEveryCommand(String command) {
     assertThat(ordeal(command, "--help")).isZero();
     assertThat(out.toString()).contains("Example").contains("  ordeal " + command);
-  }
-
-  @ParameterizedTest
-  @CsvSource({"2, 24, 1", "4, 24, 1", "16, 64, 4", "64, 24, 8", "64, 2, 1"})
-  void shouldRunAsManyClustersOfAMatrixAsProcessorsAndMemoryCarry(
-      int processors, long gibibytes, int clusters) {
-    assertThat(MatrixCommand.clusters(processors, gibibytes << 30)).isEqualTo(clusters);
   }
 
   @ParameterizedTest

@@ -30,7 +30,7 @@ class GitHubActionTest {
   void shouldRunOnlyAnArchiveWithTheGivenChecksum(String change, int code, @TempDir Path directory)
       throws IOException, InterruptedException {
     String action = Files.readString(ReferenceProvider.home().resolve("action.yml"));
-    String script = RELEASE + change + action.split("run: \\|", -1)[1];
+    String script = RELEASE + change + action.split("run: \\||- uses: actions/upload", -1)[1];
     Process bash =
         new ProcessBuilder("bash", "-eo", "pipefail", "-c", script)
             .directory(directory.toFile())

@@ -2,6 +2,7 @@ package org.ordeal.history;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
+import org.ordeal.history.Obligations.ObligationState;
 import org.ordeal.history.text.Labeled;
 
 /**
@@ -70,5 +71,11 @@ public record FaultProof(
   /** Returns whether the fault hit a leader, and another broker took over. */
   public boolean failedOver() {
     return hitLeader() && leaderChanged;
+  }
+
+  /** Returns the number of messages that the fault took, whether that was waived or not. */
+  public long messagesTaken() {
+    var messages = exposed.only(count -> count.kind().isMessage());
+    return messages.count(ObligationState.VIOLATED) + messages.count(ObligationState.WAIVED);
   }
 }

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.history.Obligations.ObligationState;
 import org.ordeal.history.holds.AckTable;
 import org.ordeal.history.messages.MessageExposure;
 
@@ -251,6 +252,24 @@ public record Results(
         .map(Failure::recognition)
         .distinct()
         .toList();
+  }
+
+  /** Returns the number of messages that were lost where the configuration allows it. */
+  public long waivedLosses() {
+    return obligations
+        .only(count -> count.kind().isMessage() && count.reason().equals(AnomalyKind.LOST.id()))
+        .count(ObligationState.WAIVED);
+  }
+
+  /** Returns the number of acknowledged messages that were not read again from a master. */
+  public long missingMessages() {
+    long inRounds = proven.stream().mapToLong(FaultProof::messagesTaken).sum();
+    return Math.max(inRounds, messages.lost() + messages.unreadable())
+        + messages.undecided()
+        + followerOnly()
+        + failures.stream()
+            .mapToLong(one -> one.anomalies().getOrDefault(AnomalyKind.GONE_AFTER_RESTART, 0L))
+            .sum();
   }
 
   /** Returns how many acknowledged messages a follower serves and its leader does not. */

@@ -160,11 +160,9 @@ class EndedHarnessIT {
 
     assertThat(harness().exitValue()).as(said()).isEqualTo(2);
     assertThat(nodes()).isEmpty();
-    assertThat(matrix.resolve("plan.json")).exists();
-    assertThat(matrix.resolve("matrix.html")).exists();
-    assertThat(matrix.resolve("matrix.json"))
-        .content()
-        .contains("2 of 2 planned runs have not been carried out");
+    assertThat(matrix.resolve("policy.yaml")).exists();
+    assertThat(matrix.resolve("index.html")).content().contains("was interrupted");
+    assertThat(matrix.resolve("junit.xml")).content().contains("<error");
   }
 
   private Process harness() {

@@ -49,7 +49,7 @@ class GateRecipeChaosIT {
         policy,
         Files.readString(policy).replace("defaults: {", "defaults: {runtime: " + runtime + ", "));
 
-    assertThat(step(2, system, 1, only)).contains("These results are lacking");
+    assertThat(step(2, system, 1, only)).contains("Missing results");
     assertThat(step(3, system, 0, only)).contains("1 to go", "Not tested: ", "The gate is open");
     assertThat(step(3, system, 0, only)).doesNotContain("1 to go");
   }

@@ -88,7 +88,7 @@ public final class Figures {
     return switch (verdict) {
       case PASS -> "Pass";
       case FAIL -> "Fail";
-      case UNKNOWN -> "Inconclusive";
+      case UNKNOWN -> "Unknown";
     };
   }
 

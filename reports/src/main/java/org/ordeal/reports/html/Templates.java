@@ -56,9 +56,16 @@ public final class Templates {
         .defaultLocale(Locale.ROOT)
         .addEscapingStrategy(
             "markup", text -> escape(IN_MARKUP, Figures.brief(text, MAX_TEXT), ENTITIES))
+        .addEscapingStrategy("markdown", Templates::markdown)
         .defaultEscapingStrategy("markup")
         .extension(new Filters())
         .build();
+  }
+
+  /** Returns a text as one line in which nothing is Markdown or HTML. */
+  private static String markdown(String text) {
+    String line = Figures.brief(text, MAX_TEXT).replaceAll("\\R|" + MISLEADING, " ");
+    return line.replaceAll("[\\\\`*\\[\\]<>&|~#$@]|:(?=//)|(?<!\\p{Alnum})_", "\\\\$0");
   }
 
   private static String escape(Pattern special, String text, Map<String, String> entities) {

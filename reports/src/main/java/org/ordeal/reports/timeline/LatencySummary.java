@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.HdrHistogram.EncodableHistogram;
 import org.HdrHistogram.Histogram;
@@ -190,5 +191,15 @@ public final class LatencySummary {
                         histogram.getValueAtPercentile(99),
                         histogram.getMaxValue())));
     return points;
+  }
+
+  /** Returns a new histogram of the sends that were acknowledged after the warm-up. */
+  public Histogram acknowledgedSends() {
+    Histogram all = new Histogram(3);
+    for (Phase phase : List.of(Phase.BEFORE, Phase.DURING, Phase.AFTER)) {
+      LatencyTag tag = new LatencyTag("send", phase, hasOutcomes() ? OperationType.OK : null);
+      Optional.ofNullable(byTag.get(tag)).ifPresent(all::add);
+    }
+    return all;
   }
 }

@@ -23,6 +23,7 @@ import org.ordeal.history.settings.NodeNames;
 import org.ordeal.reports.Headline;
 import org.ordeal.reports.WritesAfterFault;
 import org.ordeal.reports.html.Figures;
+import org.ordeal.reports.summary.SummaryRow.RowStatus;
 import org.ordeal.verdict.program.ProgramResult;
 
 /**
@@ -59,36 +60,27 @@ public record EventResult(
 
   /** The classes of results, the worst news first. */
   public enum EventStatus {
-    FAILED("FAILED", "bad", Verdict.FAIL, "violated a guarantee"),
-    FAILED_UNTESTED(
-        "not tested",
-        "bad",
-        Verdict.FAIL,
-        "could not be tested, on a cluster that violated a guarantee"),
-    LOST("lost", "loss", Verdict.PASS, "lost messages, as these settings allow"),
+    FAILED(RowStatus.FAIL, "violated a guarantee"),
+    FAILED_UNTESTED(RowStatus.FAIL, "could not be tested, on a cluster that violated a guarantee"),
+    LOST(RowStatus.PASS_WITH_HARM, "lost messages, as these settings allow"),
     /** Nothing was lost this time, but the settings allow a loss, or a defect causes some. */
-    AT_RISK("at risk", "unsure", Verdict.PASS, "may lose messages"),
-    UNPROVEN("unproven", "plain", Verdict.UNKNOWN, "proved nothing"),
-    NOT_TRIED("not tested", "plain", Verdict.UNKNOWN, "could not be tested"),
-    KEPT("kept", "good", Verdict.PASS, ""),
+    AT_RISK(RowStatus.PASS_WITH_HARM, "may lose messages"),
+    UNPROVEN(RowStatus.UNKNOWN, "had an unknown result"),
+    NOT_TRIED(RowStatus.NOT_RUN, "could not be tested"),
+    KEPT(RowStatus.PASS, ""),
     /** The table of acknowledgements contradicts no guarantee. */
-    MEASURED("measured", "plain", Verdict.PASS, "");
+    MEASURED(RowStatus.PASS, "");
 
     /** The predicate of such events in a headline; empty if they are no news. */
     final String news;
 
-    public final String word;
-
-    /** The class of its colour on a page. */
-    public final String tone;
-
+    final RowStatus row;
     public final Verdict verdict;
 
-    EventStatus(String word, String tone, Verdict verdict, String news) {
+    EventStatus(RowStatus row, String news) {
       this.news = news;
-      this.word = word;
-      this.tone = tone;
-      this.verdict = verdict;
+      this.row = row;
+      this.verdict = row.verdict;
     }
   }
 
@@ -361,14 +353,8 @@ public record EventResult(
     return before.unsafe() && (safe() || (harmed && fewer));
   }
 
-  /** Returns the result in a line, and below it a line for each piece of advice. */
-  List<String> lines(String label) {
-    List<String> lines = new ArrayList<>();
-    lines.add(
-        "  %-22s %-9s %s%s"
-            .formatted(
-                label, outcome.word, messages(), writes.isEmpty() ? "" : "; " + producers()));
-    details().forEach(message -> lines.add(" ".repeat(35) + message));
-    return lines;
+  /** Returns what became of the messages and what producers saw, in a line. */
+  String text() {
+    return messages() + (writes.isEmpty() ? "" : "; " + producers());
   }
 }

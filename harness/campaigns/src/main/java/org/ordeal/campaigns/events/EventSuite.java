@@ -1,5 +1,7 @@
 package org.ordeal.campaigns.events;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +12,7 @@ import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,9 +39,10 @@ import org.ordeal.history.typed.History;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.ImpossibleException;
 import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.run.RunSpec.Servers;
 import org.ordeal.model.store.RunCost;
 import org.ordeal.model.store.RunDirectory;
-import org.ordeal.reports.html.Figures;
+import org.ordeal.reports.summary.SummaryRun;
 import org.ordeal.runner.plan.RunPlan;
 import org.ordeal.runner.run.Invocation;
 import org.ordeal.runner.run.RunOutcome;
@@ -57,15 +61,23 @@ public record EventSuite(Testbed testbed, Invocation invocation) {
    * The results of one configuration.
    *
    * @param events one for each event that was asked for
-   * @param table the table of acknowledgements and the exposure, as text; empty if not measured
+   * @param runs the whole runs, of which the events are rounds
    * @param cost as the first cluster with events measured it; null where none ran
    * @param program the effect of each event on the user's program, in order; empty without one
    */
   public record SuiteResult(
       List<EventResult> events,
-      List<String> table,
+      @JsonIgnore List<SummaryRun> runs,
       @Nullable RunCost cost,
       Map<TestEvent, ProgramResult> program) {
+
+    /** Returns the tables of acknowledgements, for the JSON. */
+    @JsonProperty
+    public List<String> table() {
+      return runs.stream()
+          .flatMap(run -> run.results().acknowledgements().lines().stream())
+          .toList();
+    }
 
     /** Returns each flow of the program with its lines for each event, and then its mistakes. */
     List<String> programLines() {
@@ -90,7 +102,7 @@ public record EventSuite(Testbed testbed, Invocation invocation) {
                 .unknown()
                 .forEach(
                     why ->
-                        notes.putIfAbsent(why, "unproven (%s): %s".formatted(event.title(), why)));
+                        notes.putIfAbsent(why, "unknown (%s): %s".formatted(event.title(), why)));
           });
       return Stream.concat(flows.values().stream().flatMap(List::stream), notes.values().stream())
           .toList();
@@ -113,7 +125,7 @@ public record EventSuite(Testbed testbed, Invocation invocation) {
                           ? EventResult.open(one.event(), EventStatus.UNPROVEN, why, "")
                           : one)
               .toList(),
-          table,
+          runs,
           cost,
           program);
     }
@@ -136,7 +148,7 @@ public record EventSuite(Testbed testbed, Invocation invocation) {
   public SuiteResult run(RunSpec cluster, Collection<TestEvent> events) {
     Map<TestEvent, EventResult> results = new EnumMap<>(TestEvent.class);
     List<RunOutcome> runs = new ArrayList<>();
-    List<String> table = new ArrayList<>();
+    Set<RunOutcome> all = new LinkedHashSet<>();
     Map<TestEvent, ProgramResult> program = new EnumMap<>(TestEvent.class);
     Map<Path, History> histories = new HashMap<>();
     List<Job<EventResult>> jobs = new ArrayList<>();
@@ -149,11 +161,10 @@ public record EventSuite(Testbed testbed, Invocation invocation) {
                 plan.request(),
                 invocation,
                 outcome -> {
+                  all.add(outcome.run());
                   // A cluster that has acknowledged nothing ends the test, whatever it was for.
                   if (event == TestEvent.ACKS && outcome.results().messages().acknowledged() > 0) {
-                    table.addAll(outcome.results().acknowledgements().lines());
-                    table.addAll(Figures.exposure(outcome.results().exposure()));
-                    table.forEach(testbed.output()::log);
+                    outcome.results().acknowledgements().lines().forEach(testbed.output()::log);
                   } else {
                     runs.add(outcome.run());
                     program(outcome, Collections.frequency(runs, outcome.run()) - 1)
@@ -184,7 +195,7 @@ public record EventSuite(Testbed testbed, Invocation invocation) {
     } catch (InterruptedException asked) {
       ended = "The test was interrupted.";
     } catch (EnvironmentException cannot) {
-      if (runs.isEmpty() && table.isEmpty()) {
+      if (all.isEmpty()) {
         throw cannot;
       }
       ended = String.valueOf(cannot.getMessage());
@@ -194,7 +205,7 @@ public record EventSuite(Testbed testbed, Invocation invocation) {
     }
     return new SuiteResult(
         List.copyOf(results.values()),
-        List.copyOf(table),
+        all.stream().map(run -> summarized(cluster.cluster(), run)).toList(),
         runs.isEmpty() ? null : RunCost.of(runs.getFirst().directory(), runs.getFirst().results()),
         program);
   }
@@ -250,7 +261,9 @@ public record EventSuite(Testbed testbed, Invocation invocation) {
     }
     result = result.despite(event.risks(plan)).named(plan.request().cluster().names());
     result = program == null ? result : result.with(program);
-    testbed.output().log(result.lines(event.title()).getFirst().strip());
+    testbed
+        .output()
+        .log("%s: %s: %s".formatted(result.outcome().row.word, event.title(), result.text()));
     return result;
   }
 
@@ -290,5 +303,14 @@ public record EventSuite(Testbed testbed, Invocation invocation) {
   private boolean mayFollow(RunOutcome last, Collection<ProgramResult> program) {
     boolean lasts = program.stream().map(ProgramResult::lasts).reduce(false, (_, later) -> later);
     return testbed.roundsBegun(last) > 0 && !(lasts && last.results().unrecovered().isEmpty());
+  }
+
+  private static SummaryRun summarized(Servers cluster, RunOutcome run) {
+    return new SummaryRun(
+        run.directory().path(),
+        cluster.topology().label(),
+        cluster.flush().property(),
+        cluster.runtime(),
+        run.results());
   }
 }

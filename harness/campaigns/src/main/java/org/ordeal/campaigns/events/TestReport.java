@@ -1,12 +1,10 @@
 package org.ordeal.campaigns.events;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.campaigns.events.EventResult.EventStatus;
 import org.ordeal.campaigns.events.EventSuite.SuiteResult;
@@ -14,11 +12,15 @@ import org.ordeal.history.Verdict;
 import org.ordeal.history.text.Plurals;
 import org.ordeal.model.store.RunCost;
 import org.ordeal.reports.html.Figures;
-import org.ordeal.reports.html.Templates;
+import org.ordeal.reports.summary.Summary;
+import org.ordeal.reports.summary.SummaryRow;
+import org.ordeal.reports.summary.SummaryRun;
+import org.ordeal.reports.summary.SummarySection;
+import org.ordeal.reports.summary.SummarySection.SectionStyle;
 import org.ordeal.verdict.program.ProgramResult.MessageFlow;
 
 /**
- * The answer of {@code ordeal test}, as text and as a page. Immutable.
+ * The answer of {@code ordeal test}: the results, and what a fix changes. Immutable.
  *
  * @param before the results of the settings as they are
  * @param diff the fix as a change of the user's files
@@ -171,52 +173,56 @@ public record TestReport(
     return tested.events().stream().mapToLong(EventResult::outageNanos).max().orElse(0);
   }
 
-  /** Returns the table of acknowledgements and the exposure, then the same with the fix. */
-  public List<String> table() {
-    return withFix(SuiteResult::table);
-  }
-
-  /** Returns what became of the messages of the user's program, then the same with the fix. */
-  public List<String> program() {
-    return withFix(SuiteResult::programLines);
-  }
-
-  private List<String> withFix(Function<SuiteResult, List<String>> part) {
-    List<String> lines = new ArrayList<>(part.apply(before));
-    if (after != null && !part.apply(after).isEmpty()) {
-      lines.add("With the fix:");
-      lines.addAll(part.apply(after));
+  /** Returns the answer for people; the store has the runs. */
+  public Summary summary(Path store) {
+    List<SummaryRun> runs = new ArrayList<>(before.runs());
+    for (SummaryRun run : after == null ? List.<SummaryRun>of() : after.runs()) {
+      runs.add(
+          new SummaryRun(
+              run.directory(),
+              run.cluster() + " with the fix",
+              run.flush(),
+              run.runtime(),
+              run.results()));
     }
-    return lines;
+    return new Summary(
+        subject.title,
+        verdict(),
+        headline(),
+        IntStream.range(0, before.events().size()).mapToObj(i -> row(i, store)).toList(),
+        runs,
+        List.of(
+            new SummarySection("Your program", SectionStyle.PREFORMATTED, before.programLines()),
+            new SummarySection(
+                "Your program, with the fix",
+                SectionStyle.PREFORMATTED,
+                after == null ? List.of() : after.programLines()),
+            new SummarySection(
+                "Mistakes in the files, and limits of this test",
+                SectionStyle.LIST,
+                subject.caveats),
+            new SummarySection(
+                "The change (your files are unchanged)", SectionStyle.PREFORMATTED, diff),
+            new SummarySection("Advice", SectionStyle.ADVICE, advice())));
   }
 
-  /** Returns the lines for a terminal. */
-  public List<String> lines() {
-    List<String> lines = new ArrayList<>(List.of(subject.title));
-    table().forEach(line -> lines.add("  " + line));
-    for (int i = 0; i < before.events().size(); i++) {
-      EventResult result = before.events().get(i);
-      lines.addAll(result.lines(result.event().title()));
-      lines.addAll(after == null ? List.of() : after.events().get(i).lines("  with the fix"));
+  /** Returns the row of an event. Its verdict is that of the settings as they are. */
+  private SummaryRow row(int event, Path store) {
+    EventResult now = before.events().get(event);
+    List<String> advice = new ArrayList<>(now.details());
+    List<String> reports = new ArrayList<>(List.of(now.report()));
+    if (after != null) {
+      EventResult fixed = after.events().get(event);
+      advice.add("with the fix: %s, %s".formatted(fixed.outcome().row.word, fixed.text()));
+      advice.addAll(fixed.details());
+      reports.add(fixed.report());
     }
-    lines.addAll(program());
-    lines.addAll(advice());
-    return lines;
-  }
-
-  /** Writes the page; its links to runs work if it lies directly in their store. */
-  public Path write(Path file) throws IOException {
-    EventStatus worst =
-        before.events().stream()
-            .filter(EventResult::unsafe)
-            .map(EventResult::outcome)
-            .sorted()
-            .findFirst()
-            .orElse(verdict() == Verdict.PASS ? EventStatus.KEPT : EventStatus.UNPROVEN);
-    long longest = Math.max(outage(before), after == null ? 0 : outage(after));
-    return Templates.write(
-        file,
-        "campaigns/events/test.html",
-        Map.of("test", this, "tone", worst.tone, "longest", Math.max(1, longest)));
+    List<Path> runs =
+        reports.stream()
+            .filter(page -> !page.isEmpty())
+            .map(page -> store.resolve(page).getParent())
+            .toList();
+    return new SummaryRow(
+        now.event().title(), "", now.outcome().row, now.text(), advice, List.of(), runs);
   }
 }

@@ -66,13 +66,14 @@ record AcceptedDefect(int line, String defectId, long messages, long anomalies, 
   static long messages(String id, JudgedRun run) {
     long own = 0;
     // The repetition of a spoiled run decides what this run could not read.
-    long others = run.waivedLosses() + (run.spoiled() ? run.results().messages().undecided() : 0);
+    long others =
+        run.results().waivedLosses() + (run.spoiled() ? run.results().messages().undecided() : 0);
     for (Failure failure : run.results().failures()) {
       long missing = count(failure, LOST, UNREADABLE, GONE_AFTER_RESTART);
       own += id(failure).equals(id) ? missing : 0;
       others += id(failure).equals(id) ? 0 : missing;
     }
-    return Math.max(own, run.missingMessages() - others);
+    return Math.max(own, run.results().missingMessages() - others);
   }
 
   /** Returns the anomalies of a defect in a run that follow from no missing message. */

@@ -153,12 +153,13 @@ record Admission(Policy policy, LocalDate today, BuildResults release, BuildResu
     long unexplained = tries.filter(own -> !own.isEmpty() && !byMachine(own)).count();
     Status status = repeated ? Status.OK : Status.UNMET;
     String message =
-        "The harness or its machine left a try inconclusive; "
+        "A run is unknown because of the harness or its machine; "
             + (repeated ? "it was repeated: " : "run it again: ");
     if (!byMachine(reasons) && (!spoiled(reasons) || unexplained >= Campaign.MAX_TRIES)) {
       status =
           reasons.stream().anyMatch(why -> why.kind() == NOT_SERVING) ? Status.FAIL : Status.UNMET;
-      message = "A try is inconclusive, and the broker may be the cause, so no other settles it: ";
+      message =
+          "A run is unknown, and the broker may be the cause, so a repetition cannot replace it: ";
     }
     message +=
         reasons.stream()

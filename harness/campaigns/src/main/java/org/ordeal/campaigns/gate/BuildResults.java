@@ -9,15 +9,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.ordeal.campaigns.gate.Work.WorkSpec;
 import org.ordeal.cluster.systems.Digests;
 import org.ordeal.explore.results.ExplorationResults;
 import org.ordeal.history.Results;
+import org.ordeal.history.Verdict;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.store.Documents;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.model.store.SpecFile;
 import org.ordeal.reports.ConformanceReport;
+import org.ordeal.reports.summary.SummaryRun;
 
 /**
  * All results of one build.
@@ -116,5 +119,20 @@ record BuildResults(
     String digest = SpecFile.digest(spec);
     return !mustRepeat(spec)
         && runs.stream().anyMatch(run -> run.stored().job().digest().equals(digest));
+  }
+
+  /** Returns the runs for a summary, without the unknown runs that a repetition has replaced. */
+  Stream<SummaryRun> summarized() {
+    return runs.stream()
+        .filter(
+            run -> !run.is(Verdict.UNKNOWN) || !run.spoiled() || unsettled.contains(run.stored()))
+        .map(
+            run ->
+                new SummaryRun(
+                    run.stored().path(),
+                    build.system() + ", " + run.info().topology(),
+                    run.info().flush().property(),
+                    run.info().runtime(),
+                    run.results()));
   }
 }

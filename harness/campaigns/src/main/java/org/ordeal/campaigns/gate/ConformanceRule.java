@@ -2,6 +2,7 @@ package org.ordeal.campaigns.gate;
 
 import static java.util.stream.Collectors.joining;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -147,5 +148,10 @@ record ConformanceRule(Scope scope, List<String> areas) implements PolicyRule {
     return open.isEmpty()
         ? Optional.empty()
         : Optional.of(build.work(number, scope, new OfConformance(open)));
+  }
+
+  @Override
+  public List<Path> evidence(BuildResults release) {
+    return List.copyOf(release.conformance().keySet());
   }
 }

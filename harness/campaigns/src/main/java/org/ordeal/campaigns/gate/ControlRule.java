@@ -2,6 +2,7 @@ package org.ordeal.campaigns.gate;
 
 import java.util.List;
 import org.ordeal.campaigns.gate.Gate.RuleResult;
+import org.ordeal.history.FaultProof;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.run.RunSpec;
 
@@ -53,17 +54,18 @@ record ControlRule(Scope scope, long runs, long lost) implements RunRule {
     long seen = controls.stream().mapToLong(this::lost).sum();
     return List.of(
         scope.atLeast("runs", controls.size(), runs, "runs of a positive control"),
-        scope.atLeast("lost", seen, lost, "messages lost where that is waived"));
+        scope.atLeast("lost", seen, lost, "messages lost where that is permitted"));
   }
 
   private long lost(JudgedRun run) {
-    long all = run.accepted().isPresent() ? run.waivedLosses() : run.results().messages().lost();
+    long all =
+        run.accepted().isPresent() ? run.results().waivedLosses() : run.results().messages().lost();
     long taken =
         scope.faults().stream()
             .flatMap(fault -> fault.in(run).stream())
             .flatMap(own -> run.overlapping(own).filter(p -> p.equals(own) || run.onlyArranges(p)))
             .distinct()
-            .mapToLong(JudgedRun::messagesTaken)
+            .mapToLong(FaultProof::messagesTaken)
             .sum();
     return scope.faults().isEmpty() ? all : Math.min(all, taken);
   }

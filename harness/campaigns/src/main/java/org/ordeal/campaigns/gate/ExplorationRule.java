@@ -2,12 +2,15 @@ package org.ordeal.campaigns.gate;
 
 import static org.ordeal.history.InconclusiveReason.byMachine;
 
+import com.google.common.collect.Maps;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.ordeal.campaigns.gate.Gate.RuleResult;
 import org.ordeal.campaigns.gate.Work.OfExploration;
 import org.ordeal.explore.results.ExplorationResults;
+import org.ordeal.explore.results.ExplorationSpec;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.Flush;
@@ -41,10 +44,18 @@ record ExplorationRule(Scope scope, long images) implements PolicyRule {
     return List.of(new RuleResult(enough.line(), enough.status(), message, null));
   }
 
+  @Override
+  public List<Path> evidence(BuildResults release) {
+    return List.copyOf(Maps.filterValues(release.explorations(), this::fits).keySet());
+  }
+
   private Stream<ExplorationResults> explorations(BuildResults release) {
-    return release.explorations().values().stream()
-        .filter(each -> each.subject().spec().require() != Requirement.NONE)
-        .filter(each -> scope.fits(each.subject().spec().configuration()));
+    return release.explorations().values().stream().filter(this::fits);
+  }
+
+  private boolean fits(ExplorationResults explored) {
+    ExplorationSpec spec = explored.subject().spec();
+    return spec.require() != Requirement.NONE && scope.fits(spec.configuration());
   }
 
   /** Returns whether an exploration has left nothing inconclusive. */

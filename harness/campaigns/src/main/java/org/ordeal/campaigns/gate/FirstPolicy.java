@@ -166,7 +166,7 @@ public final class FirstPolicy {
               ? 1
               : cluster.flush() == SYNC && cluster.topology().elects() ? 2 : 3;
       String name = "acks-%s-%s".formatted(cluster.topology(), cluster.flush());
-      Map<String, Object> table = rule("promises", name, stage, cluster);
+      Map<String, Object> table = rule("guarantees", name, stage, cluster);
       table.put("workload", HoldTrial.NAME);
       if (defects(cluster).contains("dledger-unsynced")) {
         table.put("quorum-exposure", "10s"); // The defect must not hide a build that never syncs.
@@ -300,7 +300,7 @@ public final class FirstPolicy {
 
   private Map<String, Object> trials(
       String name, int stage, Servers cluster, String workload, String faults) {
-    Map<String, Object> rule = rule("promises", name, stage, cluster);
+    Map<String, Object> rule = rule("guarantees", name, stage, cluster);
     rule.put("workload", workload);
     rule.put("faults", List.of(faults.split(",")));
     if (workload.equals("durability") && !faults.contains("cut-off-ahead")) {

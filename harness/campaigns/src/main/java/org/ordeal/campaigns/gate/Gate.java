@@ -1,5 +1,6 @@
 package org.ordeal.campaigns.gate;
 
+import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toSet;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
@@ -19,6 +20,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -34,6 +36,11 @@ import org.ordeal.history.Verdict;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.RunInfo;
 import org.ordeal.model.store.RunDirectory;
+import org.ordeal.reports.summary.Summary;
+import org.ordeal.reports.summary.SummaryRow;
+import org.ordeal.reports.summary.SummaryRun;
+import org.ordeal.reports.summary.SummarySection;
+import org.ordeal.reports.summary.SummarySection.SectionStyle;
 import org.ordeal.runner.run.Invocation;
 import org.ordeal.verdict.Judge;
 
@@ -72,6 +79,8 @@ public final class Gate {
    * @param useful those that can still open the gate: after a failure, only its comparison with the
    *     baseline
    * @param untested what the results say nothing about, a phrase each
+   * @param rows the same findings, by rule
+   * @param counted the runs behind the figures of the summary
    */
   public record GateResult(
       String policy,
@@ -83,7 +92,35 @@ public final class Gate {
       @JsonProperty("findings") List<RuleResult> ruleResults,
       List<Work> lacking,
       @JsonIgnore List<Work> useful,
-      List<String> untested) {}
+      List<String> untested,
+      List<SummaryRow> rows,
+      @JsonIgnore List<SummaryRun> counted) {
+
+    /** Returns the decision for people, with the headline for its verdict. */
+    public Summary summary(Function<Verdict, String> headline) {
+      Verdict verdict =
+          rows.stream()
+              .map(SummaryRow::verdict)
+              .reduce(open ? Verdict.PASS : Verdict.UNKNOWN, Verdict::and);
+      String subject =
+          judged.stream().map(build -> ": " + build.describe()).collect(joining("", policy, ""));
+      return new Summary(
+          subject,
+          verdict,
+          headline.apply(verdict),
+          rows,
+          counted,
+          List.of(
+              list("Missing results", lacking.stream().map(Work::describe)),
+              list("Baseline", comparedWith.stream().map(Build::describe)),
+              list("Other builds, left out", leftOut.stream().map(Build::describe)),
+              list("Not tested", untested.stream())));
+    }
+
+    private static SummarySection list(String title, Stream<String> lines) {
+      return new SummarySection(title, SectionStyle.LONG_LIST, lines.toList());
+    }
+  }
 
   /**
    * Systems whose present files tell the builds.
@@ -145,7 +182,28 @@ public final class Gate {
    */
   public GateResult decide(
       Path policyFile, List<Path> results, List<Path> baseline, List<String> builds) {
-    Policy policy = Policy.read(policyFile);
+    return decide(Policy.read(policyFile), results, baseline, builds, _ -> true);
+  }
+
+  /**
+   * Checks the scenarios of a policy, as a matrix does. This is no decision on a release: it
+   * ignores every run that no scenario specifies, such as a run with other settings.
+   */
+  public GateResult measure(Policy policy, List<Path> stores) {
+    Predicate<StoredRun> specified =
+        run ->
+            policy.rules().stream()
+                .anyMatch(rule -> rule instanceof ScenarioRule own && own.asksFor(run));
+    return decide(
+        policy, stores.stream().filter(Gate::hasResults).toList(), List.of(), List.of(), specified);
+  }
+
+  private GateResult decide(
+      Policy policy,
+      List<Path> results,
+      List<Path> baseline,
+      List<String> builds,
+      Predicate<StoredRun> wanted) {
     List<PolicyRule> rules =
         policy.only(part).stream()
             .sorted(Comparator.comparingInt(rule -> rule.scope().stage()))
@@ -159,12 +217,14 @@ public final class Gate {
     if (release != null
         && policy.rules().stream()
             .noneMatch(
-                d -> d instanceof GuaranteeRule && Scope.names(d.scope().system(), release))) {
+                d ->
+                    (d instanceof GuaranteeRule || d instanceof ScenarioRule)
+                        && Scope.names(d.scope().system(), release))) {
       throw new UsageException(
-          "No guarantee of %s is about %s. Remove 'system' from the entries of 'promises'."
-              .formatted(policyFile, release));
+          "No guarantee of %s is about %s. Remove 'system' from the entries of 'guarantees'."
+              .formatted(policy.name(), release));
     }
-    ResultStore store = ResultStore.below(results);
+    ResultStore store = ResultStore.below(results).only(wanted);
     ResultStore earlier =
         ResultStore.below(named.baseline() == null ? baseline : store.baselines());
     List<StoredRun> candidates = Build.only(builds, store.runs());
@@ -184,19 +244,24 @@ public final class Gate {
       ruleResults.addAll(admission.evaluate());
     }
     boolean alreadyFailed = ruleResults.stream().anyMatch(result -> result.status() == Status.FAIL);
+    List<RuleResult> admissions = List.copyOf(ruleResults);
+    RuleRows rows = new RuleRows();
     List<Work> lacking = new ArrayList<>();
     List<Work> comparisons = new ArrayList<>();
     for (int i = 0; i < subjects.size(); i++) {
       PolicyRule rule = rules.get(i);
       BuildResults now = Objects.requireNonNull(releases.get(subjects.get(i)));
       BuildResults before = Objects.requireNonNull(baselines.get(subjects.get(i)));
+      List<RuleResult> findings;
       if (now.build().digest().isEmpty() && now.build().runs() == 0 && !store.runs().isEmpty()) {
         String message =
             "no run is of this system. There are: %s.".formatted(Build.describe(store.runs()));
-        ruleResults.add(rule.scope().result("system", false, message));
+        findings = List.of(rule.scope().result("system", false, message));
       } else {
-        ruleResults.addAll(rule.evaluate(now, before));
+        findings = rule.evaluate(now, before);
       }
+      ruleResults.addAll(findings);
+      rows.add(rule, now, findings);
       List<Work> work =
           rule.lacking(
               i, now, named.baseline() == null ? BuildResults.NONE : before, alreadyFailed);
@@ -235,7 +300,9 @@ public final class Gate {
         List.copyOf(ruleResults),
         List.copyOf(lacking),
         List.copyOf(failed ? comparisons : lacking),
-        List.copyOf(untested));
+        List.copyOf(untested),
+        rows.with(admissions),
+        releases.values().stream().flatMap(BuildResults::summarized).toList());
   }
 
   /**
@@ -282,10 +349,10 @@ public final class Gate {
   /** Returns the named baseline, or else the build in its store. No run is in both. */
   private BuildResults baseline(BuildResults release, ResultStore earlier) {
     Set<RunInfo> own = release.runs().stream().map(JudgedRun::info).collect(toSet());
-    List<StoredRun> runs = earlier.runs().stream().filter(r -> !own.contains(r.info())).toList();
+    ResultStore others = earlier.only(run -> !own.contains(run.info()));
+    List<StoredRun> runs = others.runs();
     String system = named.baseline();
-    ResultStore others =
-        new ResultStore(runs, earlier.explorations(), earlier.conformance(), List.of());
+
     // Other runs of the release, in a store that is kept, must not take the earlier build's place.
     List<StoredRun> foreign = runs.stream().filter(run -> !release.build().made(run)).toList();
     if (system == null && Build.all(foreign).size() > 1) { // one may be a rejected candidate

@@ -24,7 +24,7 @@ import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.RunSpec;
 
 /**
- * A guarantee that must have been at stake often enough, and have held.
+ * A guarantee that must have passed enough trials.
  *
  * <p>A run is one cluster. A trial is one fault in a run that passed or whose harm is tolerated, as
  * {@link RequiredFault} defines it; if the rule names several faults, a run has as many trials as
@@ -206,14 +206,16 @@ record GuaranteeRule(
     }
     StringBuilder reasons = new StringBuilder();
     uncounted.forEach(
-        (why, times) -> reasons.append(". Not counted, " + counted(times, "time") + ": " + why));
+        (why, times) ->
+            reasons.append(" Not counted, %s: %s.".formatted(counted(times, "time"), why)));
 
     boolean held = counting.stream().allMatch(run -> run.is(Verdict.PASS));
     String what =
-        (held ? "trials that held" : "trials without a new failure")
+        (held ? "trials that passed" : "trials without a new failure")
             + (limits.onSpeed() ? " after a warm-up" : "")
             + properties(counting);
-    ruleResults.add(scope.atLeast("trials", trials, least.trials, what + reasons));
+    RuleResult enough = scope.atLeast("trials", trials, least.trials, what);
+    ruleResults.add(scope.result("trials", enough.held(), enough.message() + reasons));
     // One trial implies one of each.
     if (least.runs > 1) {
       ruleResults.add(scope.atLeast("runs", counting.size(), least.runs, "runs with such a trial"));

@@ -8,8 +8,6 @@ import static org.ordeal.history.InconclusiveReason.Kind.NOT_HEALED;
 import static org.ordeal.history.InconclusiveReason.Kind.TOO_SHORT;
 import static org.ordeal.history.InconclusiveReason.Kind.UNDECIDED_CHECK;
 import static org.ordeal.history.Obligations.ObligationState.SATISFIED;
-import static org.ordeal.history.Obligations.ObligationState.VIOLATED;
-import static org.ordeal.history.Obligations.ObligationState.WAIVED;
 
 import java.util.ArrayList;
 import java.util.Collection;
@@ -19,12 +17,10 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.ordeal.campaigns.gate.Gate.RuleResult;
-import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.FaultProof;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.InconclusiveReason;
-import org.ordeal.history.MessageCounts;
 import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.holds.AckTable.AckCell;
@@ -98,7 +94,7 @@ record JudgedRun(StoredRun stored, Results results, Optional<Status> accepted) {
                     && own.startNanos() <= record(other).lastNanos());
   }
 
-  /** Returns whether a fault only prepared the stake of another fault. */
+  /** Returns whether a fault only prepared the precondition of another fault. */
   boolean onlyArranges(FaultProof proof) {
     return record(proof).stakes().isEmpty()
         && overlapping(proof).anyMatch(other -> !record(other).stakes().isEmpty());
@@ -117,7 +113,8 @@ record JudgedRun(StoredRun stored, Results results, Optional<Status> accepted) {
     reasons.removeIf(why -> down && OF_NODES_THAT_STAY_DOWN.contains(why.kind()));
     Consumer<String> undecided = why -> reasons.add(new InconclusiveReason(UNDECIDED_CHECK, why));
     if (!down && results.messages().undecided() > 0) {
-      undecided.accept(results.messages().undecided() + " acknowledged messages are undecided");
+      undecided.accept(
+          results.messages().undecided() + " acknowledged messages have an unknown outcome");
     }
     for (CheckResult check : results.checks().values()) {
       boolean told = reasons.stream().anyMatch(why -> why.message().equals(check.inconclusive()));
@@ -156,38 +153,12 @@ record JudgedRun(StoredRun stored, Results results, Optional<Status> accepted) {
                         && all.stream().allMatch(one -> one.anomaly().explanation() != null));
   }
 
-  /** Returns the number of messages that were lost where the configuration allows it. */
-  long waivedLosses() {
-    return results
-        .obligations()
-        .only(count -> count.kind().isMessage() && count.reason().equals(AnomalyKind.LOST.id()))
-        .count(WAIVED);
-  }
-
-  /** Returns the number of acknowledged messages that were not read again from a master. */
-  long missingMessages() {
-    MessageCounts messages = results.messages();
-    long inRounds = results.proven().stream().mapToLong(JudgedRun::messagesTaken).sum();
-    return Math.max(inRounds, messages.lost() + messages.unreadable())
-        + messages.undecided()
-        + results.followerOnly()
-        + results.failures().stream()
-            .mapToLong(one -> one.anomalies().getOrDefault(AnomalyKind.GONE_AFTER_RESTART, 0L))
-            .sum();
-  }
-
   /** Returns the name of each fault under which a guarantee was violated. */
   List<String> failedFaults() {
     return results.proven().stream()
         .filter(proof -> proof.verdict() == Verdict.FAIL)
         .map(FaultProof::fault)
         .toList();
-  }
-
-  /** Returns the number of messages that a fault took, whether that was waived or not. */
-  static long messagesTaken(FaultProof proof) {
-    var messages = proof.exposed().only(count -> count.kind().isMessage());
-    return messages.count(VIOLATED) + messages.count(WAIVED);
   }
 
   /** Returns why the run does not show that a guarantee is kept; empty if it does. */
@@ -207,7 +178,8 @@ record JudgedRun(StoredRun stored, Results results, Optional<Status> accepted) {
     Guarantee guarantee = info().criteria().guarantee();
     boolean mayLose = tolerated.contains(Tolerance.WAIVED) && !guarantee.waived();
     if (!guarantee.keeps() && !mayLose) {
-      return Optional.of("no guarantee was at stake (%s)".formatted(info().guarantee()));
+      return Optional.of(
+          "the settings permit a loss under these faults (%s)".formatted(info().guarantee()));
     }
     // What a system does not guarantee of offsets or transactions takes nothing from its messages.
     Waivers waivers = Waivers.of(info(), results.faults());
@@ -230,7 +202,9 @@ record JudgedRun(StoredRun stored, Results results, Optional<Status> accepted) {
     if (unmeasured && info().configuration().sync() && results.messages().acknowledged() > 0) {
       return Optional.of(exposure.notMeasured() + " ('tolerate: [unmeasured]' would count it)");
     }
-    return (mayLose || accepted.isPresent() ? results.messages().undecided() : missingMessages())
+    return (mayLose || accepted.isPresent()
+                ? results.messages().undecided()
+                : results.missingMessages())
             > 0
         ? Optional.of("not every acknowledged message was read again")
         : Optional.empty();

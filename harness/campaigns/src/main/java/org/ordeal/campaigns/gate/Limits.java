@@ -189,7 +189,7 @@ record Limits(
           return unmet(key, "the exposure was not measured: %s.".formatted(exposure.notMeasured()));
         }
         // The judge has ruled on the messages that a fault took.
-        if (times.never() > run.missingMessages()) {
+        if (times.never() > run.results().missingMessages()) {
           return unmet(
               key,
               "%s never reached %s.".formatted(counted(times.never(), "message"), times.disks()));

@@ -6,10 +6,13 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.ordeal.history.Note.NoteKind;
 import org.ordeal.model.failure.UsageException;
+import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.store.SpecFile;
 
 /**
  * The conditions of a release. Immutable.
@@ -19,7 +22,7 @@ import org.ordeal.model.failure.UsageException;
  * @param known failures that do not close the gate
  * @param omitted what the author has left out, for the summary
  */
-record Policy(
+public record Policy(
     String name,
     List<PolicyRule> rules,
     List<NoteKind> notes,
@@ -31,7 +34,7 @@ record Policy(
    *
    * @throws UsageException if it is missing or is not a valid policy
    */
-  static Policy read(Path path) {
+  public static Policy read(Path path) {
     try {
       return parse(path.toString(), Files.readString(path));
     } catch (NoSuchFileException e) {
@@ -43,6 +46,16 @@ record Policy(
   }
 
   static Policy parse(String file, String text) {
+    return parse(file, text, name -> SpecFile.read(Path.of(file).resolveSibling(name)));
+  }
+
+  /**
+   * Reads the text of a policy.
+   *
+   * @param specs gives the specification that an entry of {@code scenarios} names
+   * @throws UsageException if it is not a valid policy
+   */
+  public static Policy parse(String file, String text, Function<String, RunSpec> specs) {
     PolicyEntry policy =
         PolicyEntry.parse(
             file,
@@ -51,20 +64,27 @@ record Policy(
                 "name",
                 "defaults",
                 "omitted",
+                "guarantees",
                 "promises",
+                "scenarios",
                 "controls",
                 "explorations",
                 "conformance",
                 "notes",
                 "known"));
     List<PolicyRule> rules = new ArrayList<>();
-    rules(policy, "promises", GuaranteeRule.KEYS)
+    // Earlier versions wrote 'promises'.
+    Stream.of("guarantees", "promises")
+        .flatMap(key -> rules(policy, key, GuaranteeRule.KEYS))
         .map(GuaranteeRule::of)
         .flatMap(GuaranteeRule::parts)
         .forEach(rules::add);
+    policy
+        .entries("scenarios", "rule", ScenarioRule.KEYS)
+        .forEach(entry -> rules.add(ScenarioRule.of(entry, specs)));
     if (rules.isEmpty()) {
       throw policy.error(
-          "The policy asks for no guarantee under 'promises', so it would let everything pass.");
+          "The policy asks for no guarantee under 'guarantees', so it would let everything pass.");
     }
     rules(policy, "controls", ControlRule.KEYS).map(ControlRule::of).forEach(rules::add);
     rules(policy, "explorations", ExplorationRule.KEYS)

@@ -1,5 +1,6 @@
 package org.ordeal.campaigns.gate;
 
+import java.nio.file.Path;
 import java.util.List;
 import org.ordeal.campaigns.gate.Gate.RuleResult;
 
@@ -11,6 +12,9 @@ interface PolicyRule {
 
   /** Returns the results that the rule is about. */
   Scope scope();
+
+  /** Returns the directories of the results that the rule is about. */
+  List<Path> evidence(BuildResults release);
 
   /** Returns a result for each thing that the rule asks for. */
   List<RuleResult> evaluate(BuildResults release, BuildResults baseline);

@@ -99,7 +99,7 @@ final class Regression {
       harm.merge("unrecovered" + cause, (long) failure.unrecovered().size(), Long::sum);
     }
     run.failedFaults().forEach(fault -> harm.merge("failures under " + fault, 1L, Long::sum));
-    harm.put("missing messages", run.missingMessages() - run.results().followerOnly());
+    harm.put("missing messages", run.results().missingMessages() - run.results().followerOnly());
     harm.put("messages on a slave only", run.results().followerOnly());
     return harm;
   }

@@ -184,7 +184,7 @@ record RequiredFault(
    */
   Optional<String> shortfall(FaultProof proof, long groupSize, boolean elects) {
     if (!proof.hadStake()) {
-      return Optional.of("too little was at stake under the fault");
+      return Optional.of("the precondition of the fault was not met");
     }
     if (proof.groupSize() != groupSize) {
       return Optional.of("the group's size was %d, not %d".formatted(proof.groupSize(), groupSize));

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
-import org.ordeal.campaigns.matrix.MatrixDirectory;
+import java.util.function.Predicate;
 import org.ordeal.explore.results.ExplorationResults;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.AuditInfo;
@@ -22,8 +22,8 @@ import org.ordeal.reports.ConformanceReport;
 /**
  * The results at or below some directories, however deep, in order of their paths.
  *
- * @param runs of a matrix, only its {@link MatrixDirectory#evidence}. Audits judge no build, and
- *     runs of mutants and known bugs are broken on purpose: these are left out
+ * @param runs without audits, which judge no build, and without runs of mutants and known bugs,
+ *     which are broken on purpose
  * @param baselines the directories that {@link Work} for a baseline has filled; not searched
  */
 record ResultStore(
@@ -48,7 +48,7 @@ record ResultStore(
         throw new UsageException("There is no run at %s.".formatted(path));
       }
       try {
-        find(path.toRealPath(), true, found, baselines);
+        find(path.toRealPath(), found, baselines);
       } catch (IOException e) {
         throw new UsageException("Cannot read the runs of %s: %s.".formatted(path, e), e);
       }
@@ -67,6 +67,11 @@ record ResultStore(
         baselines);
   }
 
+  ResultStore only(Predicate<StoredRun> wanted) {
+    return new ResultStore(
+        runs.stream().filter(wanted).toList(), explorations, conformance, baselines);
+  }
+
   boolean isEmpty() {
     return runs.isEmpty() && explorations.isEmpty() && conformance.isEmpty();
   }
@@ -79,30 +84,17 @@ record ResultStore(
     return documents;
   }
 
-  private static void find(Path directory, boolean runs, Set<Path> found, List<Path> baselines)
+  private static void find(Path directory, Set<Path> found, List<Path> baselines)
       throws IOException {
-    boolean run = Files.exists(directory.resolve(RUN));
-    if (runs || !run) {
-      found.add(directory);
-    }
-    if (run) {
+    found.add(directory);
+    if (Files.exists(directory.resolve(RUN))) {
       return; // what is below are the stores of its brokers
-    }
-    MatrixDirectory matrix = new MatrixDirectory(directory);
-    boolean chooses = Files.isDirectory(directory.resolve("entries")) && matrix.plan().isPresent();
-    if (chooses) {
-      if (matrix.runs().isEmpty()) {
-        throw new UsageException("The matrix %s has no run yet.".formatted(directory));
-      }
-      for (Path chosen : matrix.evidence()) {
-        found.add(chosen.toRealPath());
-      }
     }
     for (Path next : FileTree.directories(directory)) {
       if (next.endsWith(BASELINE)) {
         baselines.add(next);
       } else if (!brokenOnPurpose(next)) {
-        find(next, runs && !chooses, found, baselines);
+        find(next, found, baselines);
       }
     }
   }

@@ -1,5 +1,6 @@
 package org.ordeal.campaigns.gate;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -46,6 +47,11 @@ interface RunRule extends PolicyRule {
    */
   default Optional<Double> regression() {
     return Optional.empty();
+  }
+
+  @Override
+  default List<Path> evidence(BuildResults release) {
+    return release.runs(scope()).stream().map(run -> run.stored().path()).toList();
   }
 
   @Override

@@ -178,23 +178,29 @@ record Scope(
   /** Returns a result about a key of the rule. */
   RuleResult result(String key, boolean held, String message) {
     return new RuleResult(
-        entry.line(key), held ? Status.OK : Status.UNMET, describe() + ": " + message, null);
+        entry.line(key),
+        held ? Status.OK : Status.UNMET,
+        Character.toUpperCase(message.charAt(0)) + message.substring(1),
+        null);
   }
 
   /** Returns the result on a number that must be reached. */
   RuleResult atLeast(String key, long found, long wanted, String what) {
-    return result(key, found >= wanted, "%d of at least %d %s.".formatted(found, wanted, what));
+    return result(key, found >= wanted, "%s: %d (%d required).".formatted(what, found, wanted));
   }
 
   String describe() {
     String configuration =
-        Stream.of(workload, Optional.of(system).filter(s -> !s.isEmpty()), topology, flush, runtime)
+        Stream.of(
+                workload,
+                Optional.of(system).filter(s -> !s.isEmpty()),
+                topology,
+                flush.map(Flush::property),
+                runtime)
             .flatMap(Optional::stream)
             .map(String::valueOf)
-            .collect(joining(" "));
+            .collect(joining(", "));
     String under = faults.stream().map(String::valueOf).collect(joining(", "));
-    return (name().isEmpty() ? "" : name() + ": ")
-        + (configuration.isEmpty() ? "any run" : configuration)
-        + (under.isEmpty() ? "" : " under " + under);
+    return (configuration + (under.isEmpty() ? "" : " under " + under)).strip();
   }
 }

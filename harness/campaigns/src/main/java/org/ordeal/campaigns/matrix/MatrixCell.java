@@ -2,10 +2,8 @@ package org.ordeal.campaigns.matrix;
 
 import java.util.Arrays;
 import java.util.List;
-import org.ordeal.campaigns.Testbed;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Topology;
-import org.ordeal.model.run.FaultRequest;
 
 /**
  * One configuration under one fault.
@@ -32,11 +30,6 @@ public record MatrixCell(Topology topology, Flush flush, String fault) {
   /** Returns the faults that are injected together, as {@code --faults} takes them. */
   public List<String> faultArgs() {
     return Arrays.asList(fault.split("\\+"));
-  }
-
-  /** Returns whether its brokers run on fault disks. */
-  public boolean needsFaultDisks() {
-    return Testbed.needsFaultDisks(FaultRequest.parse(faultArgs()));
   }
 
   @Override

@@ -3,19 +3,24 @@ package org.ordeal.campaigns.matrix;
 import static org.ordeal.history.FaultTraits.Trait.FILLS_DISK;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.LongStream;
-import org.ordeal.campaigns.Job;
+import java.util.stream.Stream;
 import org.ordeal.campaigns.Testbed;
+import org.ordeal.campaigns.gate.Policy;
 import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.cluster.Systems;
 import org.ordeal.history.FaultTraits;
-import org.ordeal.history.Results;
-import org.ordeal.history.Results.Failure;
+import org.ordeal.history.Note.NoteKind;
 import org.ordeal.history.Schedule;
-import org.ordeal.history.Verdict;
 import org.ordeal.model.configuration.SystemTraits.Behaviour;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.ImpossibleException;
@@ -24,116 +29,87 @@ import org.ordeal.model.run.FaultRequest;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.run.RunSpec.Servers;
 import org.ordeal.model.store.Documents;
-import org.ordeal.model.store.RunCost;
-import org.ordeal.model.store.RunDirectory;
 import org.ordeal.model.store.SpecFile;
 import org.ordeal.runner.plan.FaultCatalogue;
 import org.ordeal.runner.plan.GivenProperties;
 import org.ordeal.runner.plan.RunPlan;
 import org.ordeal.runner.plan.ScheduleFile;
 import org.ordeal.runner.plan.Timetable;
-import org.ordeal.runner.run.Invocation;
+import org.yaml.snakeyaml.Yaml;
 
 /**
- * The specifications of the cells of a matrix, and the entries for their outcomes.
+ * The specifications of the cells of a matrix, and the policy that asks for them.
  *
  * @param common what all runs share; a cell replaces its topology, flush mode, faults and seed
- * @param directory the matrix's
+ * @param hardened whether brokers acknowledge only what two of them have
+ * @param ownCluster whether the cluster of {@code common} is the user's, and keeps its size
  */
-public record MatrixSpecs(RunSpec common, MatrixSettings settings, Path directory) {
+public record MatrixSpecs(RunSpec common, boolean hardened, boolean ownCluster) {
+  /** Name of the policy in the directory of a matrix. */
+  public static final String POLICY = "policy.yaml";
 
   /**
-   * Returns a line that is equal for matrices whose runs may be summed up together.
+   * Writes a policy with a scenario for each cell, and the specifications that it names. A cell
+   * that may lose messages must lose some: otherwise nothing shows that its faults were strong
+   * enough.
    *
-   * @param version of Ordeal
-   * @param harness see {@link Testbed#harnessDigest}
+   * @param seeds runs of each cell, at least 1
+   * @param system is asked once the first cell is planned
+   * @return that policy, with the secrets that the files do not have
+   * @throws UsageException for an unknown name, or if the system can have no cell; nothing is
+   *     written then
    */
-  public String configuration(SystemUnderTest sut, String version, String harness) {
-    Servers cluster = common.cluster();
-    String size =
-        "%d x %d brokers, %d NameServers, files %.16s, "
-            .formatted(
-                cluster.groups(),
-                cluster.nodes(),
-                cluster.nameServers(),
-                Documents.digest(cluster.files()));
-    return "%s (sha256 %.16s), %s settings, %s, load %s, rate %s, recovery %s, %s runtime, ordeal %s (sha256 %.16s), Java %d"
-        .formatted(
-            sut.name(),
-            sut.digest(),
-            (settings.like().isEmpty() ? "" : size) + settings.label(),
-            common.load().workload(),
-            common.load().time(),
-            Objects.toString(
-                    common.load().rate(), common.load().full() ? "of the workload" : "modest")
-                + (common.load().measuresSpeed() ? " after a warm-up" : ""),
-            common.faults().recovery(),
-            common.cluster().runtime(),
-            version,
-            harness,
-            Runtime.version().feature());
-  }
-
-  /**
-   * Returns the runs of every cell for some seeds.
-   *
-   * @throws UsageException where a name is unknown, before anything runs: a cell is left out only
-   *     where the system or the cluster cannot have it
-   */
-  public List<MatrixRun> runs(List<MatrixCell> cells, int seeds) {
-    for (MatrixCell cell : cells) {
+  public Policy write(
+      Path directory, List<MatrixCell> cells, int seeds, Supplier<SystemUnderTest> system) {
+    Map<String, RunSpec> files = new HashMap<>();
+    List<Object> rules = new ArrayList<>();
+    Set<String> omitted = new LinkedHashSet<>();
+    for (MatrixCell cell : new LinkedHashSet<>(cells)) {
       try {
-        var _ = plan(cell, common.seed());
+        List<RunPlan> plans =
+            LongStream.range(0, seeds).mapToObj(i -> plan(cell, common.seed() + i)).toList();
+        plans.forEach(plan -> plan.check(system.get()));
+        rules.add(rule(cell, plans, files));
       } catch (ImpossibleException leftOut) {
-        // Its entries will say so.
+        omitted.add(cell.topology() + ": " + leftOut.getMessage());
       }
     }
-    return LongStream.range(common.seed(), common.seed() + seeds)
-        .boxed()
-        .flatMap(seed -> cells.stream().map(cell -> new MatrixRun(cell, seed)))
-        .toList();
-  }
-
-  /**
-   * Returns the job of a run; for a cell that the system cannot have, one that only says so.
-   *
-   * @param command the user's arguments
-   */
-  public Job<MatrixEntry> job(
-      MatrixRun run, MatrixPlan matrix, SystemUnderTest system, List<String> command) {
-    try {
-      RunPlan plan = plan(run.cell(), run.seed());
-      plan.check(system);
-      return Job.ofRun(
-          "%s, seed %d".formatted(run.cell(), run.seed()),
-          plan.request(),
-          new Invocation(command, directory.resolve("runs")),
-          outcome -> entry(matrix, run.cell(), plan, outcome.run().directory(), outcome.results()));
-    } catch (ImpossibleException leftOut) {
-      return Job.of(
-          "",
-          run,
-          () -> MatrixEntry.leftOut(matrix, settings, run, String.valueOf(leftOut.getMessage())));
+    if (rules.isEmpty()) {
+      throw new UsageException("No cell of this matrix can run. " + String.join(" ", omitted));
     }
+    Map<String, Object> policy = new LinkedHashMap<>();
+    policy.put("name", "matrix of " + common.load().workload() + (hardened ? ", hardened" : ""));
+    policy.put("scenarios", rules);
+    policy.put("notes", Stream.of(NoteKind.values()).map(NoteKind::label).toList());
+    policy.put("omitted", List.copyOf(omitted));
+    String text = new Yaml().dump(policy);
+    files.forEach((name, spec) -> SpecFile.write(directory.resolve(name), spec));
+    Documents.saveText(directory.resolve(POLICY), text);
+    return Policy.parse(POLICY, text, name -> Objects.requireNonNull(files.get(name)));
   }
 
-  /**
-   * Returns the reason of a round. For a failure, it stores and names the round's own
-   * specification.
-   */
-  private String reason(RunPlan plan, RunDirectory run, Results results) {
-    if (results.verdict() != Verdict.FAIL) {
-      return results.reason();
+  /** Returns the entry of a cell in the policy, and adds the files that it names. */
+  private static Map<String, Object> rule(
+      MatrixCell cell, List<RunPlan> plans, Map<String, RunSpec> files) {
+    List<String> names = new ArrayList<>();
+    for (RunPlan plan : plans) {
+      // As one round, so that one cluster meets all faults of the cell.
+      RunSpec spec =
+          plan.schedule().faults().isEmpty()
+              ? plan.request()
+              : Timetable.join(List.of(plan.schedule())).in(plan.request());
+      names.add("specs/%.16s.json".formatted(SpecFile.digest(spec)));
+      files.put(names.getLast(), spec);
     }
-    Path file = run.file("spec-%.8s.json".formatted(SpecFile.digest(plan.request())));
-    SpecFile.write(file, plan.request());
-    return "%s %s To repeat it alone, give this file of the matrix to 'ordeal run --spec': %s"
-        .formatted(String.join(" ", results.recognition()), results.reason(), relative(file))
-        .strip();
-  }
-
-  private String relative(Path path) {
-    return directory.toAbsolutePath().normalize().relativize(path).toString();
+    Map<String, Object> rule = new LinkedHashMap<>();
+    rule.put("name", cell.fault());
+    rule.put("topology", cell.topology().label());
+    rule.put("flush", cell.flush().label());
+    rule.put("specs", names);
+    if (!plans.stream().allMatch(plan -> plan.guarantee().keeps())) {
+      rule.put("lost", 1);
+    }
+    return rule;
   }
 
   /**
@@ -173,36 +149,12 @@ public record MatrixSpecs(RunSpec common, MatrixSettings settings, Path director
     return schedule.equals(plan.schedule()) ? plan : Testbed.plan(request.withSchedule(schedule));
   }
 
-  MatrixEntry entry(
-      MatrixPlan matrix, MatrixCell cell, RunPlan plan, RunDirectory run, Results results) {
-    return new MatrixEntry(
-        matrix.system(),
-        matrix.configuration(),
-        settings.label(),
-        cell,
-        plan.request().seed(),
-        plan.guarantee().keeps(),
-        results.verdict(),
-        reason(plan, run, results),
-        results.messages().acknowledged(),
-        results.messages().lost() + results.messages().unreadable(),
-        results.followerOnly(),
-        results.unrecovered().size(),
-        relative(run.path()),
-        RunCost.of(run, results),
-        results.failures().stream()
-            .map(Failure::known)
-            .map(known -> known == null ? "new" : known.id())
-            .distinct()
-            .toList());
-  }
-
   private RunSpec request(MatrixCell cell, long seed) {
     // One controller alone could not fail over.
     int nameServers = cell.topology() == Topology.CONTROLLER ? 3 : 1;
-    Map<String, String> given = settings.properties();
+    Map<String, String> given = common.cluster().properties();
     Servers cluster =
-        settings.like().isEmpty()
+        !ownCluster
             ? Servers.of(cell.topology(), cell.flush()).withNameServers(nameServers)
             : common.cluster();
     return common
@@ -210,7 +162,7 @@ public record MatrixSpecs(RunSpec common, MatrixSettings settings, Path director
             cluster
                 .withRuntime(common.cluster().runtime())
                 .withProperties(
-                    settings.hardened() ? GivenProperties.hardened(cell.topology(), given) : given))
+                    hardened ? GivenProperties.hardened(cell.topology(), given) : given))
         .withFaults(FaultRequest.parse(cell.faultArgs()), common.load().time())
         .withSeed(seed);
   }

@@ -7,7 +7,7 @@ defaults: GENERATED
 
 # The workload acknowledgements tests what a cluster waits for before it says OK. The other rules ask for
 # trials: faults that met a state which recovery must handle. Raise 'trials' when the gate works for you.
-promises: GENERATED
+guarantees: GENERATED
   # With --baseline: latency, retries and outage are at most 1.5 times those of the baseline.
   # - {topology: single, flush: sync, slowdown: 1.5}
 

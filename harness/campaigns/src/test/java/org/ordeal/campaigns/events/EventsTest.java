@@ -43,6 +43,7 @@ import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.run.RunSpec.Servers;
 import org.ordeal.model.store.Documents;
 import org.ordeal.model.store.RunDirectory;
+import org.ordeal.reports.summary.SummaryWriter;
 import org.ordeal.runner.plan.RunPlan;
 import org.ordeal.runner.plan.Timetable;
 import org.ordeal.verdict.Judge;
@@ -99,7 +100,7 @@ class EventsTest {
     EventResult result = result(TestEvent.KILL, verdict, lost, guaranteed);
 
     assertThat(result.outcome()).isEqualTo(outcome);
-    assertThat(String.join("\n", result.lines("x"))).contains(text);
+    assertThat(printed(report(false, result))).contains(text);
     assertThat(report(false, result).verdict()).isEqualTo(verdict);
   }
 
@@ -137,7 +138,7 @@ class EventsTest {
         new TestReport(first.subject(), first.before(), first.fix(), List.of(), after);
 
     assertThat(both.verdict()).isEqualTo(Verdict.FAIL);
-    assertThat(String.join("\n", both.lines()))
+    assertThat(printed(both))
         .contains("No broker started.", "The cost is not known")
         .doesNotContain("longest outage");
   }
@@ -156,24 +157,22 @@ class EventsTest {
     TestReport first = report(false, result(TestEvent.KILL, Verdict.PASS, 21, false));
     SuiteResult after =
         new SuiteResult(
-            List.of(result(TestEvent.KILL, Verdict.PASS, 0, true)),
-            List.of("OK is sent after"),
-            null,
-            Map.of());
+            List.of(result(TestEvent.KILL, Verdict.PASS, 0, true)), List.of(), null, Map.of());
     TestReport both =
         new TestReport(first.subject(), first.before(), first.fix(), List.of("+a=b"), after);
 
     assertThat(first.advice()).containsExactly("To keep more: a=b.  Try it: ordeal test --fix");
-    assertThat(both.write(store.resolve("test.html")))
+    assertThat(new SummaryWriter(both.summary(store)).write(store))
         .content()
         .contains(
             "&lt;title&gt;",
             "The fix helped: with a=b, missing acknowledged messages fell from 21 to 0",
-            "OK is sent after",
             "lost none of",
-            "./r/x.html",
+            "href=\"./r\"",
             "no outage was measured");
-    assertThat(first.write(store.resolve("test.html"))).content().doesNotContain("with the fix");
+    assertThat(new SummaryWriter(first.summary(store)).write(store))
+        .content()
+        .doesNotContain("with the fix");
     assertThat(Documents.text(both)).contains("\"verdict\"", "\"headline\"");
   }
 
@@ -215,8 +214,8 @@ class EventsTest {
             Map.of(),
             seen,
             "");
-    assertThat(stall.lines("").getFirst()).endsWith(end);
-    assertThat(stall.lines("").getLast()).contains("82 [REJECTREQUEST]system busy");
+    assertThat(stall.text()).endsWith(end);
+    assertThat(stall.details().getLast()).contains("82 [REJECTREQUEST]system busy");
   }
 
   @ParameterizedTest
@@ -269,7 +268,7 @@ class EventsTest {
   private static TestReport report(boolean broken, EventResult... results) {
     return new TestReport(
         new TestedCluster("<title>", "ordeal test", broken, List.of("A caveat.")),
-        new SuiteResult(List.of(results), List.of("OK is sent after"), null, Map.of()),
+        new SuiteResult(List.of(results), List.of(), null, Map.of()),
         new Fix(Map.of("a", "b")),
         List.of(),
         null);
@@ -310,25 +309,19 @@ class EventsTest {
 
     assertThat(lucky.despite(TestEvent.KILL.risks(Testbed.plan(hardened)))).isEqualTo(lucky);
     assertThat(
-            String.join(
-                " ", lucky.despite(TestEvent.POWER_ALL.risks(Testbed.plan(hardened))).lines("")))
-        .contains("at risk", "(truncated-synced)");
+            printed(
+                report(false, lucky.despite(TestEvent.POWER_ALL.risks(Testbed.plan(hardened))))))
+        .contains("can lose some", "(truncated-synced)");
   }
 
   @Test
   void shouldProveNoRolloutOfStoresWithoutVolumes() {
     SuiteResult kill =
         new SuiteResult(
-            List.of(result(TestEvent.KILL, Verdict.PASS, 0, true)),
-            List.of("OK is sent after"),
-            null,
-            Map.of());
+            List.of(result(TestEvent.KILL, Verdict.PASS, 0, true)), List.of(), null, Map.of());
     SuiteResult restart =
         new SuiteResult(
-            List.of(result(TestEvent.RESTART, Verdict.PASS, 0, true)),
-            List.of("OK is sent after"),
-            null,
-            Map.of());
+            List.of(result(TestEvent.RESTART, Verdict.PASS, 0, true)), List.of(), null, Map.of());
 
     assertThat(kill.withoutVolumes().verdict()).isEqualTo(Verdict.PASS);
     assertThat(restart.withoutVolumes().verdict()).isEqualTo(Verdict.UNKNOWN);
@@ -365,9 +358,7 @@ class EventsTest {
             List.of());
     EventResult result =
         EventResult.of(TestEvent.KILL, round(verdict, lost, refused), true, true, "");
-    assertThat(result.lines("master killed").getFirst())
-        .contains("not tested")
-        .doesNotContain("FAILED", "took over");
+    assertThat(result.text()).contains("not seen to happen").doesNotContain("took over");
     assertThat(report(false, result).verdict()).isEqualTo(verdict);
   }
 
@@ -411,5 +402,9 @@ class EventsTest {
                 .judge(CheckBudget.standard())
                 .violations())
         .contains("never-delivered");
+  }
+
+  private static String printed(TestReport report) {
+    return String.join("\n", new SummaryWriter(report.summary(Path.of("store"))).lines());
   }
 }

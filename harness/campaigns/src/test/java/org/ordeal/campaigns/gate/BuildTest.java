@@ -51,7 +51,7 @@ class BuildTest {
     assertThat(decision.open()).isFalse();
     assertThat(decision.runs()).isEqualTo(1);
     assertThat(decision.ruleResults())
-        .anySatisfy(f -> assertThat(f.message()).contains("1 of at least 3 runs"));
+        .anySatisfy(f -> assertThat(f.message()).contains("such a trial: 1 (3 required)"));
     assertThat(decision.judged())
         .singleElement()
         .satisfies(

@@ -7,11 +7,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -21,11 +18,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.ordeal.campaigns.gate.Gate.GateResult;
 import org.ordeal.campaigns.gate.Gate.RuleResult;
-import org.ordeal.campaigns.matrix.FakeCell;
-import org.ordeal.campaigns.matrix.MatrixCell;
-import org.ordeal.campaigns.matrix.MatrixEntry;
-import org.ordeal.campaigns.matrix.MatrixPlan;
-import org.ordeal.campaigns.matrix.MatrixRun;
 import org.ordeal.explore.check.ImageAnomaly;
 import org.ordeal.explore.results.ExplorationResults;
 import org.ordeal.explore.results.ExplorationResults.ExploredBroker;
@@ -52,7 +44,6 @@ import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.store.Documents;
-import org.ordeal.model.store.RunDirectory;
 
 class GateTest {
   private static final String POLICY =
@@ -238,7 +229,7 @@ class GateTest {
 
     assertThat(refusals(POLICY))
         .singleElement()
-        .satisfies(f -> assertThat(f.message()).contains("inconclusive"));
+        .satisfies(f -> assertThat(f.message()).contains("is unknown"));
   }
 
   @ParameterizedTest
@@ -259,7 +250,7 @@ class GateTest {
 
     assertThat(refusals(POLICY))
         .anyMatch(result -> result.message().contains("has no history"))
-        .anyMatch(result -> result.message().contains("1 of at least 2 runs"));
+        .anyMatch(result -> result.message().contains("such a trial: 1 (2 required)"));
   }
 
   @Test
@@ -272,7 +263,7 @@ class GateTest {
         .writeTo(other);
 
     assertThat(refusals(POLICY, other))
-        .anyMatch(f -> f.message().contains("0 of at least 1 messages lost"));
+        .anyMatch(f -> f.message().contains("permitted: 0 (1 required)"));
   }
 
   /**
@@ -305,111 +296,9 @@ class GateTest {
         .anySatisfy(
             result ->
                 assertThat(result.message())
-                    .contains("0 of at least 1 trials")
+                    .contains(": 0 (1 required)")
                     .contains("Not counted, 10 times")
                     .contains("--require none"));
-  }
-
-  /** A run that proved nothing and was done again stays on disk, and counts no more. */
-  @Test
-  void shouldWeighOfAMatrixOnlyTheRunsThatCount() throws IOException {
-    run().seed(4).spoiled().writeTo(store);
-    List<Path> counting;
-    try (Stream<Path> runs = Files.list(store)) {
-      counting = runs.filter(run -> !verdict(run).equals(Verdict.UNKNOWN)).toList();
-    }
-
-    List<MatrixRun> planned = new ArrayList<>();
-    MatrixCell cell = new MatrixCell(Topology.DLEDGER, Flush.SYNC, "kill");
-    for (int seed = 0; seed < counting.size(); seed++) {
-      planned.add(new MatrixRun(cell, seed));
-    }
-    MatrixPlan plan = new MatrixPlan("reference", "same", planned, 1, 1);
-    try {
-      FakeCell.execute(
-          store, (of, seed) -> entry(of, seed, counting.get((int) seed)), line -> {}, plan);
-    } catch (InterruptedException e) {
-      throw new IOException(e);
-    }
-
-    assertThat(decide(POLICY).open()).isTrue();
-    Path matrixDirectory = store;
-    store = directory; // 'ordeal matrix' writes into a directory of the store
-    assertThat(decide(POLICY).open()).isTrue();
-    store = matrixDirectory;
-    Files.delete(store.resolve("plan.json"));
-    assertThat(decide(POLICY).open()).as("as runs that nobody has chosen from").isFalse();
-  }
-
-  @ParameterizedTest
-  @CsvSource({"aa11, FAIL, false", "aa11, UNKNOWN, true", "00ff, FAIL, true"})
-  void shouldCloseForAFailureOfThisBuildThatAMatrixHasSetAside(
-      String digest, Verdict verdict, boolean open) throws Exception {
-    FakeRun earlier = run().system("reference", digest, "2026-11-01T00:00:00Z").seed(4);
-    Path aside = earlier.spoiled().verdict(verdict, 0).writeTo(store);
-    matrix("other", 1, (of, seed) -> entry("other", of, seed, aside, verdict));
-    matrix("same", 3, (of, seed) -> entry(of, seed, store.resolve("run000" + seed)));
-
-    assertThat(decide(POLICY).open()).isEqualTo(open);
-  }
-
-  /** The seeds 3 and 4 are rounds of one cluster, and the second is run again. */
-  @ParameterizedTest
-  @EnumSource(names = {"UNKNOWN", "FAIL"})
-  void shouldForgetAnInconclusiveSeriesOnceItsOpenRoundsWereRepeated(Verdict whole)
-      throws Exception {
-    Path series = run().seed(4).spoiled().verdict(whole, 0).writeTo(store);
-    Path again = run().seed(5).writeTo(store);
-    matrix(
-        "same",
-        5,
-        (of, seed) ->
-            entry(
-                "same",
-                of,
-                seed,
-                seed < 3 ? store.resolve("run000" + seed) : series,
-                seed < 4 ? Verdict.PASS : Verdict.UNKNOWN));
-    assertThat(decide(POLICY).open()).isFalse();
-
-    matrix("same", 5, (of, seed) -> entry(of, seed, again));
-    assertThat(decide(POLICY).open()).isEqualTo(whole == Verdict.UNKNOWN);
-  }
-
-  private void matrix(String configuration, int seeds, FakeCell trial) throws InterruptedException {
-    MatrixCell cell = new MatrixCell(Topology.DLEDGER, Flush.SYNC, "kill");
-    var runs = IntStream.range(0, seeds).mapToObj(seed -> new MatrixRun(cell, seed)).toList();
-    FakeCell.execute(
-        store, trial, line -> {}, new MatrixPlan("reference", configuration, runs, 1, 1));
-  }
-
-  private MatrixEntry entry(MatrixCell cell, long seed, Path run) {
-    return entry("same", cell, seed, run, Verdict.PASS);
-  }
-
-  private MatrixEntry entry(
-      String configuration, MatrixCell cell, long seed, Path run, Verdict verdict) {
-    String path = store.relativize(run).toString();
-    return new MatrixEntry(
-        "reference",
-        configuration,
-        "default",
-        cell,
-        seed,
-        true,
-        verdict,
-        "",
-        600,
-        0,
-        0L,
-        0,
-        path,
-        null,
-        List.of());
-  }
-
-  private static Verdict verdict(Path run) {
-    return RunDirectory.existing(run).readResults().verdict();
   }
 
   /** A run that is left out in silence may be the one that failed. */
@@ -509,12 +398,12 @@ class GateTest {
 
   @ParameterizedTest
   @CsvSource({
-    "runs: 2,            runs: 3,            7, '2 of at least 3 runs'",
-    "seeds: 2,           seeds: 9,           8, '2 of at least 9 different seeds'",
-    "acknowledged: 1000, acknowledged: 9000, 9, '1200 of at least 9000'",
+    "runs: 2,            runs: 3,            7, 'such a trial: 2 (3 required)'",
+    "seeds: 2,           seeds: 9,           8, 'seeds: 2 (9 required)'",
+    "acknowledged: 1000, acknowledged: 9000, 9, 'messages: 1200 (9000 required)'",
     "unavailability: 5s, unavailability: 800ms, 10, '900.0 ms (median of 2 runs, 900.0 ms at most), the limit 800.0 ms'",
-    "lost: 1,            lost: 8,           15, '7 of at least 8 messages lost'",
-    "faults: [kill],     faults: [pause],    7, '0 of at least 2 runs'",
+    "lost: 1,            lost: 8,           15, 'permitted: 7 (8 required)'",
+    "faults: [kill],     faults: [pause],    7, 'such a trial: 0 (2 required)'",
     "unavailability: 5s, bound: 0.05,       10, '0 of 2 trials failed. With 95 % confidence, fewer than 77.7 % of such trials fail. The limit is 5.0 %.'",
   })
   void shouldNameTheLineThatIsNotMet(String from, String to, int line, String message)
@@ -535,7 +424,7 @@ class GateTest {
     }
 
     assertThat(refusals(POLICY, copies))
-        .anySatisfy(f -> assertThat(f.message()).contains("1 of at least 2 runs"));
+        .anySatisfy(f -> assertThat(f.message()).contains("such a trial: 1 (2 required)"));
   }
 
   @Test
@@ -562,20 +451,6 @@ class GateTest {
 
   private List<RuleResult> refusals(String policy, Path runs) throws IOException {
     return decide(policy, runs).ruleResults().stream().filter(result -> !result.held()).toList();
-  }
-
-  @Test
-  void shouldNotLetAMatrixRepeatAwayWhatTheBrokerLeftInconclusive() throws Exception {
-    Path stalled =
-        run()
-            .seed(4)
-            .verdict(Verdict.UNKNOWN, 0)
-            .inconclusive(InconclusiveReason.Kind.NOT_SERVING, "Stalled.")
-            .writeTo(store);
-    matrix("same", 1, (of, seed) -> entry("same", of, seed, stalled, Verdict.UNKNOWN));
-    matrix("same", 3, (of, seed) -> entry(of, seed, store.resolve("run000" + seed)));
-
-    assertThat(refusals(POLICY)).extracting(RuleResult::status).containsExactly(Status.FAIL);
   }
 
   @ParameterizedTest

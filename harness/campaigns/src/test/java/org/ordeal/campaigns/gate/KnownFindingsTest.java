@@ -77,7 +77,7 @@ class KnownFindingsTest {
         arguments(powerLoss(3).failed(AnomalyKind.NEVER_DELIVERED, 1), "no known finding"),
         arguments(powerLoss(3).failed(AnomalyKind.NEVER_DELIVERED, 1), "violated: Wrong. Not"),
         arguments(down().failedWithoutAnAnomaly(), "no known finding"),
-        arguments(powerLoss(3).undecided(7), "7 acknowledged messages are undecided"),
+        arguments(powerLoss(3).undecided(7), "7 acknowledged messages have an unknown outcome"),
         arguments(powerLoss(3).inconclusive("It was saturated."), "It was saturated."),
         arguments(powerLoss(3).checked(cutShort), "log: Its time was used up."),
         arguments(down().inconclusive(InconclusiveReason.Kind.INCOMPLETE_HISTORY, "Cut."), "Cut."));

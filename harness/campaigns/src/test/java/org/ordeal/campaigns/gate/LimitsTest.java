@@ -59,7 +59,7 @@ class LimitsTest {
   @Test
   void shouldAskForOrdinaryTrialsBesideALimitOnSpeed() throws IOException {
     Path runs = write(new Random(1), 1, "runs");
-    assertThat(unmet("p99: 1s")).singleElement().asString().contains("0 of at least 1 trials");
+    assertThat(unmet("p99: 1s")).singleElement().asString().contains(": 0 (1 required)");
 
     new FakeRun().seed(99).writeTo(runs);
     assertThat(unmet("p99: 1s")).isEmpty();

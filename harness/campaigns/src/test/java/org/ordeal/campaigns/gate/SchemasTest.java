@@ -63,11 +63,18 @@ class SchemasTest {
   void shouldHaveTheKeysOfThePolicyParser() throws IOException {
     JsonNode policy = new ObjectMapper().readTree(schema("policy")).get("properties");
     Map.of(
-            "promises", GuaranteeRule.KEYS,
-            "controls", ControlRule.KEYS,
-            "explorations", ExplorationRule.KEYS,
-            "conformance", ConformanceRule.KEYS,
-            "known", AcceptedDefect.KEYS)
+            "guarantees",
+            GuaranteeRule.KEYS,
+            "scenarios",
+            ScenarioRule.KEYS,
+            "controls",
+            ControlRule.KEYS,
+            "explorations",
+            ExplorationRule.KEYS,
+            "conformance",
+            ConformanceRule.KEYS,
+            "known",
+            AcceptedDefect.KEYS)
         .forEach(
             (list, keys) ->
                 assertThat(policy.at("/" + list + "/items/properties").properties())
@@ -95,7 +102,7 @@ class SchemasTest {
   @ValueSource(
       strings = {"", "{trial: 1}", "{runs: 0}", "{bound: 1}", "{p99: 5}", "{properties: a}"})
   void shouldRefuseThePoliciesThatTheParserRefuses(String rule) throws IOException {
-    String text = "promises: [" + rule + "]";
+    String text = "guarantees: [" + rule + "]";
     assertThatThrownBy(() -> Policy.parse("p", text)).isInstanceOf(UsageException.class);
     assertThat(errors("policy", text)).isNotEmpty();
   }

@@ -90,10 +90,10 @@ class StoredRunsTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "application-never-counts   | OK   | 1 of at least 1 trials",
+        "application-never-counts   | OK   | : 1 (1 required)",
         "baseline-other-bug         | FAIL | no evidence of the same cause",
         "explore-drops-broken-feature | FAIL | Even without a crash",
-        "separated-master           | OK   | 1 of at least 1 trials",
+        "separated-master           | OK   | : 1 (1 required)",
         "known-swallows-new-bug     | FAIL | no known finding",
         "no-fail-over-is-no-failure | FAIL | A fail-over did not happen",
         "retry-until-green          | FAIL | starved-1"

@@ -97,13 +97,13 @@ class TrialsTest {
             stayed),
         arguments("flush: sync", run().unmeasured(), "no key was found"),
         arguments("faults: kill", run("kill").nodes(1), "size was 1, not 3"),
-        arguments("tolerate: waived", run("kill").require("none", false), "no guarantee"),
+        arguments("tolerate: waived", run("kill").require("none", false), "permit a loss"),
         arguments("tolerate: 'known, old'", run("kill").lost(1, 1), "did not pass"),
         arguments(
-            "faults: kill-ahead", run("kill").hitting(FaultTarget.LEADER, LEADER), "kill-ahead"),
+            "faults: kill-ahead", run("kill").hitting(FaultTarget.LEADER, LEADER), "passed: 0"),
         arguments("faults: kill, nodes: 5", run("kill"), "size was 3, not 5"),
         arguments("topology: dledger", run().nodes(1), "size was 1, not 3"),
-        arguments("faults: kill", run("kill").withNothingAtStake(), "too little was at stake"),
+        arguments("faults: kill", run("kill").withNothingAtStake(), "precondition"),
         arguments("faults: kill", run("kill").undecided(12), "not every acknowledged message"),
         arguments(
             "faults: kill",
@@ -117,7 +117,7 @@ class TrialsTest {
       throws IOException {
     run.writeTo(directory.resolve("store"));
 
-    assertThat(unmet(rule)).contains("0 of at least 1 trials").contains(why);
+    assertThat(unmet(rule)).contains(": 0 (1 required)").contains(why);
   }
 
   @Test
@@ -125,7 +125,7 @@ class TrialsTest {
     run(Collections.nCopies(59, "kill").toArray(String[]::new)).writeTo(directory.resolve("store"));
 
     assertThat(unmet("faults: kill, trials: 59, bound: 0.05")).isEmpty();
-    assertThat(unmet("faults: kill, runs: 2")).contains("1 of at least 2 runs");
+    assertThat(unmet("faults: kill, runs: 2")).contains("such a trial: 1 (2 required)");
     assertThat(unmet("faults: kill, bound: 0.04"))
         .contains("fewer than 5.0 % of such trials fail if trials on one cluster are independent")
         .contains("otherwise, fewer than 95.0 % of such runs (1 run)");
@@ -135,7 +135,7 @@ class TrialsTest {
   void shouldCountAsManyTrialsAsTheRarestFaultHas() throws IOException {
     run("kill", "kill", "partition", "kill").writeTo(directory.resolve("store"));
 
-    assertThat(unmet("faults: [kill, partition], trials: 2")).contains("1 of at least 2 trials");
+    assertThat(unmet("faults: [kill, partition], trials: 2")).contains(": 1 (2 required)");
   }
 
   private String unmet(String rule) throws IOException {

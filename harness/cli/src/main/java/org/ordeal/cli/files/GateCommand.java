@@ -1,16 +1,10 @@
 package org.ordeal.cli.files;
 
-import static org.ordeal.history.text.Plurals.counted;
-
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -19,11 +13,10 @@ import org.ordeal.campaigns.Shard;
 import org.ordeal.campaigns.gate.FirstPolicy;
 import org.ordeal.campaigns.gate.Gate;
 import org.ordeal.campaigns.gate.Gate.GateResult;
-import org.ordeal.campaigns.gate.Gate.RuleResult;
-import org.ordeal.campaigns.gate.Status;
 import org.ordeal.campaigns.gate.Work;
 import org.ordeal.cli.console.Console;
 import org.ordeal.cli.console.Subcommand;
+import org.ordeal.cli.console.SummaryOutput;
 import org.ordeal.cli.kubernetes.ShardOptions;
 import org.ordeal.cli.kubernetes.ShardOptions.PodWork;
 import org.ordeal.cli.kubernetes.ShardOptions.ShardResult;
@@ -31,8 +24,8 @@ import org.ordeal.cli.options.LikeOption;
 import org.ordeal.cli.options.StoreOption;
 import org.ordeal.cli.options.SystemOptions;
 import org.ordeal.cluster.Systems;
+import org.ordeal.history.Verdict;
 import org.ordeal.kubernetes.job.PodMain;
-import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.RunSpec.Servers;
@@ -49,6 +42,7 @@ import picocli.CommandLine.Parameters;
     name = "gate",
     description = {
       "Decides by a policy whether a build may be released.",
+      "Writes index.html, junit.xml and summary.md into the store, whatever the outcome.",
       "Exit code: 0 the gate is open; 1 it is closed, and the output says why; 2 interrupted; 64 the"
           + " policy or a run is missing or corrupt."
     },
@@ -115,7 +109,7 @@ public final class GateCommand extends Subcommand {
   @Option(
       names = "--summary",
       paramLabel = "FILE",
-      description = "Append the decision to a Markdown file.")
+      description = "Also append the summary to this Markdown file.")
   @Nullable Path summary;
 
   @Mixin ShardOptions kubernetes;
@@ -124,7 +118,15 @@ public final class GateCommand extends Subcommand {
   boolean json;
 
   @Override
-  public Integer call() throws IOException {
+  public Integer call() {
+    Console console = Console.of(spec, json);
+    SummaryOutput output = new SummaryOutput(console, store.path(), summary);
+    return init || kubernetes.prints()
+        ? execute(console, output)
+        : output.around(() -> execute(console, output));
+  }
+
+  private int execute(Console console, SummaryOutput output) {
     if (system == null && (run || (init && like.files.isEmpty()))) {
       throw new UsageException(
           "Name the build to test, as in --system dist:DIR or --system reference.");
@@ -144,7 +146,6 @@ public final class GateCommand extends Subcommand {
     if (init) {
       return init();
     }
-    Console console = Console.of(spec, json);
     Map<String, String> digests = new HashMap<>();
     Gate gate =
         new Gate(
@@ -156,32 +157,31 @@ public final class GateCommand extends Subcommand {
                             name, _ -> Systems.resolve(name, console::log).digest())))
             .only(only);
     if (!run) {
-      return print(decide(gate)).number();
+      return print(decide(gate), output).number();
     }
     if (asJob) {
-      return inPods(gate, console);
+      return inPods(gate, console, output);
     }
     Shard share = Shard.parse(shard == null ? "1/1" : shard);
-    return console.interruptible(
-        "The gate was interrupted. The same command continues.",
-        () -> {
-          Gate.complete(
-              () -> keepGoing ? decide(gate).lacking() : decide(gate).useful(),
-              share,
-              console.testbed().showing(console.progress()),
-              new Invocation(commandLine(), store.path()));
+    return output.run(
+        () -> decide(gate),
+        keepGoing ? GateResult::lacking : GateResult::useful,
+        share,
+        new Invocation(commandLine(), store.path()),
+        decision -> {
           if (shard == null) {
-            return print(decide(gate));
+            return print(decision, output);
           }
-          console.summary(
+          String done =
               "Shard %s is done, and decides nothing: run 'ordeal gate' on the stores of all shards."
-                  .formatted(shard));
+                  .formatted(shard);
+          output.print(decision.summary(GateCommand::headline).unfinished(done));
           return ExitCode.PASS;
         });
   }
 
   /** Lets pods make the results, and judges them here. */
-  private int inPods(Gate gate, Console console) {
+  private int inPods(Gate gate, Console console, SummaryOutput output) {
     // Pods know nothing of the results that are here, so they may make any that the policy demands.
     List<Work> all = gate.decide(policy, List.of(), List.of(), builds).lacking();
     return kubernetes.run(
@@ -195,7 +195,14 @@ public final class GateCommand extends Subcommand {
             List.of(kubernetes.share(), "--store=" + PodMain.RESULTS)),
         shards -> {
           ExitCode made = ShardOptions.worst(shards.stream().map(ShardResult::exitCode));
-          return made == ExitCode.PASS ? print(decide(gate)) : made;
+          if (made == ExitCode.PASS) {
+            return print(decide(gate), output);
+          }
+          output.print(
+              decide(gate)
+                  .summary(GateCommand::headline)
+                  .unfinished("Not finished: a pod did not complete its share."));
+          return made;
         });
   }
 
@@ -233,67 +240,19 @@ public final class GateCommand extends Subcommand {
     return gate.decide(policy, paths, storedBaseline(), builds);
   }
 
-  private ExitCode print(GateResult decision) {
-    List<String> lines = new ArrayList<>();
-    decision.judged().forEach(build -> lines.add("Judged: " + build.describe()));
-    decision.leftOut().forEach(build -> lines.add("Left out: " + build.describe()));
-    decision.comparedWith().forEach(build -> lines.add("Compared with: " + build.describe()));
-    decision.ruleResults().stream()
-        .sorted(Comparator.comparing(RuleResult::status))
-        .forEach(result -> lines.add(line(result)));
-
-    decision.untested().forEach(what -> lines.add("Not tested: " + what));
-    if (!decision.lacking().isEmpty()) {
-      lines.add(
-          "These results are lacking; --run %smakes them:"
-              .formatted(decision.useful().equals(decision.lacking()) ? "" : "--keep-going "));
-      decision.lacking().forEach(work -> lines.add("  " + work.describe()));
+  private ExitCode print(GateResult decision, SummaryOutput output) {
+    ExitCode code = output.print(decision.summary(GateCommand::headline));
+    if (json) {
+      out().println(Documents.tree(decision));
     }
-    String conclusion = conclusion(decision);
-    out()
-        .println(
-            json
-                ? Documents.tree(decision).toString()
-                : String.join("\n", lines) + "\n" + conclusion);
-    out().flush();
-    if (summary != null) {
-      // In an indented block, no text of a broker is Markdown or HTML.
-      String block = (conclusion + "\n\n" + String.join("\n", lines)).indent(4);
-      String text =
-          "## Ordeal: the gate is %s\n\n%s\n".formatted(decision.open() ? "open" : "closed", block);
-      try {
-        Files.writeString(summary, text, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
-      } catch (IOException e) {
-        throw new EnvironmentException("%s cannot be written: %s.".formatted(summary, e), e);
-      }
-    }
-    return decision.open() ? ExitCode.PASS : ExitCode.VIOLATED;
+    return code == ExitCode.PASS ? code : ExitCode.VIOLATED;
   }
 
-  private String line(RuleResult result) {
-    String status = result.status().name();
-    return "%-5s %s: %s%s"
-        .formatted(
-            result.held() ? status.toLowerCase(Locale.ROOT) : status,
-            result.line() > 0 ? policy + ":" + result.line() : policy,
-            result.message(),
-            result.run() == null ? "" : " [" + result.run() + "]");
-  }
-
-  private static String conclusion(GateResult decision) {
-    return "The gate is %s: %s, %s%s%s%s%s."
-        .formatted(
-            decision.open() ? "open" : "closed",
-            decision.policy(),
-            counted(decision.runs(), "run"),
-            count(decision, Status.FAIL, "failure"),
-            count(decision, Status.UNMET, "unmet rule"),
-            count(decision, Status.KNOWN, "known failure"),
-            count(decision, Status.OLD, "old failure"));
-  }
-
-  private static String count(GateResult decision, Status status, String thing) {
-    long count = decision.ruleResults().stream().filter(each -> each.status() == status).count();
-    return count == 0 ? "" : ", " + counted(count, thing);
+  private static String headline(Verdict verdict) {
+    return switch (verdict) {
+      case PASS -> "The gate is open: every rule that was asked for passed.";
+      case FAIL -> "The gate is closed: this build has a failure.";
+      case UNKNOWN -> "The gate is closed: the results do not show that every rule is met.";
+    };
   }
 }

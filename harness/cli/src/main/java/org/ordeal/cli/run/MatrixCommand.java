@@ -1,47 +1,42 @@
 package org.ordeal.cli.run;
 
-import com.sun.management.OperatingSystemMXBean;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Supplier;
 import org.ordeal.campaigns.Shard;
 import org.ordeal.campaigns.Testbed;
+import org.ordeal.campaigns.gate.Gate;
+import org.ordeal.campaigns.gate.Gate.GateResult;
+import org.ordeal.campaigns.gate.Policy;
 import org.ordeal.campaigns.matrix.MatrixCell;
-import org.ordeal.campaigns.matrix.MatrixDirectory;
-import org.ordeal.campaigns.matrix.MatrixPlan;
-import org.ordeal.campaigns.matrix.MatrixRun;
-import org.ordeal.campaigns.matrix.MatrixSession;
-import org.ordeal.campaigns.matrix.MatrixSettings;
 import org.ordeal.campaigns.matrix.MatrixSpecs;
-import org.ordeal.campaigns.matrix.MatrixSummary;
 import org.ordeal.cli.console.Console;
 import org.ordeal.cli.console.Subcommand;
-import org.ordeal.cli.console.Version;
+import org.ordeal.cli.console.SummaryOutput;
 import org.ordeal.cli.kubernetes.ShardOptions;
 import org.ordeal.cli.kubernetes.ShardOptions.PodWork;
-import org.ordeal.cli.kubernetes.ShardOptions.ShardResult;
 import org.ordeal.cli.options.LikeOption;
 import org.ordeal.cli.options.SizeOptions;
 import org.ordeal.cli.options.StoreOption;
 import org.ordeal.cli.options.SystemOptions;
 import org.ordeal.cli.options.TrialOptions;
-import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.cluster.Systems;
+import org.ordeal.history.Verdict;
 import org.ordeal.kubernetes.job.PodMain;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.failure.UsageException;
+import org.ordeal.model.run.FaultRequest;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.run.RunSpec.Servers;
 import org.ordeal.model.store.Documents;
+import org.ordeal.runner.run.Invocation;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -52,22 +47,18 @@ import picocli.CommandLine.Parameters;
     name = "matrix",
     description = {
       "Measures losses for every topology, flush mode and fault.",
-      "An interrupted matrix continues when the same command is called again.",
-      "Exit code: 0 every guarantee held and every waived loss was seen; 1 a guarantee was violated; 2"
-          + " a cell is inconclusive, saw no loss although one is allowed, or was not run."
+      "Writes a policy with one rule for each cell, and runs it as the gate does. An interrupted matrix continues when the same command is called again.",
+      "Exit code: 0 pass; 1 fail; 2 a cell is unknown, saw no loss although one is permitted, or was not run."
     },
     footer = {
       "  ordeal matrix --system reference --seeds 3",
       "  ordeal matrix --system rocketmq:5.5.1 --kubernetes ordeal --shards 8",
       "  ordeal matrix --shard 2/4 --store shard2",
-      "  ordeal matrix --merge shard1,shard2,shard3,shard4 --store whole",
-      "  ordeal matrix --store whole --page grid.html"
+      "  ordeal matrix --merge shard1,shard2,shard3,shard4 --store whole"
     })
 public final class MatrixCommand extends Subcommand {
 
   private static final String MATRIX = "matrix";
-  private static final int PROCESSORS_OF_A_CLUSTER = 4;
-  private static final long MEMORY_OF_A_CLUSTER = 3L << 30;
 
   @Parameters(
       paramLabel = "WORKLOAD",
@@ -151,15 +142,9 @@ public final class MatrixCommand extends Subcommand {
       names = "--shard",
       paramLabel = "I/N",
       defaultValue = "1/1",
-      description = "This machine's share of the runs. Default: ${DEFAULT-VALUE}.")
-  private String shard;
-
-  @Option(
-      names = "--parallel",
-      paramLabel = "N",
       description =
-          "Clusters at once. Default: one for each four processors and 3 GiB, at least 1.")
-  private @Nullable Integer parallel;
+          "This machine's share of the runs. A shard exits with 0 unless a run fails; --merge decides. Default: ${DEFAULT-VALUE}.")
+  private String shard;
 
   @Option(
       names = "--merge",
@@ -170,31 +155,25 @@ public final class MatrixCommand extends Subcommand {
               + " have, the worst outcome counts.")
   private List<Path> merge = List.of();
 
-  @Option(
-      names = "--page",
-      paramLabel = "FILE",
-      description =
-          "Run nothing: compare all configurations measured in --store, as a coloured grid in HTML.")
-  private @Nullable Path page;
-
   @Mixin private ShardOptions kubernetes;
 
-  @Option(names = "--json", description = "Print matrix.json to standard output at the end.")
+  @Option(names = "--json", description = "Print the results as one JSON object, as the gate does.")
   private boolean json;
 
   @Override
-  public Integer call() throws IOException {
+  public Integer call() {
     Path directory = store.directory(MATRIX);
     Console console = Console.of(spec, json || kubernetes.prints());
-    MatrixSession session =
-        new MatrixSession(console.testbed(), new MatrixDirectory(directory), json, Instant.now());
+    SummaryOutput output = new SummaryOutput(console, directory, null);
+    return kubernetes.prints()
+        ? execute(directory, console, output)
+        : output.around(() -> execute(directory, console, output));
+  }
+
+  private int execute(Path directory, Console console, SummaryOutput output) {
     boolean asJob = kubernetes.asked(spec);
-    if (page != null) {
-      Documents.saveText(page, MatrixSummary.grid(new MatrixDirectory(directory)));
-      return ExitCode.PASS.number();
-    }
     if (!merge.isEmpty()) {
-      return session.merge(merge.stream().map(MatrixCommand::matrixIn).toList()).number();
+      return print(merged(), output).number();
     }
     if (seeds < 1) {
       throw new UsageException("--seeds must be at least 1.");
@@ -213,21 +192,80 @@ public final class MatrixCommand extends Subcommand {
             .withFullLoad(trial.fullLoad)
             .withWarmUp(trial.warmUp)
             .withRecovery(trial.recovery);
-    MatrixSpecs matrix =
-        new MatrixSpecs(
-            common, new MatrixSettings(hardened, cluster.properties(), like.files), directory);
-    List<MatrixRun> runs = matrix.runs(cells(), seeds);
+    Testbed testbed = output.testbed();
+    Policy policy =
+        new MatrixSpecs(common, hardened, !like.files.isEmpty())
+            .write(
+                directory,
+                cells(),
+                seeds,
+                () -> Systems.outline(system).orElseGet(() -> testbed.system(common)));
+    Gate gate = new Gate(new Gate.Named(system, null, _ -> testbed.system(common).digest()));
+    Supplier<GateResult> measured = () -> gate.measure(policy, List.of(directory));
     if (asJob) {
-      return inPods(console, session, directory, runs);
+      return inPods(directory, console, output, measured);
     }
+    return output.run(
+        measured,
+        GateResult::lacking,
+        share,
+        new Invocation(commandLine(), directory.resolve("runs")),
+        decision -> {
+          ExitCode code = print(decision, output);
+          // A shard lacks the runs of the others, so only the merge can tell unknown from pass.
+          return share.of() > 1 && code == ExitCode.INCONCLUSIVE ? ExitCode.PASS : code;
+        });
+  }
 
-    SystemUnderTest sut = session.testbed().system(common);
-    String configuration = matrix.configuration(sut, Version.build(), Testbed.harnessDigest());
-    MatrixPlan plan = new MatrixPlan(sut.name(), configuration, runs, share.number(), share.of());
-    int atOnce = parallel != null ? Math.max(1, parallel) : clusters();
-    return console.interruptible(
-        "The matrix was interrupted.",
-        () -> session.run(run -> matrix.job(run, plan, sut, commandLine()), plan, atOnce));
+  /** Judges the runs of all shards where they are, by the policy that they share. */
+  private GateResult merged() {
+    List<Path> shards = merge.stream().map(MatrixCommand::matrixIn).toList();
+    Path policy = shards.getFirst().resolve(MatrixSpecs.POLICY);
+    for (Path folder : shards) {
+      try {
+        if (!Files.readString(policy)
+            .equals(Files.readString(folder.resolve(MatrixSpecs.POLICY)))) {
+          throw new UsageException(
+              "%s cannot be merged: it was run with other options than %s."
+                  .formatted(folder, shards.getFirst()));
+        }
+      } catch (IOException e) {
+        throw new UsageException(
+            "%s is no directory of a matrix: it has no readable policy.yaml.".formatted(folder), e);
+      }
+    }
+    return new Gate(new Gate.Named(null, null, _ -> "")).measure(Policy.read(policy), shards);
+  }
+
+  private int inPods(
+      Path directory, Console console, SummaryOutput output, Supplier<GateResult> measured) {
+    boolean disks =
+        cells().stream()
+            .anyMatch(cell -> Testbed.needsFaultDisks(FaultRequest.parse(cell.faultArgs())));
+    List<String> arguments = List.of(kubernetes.share(), "--dir=" + PodMain.RESULTS);
+    // Only runs of this build count, so the share of a failed pod shows as not run.
+    return kubernetes.run(
+        spec,
+        console,
+        new PodWork(List.of(system), disks, directory.resolve("shards"), true, arguments),
+        shards ->
+            ShardOptions.merged(
+                shards, print(measured.get(), output), console.interruption().asked()));
+  }
+
+  private ExitCode print(GateResult decision, SummaryOutput output) {
+    if (json) {
+      out().println(Documents.tree(decision));
+    }
+    return output.print(decision.summary(MatrixCommand::headline));
+  }
+
+  private static String headline(Verdict verdict) {
+    return switch (verdict) {
+      case PASS -> "Every cell of the matrix passed.";
+      case FAIL -> "A guarantee was violated.";
+      case UNKNOWN -> "No failure was found, but some cells are unknown or were not run.";
+    };
   }
 
   /** Returns the matrix of a store, or the path itself if it is not a store with a matrix. */
@@ -249,32 +287,6 @@ public final class MatrixCommand extends Subcommand {
     return adopted;
   }
 
-  private int inPods(Console console, MatrixSession session, Path directory, List<MatrixRun> runs) {
-    return kubernetes.run(
-        spec,
-        console,
-        new PodWork(
-            List.of(system),
-            runs.stream().anyMatch(run -> run.cell().needsFaultDisks()),
-            directory.resolve("shards"),
-            true,
-            // A pod sees all processors of its node.
-            List.of(
-                kubernetes.share(),
-                "--dir=" + PodMain.RESULTS,
-                "--parallel=" + (parallel == null ? 1 : parallel))),
-        shards -> {
-          List<Path> begun =
-              shards.stream()
-                  .map(ShardResult::folder)
-                  .filter(folder -> new MatrixDirectory(folder).plan().isPresent())
-                  .toList();
-          // The merged plan has every run, so that the share of a failed shard is seen to lack.
-          ExitCode results = begun.isEmpty() ? ExitCode.INCONCLUSIVE : session.merge(begun);
-          return ShardOptions.merged(shards, results, console.interruption().asked());
-        });
-  }
-
   private List<MatrixCell> cells() {
     List<MatrixCell> cells = new ArrayList<>();
     for (Topology topology : topologies) {
@@ -283,21 +295,5 @@ public final class MatrixCommand extends Subcommand {
       }
     }
     return cells;
-  }
-
-  private static int clusters() {
-    int processors = Runtime.getRuntime().availableProcessors();
-    return ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean machine
-        ? clusters(processors, machine.getTotalMemorySize())
-        : clusters(processors, Long.MAX_VALUE);
-  }
-
-  /**
-   * Returns how many clusters a machine carries side by side without one slowing the other down.
-   */
-  public static int clusters(int processors, long memoryBytes) {
-    return (int)
-        Math.max(
-            1, Math.min(processors / PROCESSORS_OF_A_CLUSTER, memoryBytes / MEMORY_OF_A_CLUSTER));
   }
 }

@@ -2,12 +2,7 @@ package org.ordeal.cli.run;
 
 import static java.util.stream.Collectors.joining;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.LocalDateTime;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -23,6 +18,7 @@ import org.ordeal.campaigns.events.TestReport;
 import org.ordeal.campaigns.events.TestReport.TestedCluster;
 import org.ordeal.cli.console.Console;
 import org.ordeal.cli.console.Subcommand;
+import org.ordeal.cli.console.SummaryOutput;
 import org.ordeal.cli.options.LikeOption;
 import org.ordeal.cli.options.SizeOptions;
 import org.ordeal.cli.options.StoreOption;
@@ -42,6 +38,7 @@ import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.run.RunSpec.Servers;
 import org.ordeal.model.run.ShellWords;
 import org.ordeal.model.store.Documents;
+import org.ordeal.reports.summary.Summary;
 import org.ordeal.runner.plan.RunPlan;
 import org.ordeal.runner.run.Invocation;
 import org.ordeal.workloads.RehearsalWorkload;
@@ -60,7 +57,7 @@ import picocli.CommandLine.Parameters;
           + " turn, stalls a disk, cuts the power of the master and of all, and empties the master's disk.",
       "After --, a command runs your own program, with NAMESRV_ADDR set. Its messages are judged too.",
       "Exit code, for the settings as they are: 0 no guarantee was violated (they may still allow"
-          + " losses), 1 one was, 2 an event was not tested or proved nothing, or the files have errors."
+          + " losses), 1 one was, 2 an event is unknown or was not run, or the files have errors."
     },
     footer = {
       "  ordeal test conf/",
@@ -132,6 +129,12 @@ public final class TestCommand extends Subcommand {
 
   @Override
   public Integer call() {
+    Console console = Console.of(spec, json);
+    SummaryOutput output = new SummaryOutput(console, store.path(), null);
+    return dryRun ? execute(console, output) : output.around(() -> execute(console, output));
+  }
+
+  private int execute(Console console, SummaryOutput output) {
     ProgramSpec program = program();
     like.files = Stream.concat(conf.stream(), like.files.stream()).toList();
     tested.defaults = true;
@@ -158,9 +161,8 @@ public final class TestCommand extends Subcommand {
       throw new UsageException("The event change needs --to, with the new files or release.");
     }
     RunPlan plan = Testbed.planHere(cluster);
-    Console console = Console.of(spec, json);
     console.naming(servers.names());
-    Testbed testbed = console.testbed().showing(console.progress()).noting(like.notes());
+    Testbed testbed = output.testbed().noting(like.notes());
     TestedCluster subject = subject(plan, testbed);
     Consumer<String> preview = dryRun ? console::summary : console::log;
     preview.accept(subject.title());
@@ -179,6 +181,7 @@ public final class TestCommand extends Subcommand {
     if (dryRun) {
       return (subject.broken() ? ExitCode.INCONCLUSIVE : ExitCode.PASS).number();
     }
+    output.update(Summary.empty(subject.title()));
     EventSuite runs = new EventSuite(testbed, new Invocation(commandLine(), store.path()));
     boolean volumes =
         like.files.isEmpty()
@@ -194,13 +197,17 @@ public final class TestCommand extends Subcommand {
           Fix fix = Fix.of(cluster, before.events());
           TestReport report = new TestReport(subject, before, fix, files.diff(fix), null);
           if (tryFix && !fix.settings().isEmpty() && !testbed.interrupted()) {
+            output.update(report.summary(store.path()));
             console.progress().end();
             console.summary("Testing this change; your files stay as they are:");
             report.diff().forEach(console::summary);
             SuiteResult after = EventSuite.orNotTried(before, () -> test.apply(fix.apply(cluster)));
             report = new TestReport(subject, before, fix, report.diff(), after);
           }
-          return print(report, console);
+          if (json) {
+            console.result(Documents.text(report));
+          }
+          return output.print(report.summary(store.path()));
         });
   }
 
@@ -264,6 +271,7 @@ public final class TestCommand extends Subcommand {
         !plan.instances().isEmpty()
             ? programCaveat(plan)
             : "Only plain messages and one push consumer are tested. For retries, timers and transactions, use 'ordeal run' with --like.");
+    caveats.add("Each event is tried once, so a rare failure may not show.");
     int brokers = size.groups * RunPlan.groups(plan.spec()).getFirst().size();
     return new TestedCluster(
         "%s, %s mode, %s%s, %s%s"
@@ -292,25 +300,5 @@ public final class TestCommand extends Subcommand {
         + (plan.spec().proxies() == 0
             ? ""
             : " gRPC clients are seen between proxy and brokers. That does not show their ids, whether an answer reached them, or a delivery that they did not acknowledge.");
-  }
-
-  private ExitCode print(TestReport report, Console console) {
-    console.progress().end();
-    console.summary("");
-    report.subject().caveats().forEach(caveat -> console.summary("note: " + caveat));
-    report.lines().forEach(console::summary);
-    console.verdict(report.verdict(), report.headline());
-    if (json) {
-      console.result(Documents.text(report));
-    }
-    String name =
-        "test-%1$tY%1$tm%1$td-%1$tH%1$tM%1$tS.html".formatted(LocalDateTime.now(ZoneOffset.UTC));
-    try {
-      Path page = Files.createDirectories(store.path()).resolve(name);
-      console.summary("page " + report.write(page));
-    } catch (IOException unwritable) {
-      throw new UncheckedIOException("cannot write the page into " + store.path(), unwritable);
-    }
-    return ExitCode.of(report.verdict());
   }
 }

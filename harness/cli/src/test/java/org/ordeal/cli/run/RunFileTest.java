@@ -11,10 +11,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.ordeal.campaigns.matrix.MatrixPlan;
 import org.ordeal.cli.CommandRun;
 import org.ordeal.model.run.RunSpec;
-import org.ordeal.model.store.Documents;
 import org.ordeal.model.store.SpecFile;
 
 /** Specifications and stored results as the input of commands. */
@@ -68,22 +66,11 @@ class RunFileTest {
   }
 
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "exploration.json",
-        "conformance.json",
-        "run.json",
-        "plan.json",
-        "entries/a-0.json"
-      })
+  @ValueSource(strings = {"exploration.json", "conformance.json", "run.json"})
   void shouldNameACorruptFileOfAStore(String name) throws IOException {
     Path policy = Files.writeString(directory.resolve("policy.yaml"), "promises: [{}]");
     Path folder = directory.resolve("runs/x");
-    Files.createDirectories(folder.resolve("entries"));
-    if (name.startsWith("entries")) {
-      Documents.save(
-          folder.resolve("plan.json"), new MatrixPlan("reference", "c", List.of(), 1, 1));
-    }
+    Files.createDirectories(folder);
     for (String text :
         List.of(
             "{}",

@@ -25,8 +25,7 @@ final class Archives {
 
   /**
    * Returns the files of a store by their relative names, without links and the nodes' own stores.
-   * Names are visited in order, so the {@code entries} of a matrix are listed before its {@code
-   * runs}: no entry is listed without its run.
+   * Names are visited in order.
    *
    * @param finishedOnly whether to leave out runs that have no results yet
    */
@@ -78,7 +77,7 @@ final class Archives {
   }
 
   /**
-   * Unpacks an archive, last file first: an entry of a matrix appears after its run.
+   * Unpacks an archive, last file first.
    *
    * @throws IOException also where it is incomplete, or names a file outside the folder
    */

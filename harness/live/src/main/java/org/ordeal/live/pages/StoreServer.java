@@ -30,6 +30,10 @@ public final class StoreServer implements AutoCloseable {
       Map.of(
           "html",
           HTML,
+          "css",
+          "text/css",
+          "md",
+          TEXT,
           "json",
           "application/json",
           "jsonl",

@@ -52,7 +52,7 @@ public record Pruning(Path run, Verdict verdict, boolean indexed) {
     } else if (!Files.exists(directory.resolve("nodes")) && !isRun(directory)) {
       boolean index =
           indexed
-              || Stream.of("entries", "trials")
+              || Stream.of("specs", "entries", "trials")
                   .anyMatch(name -> Files.isDirectory(directory.resolve(name)));
       for (Path below : FileTree.directories(directory)) {
         find(below, index, runs);

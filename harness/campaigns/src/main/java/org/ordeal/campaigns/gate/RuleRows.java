@@ -1,0 +1,144 @@
+package org.ordeal.campaigns.gate;
+
+import static java.util.stream.Collectors.joining;
+import static org.ordeal.history.text.Plurals.counted;
+
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.ordeal.campaigns.gate.Gate.RuleResult;
+import org.ordeal.history.Verdict;
+import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.store.SpecFile;
+import org.ordeal.reports.html.Figures;
+import org.ordeal.reports.summary.SummaryRow;
+import org.ordeal.reports.summary.SummaryRow.RowStatus;
+
+/** Gives each finding of a gate to one row of its summary. For one decision and one thread. */
+final class RuleRows {
+  /**
+   * One entry of the policy, which may stand for two rules; or the results that no rule is about.
+   */
+  private record RuleRow(String name, String scope, Set<Path> evidence, Set<RuleResult> findings) {
+    RuleRow(String name, String scope) {
+      this(name, scope, new LinkedHashSet<>(), new LinkedHashSet<>());
+    }
+  }
+
+  private final Map<PolicyEntry, RuleRow> rules = new LinkedHashMap<>();
+  private final RuleRow others = new RuleRow("other results", "outside these rules");
+  private final Map<Path, JudgedRun> runs = new HashMap<>();
+
+  /** For each result, the rule that planned it, or else the first that is about it. */
+  private final Map<Path, RuleRow> owners = new HashMap<>();
+
+  /** Adds a rule with its own findings. */
+  void add(PolicyRule rule, BuildResults release, List<RuleResult> findings) {
+    Scope scope = rule.scope();
+    RuleRow row =
+        rules.computeIfAbsent(scope.entry(), _ -> new RuleRow(scope.id(), scope.describe()));
+    row.findings.addAll(findings);
+    row.evidence.addAll(rule.evidence(release));
+    row.evidence.forEach(path -> owners.putIfAbsent(path, row));
+    RunSpec planned = rule instanceof RunRule ofRuns ? ofRuns.spec() : null;
+    for (JudgedRun run : release.runs()) {
+      runs.put(run.stored().path(), run);
+      if (planned != null
+          && SpecFile.digest(planned.withSeed(run.info().seed()))
+              .equals(run.stored().job().digest())) {
+        owners.put(run.stored().path(), row);
+      }
+    }
+  }
+
+  /** Adds the findings on builds and single results, and returns all rows. */
+  List<SummaryRow> with(List<RuleResult> findings) {
+    for (RuleResult finding : findings) {
+      Path path = Path.of(Objects.requireNonNullElse(finding.run(), ""));
+      RuleRow owner = owners.getOrDefault(path, others);
+      owner.findings.add(finding);
+      // The finding is told once, but no rule passes beside a run that stands against it.
+      String see = "One of its runs does not count: see %s.".formatted(owner.name);
+      rules.values().stream()
+          .filter(row -> !finding.held() && !row.equals(owner) && row.evidence.contains(path))
+          .forEach(row -> row.findings.add(new RuleResult(0, Status.UNMET, see, finding.run())));
+    }
+    return Stream.concat(rules.values().stream(), Stream.of(others))
+        .filter(row -> !row.findings.isEmpty())
+        .map(this::summarize)
+        .toList();
+  }
+
+  private SummaryRow summarize(RuleRow row) {
+    // A finding on a run is the cause of a count that falls short, so it comes first.
+    List<RuleResult> findings =
+        row.findings.stream()
+            .sorted(
+                Comparator.comparing(RuleResult::status)
+                    .reversed()
+                    .thenComparing(one -> one.run() == null))
+            .toList();
+    List<Path> evidence =
+        Stream.concat(
+                findings.stream().map(RuleResult::run).filter(Objects::nonNull).map(Path::of),
+                row.evidence.stream())
+            .toList();
+    List<JudgedRun> own =
+        row.evidence.stream()
+            .map(runs::get)
+            .filter(run -> run != null && !run.is(Verdict.UNKNOWN))
+            .toList();
+    boolean harmed =
+        own.stream().anyMatch(run -> run.results().missingMessages() > 0 || !run.is(Verdict.PASS));
+    RuleResult worst = findings.getFirst();
+    RowStatus status =
+        switch (worst.status()) {
+          case FAIL -> RowStatus.FAIL;
+          case UNMET -> evidence.isEmpty() ? RowStatus.NOT_RUN : RowStatus.UNKNOWN;
+          case KNOWN, OLD -> RowStatus.PASS_WITH_HARM;
+          case OK -> harmed ? RowStatus.PASS_WITH_HARM : RowStatus.PASS;
+        };
+    String text =
+        status == RowStatus.NOT_RUN
+            ? "This build has no result for it."
+            : worst.held() && !own.isEmpty() ? harm(own) : worst.message();
+    List<String> details =
+        findings.stream()
+            .map(RuleResult::message)
+            .filter(one -> !one.equals(text))
+            .distinct()
+            .toList();
+    return new SummaryRow(row.name, row.scope, status, text, List.of(), details, evidence);
+  }
+
+  /** Says what the runs of a rule that passed have lost, and which failures were accepted. */
+  private static String harm(List<JudgedRun> runs) {
+    long missing = runs.stream().mapToLong(run -> run.results().missingMessages()).sum();
+    long all = runs.stream().mapToLong(run -> run.results().messages().acknowledged()).sum();
+    String accepted =
+        runs.stream()
+            .filter(run -> run.accepted().isPresent())
+            .flatMap(run -> run.results().failures().stream())
+            .map(AcceptedDefect::id)
+            .map(id -> id.isEmpty() ? "as in the baseline" : id)
+            .distinct()
+            .collect(joining(", "));
+    String loss =
+        missing == 0
+            ? "No message lost"
+            : "Lost %s of %s messages%s"
+                .formatted(
+                    Figures.count(missing),
+                    Figures.count(all),
+                    accepted.isEmpty() ? ", as the settings permit" : "");
+    return "%s (%s).".formatted(loss, counted(runs.size(), "run"))
+        + (accepted.isEmpty() ? "" : " Accepted failures: %s.".formatted(accepted));
+  }
+}

@@ -1,3 +1,0 @@
-package org.ordeal.campaigns.matrix;
-
-public record MatrixRun(MatrixCell cell, long seed) {}

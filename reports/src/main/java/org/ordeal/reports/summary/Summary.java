@@ -1,0 +1,93 @@
+package org.ordeal.reports.summary;
+
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.toList;
+import static org.ordeal.history.text.Plurals.counted;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.TreeMap;
+import org.ordeal.history.Verdict;
+
+/**
+ * The answer of a command that judges many runs. Immutable.
+ *
+ * @param subject what was tested, in a line
+ * @param verdict is lowered to that of the worst row; a summary without rows never passes
+ * @param headline the answer in a sentence
+ * @param rows one for each rule or event, in the order in which they were asked for
+ * @param runs the runs behind the figures, each once
+ * @param sections further text; empty sections are dropped
+ */
+public record Summary(
+    String subject,
+    Verdict verdict,
+    String headline,
+    List<SummaryRow> rows,
+    List<SummaryRun> runs,
+    List<SummarySection> sections) {
+
+  public Summary {
+    rows = List.copyOf(rows);
+    runs = List.copyOf(runs);
+    sections = sections.stream().filter(section -> !section.lines().isEmpty()).toList();
+    verdict =
+        verdict.and(
+            rows.stream().map(SummaryRow::verdict).reduce(Verdict::and).orElse(Verdict.UNKNOWN));
+  }
+
+  /** Returns the summary of a command that has no result yet. */
+  public static Summary empty(String subject) {
+    return new Summary(subject, Verdict.UNKNOWN, "", List.of(), List.of(), List.of());
+  }
+
+  /** Returns the same results of a command that has not come to its end. They never pass. */
+  public Summary unfinished(String why) {
+    return new Summary(subject, verdict.and(Verdict.UNKNOWN), why, rows, runs, sections);
+  }
+
+  /** Returns the sentences of "How it was tested", for the page and the terminal's last lines. */
+  public List<String> howTested() {
+    List<String> notes = new ArrayList<>();
+    runs.stream()
+        .collect(groupingBy(SummaryRun::runtime, TreeMap::new, toList()))
+        .forEach(
+            (runtime, own) ->
+                notes.add(
+                    "The servers ran %s (%s)."
+                        .formatted(place(runtime), counted(own.size(), "run"))));
+    long blind = runs.stream().filter(run -> !run.results().testedFlush()).count();
+    if (blind > 0) {
+      notes.add(
+          "The flush mode was not tested in %s: no fault disk watched the messages."
+              .formatted(counted(blind, "run")));
+    }
+    return notes;
+  }
+
+  private static String place(String runtime) {
+    return switch (runtime) {
+      case "process" -> "as processes, not in containers";
+      case "container" -> "in containers, started by Testcontainers";
+      default -> "in the runtime " + runtime;
+    };
+  }
+
+  /** Returns the rows, failures first. */
+  public List<SummaryRow> worstFirst() {
+    return rows.stream().sorted(Comparator.comparing(SummaryRow::status)).toList();
+  }
+
+  /** Counts the rows, as in {@code 1 fail, 2 not run, 5 pass}. */
+  public String tally() {
+    return worstFirst().stream()
+        .collect(groupingBy(row -> row.status().word, LinkedHashMap::new, toList()))
+        .entrySet()
+        .stream()
+        .map(same -> same.getValue().size() + " " + same.getKey())
+        .collect(joining(", "));
+  }
+}
