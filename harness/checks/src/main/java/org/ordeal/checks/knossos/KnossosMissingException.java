@@ -5,7 +5,7 @@ public final class KnossosMissingException extends RuntimeException {
 
   KnossosMissingException(String where, Throwable cause) {
     super(
-        "Knossos was not found %s (%s). Without --knossos-classpath, 'ordeal check' fetches it."
+        "Knossos was not found %s (%s). Without ORDEAL_KNOSSOS_CLASSPATH, Ordeal fetches it."
             .formatted(where, cause),
         cause);
   }

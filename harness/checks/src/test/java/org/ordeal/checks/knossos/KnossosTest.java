@@ -83,7 +83,7 @@ class KnossosTest {
     assertThatThrownBy(() -> Knossos.load(empty.toString()))
         .isInstanceOf(KnossosMissingException.class)
         .hasMessageContaining(empty.toString())
-        .hasMessageContaining("--knossos-classpath");
+        .hasMessageContaining("ORDEAL_KNOSSOS_CLASSPATH");
   }
 
   @Test

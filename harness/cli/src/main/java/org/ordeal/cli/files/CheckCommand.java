@@ -90,13 +90,6 @@ public final class CheckCommand extends Subcommand {
   private String engine = "native";
 
   @Option(
-      names = "--knossos-classpath",
-      paramLabel = "PATH",
-      description =
-          "Folders and jars with Knossos and its libraries. Default: fetched on first use.")
-  private @Nullable String knossosClasspath;
-
-  @Option(
       names = "--budget",
       defaultValue = "30s",
       paramLabel = "TIME",
@@ -129,7 +122,7 @@ public final class CheckCommand extends Subcommand {
               engine(),
               conventions(),
               CheckBudget.ofTime(budget),
-              knossos());
+              engine() == CheckEngine.NATIVE ? null : KnossosJars.classPath(err()::println));
       return request
           .run(
               answer -> {
@@ -145,14 +138,6 @@ public final class CheckCommand extends Subcommand {
     } catch (KnossosMissingException e) {
       throw new EnvironmentException(String.valueOf(e.getMessage()));
     }
-  }
-
-  /** Returns the class path of Knossos, which is fetched if it is needed and not given. */
-  private @Nullable String knossos() {
-    return knossosClasspath != null || engine() == CheckEngine.NATIVE
-        ? knossosClasspath
-        : KnossosJars.classPath(
-            System.getenv().getOrDefault(KnossosJars.REPOSITORY, ""), err()::println);
   }
 
   /** Joins the errors of a file and of each other file that could not be judged. */
@@ -179,10 +164,7 @@ public final class CheckCommand extends Subcommand {
 
   /** Checks runs again, each with the checks of its workload. */
   private Verdict recheck(PrintWriter out) throws IOException {
-    if (initial != null
-        || knossosClasspath != null
-        || !conventions().isEmpty()
-        || engine() != CheckEngine.NATIVE) {
+    if (initial != null || !conventions().isEmpty() || engine() != CheckEngine.NATIVE) {
       throw new UsageException(
           "--initial, --independent, --unrecorded-reads and --engine need --model.");
     }

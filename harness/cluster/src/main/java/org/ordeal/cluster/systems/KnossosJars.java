@@ -11,7 +11,10 @@ import org.ordeal.model.failure.EnvironmentException;
 public final class KnossosJars {
 
   /** Environment variable with the address of a mirror of Clojars. */
-  public static final String REPOSITORY = "ORDEAL_CLOJARS_URL";
+  private static final String REPOSITORY = "ORDEAL_CLOJARS_URL";
+
+  /** Environment variable with folders and jars that have Knossos and its libraries. */
+  private static final String CLASS_PATH = "ORDEAL_KNOSSOS_CLASSPATH";
 
   private static final String CLOJARS = "https://repo.clojars.org/";
 
@@ -22,19 +25,24 @@ public final class KnossosJars {
   /**
    * Returns the class path of Knossos and all that it needs. Only the first call downloads.
    *
-   * @param mirror address of a mirror; empty for Clojars itself
    * @param progress takes a line for each download
    * @throws EnvironmentException if it cannot be fetched
    */
-  public static String classPath(String mirror, Consumer<String> progress) {
+  public static String classPath(Consumer<String> progress) {
+    String given = System.getenv().getOrDefault(CLASS_PATH, "");
+    return given.isEmpty() ? fetch(System.getenv().getOrDefault(REPOSITORY, ""), progress) : given;
+  }
+
+  /** Fetches from a mirror, or from Clojars itself if the address is empty. */
+  static String fetch(String mirror, Consumer<String> progress) {
     String url = mirror.isEmpty() ? CLOJARS : mirror;
     RemoteRepository clojars = new RemoteRepository.Builder("clojars", "default", url).build();
     try (MavenCentral maven = new MavenCentral(progress, clojars)) {
       return Machine.classPath(maven.resolve(List.of(ARTIFACT)));
     } catch (DependencyResolutionException e) {
       throw new EnvironmentException(
-          "Knossos (%s) could not be fetched from %s: %s. Set %s to the address of a mirror, or use --engine native."
-              .formatted(ARTIFACT, url, e.getMessage(), REPOSITORY),
+          "Knossos (%s) could not be fetched from %s: %s. Set %s to the address of a mirror, or %s to its jars."
+              .formatted(ARTIFACT, url, e.getMessage(), REPOSITORY, CLASS_PATH),
           e);
     }
   }

@@ -60,7 +60,7 @@ class KnossosJarsTest {
     List<String> said = new ArrayList<>();
 
     String classPath =
-        KnossosJars.classPath(
+        KnossosJars.fetch(
             url,
             line -> {
               synchronized (said) {
@@ -73,7 +73,7 @@ class KnossosJarsTest {
         .containsExactly("knossos", "needed");
     assertThat(said).hasSize(2).allMatch(line -> line.startsWith("fetched "));
     FileTree.delete(home.resolve("clojars"));
-    assertThat(KnossosJars.classPath(url, line -> {})).isEqualTo(classPath);
+    assertThat(KnossosJars.fetch(url, line -> {})).isEqualTo(classPath);
   }
 
   @Test
@@ -81,9 +81,9 @@ class KnossosJarsTest {
     Files.writeString(
         home.resolve(".m2/settings.xml"), "<settings><offline>true</offline></settings>");
 
-    assertThatThrownBy(() -> KnossosJars.classPath("", line -> {}))
+    assertThatThrownBy(() -> KnossosJars.fetch("", line -> {}))
         .isInstanceOf(EnvironmentException.class)
         .hasMessageContainingAll(
-            "from https://repo.clojars.org/", "ORDEAL_CLOJARS_URL", "--engine native");
+            "from https://repo.clojars.org/", "ORDEAL_CLOJARS_URL", "ORDEAL_KNOSSOS_CLASSPATH");
   }
 }
