@@ -34,6 +34,16 @@ public interface ClusterRuntime {
   Optional<String> missing();
 
   /**
+   * Fetches the Toxiproxy server for the links between nodes, if that is needed, and returns its
+   * name for reports.
+   *
+   * @param progress takes a line for each download
+   */
+  default String obtainToxiproxy(Consumer<String> progress) {
+    return "Ordeal's embedded Toxiproxy";
+  }
+
+  /**
    * Refuses a launch that cannot succeed here.
    *
    * @throws UsageException where the system cannot be run in this way

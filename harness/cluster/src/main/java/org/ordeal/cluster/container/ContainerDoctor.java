@@ -47,7 +47,8 @@ public final class ContainerDoctor {
   }
 
   private static Diagnosis toxiproxy(Optional<String> official) {
-    if (ToxiproxyServer.chosen() == ToxiproxyServer.EMBEDDED) {
+    if (ToxiproxyServer.chosen(() -> official.isPresent() || NodeImages.server().isPresent())
+        == ToxiproxyServer.EMBEDDED) {
       return ok("Toxiproxy", "Ordeal's own server goes into the image of its clients.");
     }
     if (official.isPresent()) {

@@ -54,6 +54,15 @@ public final class ContainerRuntime implements ClusterRuntime {
     return Engine.missing();
   }
 
+  @Override
+  public String obtainToxiproxy(Consumer<String> progress) {
+    return switch (ToxiproxyServer.chosen(
+        () -> NodeImages.obtainToxiproxy(Engine.connect().client(), progress))) {
+      case ORIGINAL -> "Shopify's Toxiproxy";
+      case EMBEDDED -> ClusterRuntime.super.obtainToxiproxy(progress);
+    };
+  }
+
   /** Removes and reports the leftovers of killed runs in the engine, if there is an engine. */
   public static void sweep(Consumer<String> progress) {
     if (Engine.missing().isEmpty()) {
@@ -72,7 +81,8 @@ public final class ContainerRuntime implements ClusterRuntime {
             + "-"
             + Long.toString(System.nanoTime() & 0xffffffffL, 36);
     NodeImages images = new NodeImages(engine.client(), Images.standard(), launch.progress());
-    GenericContainer<?> toxiproxy = ToxiproxyServer.chosen().container(images);
+    GenericContainer<?> toxiproxy =
+        ToxiproxyServer.chosen(() -> NodeImages.hasToxiproxy(engine.client())).container(images);
     engine.describe(toxiproxy, "toxiproxy", "ordeal-%s-toxiproxy".formatted(run));
     Teardown teardown = atExit();
     try {

@@ -97,7 +97,8 @@ public final class ImageProvider implements SystemProvider {
     }
   }
 
-  private static InspectImageResponse image(
+  /** Returns an image of the engine, which is pulled if it is absent. */
+  static InspectImageResponse image(
       DockerClient engine, String reference, Consumer<String> progress) {
     try {
       return engine.inspectImageCmd(reference).exec();

@@ -61,6 +61,19 @@ final class NodeImages {
     return server().isPresent() || officialToxiproxy(engine).isPresent();
   }
 
+  /** Pulls the official image unless {@link #hasToxiproxy} holds. Returns false if that fails. */
+  static boolean obtainToxiproxy(DockerClient engine, Consumer<String> progress) {
+    try {
+      if (!hasToxiproxy(engine)) {
+        var _ = ImageProvider.image(engine, "ghcr.io/" + OFFICIAL_TOXIPROXY, progress);
+      }
+      return true;
+    } catch (EnvironmentException unavailable) {
+      progress.accept(String.valueOf(unavailable.getMessage()));
+      return false;
+    }
+  }
+
   static Optional<String> officialToxiproxy(DockerClient engine) {
     return engine.listImagesCmd().exec().stream()
         .flatMap(image -> Stream.ofNullable(image.getRepoTags()).flatMap(Arrays::stream))

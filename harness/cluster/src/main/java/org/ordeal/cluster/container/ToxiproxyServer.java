@@ -2,6 +2,7 @@ package org.ordeal.cluster.container;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.ordeal.cluster.NodeProgram;
 import org.ordeal.cluster.image.Images;
 import org.ordeal.faults.toxiproxy.ToxiproxyMain;
@@ -47,19 +48,21 @@ enum ToxiproxyServer {
   /**
    * Returns the server that the environment asks for.
    *
+   * @param originalAvailable decides if the environment says {@code auto}
    * @throws UsageException if it names none
    */
-  static ToxiproxyServer chosen() {
-    return named(System.getenv().getOrDefault(VARIABLE, ""));
+  static ToxiproxyServer chosen(BooleanSupplier originalAvailable) {
+    return named(System.getenv().getOrDefault(VARIABLE, ""), originalAvailable);
   }
 
-  static ToxiproxyServer named(String name) {
+  static ToxiproxyServer named(String name, BooleanSupplier originalAvailable) {
     return switch (name) {
       case "", "embedded" -> EMBEDDED;
       case "original" -> ORIGINAL;
+      case "auto" -> originalAvailable.getAsBoolean() ? ORIGINAL : EMBEDDED;
       default ->
           throw new UsageException(
-              "%s must be 'embedded' or 'original', not '%s'.".formatted(VARIABLE, name));
+              "%s must be 'embedded', 'original' or 'auto', not '%s'.".formatted(VARIABLE, name));
     };
   }
 

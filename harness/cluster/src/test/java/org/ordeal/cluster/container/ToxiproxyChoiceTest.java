@@ -10,8 +10,16 @@ class ToxiproxyChoiceTest {
 
   @Test
   void shouldRefuseANameThatMeansNeither() {
-    assertThat(ToxiproxyServer.named("")).isEqualTo(ToxiproxyServer.EMBEDDED);
-    assertThat(ToxiproxyServer.named("original")).isEqualTo(ToxiproxyServer.ORIGINAL);
-    assertThatThrownBy(() -> ToxiproxyServer.named("real")).isInstanceOf(UsageException.class);
+    assertThat(ToxiproxyServer.named("", () -> true)).isEqualTo(ToxiproxyServer.EMBEDDED);
+    assertThat(ToxiproxyServer.named("original", () -> true)).isEqualTo(ToxiproxyServer.ORIGINAL);
+    assertThatThrownBy(() -> ToxiproxyServer.named("real", () -> true))
+        .isInstanceOf(UsageException.class);
+  }
+
+  @Test
+  void shouldTakeTheOriginalWhereverItIsAvailableIfAskedTo() {
+    assertThat(ToxiproxyServer.named("auto", () -> true)).isEqualTo(ToxiproxyServer.ORIGINAL);
+    assertThat(ToxiproxyServer.named("auto", () -> false)).isEqualTo(ToxiproxyServer.EMBEDDED);
+    assertThat(ToxiproxyServer.named("original", () -> false)).isEqualTo(ToxiproxyServer.ORIGINAL);
   }
 }

@@ -143,6 +143,16 @@ public record RunInfo(
       Map<String, String> machine,
       @JsonInclude(NON_NULL) @Nullable JobLink job) {
 
+    /** The key in {@link #machine} for the name of the Toxiproxy server between the nodes. */
+    public static final String TOXIPROXY = "toxiproxy";
+
+    /** Returns the same origin with the name of the Toxiproxy server between the nodes. */
+    public Origin withToxiproxy(String name) {
+      Map<String, String> facts = new TreeMap<>(machine);
+      facts.put(TOXIPROXY, name);
+      return new Origin(command, ordealVersion, javaVersion, startedAt, facts, job);
+    }
+
     /** Returns the same origin with another job, or none. */
     public Origin forJob(@Nullable JobLink other) {
       return new Origin(command, ordealVersion, javaVersion, startedAt, machine, other);

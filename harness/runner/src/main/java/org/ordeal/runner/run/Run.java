@@ -152,7 +152,8 @@ public final class Run {
     }
     Origin origin =
         Origin.here(invocation.command(), Instant.ofEpochMilli(clock.startMillis()))
-            .forJob(invocation.job());
+            .forJob(invocation.job())
+            .withToxiproxy(context.runtime().obtainToxiproxy(progress::log));
     RunInfo info = plan.describe(origin, context.system(), upgrade);
     RunDirectory run = RunDirectory.create(invocation.store(), plan.workload().name());
     try {
