@@ -79,6 +79,7 @@ public final class Gate {
    * @param useful those that can still open the gate: after a failure, only its comparison with the
    *     baseline
    * @param untested what the results say nothing about, a phrase each
+   * @param tools sentences on the Toxiproxy servers that ran, and on the answers of Knossos
    * @param rows the same findings, by rule
    * @param counted the runs behind the figures of the summary
    */
@@ -93,6 +94,7 @@ public final class Gate {
       List<Work> lacking,
       @JsonIgnore List<Work> useful,
       List<String> untested,
+      List<String> tools,
       List<SummaryRow> rows,
       @JsonIgnore List<SummaryRun> counted) {
 
@@ -114,7 +116,8 @@ public final class Gate {
               list("Missing results", lacking.stream().map(Work::describe)),
               list("Baseline", comparedWith.stream().map(Build::describe)),
               list("Other builds, left out", leftOut.stream().map(Build::describe)),
-              list("Not tested", untested.stream())));
+              list("Not tested", untested.stream()),
+              new SummarySection("Tools", SectionStyle.LIST, tools)));
     }
 
     private static SummarySection list(String title, Stream<String> lines) {
@@ -136,6 +139,7 @@ public final class Gate {
   private final LocalDate today;
   private final Named named;
   private final Map<StoredRun, Results> judged = new HashMap<>();
+  private SecondOpinion secondOpinion = new SecondOpinion(SecondOpinion::knossos);
   private List<String> part = List.of();
 
   /** Creates a gate that judges each run anew from its history, as of today in UTC. */
@@ -157,6 +161,12 @@ public final class Gate {
    */
   public Gate only(List<String> patterns) {
     part = List.copyOf(patterns);
+    return this;
+  }
+
+  /** Replaces Knossos, for tests. */
+  Gate asking(SecondOpinion other) {
+    secondOpinion = other;
     return this;
   }
 
@@ -246,6 +256,11 @@ public final class Gate {
     boolean alreadyFailed = ruleResults.stream().anyMatch(result -> result.status() == Status.FAIL);
     List<RuleResult> admissions = List.copyOf(ruleResults);
     RuleRows rows = new RuleRows();
+    Set<String> tools = new LinkedHashSet<>();
+    releases.values().stream()
+        .flatMap(each -> each.runs().stream())
+        .flatMap(run -> run.stored().proxies().stream())
+        .forEach(tools::add);
     List<Work> lacking = new ArrayList<>();
     List<Work> comparisons = new ArrayList<>();
     for (int i = 0; i < subjects.size(); i++) {
@@ -258,7 +273,9 @@ public final class Gate {
             "no run is of this system. There are: %s.".formatted(Build.describe(store.runs()));
         findings = List.of(rule.scope().result("system", false, message));
       } else {
-        findings = rule.evaluate(now, before);
+        List<RuleResult> opinions = secondOpinion.evaluate(rule.scope(), now.runs(rule.scope()));
+        opinions.forEach(one -> tools.add(rule.scope().id() + ": " + one.message()));
+        findings = Stream.concat(rule.evaluate(now, before).stream(), opinions.stream()).toList();
       }
       ruleResults.addAll(findings);
       rows.add(rule, now, findings);
@@ -301,6 +318,7 @@ public final class Gate {
         List.copyOf(lacking),
         List.copyOf(failed ? comparisons : lacking),
         List.copyOf(untested),
+        List.copyOf(tools),
         rows.with(admissions),
         releases.values().stream().flatMap(BuildResults::summarized).toList());
   }

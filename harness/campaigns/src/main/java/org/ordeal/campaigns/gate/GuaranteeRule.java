@@ -51,6 +51,7 @@ record GuaranteeRule(
           "regression",
           "exposure",
           "quorum-exposure",
+          SecondOpinion.KEY,
           "nodes",
           "trials",
           "runs",

@@ -36,6 +36,7 @@ import org.ordeal.workloads.Workloads;
  *
  * @param entry the rule's place in the policy
  * @param system {@code rocketmq} fits {@code rocketmq:5.1.0}
+ * @param runtimes a run must have had one of them; a new run takes the first that this machine has
  * @param properties a cluster must have been given all of them
  * @param size the numbers that a run must have had
  * @param faults a run must have had all of them
@@ -46,7 +47,7 @@ record Scope(
     String system,
     Optional<Topology> topology,
     Optional<Flush> flush,
-    Optional<String> runtime,
+    List<String> runtimes,
     Map<String, String> properties,
     RunSize size,
     List<RequiredFault> faults) {
@@ -74,7 +75,7 @@ record Scope(
         system(entry),
         entry.value("topology", name -> UsageException.parse("topology", Topology.class, name)),
         entry.value("flush", name -> UsageException.parse("flush mode", Flush.class, name)),
-        entry.value("runtime", among("runtime", Runtimes.all().stream().map(ClusterRuntime::name))),
+        entry.list("runtime", among("runtime", Runtimes.all().stream().map(ClusterRuntime::name))),
         entry.mapping("properties"),
         new RunSize(entry.size("rate"), entry.size("clients"), entry.size("nameservers")),
         entry.list("faults", RequiredFault::parse));
@@ -117,6 +118,13 @@ record Scope(
     return required.isEmpty() || (system + ":").startsWith(required + ":");
   }
 
+  /** Returns the runtime of a new run. If this machine has none, the last one reports the error. */
+  private Optional<String> runtime() {
+    return runtimes.stream()
+        .filter(name -> name.equals(runtimes.getLast()) || Runtimes.named(name).missing().isEmpty())
+        .findFirst();
+  }
+
   boolean fits(Configuration cluster) {
     return topology.map(cluster.topology()::equals).orElse(true)
         && flush.map(cluster.flush()::equals).orElse(true)
@@ -129,7 +137,7 @@ record Scope(
 
     return fits(new Configuration(info.topology(), info.flush(), info.spec().cluster().settings()))
         && workload.map(info.workload()::equals).orElse(true)
-        && runtime.map(info.runtime()::equals).orElse(true)
+        && (runtimes.isEmpty() || runtimes.contains(info.runtime()))
         && size.fits(info.spec())
         && faults.stream().allMatch(fault -> fault.isOf(run));
   }
@@ -148,7 +156,7 @@ record Scope(
         RunSpec.of(workload.orElse(mixed ? "application" : "durability"))
             .withCluster(
                 cluster
-                    .withRuntime(runtime.orElse(cluster.runtime()))
+                    .withRuntime(runtime().orElse(cluster.runtime()))
                     .withNameServers(size.nameServers.orElse(cluster.nameServers()))
                     .withNodes(entry.size("nodes").orElse(null))
                     .withProperties(properties))
@@ -196,7 +204,7 @@ record Scope(
                 Optional.of(system).filter(s -> !s.isEmpty()),
                 topology,
                 flush.map(Flush::property),
-                runtime)
+                Optional.of(String.join(" or ", runtimes)).filter(names -> !names.isEmpty()))
             .flatMap(Optional::stream)
             .map(String::valueOf)
             .collect(joining(", "));

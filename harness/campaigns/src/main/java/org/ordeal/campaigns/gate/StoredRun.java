@@ -2,6 +2,7 @@ package org.ordeal.campaigns.gate;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.ordeal.history.Schedule;
@@ -63,5 +64,19 @@ record StoredRun(Path path, RunInfo info) {
   /** Returns whether the run is of a system; {@code rocketmq} stands for each of its versions. */
   boolean isOf(String system) {
     return Scope.names(system, info.system());
+  }
+
+  /** Returns a sentence for each Toxiproxy server that the run has recorded. */
+  List<String> proxies() {
+    List<String> sentences = new ArrayList<>();
+    String server = info.origin().machine().get(RunInfo.Origin.TOXIPROXY);
+    if (server != null) {
+      sentences.add("The network went through %s.".formatted(server));
+    }
+    RunInfo.DiskTiming disks = info.setup().disks();
+    if (disks != null && disks.linked()) {
+      sentences.add("The disks went through Ordeal's embedded Toxiproxy.");
+    }
+    return sentences;
   }
 }

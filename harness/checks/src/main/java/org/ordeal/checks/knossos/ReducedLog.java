@@ -40,7 +40,7 @@ public final class ReducedLog {
           } else if (op instanceof SendOp send
               && position == send.invokedAt()
               && send.outcome() != OperationType.FAIL) {
-            Sighting seen = history.firstSighting(send.message());
+            Sighting seen = history.sightings(send.message()).findFirst().orElse(null);
             if (seen != null) {
               lines.add(line);
               lateCompletions.add(line.withType(OperationType.OK).withValue(seen.pair()));

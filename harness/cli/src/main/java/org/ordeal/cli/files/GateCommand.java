@@ -24,8 +24,10 @@ import org.ordeal.cli.options.LikeOption;
 import org.ordeal.cli.options.StoreOption;
 import org.ordeal.cli.options.SystemOptions;
 import org.ordeal.cluster.Systems;
+import org.ordeal.faults.disk.FuseSupport;
 import org.ordeal.history.Verdict;
 import org.ordeal.kubernetes.job.PodMain;
+import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.RunSpec.Servers;
@@ -163,6 +165,12 @@ public final class GateCommand extends Subcommand {
       return inPods(gate, console, output);
     }
     Shard share = Shard.parse(shard == null ? "1/1" : shard);
+    FuseSupport fuse = FuseSupport.probe();
+    if (!fuse.available() && decide(gate).lacking().stream().anyMatch(Work::needsFaultDisks)) {
+      throw new EnvironmentException(
+          "The policy has disk faults, which need FUSE. %s For a weaker test, choose the rules without disk faults by --only."
+              .formatted(fuse.reason()));
+    }
     return output.run(
         () -> decide(gate),
         keepGoing ? GateResult::lacking : GateResult::useful,
