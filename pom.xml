@@ -277,6 +277,98 @@
         <artifactId>jmh-generator-annprocess</artifactId>
         <version>${jmh.version}</version>
       </dependency>
+      <!-- Apache's client brings older releases of these, which lack security fixes. -->
+      <dependency>
+        <groupId>com.alibaba.fastjson2</groupId>
+        <artifactId>fastjson2</artifactId>
+        <version>2.0.66</version>
+      </dependency>
+      <dependency>
+        <groupId>at.yawk.lz4</groupId>
+        <artifactId>lz4-java</artifactId>
+        <version>1.11.4</version>
+      </dependency>
+      <dependency>
+        <groupId>io.opentelemetry</groupId>
+        <artifactId>opentelemetry-api</artifactId>
+        <version>1.62.0</version>
+      </dependency>
+      <!-- Several libraries bring these. A release has one version of each: see harness/distribution. -->
+      <dependency>
+        <groupId>com.google.guava</groupId>
+        <artifactId>guava</artifactId>
+        <version>${guava.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>net.java.dev.jna</groupId>
+        <artifactId>jna</artifactId>
+        <version>5.18.1</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-lang3</artifactId>
+        <version>3.20.0</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.maven.resolver</groupId>
+        <artifactId>maven-resolver-api</artifactId>
+        <version>${maven.resolver.supplier.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.maven.resolver</groupId>
+        <artifactId>maven-resolver-impl</artifactId>
+        <version>${maven.resolver.supplier.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.maven.resolver</groupId>
+        <artifactId>maven-resolver-spi</artifactId>
+        <version>${maven.resolver.supplier.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.maven.resolver</groupId>
+        <artifactId>maven-resolver-util</artifactId>
+        <version>${maven.resolver.supplier.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.maven</groupId>
+        <artifactId>maven-builder-support</artifactId>
+        <version>${maven.resolver.provider.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-compress</artifactId>
+        <version>1.28.0</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.httpcomponents</groupId>
+        <artifactId>httpclient</artifactId>
+        <version>4.5.14</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.httpcomponents</groupId>
+        <artifactId>httpcore</artifactId>
+        <version>4.4.16</version>
+      </dependency>
+      <dependency>
+        <groupId>com.google.code.gson</groupId>
+        <artifactId>gson</artifactId>
+        <version>2.13.1</version>
+      </dependency>
+      <dependency>
+        <groupId>com.google.errorprone</groupId>
+        <artifactId>error_prone_annotations</artifactId>
+        <version>2.38.0</version>
+      </dependency>
+      <dependency>
+        <groupId>com.google.j2objc</groupId>
+        <artifactId>j2objc-annotations</artifactId>
+        <version>2.8</version>
+      </dependency>
+      <dependency>
+        <groupId>commons-codec</groupId>
+        <artifactId>commons-codec</artifactId>
+        <version>1.19.0</version>
+      </dependency>
     </dependencies>
   </dependencyManagement>
 
@@ -382,6 +474,7 @@
             <systemPropertyVariables>
               <ordeal.home>${maven.multiModuleProjectDirectory}</ordeal.home>
               <rmq.logback.configurationFile>${maven.multiModuleProjectDirectory}/harness/cli/src/main/resources/org/ordeal/cli/no-client-log.xml</rmq.logback.configurationFile>
+              <ordeal.store>${maven.multiModuleProjectDirectory}/store</ordeal.store>
             </systemPropertyVariables>
             <!-- Tests with containers must not ask a registry for Testcontainers' own images. -->
             <environmentVariables>
@@ -390,6 +483,16 @@
               <TESTCONTAINERS_HOST_OVERRIDE>localhost</TESTCONTAINERS_HOST_OVERRIDE>
             </environmentVariables>
           </configuration>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-enforcer-plugin</artifactId>
+          <version>3.6.3</version>
+        </plugin>
+        <plugin>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>exec-maven-plugin</artifactId>
+          <version>3.5.1</version>
         </plugin>
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
@@ -444,20 +547,6 @@
 
   <profiles>
     <profile>
-      <!-- On JDK 25, Maven compiles in its own JVM. On an older one, all modules share one other JVM. -->
-      <id>shared-compiler</id>
-      <activation>
-        <jdk>(,25)</jdk>
-        <os>
-          <name>linux</name>
-        </os>
-      </activation>
-      <properties>
-        <maven.compiler.fork>true</maven.compiler.fork>
-        <maven.compiler.executable>${maven.multiModuleProjectDirectory}/.mvn/javac</maven.compiler.executable>
-      </properties>
-    </profile>
-    <profile>
       <!-- Takes the classes that 'mvn verify' has left: for the later stages of .ci/run. -->
       <id>prebuilt</id>
       <properties>
@@ -480,7 +569,7 @@
       </build>
     </profile>
     <profile>
-      <!-- Tests with child processes, mounts, containers or elections, and all cases of generated tests. -->
+      <!-- Tests of Ordeal with child processes, mounts, containers or clusters, and all cases of generated tests. -->
       <id>integration</id>
       <modules>
         <module>reference-broker/peers/rocketmq-4.9.8</module>
@@ -504,9 +593,6 @@
                   <includes>
                     <include>**/*IT.java</include>
                   </includes>
-                  <excludes>
-                    <exclude>**/*ChaosIT.java</exclude>
-                  </excludes>
                 </configuration>
               </execution>
               <execution>
@@ -537,28 +623,31 @@
       </build>
     </profile>
     <profile>
-      <!-- Guarantees must hold and broken brokers must be caught: real clusters that take minutes. -->
+      <!-- The gate for a broker: docs/how-to/chaos.md. It runs last, in harness/system-tests. -->
       <id>chaos</id>
+      <properties>
+        <ordeal.system>reference</ordeal.system>
+        <ordeal.policy>harness/policies/chaos.yaml</ordeal.policy>
+        <ordeal.toxiproxy>auto</ordeal.toxiproxy>
+      </properties>
       <build>
         <plugins>
           <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-failsafe-plugin</artifactId>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <inherited>false</inherited>
             <executions>
               <execution>
-                <id>chaos</id>
+                <id>prepare-chaos-gate</id>
+                <phase>validate</phase>
                 <goals>
-                  <goal>integration-test</goal>
-                  <goal>verify</goal>
+                  <goal>exec</goal>
                 </goals>
                 <configuration>
-                  <summaryFile>${project.build.directory}/failsafe-reports/chaos-summary.xml</summaryFile>
-                  <includes>
-                    <include>**/*ChaosIT.java</include>
-                  </includes>
-                  <systemPropertyVariables>
-                    <ordeal.store>${maven.multiModuleProjectDirectory}/store</ordeal.store>
-                  </systemPropertyVariables>
+                  <executable>${project.basedir}/.mvn/prepare-chaos-gate</executable>
+                  <arguments>
+                    <argument>${ordeal.policy}</argument>
+                  </arguments>
                 </configuration>
               </execution>
             </executions>

@@ -82,7 +82,6 @@
       <!-- Jib's version: one of its constructors takes an ImmutableSet. -->
       <groupId>com.google.guava</groupId>
       <artifactId>guava</artifactId>
-      <version>${guava.version}</version>
     </dependency>
     <dependency>
       <groupId>javax.inject</groupId>
@@ -119,7 +118,6 @@
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>exec-maven-plugin</artifactId>
-            <version>3.5.1</version>
             <executions>
               <execution>
                 <id>clock</id>

@@ -80,7 +80,7 @@
 
   <profiles>
     <profile>
-      <id>chaos</id>
+      <id>integration</id>
       <dependencies>
         <dependency>
           <groupId>org.ordeal</groupId>

@@ -19,6 +19,7 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <!-- This module is built last, so no other tests run meanwhile. -->
     <forkCount>2</forkCount>
+    <failsafe.runOrder>alphabetical</failsafe.runOrder>
   </properties>
 
   <dependencies>
@@ -81,40 +82,35 @@
 
   <profiles>
     <profile>
-      <!-- All *IT of this module start clusters, and so belong to the profile 'chaos'. -->
-      <id>integration</id>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-failsafe-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>integration</id>
-                <phase>none</phase>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
+      <!-- The gate is a command and no test, so no switch for tests can skip it or ignore its failure. -->
       <id>chaos</id>
       <build>
         <plugins>
           <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-failsafe-plugin</artifactId>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
             <executions>
               <execution>
-                <id>chaos</id>
+                <id>chaos-gate</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
                 <configuration>
-                  <includes>
-                    <include>**/*IT.java</include>
-                  </includes>
-                  <!-- A cluster waits about as long as it computes, so two processors carry two. -->
-                  <forkCount>2</forkCount>
-                  <runOrder>alphabetical</runOrder>
+                  <skip>false</skip>
+                  <executable>java</executable>
+                  <workingDirectory>${maven.multiModuleProjectDirectory}</workingDirectory>
+                  <commandlineArgs>
+                    ${jvm.flags} -ea:org.ordeal... -XX:TieredStopAtLevel=1
+                    "-Dordeal.home=${maven.multiModuleProjectDirectory}" -classpath %classpath org.ordeal.cli.Main
+                    gate --run --keep-going --store target/ordeal --system "${ordeal.system}" --policy "${ordeal.policy}"
+                  </commandlineArgs>
+                  <environmentVariables>
+                    <ORDEAL_TOXIPROXY>${ordeal.toxiproxy}</ORDEAL_TOXIPROXY>
+                    <TESTCONTAINERS_RYUK_DISABLED>true</TESTCONTAINERS_RYUK_DISABLED>
+                    <TESTCONTAINERS_CHECKS_DISABLE>true</TESTCONTAINERS_CHECKS_DISABLE>
+                    <TESTCONTAINERS_HOST_OVERRIDE>localhost</TESTCONTAINERS_HOST_OVERRIDE>
+                  </environmentVariables>
                 </configuration>
               </execution>
             </executions>

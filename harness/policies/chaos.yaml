@@ -1,0 +1,32 @@
+# The policy of `mvn verify -Pchaos`: docs/how-to/chaos.md. All keys: docs/how-to/policy.md.
+name: chaos
+
+# One NameServer and a DLedger group of three brokers: in containers, or else as processes.
+defaults: {topology: dledger, nameservers: 1, runtime: [container, process]}
+
+# These runs check linearizability and durability, and measure exposure.
+# 'disk-link' stalls the leader's disk through Toxiproxy; 'kill' is kill -9 of the leader.
+guarantees:
+  - name: sync
+    flush: sync
+    workload: log
+    rate: 50
+    faults: [partition, disk-link, kill, 'power-loss:all']
+    knossos: true
+  - name: async
+    flush: async
+    workload: log
+    rate: 50
+    faults: [partition, disk-link, kill]
+    knossos: true
+
+  # What does an acknowledgement wait for: a disk, a majority, or nothing?
+  - {name: acks-sync, flush: sync, workload: acknowledgements}
+  - {name: acks-async, flush: async, workload: acknowledgements}
+
+# ASYNC_FLUSH must be seen to lose messages. Otherwise the power loss is too weak to test SYNC_FLUSH.
+controls:
+  - {name: async-power-loss, flush: async, workload: durability, clients: 1, faults: ['power-loss:all@setup=durable']}
+
+# None of these weakens a trial: a partition or a kill counts only with its own fail-over.
+notes: [no-fail-over, load-short, saturated, series-ended]
