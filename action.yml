@@ -31,7 +31,7 @@ inputs:
 runs:
   using: composite
   steps:
-    - uses: actions/setup-java@v4
+    - uses: actions/setup-java@c5195efecf7bdfc987ee8bae7a71cb8b11521c00 # v4.7.1
       with: { distribution: temurin, java-version: "25" }
     - shell: bash
       env:
@@ -57,7 +57,7 @@ runs:
         fi
         "$home/ordeal" gate --run --system "$SYSTEM" --policy "$POLICY" --store "$STORE" \
           ${BASELINE:+--baseline "$BASELINE"} ${ONLY:+--only "$ONLY"} ${SHARD:+--shard "$SHARD"} --summary "$GITHUB_STEP_SUMMARY"
-    - uses: actions/upload-artifact@v4
+    - uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4
       if: always() && inputs.artifact != '' && inputs.shard == ''
       with:
         name: ${{ inputs.artifact }}

@@ -18,10 +18,8 @@ OUTCOMES = {
 }
 
 
-def tier(report, name):
-    if "surefire-reports" in report:
-        return "first tier"
-    return "chaos" if "ChaosIT" in name or "system-tests" in report else "integration"
+def tier(report):
+    return "unit" if "surefire-reports" in report else "integration"
 
 
 def closes_gate(outcome, name, why):
@@ -29,8 +27,8 @@ def closes_gate(outcome, name, why):
         # Knossos is no dependency of the default build, and the full set of scenarios runs at night.
         allowed = ["KnossosTest", *os.environ.get("ORDEAL_CI_MAY_SKIP", "").split()]
         return name.rpartition(".")[2] not in allowed and "-Dordeal.scenarios=full" not in why
-    # A scenario that violated a guarantee once has found a bug, whatever its second run showed.
-    return outcome in ("failure", "error") or (outcome == "flakyFailure" and ("Scenarios" in name or "GateRecipe" in name))
+    # Bugs of replication seldom show twice in a row, so a second try that passes changes nothing.
+    return True
 
 
 def reason(element):
@@ -47,10 +45,10 @@ for report in sorted(glob.glob("**/target/*-reports/TEST-*.xml", recursive=True)
     if os.path.getmtime(report) < since:
         continue
     suite = tree.parse(report).getroot()
-    seconds[f"{suite.get('name')} ({tier(report, suite.get('name'))})"] += float(suite.get("time", 0))
+    seconds[f"{suite.get('name')} ({tier(report)})"] += float(suite.get("time", 0))
     for case in suite.iter("testcase"):
         name = case.get("classname")
-        tests[tier(report, name)] += 1
+        tests[tier(report)] += 1
         for outcome, words in OUTCOMES.items():
             for found in case.findall(outcome)[:1]:
                 line = f"[ci] {words} {name}.{case.get('name')}: {reason(found)}"

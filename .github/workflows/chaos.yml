@@ -15,23 +15,28 @@ permissions:
 jobs:
   build:
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 120
     steps:
-      - uses: actions/checkout@v4
-        with: { fetch-depth: 0 }
-      - uses: actions/setup-java@v4
+      - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
+      - uses: actions/setup-java@c5195efecf7bdfc987ee8bae7a71cb8b11521c00 # v4.7.1
         with: { distribution: temurin, java-version: "25", cache: maven }
-      - run: sudo -E env "PATH=$PATH" .ci/run && sudo chown -R "$USER" .
+      - run: sudo -E env "PATH=$PATH" .ci/run $STAGES && sudo chown -R "$USER" .
         env:
           # It needs the versions of PostgreSQL and RocksDB that Debian 12 has.
           ORDEAL_CI_MAY_SKIP: DatabasesUnderPowerLossIT
-          ORDEAL_CI_TOOLS: ${{ (github.event_name == 'push' || github.event_name == 'pull_request') && 'changed' || 'all' }}
-          ORDEAL_CI_BASE: ${{ github.event.pull_request.base.sha || github.event.before }}
-      - uses: actions/upload-artifact@v4
+          STAGES: ${{ (github.event_name == 'schedule' || github.event_name == 'workflow_dispatch') && 'all' || '' }}
+      - uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4
         if: failure()
         with:
           name: surefire
           path: "**/target/*-reports/**"
+      - uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4
+        if: always()
+        with:
+          name: chaos-gate
+          path: |
+            target/ordeal
+            !target/ordeal/**/nodes/*/store/**
 
   shards:
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
@@ -43,14 +48,14 @@ jobs:
       matrix:
         shard: [1, 2, 3, 4]
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
       - uses: ./
         with:
           system: ${{ inputs.system || 'reference' }}
           policy: harness/policies/release.yaml
           shard: ${{ matrix.shard }}/4
           store: store/shard-${{ matrix.shard }}
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4
         if: always()
         with:
           name: shard-${{ matrix.shard }}
@@ -71,18 +76,18 @@ jobs:
           - { runtime: container, scenarios: short, toxiproxy: embedded }
           - { runtime: container, scenarios: short, toxiproxy: original }
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
+      - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
+      - uses: actions/setup-java@c5195efecf7bdfc987ee8bae7a71cb8b11521c00 # v4.7.1
         with: { distribution: temurin, java-version: "25", cache: maven }
       - if: matrix.toxiproxy == 'original'
         run: go install github.com/Shopify/toxiproxy/v2/cmd/server@v2.12.0
       # Another seed every night.
       - run: >
-          mvn -B verify -Pchaos -Dordeal.scenarios=${{ matrix.scenarios }}
+          mvn -B verify -Pintegration -Dordeal.scenarios=${{ matrix.scenarios }}
           -Dordeal.runtime=${{ matrix.runtime }} -Dordeal.seed=${{ github.run_number }}
         env:
           ORDEAL_TOXIPROXY: ${{ matrix.toxiproxy }}
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4
         if: failure()
         with:
           name: scenarios-${{ matrix.runtime }}-${{ matrix.toxiproxy }}
@@ -100,16 +105,16 @@ jobs:
       matrix:
         name: [mutants, control, six]
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
+      - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
+      - uses: actions/setup-java@c5195efecf7bdfc987ee8bae7a71cb8b11521c00 # v4.7.1
         with: { distribution: temurin, java-version: "25", cache: maven }
       - if: matrix.name == 'mutants'
         run: >-
-          mvn -B verify -Pchaos -DskipUnitTests -pl harness/system-tests,reference-broker -am
+          mvn -B verify -Pintegration -DskipUnitTests -DskipGeneratedTests -pl harness/system-tests,reference-broker -am
           -Dit.test=DetectionChaosIT -Dfailsafe.failIfNoSpecifiedTests=false -Dordeal.mutants=all
       - if: matrix.name != 'mutants'
         run: ./ordeal dev detect benchmarks/forks/${{ matrix.name }}.yaml
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4
         if: always()
         with:
           name: detection-${{ matrix.name }}
@@ -129,11 +134,11 @@ jobs:
           - { name: reference, options: "" }
           - { name: rocketmq, options: "--topology controller --hardened" }
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
+      - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
+      - uses: actions/setup-java@c5195efecf7bdfc987ee8bae7a71cb8b11521c00 # v4.7.1
         with: { distribution: temurin, java-version: "25", cache: maven }
       # The job fails if the share of executed lines falls below the best of earlier nights.
-      - uses: actions/cache@v4
+      - uses: actions/cache@5a3ec84eff668545956fd18022155c47e93e2684 # v4.2.3
         with:
           path: store/reach/best
           key: reach-${{ matrix.name }}-${{ github.run_id }}
@@ -147,8 +152,8 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
+      - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
+      - uses: actions/setup-java@c5195efecf7bdfc987ee8bae7a71cb8b11521c00 # v4.7.1
         with: { distribution: temurin, java-version: "25", cache: maven }
       - name: Fetch it as a user does, and ask both engines
         run: |
@@ -166,11 +171,11 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 120
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
+      - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
+      - uses: actions/setup-java@c5195efecf7bdfc987ee8bae7a71cb8b11521c00 # v4.7.1
         with: { distribution: temurin, java-version: "25", cache: maven }
       # The runs add up from night to night.
-      - uses: actions/cache/restore@v4
+      - uses: actions/cache/restore@5a3ec84eff668545956fd18022155c47e93e2684 # v4.2.3
         with:
           path: store/known-bugs.json
           key: known-bugs-${{ github.run_id }}
@@ -182,12 +187,12 @@ jobs:
           [ ! -f store/track-record.md ] || cat store/track-record.md >> "$GITHUB_STEP_SUMMARY"
           exit "$code"
       # Also after a failure: without those nights the probabilities would be too high.
-      - uses: actions/cache/save@v4
+      - uses: actions/cache/save@5a3ec84eff668545956fd18022155c47e93e2684 # v4.2.3
         if: always()
         with:
           path: store/known-bugs.json
           key: known-bugs-${{ github.run_id }}
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4
         if: always()
         with: { name: track-record, path: store }
 
@@ -196,8 +201,8 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 180
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/download-artifact@v4
+      - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
+      - uses: actions/download-artifact@d3f86a106a0bac45b974a628896c90dbdf5c8093 # v4
         with: { path: store, pattern: "shard-*" }
       - uses: ./
         with:

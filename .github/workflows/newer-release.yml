@@ -12,8 +12,8 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 120
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
+      - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
+      - uses: actions/setup-java@c5195efecf7bdfc987ee8bae7a71cb8b11521c00 # v4.7.1
         with: { distribution: temurin, java-version: "25", cache: maven }
       - id: release
         shell: bash
@@ -31,7 +31,7 @@ jobs:
           ./ordeal gate --run --keep-going --system "$SYSTEM" --baseline rocketmq --summary "$GITHUB_STEP_SUMMARY"
           ./ordeal conformance --system "$SYSTEM"
           ./ordeal run application --faults mixed --system "$SYSTEM" --topology controller --hardened
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4
         if: failure()
         with:
           name: newer-release

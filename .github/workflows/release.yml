@@ -1,4 +1,4 @@
-# Makes a release: the tests, then for each processor the archive, its SBOM and the images, then a scan.
+# Makes a release: the tests and our release policy, then for each processor the archive, its SBOM and the images, then a scan.
 # Started by hand, it tags the commit with the version of the build; pushing such a tag starts it too.
 name: release
 on:
@@ -10,12 +10,12 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 120
     outputs:
       version: ${{ steps.tag.outputs.version }}
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
+      - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
+      - uses: actions/setup-java@c5195efecf7bdfc987ee8bae7a71cb8b11521c00 # v4.7.1
         with: { distribution: temurin, java-version: "25", cache: maven }
       - name: The tag names the version of the build
         id: tag
@@ -27,11 +27,20 @@ jobs:
           else
             [ -z "$(git ls-remote --tags origin "v$version")" ]
           fi
-      - run: sudo -E env "PATH=$PATH" .ci/run && sudo chown -R "$USER" .
+      - run: sudo -E env "PATH=$PATH" .ci/run all && sudo chown -R "$USER" .
         env:
           # It needs the versions of PostgreSQL and RocksDB that Debian 12 has.
           ORDEAL_CI_MAY_SKIP: DatabasesUnderPowerLossIT
-          ORDEAL_CI_TOOLS: all
+
+  gate:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 350
+    steps:
+      - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
+      - uses: ./
+        with:
+          system: reference
+          policy: harness/policies/release.yaml
 
   downloads:
     needs: test
@@ -46,8 +55,8 @@ jobs:
       VERSION: ${{ needs.test.outputs.version }}
       ORDEAL_RELEASE_URL: ${{ github.server_url }}/${{ github.repository }}/releases/download/v${{ needs.test.outputs.version }}
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
+      - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
+      - uses: actions/setup-java@c5195efecf7bdfc987ee8bae7a71cb8b11521c00 # v4.7.1
         with: { distribution: temurin, java-version: "25", cache: maven }
       - run: mvn -B package -Parchive -DskipTests -pl harness/distribution -am
       - name: Images, for docker load
@@ -66,25 +75,25 @@ jobs:
             (cd "$RUNNER_TEMP/$kind" && bin/ordeal test --topology single --events kill)
           done
       - name: No library has a known vulnerability of high severity that an update fixes
-        uses: anchore/scan-action@v6
+        uses: anchore/scan-action@1638637db639e0ade3258b51db49a9a137574c3e # v6.5.1
         with:
           sbom: harness/distribution/target/release/ordeal-${{ env.VERSION }}-linux-${{ matrix.processor }}.cdx.json
           severity-cutoff: high
           only-fixed: true
           output-format: table
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4
         with:
           name: downloads-${{ matrix.processor }}
           path: harness/distribution/target/release
 
   publish:
-    needs: [test, downloads]
+    needs: [test, gate, downloads]
     runs-on: ubuntu-24.04
     permissions:
       contents: write
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/download-artifact@v4
+      - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
+      - uses: actions/download-artifact@d3f86a106a0bac45b974a628896c90dbdf5c8093 # v4
         with: { path: downloads, pattern: "downloads-*", merge-multiple: true }
       - name: Publish
         working-directory: downloads

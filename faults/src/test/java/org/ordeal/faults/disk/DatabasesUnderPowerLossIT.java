@@ -14,7 +14,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,7 +27,6 @@ import org.ordeal.faults.disk.daemon.DiskDaemon;
  * <p>{@code -Dordeal.databases.cuts=20} cuts each so often.
  */
 @Timeout(value = 1_800, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-@Tag("disk-tool")
 class DatabasesUnderPowerLossIT {
   private static final int CUTS = Integer.getInteger("ordeal.databases.cuts", 3);
   private static final int COMMITS_BEFORE_A_CUT = 25;

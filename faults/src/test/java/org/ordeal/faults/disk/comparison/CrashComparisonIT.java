@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,7 +24,6 @@ import org.ordeal.faults.disk.FuseSupport;
  * -Dordeal.comparison.seed=N} begins with another one, whose number a failure names.
  */
 @Timeout(value = 3_600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-@Tag("disk-tool")
 class CrashComparisonIT {
   private static final int SEQUENCES = Integer.getInteger("ordeal.comparison.sequences", 20);
   private static final long SEED = Long.getLong("ordeal.comparison.seed", 1);
