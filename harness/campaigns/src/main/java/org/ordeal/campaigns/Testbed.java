@@ -111,6 +111,7 @@ public class Testbed {
   /** Returns whether some faults use fault disks, also if this machine could not mount one. */
   public static boolean needsFaultDisks(List<FaultRequest> faults) {
     return faults.stream()
+        .flatMap(FaultCatalogue::parts)
         .anyMatch(
             one ->
                 one.equals(FaultRequest.MIXED)

@@ -109,7 +109,8 @@ class SpecFileTest {
       case 2 -> Timetable.join(Collections.nCopies(2, Testbed.plan(spec).schedule())).in(spec);
       case 3 ->
           spec.withFaults(
-              FaultSpec.of(ScheduleFile.builtIn("events/kill"), Duration.ofSeconds(9), Pace.EAGER));
+              FaultSpec.of(
+                  ScheduleFile.builtIn("scenarios/kill-ahead"), Duration.ofSeconds(9), Pace.EAGER));
       case 4 -> spec.withFaults(List.of(), spec.load().time());
       default -> spec;
     };

@@ -11,6 +11,7 @@ import java.util.ServiceLoader;
 import java.util.concurrent.Callable;
 import java.util.function.IntSupplier;
 import java.util.regex.Pattern;
+import org.ordeal.campaigns.events.TestEvent;
 import org.ordeal.cli.console.TerminalFilter;
 import org.ordeal.cli.console.Version;
 import org.ordeal.cli.files.CheckCommand;
@@ -183,6 +184,7 @@ public final class Main implements Callable<Integer> {
     line.registerConverter(
         MetadataMode.class,
         word -> UsageException.parse("metadata mode", MetadataMode.class, word));
+    line.registerConverter(TestEvent.class, TestEvent::parse);
     line.registerConverter(Duration.class, new Durations());
     line.setOut(TerminalFilter.around(out));
     line.setErr(TerminalFilter.around(err));

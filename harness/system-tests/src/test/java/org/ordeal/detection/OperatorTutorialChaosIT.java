@@ -42,7 +42,7 @@ class OperatorTutorialChaosIT {
         Stream.concat(
                 Stream.of(commands.getLast().split(" ", -1))
                     .map(word -> word.equals("conf/") ? conf.toString() : word),
-                Stream.of("--events=power-all", "--store=" + scratch.resolve("store")))
+                Stream.of("--events=power-loss:all", "--store=" + scratch.resolve("store")))
             .toArray(String[]::new);
     StringWriter output = new StringWriter();
     PrintWriter out = new PrintWriter(output, true);

@@ -121,7 +121,7 @@ public record EventResult(
       TestEvent event, Results round, boolean guaranteed, boolean elects, String report) {
     boolean happened =
         round.faults().isEmpty() || round.faults().stream().anyMatch(FaultRecord::tookEffect);
-    if (!happened || (event != TestEvent.ACKS && failsWithoutFault(round))) {
+    if (!happened || (!event.equals(TestEvent.ACKS) && failsWithoutFault(round))) {
       // A failure must not get lost, but it is not the event's.
       EventStatus status =
           round.verdict() == Verdict.FAIL ? EventStatus.FAILED_UNTESTED : EventStatus.NOT_TRIED;
@@ -135,7 +135,7 @@ public record EventResult(
     if (round.verdict() == Verdict.UNKNOWN) {
       return open(event, EventStatus.UNPROVEN, round.reason(), report);
     }
-    if (event == TestEvent.ACKS && round.verdict() == Verdict.PASS) {
+    if (event.equals(TestEvent.ACKS) && round.verdict() == Verdict.PASS) {
       return open(
           event, EventStatus.MEASURED, "no OK came earlier than these settings allow", report);
     }
@@ -172,7 +172,7 @@ public record EventResult(
     }
     List<String> writes = new ArrayList<>();
     List<WritesAfterFault> outages =
-        event == TestEvent.ACKS ? List.of() : WritesAfterFault.of(round);
+        event.equals(TestEvent.ACKS) ? List.of() : WritesAfterFault.of(round);
     if (!elects && event.endsMaster()) {
       // Most measure only how soon Ordeal starts the master again. A proxy can make them longer.
       outages = outages.stream().filter(EventResult::outlastsFault).toList();
@@ -185,8 +185,8 @@ public record EventResult(
         .forEach(writes::add);
     boolean deposes =
         elects
-            && (event.endsMaster() || event == TestEvent.CUT_OFF)
-            && event != TestEvent.POWER_ALL;
+            && (event.endsMaster() || event.equals(TestEvent.CUT_OFF))
+            && !event.equals(TestEvent.POWER_ALL);
     if (deposes && round.proven().stream().noneMatch(FaultProof::leaderChanged)) {
       writes.add("no other broker took over");
     }
@@ -197,7 +197,7 @@ public record EventResult(
       }
     }
     List<String> advice = new ArrayList<>(Headline.labels(round));
-    if (event == TestEvent.DISK && !elects && round.followerOnly() > 0) {
+    if (event.equals(TestEvent.DISK) && !elects && round.followerOnly() > 0) {
       advice.add(
           "Never start a master with an empty disk: it does not fetch its slave's messages.");
     }
@@ -303,7 +303,7 @@ public record EventResult(
   /** Returns the reasons of the sends that a stall has failed, and then the advice. */
   public List<String> details() {
     List<String> lines = new ArrayList<>(advice);
-    if (event == TestEvent.STALL && clients != null && !clients.failedSends().isEmpty()) {
+    if (event.equals(TestEvent.STALL) && clients != null && !clients.failedSends().isEmpty()) {
       lines.addFirst(
           clients.failedSends().entrySet().stream()
               .map(reason -> reason.getValue() + " " + reason.getKey())
@@ -349,7 +349,7 @@ public record EventResult(
     boolean fewer =
         missing == 0
             ? guaranteed && before.missing > 0
-            : event != TestEvent.DISK && missing < before.missing / 2;
+            : !event.equals(TestEvent.DISK) && missing < before.missing / 2;
     return before.unsafe() && (safe() || (harmed && fewer));
   }
 

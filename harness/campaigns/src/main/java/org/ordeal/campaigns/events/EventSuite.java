@@ -8,8 +8,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.EnumMap;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -116,7 +114,7 @@ public record EventSuite(Testbed testbed, Invocation invocation) {
     public SuiteResult withoutVolumes() {
       String why =
           "your stores are on no persistent volume, so new containers begin with empty disks";
-      Set<TestEvent> rollouts = EnumSet.of(TestEvent.RESTART, TestEvent.CHANGE);
+      Set<TestEvent> rollouts = Set.of(TestEvent.RESTART, TestEvent.CHANGE);
       return new SuiteResult(
           events.stream()
               .map(
@@ -146,10 +144,10 @@ public record EventSuite(Testbed testbed, Invocation invocation) {
    * @throws EnvironmentException where the first cluster cannot be started
    */
   public SuiteResult run(RunSpec cluster, Collection<TestEvent> events) {
-    Map<TestEvent, EventResult> results = new EnumMap<>(TestEvent.class);
+    Map<TestEvent, EventResult> results = new TreeMap<>();
     List<RunOutcome> runs = new ArrayList<>();
     Set<RunOutcome> all = new LinkedHashSet<>();
-    Map<TestEvent, ProgramResult> program = new EnumMap<>(TestEvent.class);
+    Map<TestEvent, ProgramResult> program = new TreeMap<>();
     Map<Path, History> histories = new HashMap<>();
     List<Job<EventResult>> jobs = new ArrayList<>();
     for (TestEvent event : new TreeSet<>(events)) {
@@ -163,7 +161,7 @@ public record EventSuite(Testbed testbed, Invocation invocation) {
                 outcome -> {
                   all.add(outcome.run());
                   // A cluster that has acknowledged nothing ends the test, whatever it was for.
-                  if (event == TestEvent.ACKS && outcome.results().messages().acknowledged() > 0) {
+                  if (event.equals(TestEvent.ACKS) && outcome.results().messages().acknowledged() > 0) {
                     outcome.results().acknowledgements().lines().forEach(testbed.output()::log);
                   } else {
                     runs.add(outcome.run());
@@ -246,7 +244,9 @@ public record EventSuite(Testbed testbed, Invocation invocation) {
             plan.canFailOver(),
             report(outcome.run().directory()));
     List<FaultRecord> own = outcome.results().faults();
-    if (event != TestEvent.ACKS && result.outcome().verdict != Verdict.UNKNOWN && !own.isEmpty()) {
+    if (!event.equals(TestEvent.ACKS)
+        && result.outcome().verdict != Verdict.UNKNOWN
+        && !own.isEmpty()) {
       List<FaultRecord> all = outcome.run().results().faults();
       long until =
           all.stream()

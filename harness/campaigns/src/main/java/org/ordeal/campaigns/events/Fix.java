@@ -3,7 +3,7 @@ package org.ordeal.campaigns.events;
 import static java.util.stream.Collectors.joining;
 
 import java.util.ArrayList;
-import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -38,7 +38,7 @@ public record Fix(Map<String, String> settings) {
 
   /** Returns the change for the results of a cluster. */
   public static Fix of(RunSpec cluster, List<EventResult> results) {
-    Set<TestEvent> unsafe = EnumSet.noneOf(TestEvent.class);
+    Set<TestEvent> unsafe = new HashSet<>();
     results.stream().filter(EventResult::unsafe).forEach(result -> unsafe.add(result.event()));
     RunPlan plan = Testbed.plan(cluster);
     List<Map<String, String>> steps = steps(plan);

@@ -8,118 +8,90 @@ import static org.ordeal.history.FaultTraits.Trait.UNKNOWN;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.faults.Fault;
 import org.ordeal.history.FaultProof;
 import org.ordeal.history.FaultProof.NodeRole;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultTarget;
-import org.ordeal.history.Schedule.Event;
 import org.ordeal.history.Schedule.Stake;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.FaultRequest;
 import org.ordeal.model.run.ScriptStep;
 import org.ordeal.model.run.ScriptStep.HoldCondition;
 import org.ordeal.runner.plan.FaultCatalogue;
-import org.ordeal.runner.plan.ScheduleFile;
+import org.ordeal.runner.plan.Scenario;
 
 /**
  * A fault that a policy names, and the rule for what counts as a trial of it. The rule reads what
  * happened, not what was planned.
  *
  * @param target null for the hard case: the leader, and a fail-over if the fault silences it
- * @param arranged the built-in schedule whose stakes a trial must have had; empty for none
+ * @param scenario the scenario whose preconditions a trial must have met; null for a single fault
  */
 record RequiredFault(
-    String name, @Nullable FaultTarget target, Map<String, Object> attributes, String arranged) {
+    String name,
+    @Nullable FaultTarget target,
+    Map<String, Object> attributes,
+    @Nullable Scenario scenario) {
 
-  /** The schedules that make a fail-over worth testing. */
-  private static final List<String> FAIL_OVERS = List.of("kill-ahead", "cut-off-ahead");
-
-  /** The schedules that a policy may name in place of a fault. */
-  private static final List<String> SCHEDULES =
-      List.of(
-          "kill-ahead",
-          "cut-off-ahead",
-          "slave-ahead",
-          "stale-replica",
-          "stale-candidate",
-          "quiet-queue",
-          "slow-syncs",
-          "work-due");
-
-  /** Targets that leave enough brokers to replace a leader among those that they hit. */
-  private static final Set<FaultTarget> AT_LEADER =
-      Set.of(
-          FaultTarget.ONE,
-          FaultTarget.MINORITY,
-          FaultTarget.LEADER,
-          FaultTarget.NEW_LEADER,
-          FaultTarget.LEADERS,
-          FaultTarget.LEADER_SITE);
+  /** The scenarios that make a fail-over worth testing. */
+  private static final List<Scenario> FAIL_OVERS =
+      List.of(Scenario.KILL_AHEAD, Scenario.CUT_OFF_AHEAD);
 
   /** Stands for every fault of a run whose faults Ordeal has chosen. */
   private static final RequiredFault MIXED =
-      new RequiredFault(FaultRequest.MIXED.fault(), null, Map.of(), "");
+      new RequiredFault(FaultRequest.MIXED.fault(), null, Map.of(), null);
 
-  /**
-   * Reads {@code name}, {@code name:target}, either with {@code @attribute=value}, the name of a
-   * schedule, or {@code mixed}.
-   */
-  static RequiredFault parse(String word) {
+  /** Reads a fault as {@code --faults} does, for a master with or without replicas. */
+  static RequiredFault parse(String word, boolean replicas) {
     if (word.equals(MIXED.name)) {
       return MIXED;
     }
-    if (SCHEDULES.contains(word)) {
-      RequiredFault trial = parse(trial(word).fault());
-      return new RequiredFault(trial.name, trial.target, Map.of(), word);
-    }
+
     List<FaultRequest> requests = FaultRequest.parse(List.of(word));
     if (requests.isEmpty()) {
       throw new UsageException("A rule needs a fault. To accept any fault, leave 'faults' out.");
     }
     FaultRequest request = requests.getFirst();
+    Scenario scenario = Scenario.of(request).orElse(null);
+    if (scenario != null) {
+      if (scenario.hitsProgram()) {
+        throw new UsageException(
+            "The fault %s needs your program, and a gate runs none.".formatted(word));
+      }
+      FaultRequest trial = trial(scenario, replicas).request();
+      return new RequiredFault(trial.fault(), trial.target(), Map.of(), scenario);
+    }
     Fault fault = FaultCatalogue.ofClassPath().named(request.fault());
     FaultTarget target = request.target() == null ? null : request.targetAmong(fault.targets());
-    return new RequiredFault(fault.name(), target, request.attributes(), "");
+    return new RequiredFault(fault.name(), target, request.attributes(), null);
   }
 
-  private static List<ScriptStep> steps(String schedule) {
-    return ScheduleFile.builtIn("stakes/" + schedule).rounds().getFirst();
-  }
-
-  /** Returns the step of a schedule for which the others arrange a state, or else its last. */
-  private static ScriptStep trial(String schedule) {
-    return steps(schedule).stream()
+  /** Returns the step of a scenario for which the others arrange a state, or else its last. */
+  private static ScriptStep trial(Scenario scenario, boolean replicas) {
+    List<ScriptStep> steps = scenario.steps(replicas);
+    return steps.stream()
         .filter(step -> !step.stakes().isEmpty())
         .findFirst()
-        .orElse(steps(schedule).getLast());
+        .orElse(steps.getLast());
   }
 
-  /**
-   * Returns the schedule that gives a new run of this fault something at stake, if there is one.
-   */
-  Optional<String> schedule(boolean failsOver) {
+  /** Returns the scenario that a new run of this fault injects, if there is one. */
+  Optional<Scenario> schedule(boolean failsOver) {
     boolean plain = failsOver && target == null && attributes.isEmpty();
-    return arranged.isEmpty()
-        ? FAIL_OVERS.stream().filter(one -> plain && parse(one).name.equals(name)).findFirst()
-        : Optional.of(arranged);
+    return scenario == null
+        ? FAIL_OVERS.stream()
+            .filter(one -> plain && trial(one, true).request().fault().equals(name))
+            .findFirst()
+        : Optional.of(scenario);
   }
 
   /** Returns the steps of one trial. */
-  List<ScriptStep> round(boolean failsOver) {
-    Fault fault = FaultCatalogue.ofClassPath().named(name);
-    FaultRequest aimed = new FaultRequest(name, request().targetAmong(fault.targets()), attributes);
-    boolean deposes =
-        AT_LEADER.contains(aimed.target())
-            && !fault.momentary()
-            && fault.traits(attributes).has(ENDS_PROCESS, SILENCES);
-    String length = fault.momentary() ? "0" : "long";
-    HoldCondition until = deposes ? HoldCondition.FAIL_OVER : null;
-    var alone =
-        new ScriptStep(aimed.toString(), List.of(), Event.ACTIVE, "0", length, until, List.of());
-    return schedule(failsOver).map(RequiredFault::steps).orElse(List.of(alone));
+  List<ScriptStep> round(boolean failsOver, boolean replicas) {
+    return schedule(failsOver)
+        .map(one -> one.steps(replicas))
+        .orElseGet(() -> FaultCatalogue.ofClassPath().trial(request(), replicas));
   }
 
   boolean isMixed() {
@@ -138,7 +110,7 @@ record RequiredFault(
   private boolean names(FaultRecord fault) {
     return name.equals(fault.fault())
         && (target == null || target == fault.target())
-        && (arranged.isEmpty() || fault.stakes().keySet().containsAll(trial(arranged).stakes()))
+        && (scenario == null || fault.stakes().keySet().containsAll(trial(scenario, true).stakes()))
         && attributes.entrySet().stream()
             .allMatch(
                 set -> plain(set.getValue()).equals(plain(fault.attributes().get(set.getKey()))));
@@ -146,7 +118,7 @@ record RequiredFault(
 
   /** Returns a value as text, in which 1 and 1.0 are equal. */
   private static String plain(@Nullable Object value) {
-    return String.valueOf(value).replaceFirst("\\.0+$", "");
+    return String.valueOf(value).replaceFirst("\\.0+$", null);
   }
 
   /**
@@ -169,11 +141,11 @@ record RequiredFault(
 
   /** A replica that is behind is at stake in an election only if the right fault held it back. */
   private boolean isPrepared(JudgedRun run, FaultProof proof) {
-    return arranged.isEmpty()
-        || !trial(arranged).stakes().contains(Stake.REPLICA_BEHIND)
+    return scenario == null
+        || !trial(scenario, true).stakes().contains(Stake.REPLICA_BEHIND)
         || run.overlapping(proof)
             .map(run::record)
-            .anyMatch(parse(steps(arranged).getFirst().fault())::names);
+            .anyMatch(parse(scenario.steps(true).getFirst().fault(), true)::names);
   }
 
   /**
@@ -189,7 +161,7 @@ record RequiredFault(
     if (proof.groupSize() != groupSize) {
       return Optional.of("the group's size was %d, not %d".formatted(proof.groupSize(), groupSize));
     }
-    if (target != null && !AT_LEADER.contains(target)) {
+    if (target != null && !FaultCatalogue.AT_LEADER.contains(target)) {
       return target.hitsBrokers() && proof.nodes().stream().allMatch(hit -> hit.group().isEmpty())
           ? Optional.of("the fault hit no broker")
           : Optional.empty();
@@ -208,13 +180,17 @@ record RequiredFault(
             .orElse(0);
     boolean outage = proof.traits().destroys() && max * 2 > groupSize;
     boolean failsOver =
-        elects && groupSize > 1 && (arranged.isEmpty() || FAIL_OVERS.contains(arranged));
+        elects
+            && groupSize > 1
+            && (scenario == null || trial(scenario, true).until() == HoldCondition.FAIL_OVER);
     boolean stayed = failsOver && silences && !outage && !proof.leaderChanged();
     return stayed ? Optional.of("the leader was not replaced") : Optional.empty();
   }
 
   @Override
   public String toString() {
-    return arranged.isEmpty() ? new FaultRequest(name, target, attributes).toString() : arranged;
+    return scenario == null
+        ? new FaultRequest(name, target, attributes).toString()
+        : scenario.label();
   }
 }

@@ -69,16 +69,20 @@ record Scope(
   }
 
   static Scope of(PolicyEntry entry) {
+    Optional<Topology> topology =
+        entry.value("topology", name -> UsageException.parse("topology", Topology.class, name));
+    boolean replicas =
+        entry.size("nodes").orElse(topology.orElse(Topology.DLEDGER).defaultNodes()) > 1;
     return new Scope(
         entry,
         entry.value("workload", among("workload", Workloads.all().stream().map(Workload::name))),
         system(entry),
-        entry.value("topology", name -> UsageException.parse("topology", Topology.class, name)),
+        topology,
         entry.value("flush", name -> UsageException.parse("flush mode", Flush.class, name)),
         entry.list("runtime", among("runtime", Runtimes.all().stream().map(ClusterRuntime::name))),
         entry.mapping("properties"),
         new RunSize(entry.size("rate"), entry.size("clients"), entry.size("nameservers")),
-        entry.list("faults", RequiredFault::parse));
+        entry.list("faults", word -> RequiredFault.parse(word, replicas)));
   }
 
   /** Returns the name of the rule; empty if it has none. */
@@ -175,7 +179,7 @@ record Scope(
         LongStream.range(0, times)
             .boxed()
             .flatMap(_ -> faults.stream())
-            .map(fault -> fault.round(failsOver))
+            .map(fault -> fault.round(failsOver, run.cluster().groupSize() > 1))
             .toList();
     FaultScript script = new FaultScript(null, null, List.of(), rounds);
     // The rounds decide the length; the time only decides how long the load runs before them.

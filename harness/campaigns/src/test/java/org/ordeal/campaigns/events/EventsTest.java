@@ -71,12 +71,12 @@ class EventsTest {
       delimiter = '|',
       textBlock =
           """
-          CONTROLLER   | KILL      | allAckInSyncStateSet=true, minInSyncReplicas=2
-          CONTROLLER   | POWER_ALL | allAckInSyncStateSet=true, flushDiskType=SYNC_FLUSH, minInSyncReplicas=2
-          ASYNC_MASTER | DISK      | brokerRole=SYNC_MASTER, inSyncReplicas=2
-          SINGLE       | POWER_ONE | flushDiskType=SYNC_FLUSH
-          SINGLE       | DISK      | ''
-          DLEDGER      | POWER_ALL | ''
+          CONTROLLER   | kill | allAckInSyncStateSet=true, minInSyncReplicas=2
+          CONTROLLER   | power-loss:all | allAckInSyncStateSet=true, flushDiskType=SYNC_FLUSH, minInSyncReplicas=2
+          ASYNC_MASTER | disk-loss | brokerRole=SYNC_MASTER, inSyncReplicas=2
+          SINGLE       | power-loss | flushDiskType=SYNC_FLUSH
+          SINGLE       | disk-loss | ''
+          DLEDGER      | power-loss:all | ''
           """)
   void shouldProposeOnlySettingsThatHelp(Topology topology, TestEvent event, String settings) {
     assumeTrue(FuseSupport.probe().available(), "FUSE is missing.");
@@ -307,10 +307,10 @@ class EventsTest {
             .apply(apache(Topology.CONTROLLER));
     EventResult lucky = result(TestEvent.POWER_ALL, Verdict.PASS, 0, true);
 
-    assertThat(lucky.despite(TestEvent.KILL.risks(Testbed.plan(hardened)))).isEqualTo(lucky);
+    assertThat(lucky.despite(TestEvent.KILL.risks(TestEvent.KILL.plan(hardened)))).isEqualTo(lucky);
     assertThat(
             printed(
-                report(false, lucky.despite(TestEvent.POWER_ALL.risks(Testbed.plan(hardened))))))
+                report(false, lucky.despite(TestEvent.POWER_ALL.risks(TestEvent.POWER_ALL.plan(hardened))))))
         .contains("can lose some", "(truncated-synced)");
   }
 
@@ -406,5 +406,31 @@ class EventsTest {
 
   private static String printed(TestReport report) {
     return String.join("\n", new SummaryWriter(report.summary(Path.of("store"))).lines());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "kill:master, kill:leader, 10000",
+    "rolling-restart, rolling-restart:all, 0",
+    "disk-stall, disk-stall:leader, 8000",
+    "power-loss, power-loss:leader, 10000",
+    "power-loss:all, power-loss:all, 2000",
+    "disk-loss, disk-loss:leader, 10000",
+    "add-group, add-group:last-group, 15000",
+    "upgrade, upgrade:all, 15000",
+    "cut-off, partition:leader-site, 10000",
+    "pause, pause:leader, 10000",
+    "kill-ahead, kill:leader, 10000"
+  })
+  void shouldTakeAnyFaultAsAnEvent(TestEvent event, String fault, long millis) {
+    var last =
+        event
+            .plan(RunSpec.of("durability").withSystem("rocketmq:5.5.1"))
+            .schedule()
+            .faults()
+            .getLast();
+
+    assertThat(last.fault() + ":" + last.target()).isEqualTo(fault);
+    assertThat(last.durationMillis()).isEqualTo(millis);
   }
 }

@@ -16,8 +16,11 @@ import org.ordeal.faults.FaultRegistry;
 import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.Selection;
 import org.ordeal.history.AnomalyKind;
+import org.ordeal.history.Schedule.Stake;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.run.ScriptStep;
+import org.ordeal.runner.plan.Scenario;
 import org.ordeal.verdict.findings.KnownBug;
 import org.ordeal.verdict.findings.KnownDefect;
 import org.ordeal.verdict.findings.KnownDefects;
@@ -69,7 +72,10 @@ enum HelpTopic {
                           new Item(w.name(), w.description())
                               .with("Checks", w.checks())
                               .with("Features", w.features()));
-          case FAULTS -> FaultRegistry.all().stream().map(HelpTopic::fault);
+          case FAULTS ->
+              Stream.concat(
+                  FaultRegistry.all().stream().map(HelpTopic::fault),
+                  Stream.of(Scenario.values()).map(HelpTopic::scenario));
           case TARGETS ->
               Selection.options().stream()
                   .map(o -> new Item(o.target().toString(), o.description()));
@@ -114,6 +120,15 @@ enum HelpTopic {
     }
     return item.with("Attributes", defaults)
         .with("Needs", fault.needs().stream().map(FaultRequirement::describe).sorted().toList());
+  }
+
+  private static Item scenario(Scenario scenario) {
+    List<ScriptStep> steps = scenario.steps(true);
+    return new Item(scenario.label(), scenario.description())
+        .with("Steps", steps.stream().map(ScriptStep::fault).toList())
+        .with(
+            "Preconditions",
+            steps.stream().flatMap(step -> step.stakes().stream()).map(Stake::label).toList());
   }
 
   private static Item anomaly(AnomalyKind kind) {

@@ -86,9 +86,10 @@ public final class TestCommand extends Subcommand {
 
   @Option(
       names = "--events",
-      paramLabel = "EVENT",
+      paramLabel = "FAULT",
       split = ",",
-      description = "Some of: ${COMPLETION-CANDIDATES}. Default: those up to disk.")
+      description =
+          "Faults (see 'ordeal help faults'), each once, and acks for the table of acknowledgements. Default: ${DEFAULT-VALUE}.")
   private List<TestEvent> events = TestEvent.DEFAULT;
 
   @Option(
@@ -158,7 +159,7 @@ public final class TestCommand extends Subcommand {
               .distinct()
               .toList();
     } else if (events.contains(TestEvent.CHANGE)) {
-      throw new UsageException("The event change needs --to, with the new files or release.");
+      throw new UsageException("The event upgrade needs --to, with the new files or release.");
     }
     RunPlan plan = Testbed.planHere(cluster);
     console.naming(servers.names());

@@ -25,11 +25,13 @@ import org.ordeal.model.failure.ImpossibleException;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.FaultRequest;
 import org.ordeal.model.run.FaultRequest.AimedRequest;
+import org.ordeal.model.run.ScriptStep;
 import org.ordeal.runner.nemesis.FaultAction;
 import org.ordeal.runner.nemesis.FaultStatus;
 import org.ordeal.runner.plan.FaultCatalogue;
 import org.ordeal.runner.plan.FaultValidator;
 import org.ordeal.runner.plan.RunPlan;
+import org.ordeal.runner.plan.Scenario;
 import org.ordeal.verdict.guarantee.Guarantees;
 import org.ordeal.verdict.program.ProgramRound.FaultSpan;
 
@@ -117,6 +119,10 @@ final class ManualFaults {
     List<String> known = cluster.nodes().stream().map(ClusterNode::name).toList();
     AimedRequest aimed = FaultRequest.parse(text, known);
     String name = aimed.request().fault();
+    Optional<Scenario> scenario = Scenario.of(aimed.request());
+    if (scenario.isPresent()) {
+      return inject(onlyStep(scenario.get(), aimed.nodes()));
+    }
     Fault fault = catalogue.named(name);
     List<String> nodes = aimed.nodes();
     Map<String, Object> settings = aimed.request().attributes();
@@ -161,6 +167,22 @@ final class ManualFaults {
       throw new EnvironmentException(
           "%s was not injected: %s".formatted(name, failed.getMessage()), failed);
     }
+  }
+
+  /** Returns the fault of a scenario that needs none of the clients of a run. */
+  private String onlyStep(Scenario scenario, List<String> nodes) {
+    List<ScriptStep> steps = scenario.steps(RunPlan.groups(cluster.spec()).getFirst().size() > 1);
+    if (!nodes.isEmpty()) {
+      throw new UsageException("The fault %s chooses its own nodes.".formatted(scenario.label()));
+    }
+    if (scenario.hitsProgram() || steps.size() > 1 || !steps.getFirst().stakes().isEmpty()) {
+      throw new ImpossibleException(
+          "The fault %s needs the clients of 'ordeal run' or 'ordeal test'. Here you can inject its steps: %s."
+              .formatted(
+                  scenario.label(),
+                  String.join(", ", steps.stream().map(ScriptStep::fault).toList())));
+    }
+    return steps.getFirst().fault();
   }
 
   /** Returns why this cluster cannot have a fault at all, as a sentence; empty where it can. */

@@ -48,6 +48,11 @@ public record ScriptStep(
     }
   }
 
+  /** Returns the fault of a step that has no alternatives. */
+  public FaultRequest request() {
+    return FaultRequest.parse(fault, List.of()).request();
+  }
+
   /** Returns the step on other nodes, with another delay and a longer duration, in milliseconds. */
   public ScriptStep on(List<String> others, long delay, long longer) {
     return new ScriptStep(

@@ -160,7 +160,7 @@ public record FaultValidator(
     };
   }
 
-  private static Map<String, Object> complete(Fault fault, Map<String, Object> given) {
+  static Map<String, Object> complete(Fault fault, Map<String, Object> given) {
     try {
       return fault.complete(given);
     } catch (IllegalArgumentException refused) {

@@ -161,6 +161,7 @@ public record RunPlan(
     if (request.load().time().toMillis() < 1_000 && request.faults().schedule() == null) {
       throw new UsageException("--time must be at least 1s, or the run would prove nothing.");
     }
+    request = catalogue.expand(request);
     Set<FaultRequirement> offers = new HashSet<>(runtime.offers());
     if (request.faults().mixed()
         && !(spec.topology() == Topology.DLEDGER
@@ -180,12 +181,12 @@ public record RunPlan(
           "The stake work-due needs delayed messages, and the workload %s sends none here."
               .formatted(workload.name()));
     }
+    boolean mixed = request.faults().mixed();
     Map<String, String> store = new LinkedHashMap<>(OldStore.of(request, schedule).properties());
     if (schedule.faults().stream()
         .anyMatch(
             entry ->
-                entry.traits().has(STOPS_WRITES)
-                    || (request.faults().mixed() && entry.traits().has(FILLS_DISK)))) {
+                entry.traits().has(STOPS_WRITES) || (mixed && entry.traits().has(FILLS_DISK)))) {
       store.putAll(HarnessSetting.DELETES_FOR_ROOM.settings());
     }
     Guarantee documented = Guarantees.documented(configuration, schedule, groups(spec));
@@ -221,10 +222,12 @@ public record RunPlan(
 
   /** Returns the names of the client nodes that are instances of the user's program. */
   public List<String> instances() {
+    return instances(request, spec.clients());
+  }
+
+  static List<String> instances(RunSpec request, int clients) {
     int count = request.load().program() == null ? 0 : request.load().program().instances();
-    return IntStream.range(spec.clients() - count, spec.clients())
-        .mapToObj(NodeKind.CLIENT::node)
-        .toList();
+    return IntStream.range(clients - count, clients).mapToObj(NodeKind.CLIENT::node).toList();
   }
 
   private static void checkProxies(RunSpec request, Workload workload, List<Workload> all) {

@@ -67,7 +67,10 @@ class ScheduleFileTest {
   @ParameterizedTest
   @CsvSource({"1, 2000", "3, 10000"})
   void shouldHoldAStepForAFailOverOnlyIfThereCanBeOne(int brokers, long millis) throws IOException {
-    String text = ScheduleFile.resource("events/kill.json");
+    String text =
+"""
+{"rounds": [[{"fault": "kill:leader", "durationMillis": 2000, "until": "fail-over"}]]}
+""";
 
     assertThat(plan(brokers, text).schedule().faults())
         .extracting(Entry::durationMillis)

@@ -213,16 +213,17 @@ class StakesTest {
   void shouldRefuseAStakeThatCannotCome() {
     checks = List.of("durability");
     FaultScript anyGroup =
-        new FaultScript(null, null, List.of(), ScheduleFile.builtIn("stakes/slave-ahead").rounds());
+        new FaultScript(
+            null, null, List.of(), ScheduleFile.builtIn("scenarios/slave-ahead").rounds());
 
-    assertThatThrownBy(() -> plan(ScheduleFile.builtIn("stakes/work-due"), 3))
+    assertThatThrownBy(() -> plan(ScheduleFile.builtIn("scenarios/work-due"), 3))
         .hasMessageContaining("needs delayed messages");
     assertThatThrownBy(() -> plan(anyGroup, 1)).hasMessageContaining("a broker with replicas");
   }
 
   @Test
   void shouldPlanSmallFilesAndASkewedLoadForAQuietQueue() {
-    RunPlan plan = plan(ScheduleFile.builtIn("stakes/quiet-queue"), 1);
+    RunPlan plan = plan(ScheduleFile.builtIn("scenarios/quiet-queue"), 1);
 
     assertThat(plan.spec().brokerProperties()).containsEntry("mappedFileSizeCommitLog", "262144");
     assertThat(plan.load(plan.layout("t", List.of("g0")), 1, 1, 1, 0, 1).options())
@@ -275,7 +276,7 @@ class StakesTest {
 
   /** Executes a schedule, and lets the brokers act 10 s after its start; it waits for 12 s. */
   private List<FaultRecord> run(String script, Executable brokers) throws Throwable {
-    RunPlan plan = plan(ScheduleFile.builtIn("stakes/" + script), 3);
+    RunPlan plan = plan(ScheduleFile.builtIn("scenarios/" + script), 3);
     var launch =
         new ClusterRuntime.Launch(
             world.system(),

@@ -7,6 +7,7 @@ import static org.ordeal.history.FaultTraits.Trait.IN_TURN;
 import static org.ordeal.history.FaultTraits.Trait.LOSES_DISK;
 import static org.ordeal.history.FaultTraits.Trait.ROLLS_BACK_FILES;
 
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
@@ -109,6 +110,15 @@ public final class Guarantees {
   public static Guarantee documented(
       Configuration configuration, Schedule schedule, List<List<String>> groups) {
     return new Guarantees(configuration, schedule.faults(), groups).guarantee();
+  }
+
+  /** Returns the gravest effect of the faults of a schedule on a group; see {@link #documented}. */
+  public static FaultImpact worstImpact(
+      Configuration configuration, Schedule schedule, List<List<String>> groups) {
+    return schedule.faults().stream()
+        .map(new Guarantees(configuration, schedule.faults(), groups)::impact)
+        .max(Comparator.naturalOrder())
+        .orElse(FaultImpact.NONE);
   }
 
   /** Returns whether a fault of a schedule may cost messages, whichever replicas it will hit. */

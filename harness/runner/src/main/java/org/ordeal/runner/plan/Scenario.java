@@ -1,0 +1,66 @@
+package org.ordeal.runner.plan;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.ordeal.history.text.Labeled;
+import org.ordeal.model.failure.UsageException;
+import org.ordeal.model.run.FaultRequest;
+import org.ordeal.model.run.FaultScript;
+import org.ordeal.model.run.ScriptStep;
+
+/**
+ * A fault of the {@link FaultCatalogue} that is a fixed round of other faults. Its steps are in the
+ * file {@code scenarios/NAME.json}.
+ */
+public enum Scenario implements Labeled {
+  CUT_OFF,
+  CUT_OFF_AHEAD,
+  KILL_AHEAD,
+  PROGRAM_KILL,
+  PROGRAM_STOP,
+  QUIET_QUEUE,
+  SLAVE_AHEAD,
+  SLOW_SYNCS,
+  STALE_CANDIDATE,
+  STALE_REPLICA,
+  WORK_DUE;
+
+  /**
+   * Returns the scenario that a request names; empty for any other fault.
+   *
+   * @throws UsageException if the request gives a scenario a target or an attribute
+   */
+  public static Optional<Scenario> of(FaultRequest request) {
+    Optional<Scenario> named =
+        Stream.of(values()).filter(one -> one.label().equals(request.fault())).findAny();
+    if (named.isPresent() && (request.target() != null || !request.attributes().isEmpty())) {
+      throw new UsageException(
+          "The fault %s chooses its own targets and attributes: write only its name."
+              .formatted(request.fault()));
+    }
+    return named;
+  }
+
+  /** Returns its file, which has one round. */
+  public FaultScript script() {
+    return ScheduleFile.builtIn("scenarios/" + label());
+  }
+
+  /** Returns its effect, in sentences. */
+  public String description() {
+    return Objects.requireNonNull(script().description());
+  }
+
+  /** Returns its steps for a master with or without replicas. */
+  public List<ScriptStep> steps(boolean replicas) {
+    boolean alone = this == CUT_OFF && !replicas;
+    return (alone ? ScheduleFile.builtIn("scenarios/cut-off-alone") : script()).rounds().getFirst();
+  }
+
+  /** Returns whether it hits the instances of the user's program. */
+  public boolean hitsProgram() {
+    return this == PROGRAM_KILL || this == PROGRAM_STOP;
+  }
+}
