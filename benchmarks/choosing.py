@@ -29,7 +29,7 @@ CONFIGURATIONS = {
 }
 ROWS = [(name, release) for name in CONFIGURATIONS for release in (OLD, NEW) if (name, release) != ("E", OLD)]
 # Only fault disks date the messages, and this fault asks for them without changing much.
-EXPOSURE = "durability --clients 1 --message-size 100 --faults slow-fsync:all@latency_ms=1"
+EXPOSURE = "durability --clients 1 --spec benchmarks/small-messages.json --faults slow-fsync:all@latency_ms=1"
 RATES = {"low": 5, "high": 200}
 RUNS = {
     "acks": "acknowledgements",

@@ -174,24 +174,10 @@ jobs:
       - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
       - uses: actions/setup-java@c5195efecf7bdfc987ee8bae7a71cb8b11521c00 # v4.7.1
         with: { distribution: temurin, java-version: "25", cache: maven }
-      # The runs add up from night to night.
-      - uses: actions/cache/restore@5a3ec84eff668545956fd18022155c47e93e2684 # v4.2.3
-        with:
-          path: store/known-bugs.json
-          key: known-bugs-${{ github.run_id }}
-          restore-keys: known-bugs-
       # A bug that no longer shows, or shows in the release without it, fails the job.
-      - run: |
-          code=0
-          ./ordeal run --bug all || code=$?
-          [ ! -f store/track-record.md ] || cat store/track-record.md >> "$GITHUB_STEP_SUMMARY"
-          exit "$code"
-      # Also after a failure: without those nights the probabilities would be too high.
-      - uses: actions/cache/save@5a3ec84eff668545956fd18022155c47e93e2684 # v4.2.3
-        if: always()
-        with:
-          path: store/known-bugs.json
-          key: known-bugs-${{ github.run_id }}
+      - run: >
+          mvn -B verify -Pintegration -DskipUnitTests -pl harness/system-tests -am
+          -Dit.test=PublishedBugsChaosIT -Dfailsafe.failIfNoSpecifiedTests=false -Dordeal.bugs='.*'
       - uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4
         if: always()
         with: { name: track-record, path: store }

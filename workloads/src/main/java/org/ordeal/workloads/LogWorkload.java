@@ -37,7 +37,7 @@ public final class LogWorkload extends DescribedWorkload {
     super(
         "log",
         "Sends, reads at offsets and asks for end offsets, all at the leader: each queue must be"
-            + " a linearizable log.",
+            + " a linearizable log. Also called linearizability.",
         new LoadDefaults(1_000, 2, 1, 4, 8),
         List.of("log", "linearizable-log", "availability"));
   }

@@ -89,8 +89,7 @@ public record ConformanceSession(
    *
    * @throws EnvironmentException where there is no broker
    */
-  public ConformanceReport compare(
-      ConformanceSuite wanted, Path directory, boolean failFast, Consumer<Case> progress)
+  public ConformanceReport compare(ConformanceSuite wanted, Path directory, Consumer<Case> progress)
       throws InterruptedException {
     Instant begun = Instant.now();
     String build = build();
@@ -110,7 +109,7 @@ public record ConformanceSession(
         on(
             directory,
             target -> {
-              List<Case> results = results(suite, target, failFast, progress, untested);
+              List<Case> results = results(suite, target, progress, untested);
               String name = system.isEmpty() ? target.nameServerText() : system;
               return new ConformanceReport(
                   name,
@@ -126,17 +125,12 @@ public record ConformanceSession(
 
   /** Returns the results in the order of the suite, and adds what an early end has left out. */
   private List<Case> results(
-      ConformanceSuite suite,
-      Target target,
-      boolean failFast,
-      Consumer<Case> progress,
-      List<String> untested) {
+      ConformanceSuite suite, Target target, Consumer<Case> progress, List<String> untested) {
     Map<String, Case> results = new LinkedHashMap<>();
     suite.cases().forEach(each -> results.put(each.id(), each.unfinished()));
     try {
       suite.run(
           target,
-          failFast,
           each -> {
             if (!testbed.interrupted()) { // a case that was cut short would look different
               results.put(each.id(), each);
@@ -144,10 +138,7 @@ public record ConformanceSession(
             }
           });
       testbed.stopIfAsked();
-      if (results.values().removeIf(each -> !each.outcome().decided())) {
-        int left = suite.cases().size() - results.size();
-        untested.add("--fail-fast left out %s.".formatted(Plurals.counted(left, "case")));
-      }
+
     } catch (InterruptedException asked) {
 
       untested.add("The comparison was interrupted before every case was decided.");

@@ -41,7 +41,7 @@ class BadInputTest {
   void shouldReadTheFaultsOfPodsAsThoseOfARun(String faults) {
     assertThat(ordeal("audit", "--kubernetes", "demo", "--faults", faults, "--print"))
         .isEqualTo(64);
-    assertThat(err.toString()).contains("needs --harness-image");
+    assertThat(err.toString()).contains("needs Ordeal's image");
   }
 
   @Test
@@ -193,14 +193,14 @@ class BadInputTest {
               {"atMillis": 2000, "durationMillis": 900, "fault": "kill", "target": "one",
                "nodes": ["n7"], "attributes": {}}]}
             """);
-    assertThat(run("--schedule", schedule.toString(), "--dry-run")).isEqualTo(64);
+    assertThat(run("--spec", schedule.toString(), "--dry-run")).isEqualTo(64);
     assertThat(err.toString()).contains("hits the node 'n7'").contains("n0, n1, n2");
   }
 
   @Test
   void shouldSayWhereAScheduleIsCorrupt() throws IOException {
     Path schedule = Files.writeString(store.resolve("schedule.json"), "{\n  \"seed\": 3,\n  \"dur");
-    assertThat(run("--schedule", schedule.toString(), "--dry-run")).isEqualTo(64);
+    assertThat(run("--spec", schedule.toString(), "--dry-run")).isEqualTo(64);
     assertThat(err.toString()).contains("schedule.json:3");
   }
 
@@ -224,7 +224,7 @@ class BadInputTest {
             "")) {
       Path schedule = Files.writeString(store.resolve("schedule.json"), corrupt);
       err.getBuffer().setLength(0);
-      assertThat(run("--schedule", schedule.toString(), "--dry-run")).as(corrupt).isEqualTo(64);
+      assertThat(run("--spec", schedule.toString(), "--dry-run")).as(corrupt).isEqualTo(64);
       assertThat(err.toString())
           .as(corrupt)
           .contains(schedule.toString())
@@ -285,16 +285,6 @@ class BadInputTest {
   }
 
   @Test
-  void shouldSayWhatIsWrongWithAPropertyFile() throws IOException {
-    Path binary = Files.write(store.resolve("binary.conf"), new byte[] {(byte) 0xff, 0, 'a'});
-    assertThat(run("--conf", binary.toString(), "--dry-run")).isEqualTo(64);
-    assertThat(err.toString()).contains("no UTF-8");
-    Path escape = Files.writeString(store.resolve("escape.conf"), "a=\\u12");
-    assertThat(run("--conf", escape.toString(), "--dry-run")).isEqualTo(64);
-    assertThat(err.toString()).contains("four hexadecimal digits");
-  }
-
-  @Test
   void shouldRefuseToServeAtWhatIsNoPort() {
     assertThat(ordeal("show", "--store", store.toString(), "--port", "99999")).isEqualTo(64);
     assertThat(err.toString()).contains("--port 99999");
@@ -337,9 +327,7 @@ class BadInputTest {
           {"atMillis": 2011, "durationMillis": 1499, "fault": "kill", "target": "leader",
            "nodes": ["n2"], "attributes": {}}]}
         """);
-    assertThat(ordeal("reproduce", "--once", run.toString(), "--dry-run"))
-        .as(err.toString())
-        .isZero();
+    assertThat(ordeal("run", "--spec", run.toString(), "--dry-run")).as(err.toString()).isZero();
     assertThat(out.toString())
         .contains("\"seed\" : 5")
         .contains("\"atMillis\" : 2011")
@@ -358,14 +346,10 @@ class BadInputTest {
     Files.writeString(
         run.resolve("executed.json"), "{\"seed\": 5, \"durationMillis\": 5000, \"faults\": []}");
 
-    assertThat(ordeal("reproduce", "--once", run.toString(), "--dry-run")).isEqualTo(64);
+    assertThat(ordeal("run", "--spec", run.toString(), "--dry-run")).isEqualTo(64);
     assertThat(err.toString()).contains("--property secretKey=VALUE");
-    assertThat(
-            ordeal("reproduce", "--once", run.toString(), "--dry-run", "--property", "secretKey=x"))
+    assertThat(ordeal("run", "--spec", run.toString(), "--dry-run", "--property", "secretKey=x"))
         .isZero();
-    assertThat(ordeal("reproduce", "--once", run.toString(), "--dry-run", "--property", "other=x"))
-        .isEqualTo(64);
-    assertThat(err.toString()).contains("other is no secret property");
   }
 
   @Test
@@ -435,9 +419,8 @@ class BadInputTest {
         "single,      fileReservedTime=0,                delete messages",
       })
   void shouldRefusePropertiesThatWouldMakeTheVerdictWorthless(
-      String topology, String line, String output) throws IOException {
-    Path conf = Files.writeString(store.resolve("broker.conf"), line + "\n");
-    assertThat(run("--topology", topology, "--conf", conf.toString(), "--dry-run")).isEqualTo(64);
+      String topology, String line, String output) {
+    assertThat(run("--topology", topology, "--property", line, "--dry-run")).isEqualTo(64);
     assertThat(err.toString()).contains(output);
   }
 
@@ -445,8 +428,9 @@ class BadInputTest {
   void shouldTakePropertiesThatSayWhatTheOptionsSay() throws IOException {
     Path conf =
         Files.writeString(
-            store.resolve("broker.conf"), "flushDiskType=SYNC_FLUSH\nflushIntervalCommitLog=9\n");
-    assertThat(run("--topology", "single", "--conf", conf.toString(), "--dry-run")).isZero();
+            store.resolve("broker.conf"),
+            "\"--property=flushDiskType=SYNC_FLUSH \"\n--property=flushIntervalCommitLog=9\n");
+    assertThat(run("--topology", "single", "@" + conf, "--dry-run")).isZero();
   }
 
   private static final String SENT =

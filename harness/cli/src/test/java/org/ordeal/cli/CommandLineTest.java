@@ -125,7 +125,7 @@ class CommandLineTest {
     assertThat(ordeal("run", "durability", "--runtime", "cloud", "--dry-run")).isEqualTo(64);
     assertThat(ordeal("run", "durability", "--system", "kafka", "--store", "unused")).isEqualTo(64);
     assertThat(err.toString()).contains("There is no system called 'kafka'.");
-    assertThat(ordeal("run", "durability", "--schedule", "none.json")).isEqualTo(64);
+    assertThat(ordeal("run", "durability", "--spec", "none.json")).isEqualTo(64);
     assertThat(ordeal("reproduce", "no/such/run")).isEqualTo(64);
   }
 
@@ -165,7 +165,7 @@ class CommandLineTest {
     Path file = directory.resolve("schedule.json");
     Files.writeString(file, printed);
     out.getBuffer().setLength(0);
-    assertThat(ordeal("run", "durability", "--schedule", file.toString(), "--dry-run"))
+    assertThat(ordeal("run", "durability", "--spec", file.toString(), "--dry-run"))
         .as(err.toString())
         .isZero();
     assertThat(out.toString()).isEqualTo(printed);
@@ -251,13 +251,11 @@ class CommandLineTest {
 
   @ParameterizedTest
   @CsvSource({
-    "run --bug rocketmq-270, There is no bug called",
-    "run --bug all --faults kill, --bug and --faults cannot be combined",
-    "run log --bug all, --bug and log cannot be combined",
+    "run --spec defect:rocketmq-270, Did you mean rocketmq-2706",
+    "run --spec defect:rocketmq-7523, conformance --case=sending/first --property=",
     "matrix --like conf --flush sync, --like and --flush cannot be combined",
     "cluster up --like conf --nodes 2, --like and --nodes cannot be combined",
     "explore --like conf --topology single, --like and --topology cannot be combined",
-    "run --runs 2, --runs needs --bug",
     "help fault, Did you mean faults?",
     "cluster inject kill@x, does not set an attribute",
     "cluster inject kill:master --store no/such, No cluster runs in no/such/cluster"

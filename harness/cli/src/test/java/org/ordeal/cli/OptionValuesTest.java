@@ -3,11 +3,16 @@ package org.ordeal.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -17,9 +22,29 @@ import picocli.CommandLine.Model.OptionSpec;
 /** Durations, quantities and secrets are refused alike by every command that takes them. */
 class OptionValuesTest {
 
-  private static CommandRun printJob(String command) {
+  @TempDir private Path directory;
+
+  private CommandRun printJob(String command, String template) throws IOException {
+    Path file = Files.writeString(directory.resolve("pod.yaml"), template);
     return CommandRun.of(
-        (command + " --kubernetes test --print --harness-image harness").split(" "));
+        (command + " --kubernetes test --print --pod-template " + file).split(" "));
+  }
+
+  /** Counts hidden options too. To add an option, remove another. */
+  @Test
+  void shouldHaveAtMost85DistinctOptions() {
+    PrintWriter nowhere = new PrintWriter(Writer.nullWriter());
+    assertThat(options(Main.commandLine(nowhere, nowhere)).distinct().sorted())
+        .contains("--events", "--policy", "--tag")
+        .hasSizeLessThanOrEqualTo(85);
+  }
+
+  private static Stream<String> options(CommandLine command) {
+    return Stream.concat(
+        command.getCommandSpec().options().stream()
+            .filter(option -> !option.usageHelp() && !option.versionHelp())
+            .map(OptionSpec::longestName),
+        command.getSubcommands().values().stream().flatMap(OptionValuesTest::options));
   }
 
   @Test
@@ -44,33 +69,53 @@ class OptionValuesTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "explore --pod-cpu=lots",
-        "explore --pod-cpu=0.0",
-        "explore --pod-cpu=-1",
-        "explore --pod-memory=0e1",
-        "explore --pod-memory=",
-        "matrix --pod-memory=3GB"
+        "",
+        "[]",
+        "spec: [",
+        "spec: {nodeSelektor: {}}",
+        "spec: {containers: [{name: main}]}",
+        "spec: {containers: [{name: ordeal, resources: {requests: {cpu: lots}}}]}",
+        "spec: {containers: [{name: ordeal, resources: {requests: {cpu: 0.0}}}]}",
+        "spec: {containers: [{name: ordeal, resources: {requests: {memory: 3GB}}}]}"
       })
-  void shouldRefuseABadQuantity(String command) {
-    CommandRun run = printJob(command);
-    assertThat(run.code()).isEqualTo(64);
-    assertThat(run.output()).contains("is not a positive quantity");
+  void shouldRefuseABadTemplate(String template) throws IOException {
+    CommandRun run = printJob("explore", template);
+    assertThat(run.code()).as(run.output()).isEqualTo(64);
+    assertThat(run.output()).contains("pod.yaml");
   }
 
   @ParameterizedTest
   @CsvSource({"explore, sslPassword", "explore, apiKey", "matrix, pwd"})
-  void shouldWriteNoSecretIntoAManifest(String command, String name) {
-    CommandRun run = printJob(command + " --property " + name + "=example-value");
+  void shouldWriteNoSecretIntoAManifest(String command, String name) throws IOException {
+    CommandRun run =
+        printJob(
+            command + " --property " + name + "=example-value",
+            "spec: {containers: [{name: ordeal, image: harness}]}");
     assertThat(run.code()).isEqualTo(64);
     assertThat(run.output()).contains("secret " + name + "=***").doesNotContain("example-value");
   }
 
   @Test
-  void shouldPrintAManifestWithGoodValues() {
+  void shouldLayTheTemplateOverThePods() throws IOException {
     CommandRun run =
         printJob(
-            "explore --time 1s --pod-cpu 0.5 --pod-memory 512Mi --pull-secret registry --property maxMessageSize=9999");
+            "explore --time 1s --property maxMessageSize=9999",
+            """
+    kind: Pod
+    spec:
+      imagePullSecrets: [{name: registry}]
+      nodeSelector: {pool: tests}
+      containers:
+        - {name: tools, image: my-busybox}
+        - name: ordeal
+          image: my-harness
+          env: [{name: TZ, value: UTC}]
+          resources: {requests: {cpu: 0.5}}
+    """);
     assertThat(run.code()).as(run.output()).isZero();
-    assertThat(run.output()).contains("512Mi", "maxMessageSize=9999");
+    assertThat(run.output())
+        .contains("0.5", "3Gi", "pool:", "TZ", "POD_IP", "my-harness", "maxMessageSize=9999")
+        .containsOnlyOnce("registry")
+        .doesNotContain("my-busybox", "pod.yaml");
   }
 }

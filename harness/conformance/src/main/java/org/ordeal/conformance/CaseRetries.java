@@ -39,14 +39,8 @@ final class CaseRetries {
      * @param again whether these cases have differed before
      * @param progress takes what came back, one transcript per case
      */
-    void run(List<ConformanceCase> cases, boolean again, PassListener progress)
+    void run(List<ConformanceCase> cases, boolean again, Consumer<Transcript> progress)
         throws InterruptedException;
-  }
-
-  /** Receiver of the transcripts of a pass. */
-  interface PassListener {
-    /** Takes a transcript, and returns whether the pass is to go on. */
-    boolean accept(Transcript transcript) throws InterruptedException;
   }
 
   /**
@@ -92,28 +86,18 @@ final class CaseRetries {
   /**
    * Runs cases until all have a result.
    *
-   * @param failFast whether to run a case again as soon as it differs, and to end with the first
-   *     that is different
    * @param progress takes the deciding try of each case as soon as it is known
    */
-  void run(List<ConformanceCase> cases, boolean failFast, Consumer<Try> progress)
-      throws InterruptedException {
+  void run(List<ConformanceCase> cases, Consumer<Try> progress) throws InterruptedException {
     List<ConformanceCase> undecided = new ArrayList<>();
     pass.run(
         cases,
         !tries.isEmpty(),
-        transcript -> {
-          List<Try> decided = new ArrayList<>(take(transcript).stream().toList());
-          if (decided.isEmpty() && failFast) {
-            run(List.of(transcript.conformanceCase()), false, decided::add);
-          } else if (decided.isEmpty()) {
-            undecided.add(transcript.conformanceCase());
-          }
-          decided.forEach(progress);
-          return !failFast || !decided.getFirst().differs();
-        });
+        transcript ->
+            take(transcript)
+                .ifPresentOrElse(progress, () -> undecided.add(transcript.conformanceCase())));
     if (!undecided.isEmpty()) {
-      run(undecided, false, progress);
+      run(undecided, progress);
     }
   }
 

@@ -26,7 +26,6 @@ import org.ordeal.cluster.ClusterException;
 import org.ordeal.cluster.RunningCluster;
 import org.ordeal.cluster.Systems;
 import org.ordeal.conformance.CaseFiles.Area;
-import org.ordeal.conformance.CaseRetries.PassListener;
 import org.ordeal.model.configuration.SystemTraits.Lineage;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.UsageException;
@@ -173,13 +172,11 @@ public final class ConformanceSuite {
    * Runs all cases, which must be {@link #possibleFor} the broker, and compares the answers with
    * Apache's. A case that differs is run again, see {@link CaseRetries}.
    *
-   * @param failFast whether to end with the first case that is different
    * @param progress takes each result as soon as it is known, from one thread at a time; for a case
    *     that is run again, first a provisional one
    */
-  public void run(Target target, boolean failFast, Consumer<Case> progress)
-      throws InterruptedException {
-    retries(target, progress).run(cases(), failFast, decided -> progress.accept(decided.result()));
+  public void run(Target target, Consumer<Case> progress) throws InterruptedException {
+    retries(target, progress).run(cases(), decided -> progress.accept(decided.result()));
   }
 
   CaseRetries retries(Target target, Consumer<Case> provisional) {
@@ -202,7 +199,7 @@ public final class ConformanceSuite {
    * @param progress takes what came back, as the cases end
    */
   private void transcripts(
-      Target target, List<ConformanceCase> cases, Duration timeout, PassListener progress)
+      Target target, List<ConformanceCase> cases, Duration timeout, Consumer<Transcript> progress)
       throws InterruptedException {
     String pass =
         Integer.toString(
@@ -239,9 +236,7 @@ public final class ConformanceSuite {
           while (!some.stream().allMatch(each -> ended.contains(each.id()))) {
             Transcript next = running.take().get();
             ended.add(next.conformanceCase().id());
-            if (!progress.accept(next)) {
-              return;
-            }
+            progress.accept(next);
           }
         }
       } finally {

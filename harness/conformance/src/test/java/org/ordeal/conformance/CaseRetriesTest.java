@@ -7,12 +7,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.cluster.wire.WireCommand;
-import org.ordeal.conformance.CaseRetries.CasePass;
 import org.ordeal.conformance.Observation.Reaction;
 import org.ordeal.conformance.RequestTemplates.BodyKind;
 import org.ordeal.conformance.Transcript.StepResult;
@@ -60,7 +56,6 @@ class CaseRetriesTest {
                 .map(
                     name -> new ConformanceCase("area", name, "A case.", List.of(), List.of(steps)))
                 .toList(),
-            false,
             decided -> results.add(decided.result()));
     codes.forEach((name, all) -> assertThat(tries).containsEntry(name, all.length));
     return results;
@@ -152,36 +147,6 @@ class CaseRetriesTest {
         .isEqualTo(Verdict.PASS);
     assertThat(verdict(results(Map.of("case", new int[] {1, 1, 1}), racy).getFirst()))
         .isEqualTo(Verdict.FAIL);
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "111, DIFFERENT",
-    "1000, DIFFERENT",
-    "20000, FLAKY UNRECORDED",
-    "00, SAME UNRECORDED"
-  })
-  void shouldFailFastOnlyAtACaseThatIsDifferent(String codes, String outcomes) throws Exception {
-    var answers = codes.chars().map(Character::getNumericValue).iterator();
-    List<String> results = new ArrayList<>();
-    CasePass pass =
-        (cases, _, progress) -> {
-          for (ConformanceCase each : cases) {
-            if (!progress.accept(transcript(each, answers.nextInt()))) {
-              return;
-            }
-          }
-        };
-
-    new CaseRetries(JUDGE, _ -> {}, pass)
-        .run(
-            Stream.of("case", "next")
-                .map(name -> new ConformanceCase("area", name, "A case.", List.of(), List.of()))
-                .toList(),
-            true,
-            decided -> results.add(decided.result().outcome().name()));
-
-    assertThat(results).containsExactly(outcomes.split(" "));
   }
 
   @Test

@@ -174,21 +174,6 @@ public record Schedule(
           atMillis, otherMillis, fault, target, nodes, attributes, when, roles, traits, stakes);
     }
 
-    /** The same fault on nodes of exactly these names. */
-    public Entry byName() {
-      return new Entry(
-          atMillis,
-          durationMillis,
-          fault,
-          target,
-          nodes,
-          attributes,
-          when,
-          List.of(),
-          traits,
-          stakes);
-    }
-
     /** The same fault with the traits that it declares. */
     public Entry declaring(FaultTraits other) {
       return new Entry(

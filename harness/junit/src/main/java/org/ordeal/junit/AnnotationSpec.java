@@ -37,7 +37,7 @@ final class AnnotationSpec {
     ObjectMapper json = new ObjectMapper();
     Properties properties = new Properties();
     properties.load(new StringReader(String.join("\n", cluster.properties())));
-    properties.replaceAll((name, value) -> value.toString().strip()); // as --conf reads them
+    properties.replaceAll((name, value) -> value.toString().strip());
     ObjectNode spec =
         json.createObjectNode()
             .put("system", cluster.system())

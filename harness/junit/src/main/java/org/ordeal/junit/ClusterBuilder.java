@@ -1,9 +1,14 @@
 package org.ordeal.junit;
 
+import java.io.IOException;
+import java.io.StringReader;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
+import java.util.stream.Collectors;
 
 /**
  * Describes a cluster in code, with the attributes and defaults of {@link Cluster}. Not
@@ -96,9 +101,20 @@ public final class ClusterBuilder {
     }
   }
 
-  /** Returns the text of the file with the brokers' properties. */
+  /**
+   * Returns the brokers' properties as a file of arguments, which keeps secrets out of {@code ps}.
+   */
   String propertyFile() {
-    return String.join("\n", properties) + "\n";
+    Properties read = new Properties();
+    try {
+      read.load(new StringReader(String.join("\n", properties)));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return read.entrySet().stream()
+        .map(one -> one.toString().replaceAll("[\\\\\"]", "\\\\$0").replace("\n", "\\n"))
+        .map("\"--property=%s\"\n"::formatted)
+        .collect(Collectors.joining());
   }
 
   /** Returns the options of the command line, given the place of {@link #propertyFile}. */
@@ -107,7 +123,7 @@ public final class ClusterBuilder {
     options.forEach((name, value) -> args.add("--" + name + "=" + value));
     args.removeAll(List.of("--nodes=0", "--proxies=0"));
     if (!properties.isEmpty()) {
-      args.add("--conf=" + conf);
+      args.add("@" + conf);
     }
     return args;
   }

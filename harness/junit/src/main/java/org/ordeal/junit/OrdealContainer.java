@@ -46,7 +46,7 @@ public final class OrdealContainer extends GenericContainer<OrdealContainer> {
   private static final int PAGE_PORT = 8138;
   private static final int LAST_PORT = 8160;
   private static final String PORTS_FILE = "/tmp/published-ports";
-  private static final String CONF = "/tmp/broker.properties";
+  private static final String CONF = "/tmp/properties.args";
 
   private final String image;
 

@@ -64,7 +64,7 @@ public final class TestCluster implements AutoCloseable {
       Path log = directory.resolve("cluster.log");
       List<String> args = new ArrayList<>(List.of("cluster", "keep", "--attached", "--rate=0"));
       args.add("--dir=" + directory);
-      Path conf = Files.writeString(directory.resolve("broker.properties"), cluster.propertyFile());
+      Path conf = Files.writeString(directory.resolve("properties.args"), cluster.propertyFile());
       args.addAll(cluster.options(conf.toString()));
       Process keeper = harness.start(args, ProcessBuilder.Redirect.to(log.toFile()));
       Path ready = directory.resolve("cluster.json");

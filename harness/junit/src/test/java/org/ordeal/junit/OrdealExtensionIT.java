@@ -87,7 +87,7 @@ class OrdealExtensionIT {
         .singleElement()
         .asString()
         .startsWith("cluster keep --attached")
-        .contains("--topology=single", "--nodes=1", "--conf=");
+        .contains("--topology=single", "--nodes=1", " @");
     assertThat(release.commands)
         .anyMatch(command -> command.equals("inject {\"fault\":\"kill:leader\"}"))
         .contains("forget {}", "messages {\"topic\":\"orders\"}")

@@ -62,7 +62,7 @@ class EndedHarnessIT {
     boolean onDisks = FuseSupport.probe().available();
     if (onDisks) {
       Path schedule = Files.writeString(directory.resolve("schedule.json"), POWER_LOSS);
-      args.addAll(List.of("--schedule", schedule.toString()));
+      args.addAll(List.of("--spec", schedule.toString()));
     } else {
       args.addAll(List.of("--faults", "none", "--time", "10m"));
     }

@@ -64,11 +64,10 @@ class ConformanceSuiteChaosIT {
           .retries(target, _ -> {})
           .run(
               List.of(new ConformanceCase("none", "slow", "", List.of(), List.of(slow, instant))),
-              false,
               decided -> untimely = decided.transcript());
       suite
           .retries(target, _ -> {})
-          .run(suite.cases(), false, decided -> transcripts.add(decided.transcript()));
+          .run(suite.cases(), decided -> transcripts.add(decided.transcript()));
     }
   }
 

@@ -41,7 +41,7 @@ class ForeignBrokerIT {
       List<Transcript> transcripts = new ArrayList<>();
       suite
           .retries(target, _ -> {})
-          .run(suite.cases().subList(0, 1), false, tried -> transcripts.add(tried.transcript()));
+          .run(suite.cases().subList(0, 1), tried -> transcripts.add(tried.transcript()));
       assertThat(transcripts)
           .singleElement()
           .satisfies(transcript -> assertThat(transcript.problem()).isEmpty());

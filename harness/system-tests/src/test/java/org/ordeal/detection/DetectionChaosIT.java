@@ -105,7 +105,6 @@ class DetectionChaosIT {
             out,
             out,
             "conformance",
-            "--fail-fast",
             "--system=mutant:" + mutant,
             "--case=" + id,
             "--store=" + directory);

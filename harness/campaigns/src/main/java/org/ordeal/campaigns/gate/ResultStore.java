@@ -100,14 +100,11 @@ record ResultStore(
   }
 
   /**
-   * Returns whether {@code ordeal reproduce} or {@code ordeal dev detect} keeps its runs here. The
-   * name alone does not tell: a user's directory of failed runs may have the same name.
+   * Returns whether the detection benchmark keeps its runs here. The name alone does not tell: a
+   * user's directory of failed runs may have the same name.
    */
   private static boolean brokenOnPurpose(Path directory) {
-    return switch (directory.getFileName().toString()) {
-      case RunDirectory.KNOWN_BUGS -> Files.exists(directory.resolveSibling("known-bugs.json"));
-      case RunDirectory.DETECTION -> Files.isDirectory(directory.resolve("trials"));
-      default -> false;
-    };
+    return directory.endsWith(RunDirectory.DETECTION)
+        && Files.isDirectory(directory.resolve("trials"));
   }
 }

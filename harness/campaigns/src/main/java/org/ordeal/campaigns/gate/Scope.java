@@ -75,7 +75,10 @@ record Scope(
         entry.size("nodes").orElse(topology.orElse(Topology.DLEDGER).defaultNodes()) > 1;
     return new Scope(
         entry,
-        entry.value("workload", among("workload", Workloads.all().stream().map(Workload::name))),
+        entry.value(
+            "workload",
+            among("workload", Workloads.all().stream().map(Workload::name))
+                .compose(SpecFile::workloadName)),
         system(entry),
         topology,
         entry.value("flush", name -> UsageException.parse("flush mode", Flush.class, name)),

@@ -130,8 +130,7 @@ public record Work(
         throw new UsageException(impossible.get());
       }
       Path directory = ConformanceSession.directoryIn(store.resolve("conformance"));
-      var report =
-          session.compare(suite, directory, false, each -> testbed.output().log(each.text()));
+      var report = session.compare(suite, directory, each -> testbed.output().log(each.text()));
       testbed.stopIfAsked();
       return log(testbed, report.verdict(), report.write(directory));
     } catch (IOException e) {

@@ -310,7 +310,7 @@ class GateTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"known-bugs, known-bugs.json", "detection, detection/trials"})
+  @CsvSource({"detection, detection/trials"})
   void shouldLeaveOutWhatIsBrokenOnPurpose(String folder, String mark) throws IOException {
     run().seed(4).verdict(Verdict.FAIL, 3).writeTo(store.resolve(folder));
     assertThat(decide(POLICY).open()).as("somebody's own directory of that name").isFalse();

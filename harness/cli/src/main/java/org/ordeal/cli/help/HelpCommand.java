@@ -10,6 +10,7 @@ import org.ordeal.cli.console.Subcommand;
 import org.ordeal.cli.help.HelpTopic.Item;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.store.Documents;
+import org.ordeal.model.store.SpecFile;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -62,6 +63,7 @@ public final class HelpCommand extends Subcommand {
         names.isEmpty()
             ? all
             : names.stream()
+                .map(name -> topic == HelpTopic.WORKLOADS ? SpecFile.workloadName(name) : name)
                 .map(name -> UsageException.named("entry of " + topic, name, all, Item::name))
                 .toList();
     if (json) {

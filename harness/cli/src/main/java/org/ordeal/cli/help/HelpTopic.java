@@ -158,7 +158,8 @@ enum HelpTopic {
     return new Item(bug.name(), bug.summary())
         .with("Affected", List.of(bug.affected()))
         .with("Not affected", List.of(bug.fixed() == null ? "none known" : bug.fixed()))
-        .with("Shown by", List.of(bug.describe()));
+        .with("Shown by", List.of(bug.describe()))
+        .with("Account", List.of(bug.issue()));
   }
 
   private static List<String> reportedBy(String check) {

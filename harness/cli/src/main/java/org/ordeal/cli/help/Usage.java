@@ -28,7 +28,7 @@ public final class Usage {
   private static final List<String> COMMON =
       List.of(
           ("--namesrv --during --init --run --policy --baseline --fix --spec --system --like --topology"
-                  + " --flush --faults --time --seeds --seed --once --budget --store")
+                  + " --flush --faults --time --seeds --seed --budget --store")
               .split(" "));
 
   /** Most options that need no second list. */

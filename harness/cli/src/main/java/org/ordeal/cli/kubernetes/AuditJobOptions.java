@@ -23,6 +23,7 @@ import org.ordeal.kubernetes.job.JobRun;
 import org.ordeal.kubernetes.job.JobRun.Uploads;
 import org.ordeal.kubernetes.job.Namespace;
 import org.ordeal.kubernetes.job.PodMain;
+import org.ordeal.kubernetes.job.PodTemplate;
 import org.ordeal.live.audit.AuditRequest;
 import org.ordeal.live.audit.Injector;
 import org.ordeal.model.failure.ExitCode;
@@ -55,7 +56,7 @@ public final class AuditJobOptions extends JobOptions {
   private @Nullable String selector;
 
   @Option(
-      names = "--upgrade-to",
+      names = "--to",
       paramLabel = "IMAGE",
       description = "The image of the fault upgrade. The pods keep it.")
   private @Nullable String upgrade;
@@ -67,21 +68,15 @@ public final class AuditJobOptions extends JobOptions {
       description = "Length of a partition. Default: ${DEFAULT-VALUE}.")
   private Duration partition;
 
-  @Option(
-      names = "--tools-image",
-      paramLabel = "IMAGE",
-      defaultValue = "busybox:1.37",
-      description = "BusyBox, for kill and partition. Default: ${DEFAULT-VALUE}.")
-  private String tools;
-
   @Option(names = "--allow-disk-loss", description = "Let disk-loss delete a broker's volumes.")
   private boolean allowDiskLoss;
 
   @Option(names = "--yes", description = "Do not ask before faults are injected.")
   private boolean yes;
 
+  /** In the Job's pod, which has no template: the image of BusyBox, then the pull secrets. */
   @Option(names = IN_POD, hidden = true)
-  private boolean inPod;
+  private List<String> inPod = List.of();
 
   /**
    * Runs an audit as a Job, or, in the Job's pod, with the faults.
@@ -95,11 +90,14 @@ public final class AuditJobOptions extends JobOptions {
       AuditRequest request,
       Function<Injector, Integer> audit) {
     refuse(command, "--during", "--fault-log", "--endpoint");
+    PodTemplate template = template();
     FaultPlan plan =
         new FaultPlan(
             FaultRequest.parse(faults).stream().map(PodFault::of).toList(),
             selector,
-            tools,
+            inPod.isEmpty()
+                ? template.image(PodTemplate.TOOLS).orElse("busybox:1.37")
+                : inPod.getFirst(),
             upgrade,
             partition,
             request.load().recovery());
@@ -107,24 +105,38 @@ public final class AuditJobOptions extends JobOptions {
       throw new UsageException(
           "disk-loss deletes a broker's volumes with all their data: add --allow-disk-loss.");
     }
-    try (Namespace where = open()) {
-      return inPod
+    try (Namespace where =
+        open(inPod.isEmpty() ? template.pullSecrets() : inPod.subList(1, inPod.size()))) {
+      return !inPod.isEmpty()
           ? audit.apply(new PodInjector(where, plan))
-          : where.translated(() -> launch(command, console, request, where, plan));
+          : where.translated(() -> launch(command, console, request, where, plan, template));
     }
   }
 
   private int launch(
-      CommandSpec command, Console console, AuditRequest request, Namespace where, FaultPlan plan) {
-    String harness = image();
+      CommandSpec command,
+      Console console,
+      AuditRequest request,
+      Namespace where,
+      FaultPlan plan,
+      PodTemplate template) {
+    String harness = image(template);
     Survey survey = new Survey(where, plan);
     List<String> arguments = arguments(command, Set.of(), new HashMap<>());
     if (request.target().nameServers().isEmpty()) {
       arguments.add("--namesrv=" + String.join(",", survey.nameServers()));
     }
-    arguments.addAll(List.of(IN_POD, "--store=" + PodMain.RESULTS));
+    arguments.add(IN_POD + "=" + plan.toolsImage());
+    template.pullSecrets().forEach(name -> arguments.add(IN_POD + "=" + name));
+    arguments.add("--store=" + PodMain.RESULTS);
     JobPlan job =
-        new JobPlan(harness, arguments, 1, new JobPlan.Needs("500m", "1Gi", false), survey.rules());
+        new JobPlan(
+            harness,
+            arguments,
+            1,
+            new JobPlan.Needs("500m", "1Gi", false),
+            survey.rules(),
+            template);
     if (print) {
       console.result(job.print(where).stripTrailing());
       return ExitCode.PASS.number();

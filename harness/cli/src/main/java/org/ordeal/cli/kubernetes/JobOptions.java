@@ -8,12 +8,14 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.cli.console.Console;
 import org.ordeal.kubernetes.job.JobRun.Terminal;
 import org.ordeal.kubernetes.job.Namespace;
 import org.ordeal.kubernetes.job.PodMain;
+import org.ordeal.kubernetes.job.PodTemplate;
 import org.ordeal.model.failure.UsageException;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
@@ -25,7 +27,7 @@ abstract class JobOptions {
 
   /** Options that mean something only on the user's machine. */
   private static final Set<String> LOCAL =
-      Set.of("--context", "--harness-image", "--print", "--yes", "--store", "--dir");
+      Set.of("--context", "--pod-template", "--print", "--yes", "--store", "--dir");
 
   @Option(
       names = "--kubernetes",
@@ -39,19 +41,12 @@ abstract class JobOptions {
       description = "Context of the kubeconfig. Default: the current one.")
   @Nullable String context;
 
-  // No default: whoever owns such a name in a public registry would get the Job's rights.
   @Option(
-      names = "--harness-image",
-      paramLabel = "IMAGE",
-      defaultValue = "${env:ORDEAL_HARNESS_IMAGE}",
-      description = "Ordeal's image in your registry. Default: the variable ORDEAL_HARNESS_IMAGE.")
-  @Nullable String image;
-
-  @Option(
-      names = "--pull-secret",
-      paramLabel = "NAME",
-      description = "A Secret of the namespace with an account of that registry.")
-  List<String> pullSecrets = List.of();
+      names = "--pod-template",
+      paramLabel = "FILE",
+      description =
+          "A Pod in YAML that is laid over Ordeal's pods: image and resources of the container 'ordeal', imagePullSecrets, nodeSelector. Default image: the variable ORDEAL_HARNESS_IMAGE.")
+  private @Nullable Path templateFile;
 
   @Option(names = "--print", description = "Write the Job's manifests, and change nothing.")
   boolean print;
@@ -79,16 +74,23 @@ abstract class JobOptions {
     return print;
   }
 
-  Namespace open() {
+  Namespace open(List<String> pullSecrets) {
     return Namespace.open(Objects.requireNonNull(namespace), context, pullSecrets);
   }
 
-  String image() {
-    if (image == null) {
-      throw new UsageException(
-          "--kubernetes needs --harness-image IMAGE: 'ordeal dev images' builds ordeal/harness; push it to a registry that the cluster reaches.");
-    }
-    return image;
+  PodTemplate template() {
+    return templateFile == null ? PodTemplate.NONE : PodTemplate.read(templateFile);
+  }
+
+  // No default: whoever owns such a name in a public registry would get the Job's rights.
+  static String image(PodTemplate template) {
+    return template
+        .image(PodTemplate.HARNESS)
+        .or(() -> Optional.ofNullable(System.getenv("ORDEAL_HARNESS_IMAGE")))
+        .orElseThrow(
+            () ->
+                new UsageException(
+                    "--kubernetes needs Ordeal's image, in --pod-template or the variable ORDEAL_HARNESS_IMAGE. 'ordeal dev images' builds ordeal/harness; push it to a registry that the cluster reaches."));
   }
 
   static void refuse(CommandSpec command, String... options) {

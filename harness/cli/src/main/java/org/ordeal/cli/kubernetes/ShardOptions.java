@@ -23,6 +23,7 @@ import org.ordeal.kubernetes.job.JobPlan;
 import org.ordeal.kubernetes.job.JobRun;
 import org.ordeal.kubernetes.job.JobRun.Uploads;
 import org.ordeal.kubernetes.job.Namespace;
+import org.ordeal.kubernetes.job.PodTemplate;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.store.FileTree;
@@ -33,33 +34,13 @@ import picocli.CommandLine.Option;
 public final class ShardOptions extends JobOptions {
 
   private static final int MAX_SHARDS = 1_000;
-  private static final Set<String> OWN =
-      Set.of(
-          "--kubernetes",
-          "--pull-secret",
-          "--shards",
-          "--pod-cpu",
-          "--pod-memory",
-          "--json",
-          "--summary");
+  private static final Set<String> OWN = Set.of("--kubernetes", "--shards", "--json", "--summary");
 
   @Option(
       names = "--shards",
       paramLabel = "N",
       description = "With --kubernetes: pods that share the work. Default: ${DEFAULT-VALUE}.")
   private int shards = 1;
-
-  @Option(
-      names = "--pod-cpu",
-      paramLabel = "QUANTITY",
-      description = "Processors that each pod requests. Default: ${DEFAULT-VALUE}.")
-  private String cpu = "2";
-
-  @Option(
-      names = "--pod-memory",
-      paramLabel = "QUANTITY",
-      description = "Memory that each pod requests. Default: ${DEFAULT-VALUE}.")
-  private String memory = "3Gi";
 
   /**
    * A command's work.
@@ -106,10 +87,11 @@ public final class ShardOptions extends JobOptions {
     List<String> arguments =
         arguments(command, Stream.concat(OWN.stream(), replaced).collect(toSet()), files);
     arguments.addAll(campaign.arguments());
-    JobPlan.Needs needs = new JobPlan.Needs(cpu, memory, campaign.faultDisks());
-    JobPlan job = new JobPlan(image(), arguments, shards, needs, List.of());
+    JobPlan.Needs needs = new JobPlan.Needs("2", "3Gi", campaign.faultDisks());
+    PodTemplate template = template();
+    JobPlan job = new JobPlan(image(template), arguments, shards, needs, List.of(), template);
     IntFunction<Path> folder = shard -> campaign.folder().resolve(shard + "-of-" + shards);
-    try (Namespace where = open()) {
+    try (Namespace where = open(template.pullSecrets())) {
       if (print) {
         console.result(job.print(where).stripTrailing());
         return ExitCode.PASS.number();

@@ -3,6 +3,7 @@ package org.ordeal.cli.options;
 import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -10,14 +11,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.history.Note;
+import org.ordeal.history.Note.NoteKind;
+import org.ordeal.history.Schedule;
 import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.FaultRequest;
 import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.run.RunSpec.FaultSpec;
 import org.ordeal.model.run.RunSpec.Pace;
 import org.ordeal.model.run.RunSpec.Servers;
 import org.ordeal.model.store.Documents;
+import org.ordeal.model.store.RunDirectory;
 import org.ordeal.model.store.SpecFile;
+import org.ordeal.runner.plan.OldStore;
 import org.ordeal.runner.plan.ScheduleFile;
 import org.ordeal.verdict.findings.KnownDefects;
 import picocli.CommandLine.Mixin;
@@ -46,8 +53,6 @@ public final class RunOptions {
           Map.entry("--clients", "/load/clients"),
           Map.entry("--full-load", "/load/full"),
           Map.entry("--warm-up", "/load/warmUpMillis"),
-          Map.entry("--queues", "/load/shape/queues"),
-          Map.entry("--message-size", "/load/shape/messageBytes"),
           Map.entry("--features", "/load/shape/features"),
           Map.entry("--rounds", "/faults/count"),
           Map.entry("--recovery", "/faults/recoveryMillis"),
@@ -76,7 +81,8 @@ public final class RunOptions {
   @Option(
       names = "--spec",
       paramLabel = "FILE",
-      description = "A run as JSON, or defect:ID. Options override it.")
+      description =
+          "A run or a schedule as JSON, a run directory, or defect:ID. Options override it.")
   @Nullable String file;
 
   @Option(
@@ -84,13 +90,6 @@ public final class RunOptions {
       paramLabel = "N",
       description = "Seed of faults and messages. Default: random.")
   @Nullable Long seed;
-
-  @Option(
-      names = "--schedule",
-      paramLabel = "FILE",
-      description =
-          "A file of faults: rounds of steps, or a list with times such as executed.json.")
-  @Nullable Path schedule;
 
   @Option(
       names = "--rounds",
@@ -120,19 +119,6 @@ public final class RunOptions {
           "Features of the workload application: only these (pop,timers), or more and fewer"
               + " (+pop,-churn). Default: all that the system has; even seeds leave some out.")
   @Nullable String features;
-
-  @Option(
-      names = "--queues",
-      paramLabel = "N",
-      description = "Queues of each topic in each group. Default: the workload's own.")
-  @Nullable Integer queues;
-
-  @Option(
-      names = "--message-size",
-      paramLabel = "BYTES",
-      description =
-          "Length of every message's body. Default: mostly short, a few up to the broker's limit.")
-  @Nullable Integer messageBytes;
 
   @Option(
       names = "--require",
@@ -168,13 +154,13 @@ public final class RunOptions {
     RunSpec base = base();
     if (faults != null && (base.faults().schedule() != null || base.faults().script() != null)) {
       throw new UsageException(
-          "--schedule and --faults cannot be combined: the schedule already names the faults.");
+          "--faults cannot be combined with this --spec: its schedule already names the faults.");
     }
     if ((rounds != null && (faults == null ? file == null : faults.contains("none")))
         || ((rounds != null || base.faults().count() != null)
             && given.hasMatchedOption("--time"))) {
       throw new UsageException(
-          "--rounds (faults.count in a specification) needs --faults, and cannot be combined with --time or --schedule.");
+          "--rounds (faults.count in a specification) needs --faults, and cannot be combined with --time or a schedule.");
     }
     RunSpec run = SpecFile.parse("The options", changes, base);
     tested.topology = run.cluster().topology(); // decides what --hardened stands for
@@ -189,24 +175,44 @@ public final class RunOptions {
     return run.withCluster(run.cluster().withProperties(properties));
   }
 
+  /** Returns how the cluster differs from the user's files, or how that of a repeated run did. */
+  public List<Note> notes() {
+    RunDirectory stored = file == null ? null : new RunDirectory(Path.of(file));
+    return stored != null && Files.exists(stored.results())
+        ? stored.readResults().notes().stream()
+            .filter(note -> note.kind() == NoteKind.UNLIKE_FILES)
+            .toList()
+        : like.notes();
+  }
+
   private RunSpec base() {
+    RunSpec plain = SpecFile.defaults().withSeed(new SecureRandom().nextLong(1L << 48));
     if (file == null) {
-      RunSpec run = SpecFile.defaults();
-      if (schedule != null) {
-        run = run.withFaults(ScheduleFile.faults(schedule, trial.recovery, Pace.EAGER));
+      return plain;
+    }
+    Path path = Path.of(file);
+    RunSpec whole;
+    if (file.startsWith(KnownDefects.SCHEME)) {
+      whole = KnownDefects.run(file.substring(KnownDefects.SCHEME.length()));
+    } else if (Files.isDirectory(path)) {
+      RunDirectory stored = RunDirectory.existing(path);
+      Schedule executed = ScheduleFile.read(stored.executed());
+      whole = OldStore.asIn(stored.info(), stored.info().spec().withSchedule(executed), executed);
+    } else {
+      ObjectNode document = Documents.read(path, ObjectNode.class);
+      if (document.has("rounds") || document.has("durationMillis")) {
+        FaultSpec only = ScheduleFile.faults(file, document, trial.recovery, Pace.EAGER);
+        return plain
+            .withFaults(only)
+            .withSeed(only.schedule() == null ? plain.seed() : only.schedule().seed());
       }
-      return run.withSeed(
-          run.faults().schedule() != null
-              ? run.faults().schedule().seed()
-              : new SecureRandom().nextLong(1L << 48));
+      whole = SpecFile.parse(file, document, SpecFile.defaults());
     }
-    if (schedule != null || !like.files.isEmpty()) {
+    if (!like.files.isEmpty()) {
       throw new UsageException(
-          "--spec cannot be combined with --like or --schedule: the file has its own cluster and faults.");
+          "--like cannot be combined with this --spec, which has its own cluster.");
     }
-    return file.startsWith(KnownDefects.SCHEME)
-        ? KnownDefects.run(file.substring(KnownDefects.SCHEME.length()))
-        : SpecFile.read(Path.of(file));
+    return whole;
   }
 
   private static void set(ObjectNode document, String field, @Nullable Object value) {

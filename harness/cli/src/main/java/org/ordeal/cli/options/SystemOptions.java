@@ -1,9 +1,7 @@
 package org.ordeal.cli.options;
 
-import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.UsageException;
@@ -36,17 +34,10 @@ public final class SystemOptions {
   public Flush flush = Flush.SYNC;
 
   @Option(
-      names = "--conf",
-      paramLabel = "FILE",
-      description =
-          "Properties for brokers, NameServers and controllers, such as inSyncReplicas. Names, addresses and"
-              + " paths are set by Ordeal.")
-  public @Nullable Path conf;
-
-  @Option(
       names = "--property",
       paramLabel = "NAME=VALUE",
-      description = "One property more, as a line of --conf; may be given several times.")
+      description =
+          "A property of brokers, NameServers or controllers; may be given several times.")
   public Map<String, String> single = Map.of();
 
   @Option(
@@ -63,13 +54,12 @@ public final class SystemOptions {
   /**
    * Returns the properties that the command line gives to brokers.
    *
-   * @throws UsageException where the file is no property file or contradicts {@code --hardened}
+   * @throws UsageException if they contradict {@code --hardened}
    */
   public Map<String, String> properties() {
 
-    Map<String, String> properties =
-        new TreeMap<>(conf == null ? Map.of() : GivenProperties.read(conf));
-    properties.putAll(single);
+    Map<String, String> properties = new TreeMap<>(single);
+    properties.replaceAll((_, value) -> value.strip());
     return hardened ? GivenProperties.hardened(topology, properties) : properties;
   }
 }

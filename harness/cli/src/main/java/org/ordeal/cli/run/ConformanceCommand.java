@@ -104,9 +104,6 @@ public sealed class ConformanceCommand extends Subcommand permits RecordCommand 
       description = "Differences that you have chosen, in YAML: \"CASE DIFFERENCE\": REASON.")
   @Nullable Path accept;
 
-  @Option(names = "--fail-fast", description = "Stop at the first case that is different.")
-  boolean failFast;
-
   @Option(
       names = "--seed",
       paramLabel = "N",
@@ -130,12 +127,7 @@ public sealed class ConformanceCommand extends Subcommand permits RecordCommand 
   }
 
   ExitCode execute() throws InterruptedException {
-    if (failFast) {
-      refuse(
-          "cannot be combined with --fail-fast: an old difference would end the run",
-          "--baseline",
-          "--accept");
-    }
+
     ConformanceSuite suite = suite();
     var accepted =
         accept == null ? new AcceptedDifferences(Map.of()) : AcceptedDifferences.read(accept);
@@ -153,7 +145,6 @@ public sealed class ConformanceCommand extends Subcommand permits RecordCommand 
             .compare(
                 suite,
                 directory,
-                failFast,
                 each -> {
                   Case shown = waived.apply(each);
                   if (each.outcome().decided()) {
@@ -190,7 +181,7 @@ public sealed class ConformanceCommand extends Subcommand permits RecordCommand 
       throw new UsageException("With --namesrv, --baseline is the directory of an earlier result.");
     }
     err().printf("Comparing the baseline, %s, first.%n", name);
-    return session(name).compare(tested().possible(suite), directory(), false, _ -> {});
+    return session(name).compare(tested().possible(suite), directory(), _ -> {});
   }
 
   Path directory() {

@@ -28,7 +28,7 @@ public final class RecordCommand extends ConformanceCommand {
 
   @Override
   ExitCode execute() throws InterruptedException {
-    refuse("cannot be recorded: the answers go into DIR", "--json", "--fail-fast", "--accept");
+    refuse("cannot be recorded: the answers go into DIR", "--json", "--accept");
     ConformanceSuite suite = suite();
     PrintWriter err = err();
     List<String> problems = new ArrayList<>();

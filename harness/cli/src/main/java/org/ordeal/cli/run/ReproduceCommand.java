@@ -1,6 +1,5 @@
 package org.ordeal.cli.run;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,8 +18,6 @@ import org.ordeal.checks.CheckBudget;
 import org.ordeal.cli.console.Console;
 import org.ordeal.cli.console.Subcommand;
 import org.ordeal.cli.options.StoreOption;
-import org.ordeal.history.Note;
-import org.ordeal.history.Note.NoteKind;
 import org.ordeal.history.Results;
 import org.ordeal.history.Schedule;
 import org.ordeal.history.Verdict;
@@ -48,20 +45,10 @@ import picocli.CommandLine.Parameters;
       "Writes repro.json (for 'ordeal run --spec') and repro.md (how often it fails) into the run's"
           + " directory. The same command continues a search that was interrupted; a"
           + " longer --budget continues one whose time was over.",
-      "Exit code: 0 the failure occurred again; 2 it did not, or the command was interrupted. With"
-          + " --once, that of the run."
+      "Exit code: 0 the failure occurred again; 2 it did not, or the command was interrupted."
     },
-    footer = {
-      "  ordeal reproduce store/latest --budget 30m",
-      "  ordeal reproduce store/latest --once"
-    })
+    footer = "  ordeal reproduce store/latest --budget 30m")
 public final class ReproduceCommand extends Subcommand {
-
-  /** Ways to read the node names of an executed schedule. */
-  enum NodeBinding {
-    ROLES,
-    NODES
-  }
 
   @Parameters(paramLabel = "RUN", description = "A run directory.")
   private Path run;
@@ -74,34 +61,6 @@ public final class ReproduceCommand extends Subcommand {
   private Duration budget;
 
   @Option(
-      names = "--once",
-      description =
-          "Do not search: repeat any run once, with the same seed and the faults that were injected."
-              + " The interleaving differs.")
-  private boolean once;
-
-  @Option(
-      names = "--as",
-      paramLabel = "roles|nodes",
-      defaultValue = "roles",
-      description =
-          "With --once: faults hit the nodes with the same roles, or with the same names. Default:"
-              + " ${DEFAULT-VALUE}.")
-  private NodeBinding as;
-
-  @Option(names = "--dry-run", description = "With --once: print the schedule as JSON and exit.")
-  private boolean dryRun;
-
-  @Option(names = "--json", description = "With --once: print results.json at the end.")
-  private boolean json;
-
-  @Option(
-      names = {"-v", "--verbose"},
-      description =
-          "With --once: print every step, the settings, and the evidence for the verdict.")
-  private boolean verbose;
-
-  @Option(
       names = "--property",
       paramLabel = "NAME=VALUE",
       description =
@@ -112,33 +71,8 @@ public final class ReproduceCommand extends Subcommand {
 
   @Override
   public Integer call() {
-    if (once) {
-      refuse("cannot be combined with --once", "--budget");
-      return replay(RunDirectory.existing(run), Console.of(spec, json || dryRun).verbose(verbose));
-    }
-    refuse("needs --once", "--as", "--dry-run", "--json", "--verbose");
+
     return search(RunDirectory.existing(run), Console.of(spec, false));
-  }
-
-  private int replay(RunDirectory stored, Console console) {
-    Schedule executed = ScheduleFile.read(stored.executed());
-    if (as == NodeBinding.NODES) {
-      executed = executed.with(executed.faults().stream().map(Schedule.Entry::byName).toList());
-    }
-
-    Invocation invocation = new Invocation(commandLine(), store.path());
-    SingleRun replay =
-        new SingleRun(console, repeat(stored, executed), invocation, caveats(stored));
-    return dryRun ? replay.dryRun() : replay.run();
-  }
-
-  /** Returns the caveats of the recorded run, whose cluster the replay shares. */
-  private static List<Note> caveats(RunDirectory stored) {
-    return Files.exists(stored.results())
-        ? stored.readResults().notes().stream()
-            .filter(note -> note.kind() == NoteKind.UNLIKE_FILES)
-            .toList()
-        : List.of();
   }
 
   /** Returns the specification of a stored run with its secrets and a schedule. */
@@ -161,7 +95,7 @@ public final class ReproduceCommand extends Subcommand {
     Results failed = stored.readResults();
     if (failed.verdict() != Verdict.FAIL) {
       throw new UsageException(
-          "%s did not fail (its verdict is %s), so there is nothing to reproduce; --once repeats it."
+          "%s did not fail (its verdict is %s), so there is nothing to reproduce; 'ordeal run --spec %1$s' repeats it."
               .formatted(run, failed.verdict().label()));
     }
 

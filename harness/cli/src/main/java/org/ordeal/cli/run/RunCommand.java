@@ -2,23 +2,31 @@ package org.ordeal.cli.run;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.ordeal.campaigns.reproduce.KnownBugRuns;
+import org.ordeal.campaigns.Campaign;
+import org.ordeal.campaigns.Job;
+import org.ordeal.campaigns.JobOutcome;
+import org.ordeal.campaigns.Testbed;
 import org.ordeal.cli.console.Console;
 import org.ordeal.cli.console.Subcommand;
 import org.ordeal.cli.options.RunOptions;
 import org.ordeal.cluster.Systems;
+import org.ordeal.history.Note;
+import org.ordeal.model.configuration.Secrets;
 import org.ordeal.model.configuration.SystemTraits.Lineage;
-import org.ordeal.model.failure.UsageException;
+import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.run.RunSpec;
+import org.ordeal.runner.plan.GivenProperties;
+import org.ordeal.runner.plan.RunPlan;
+import org.ordeal.runner.plan.ScheduleFile;
 import org.ordeal.runner.run.Invocation;
-import org.ordeal.verdict.findings.KnownBug;
-import org.ordeal.verdict.findings.KnownDefects;
+import org.ordeal.runner.run.Progress;
+import org.ordeal.runner.run.RunOutcome;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.ArgSpec;
-import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -29,7 +37,7 @@ import picocli.CommandLine.Parameters;
     footer = {
       "  ordeal run durability --faults kill,partition --time 60s --seed 1",
       "  ordeal run --system 5.5.1 --like conf/ --faults mixed",
-      "  ordeal run --spec store/latest/spec.json"
+      "  ordeal run --spec store/latest"
     })
 public final class RunCommand extends Subcommand {
 
@@ -43,7 +51,7 @@ public final class RunCommand extends Subcommand {
 
   @Option(
       names = "--dry-run",
-      description = "Print the schedule as JSON, in the format that --schedule reads, and exit.")
+      description = "Print the schedule as JSON, in the format that --spec reads, and exit.")
   private boolean dryRun;
 
   @Option(names = "--json", description = "Print results.json to standard output at the end.")
@@ -54,74 +62,60 @@ public final class RunCommand extends Subcommand {
       description = "Print every step, the settings, and the evidence for the verdict.")
   private boolean verbose;
 
-  @Option(
-      names = "--bug",
-      paramLabel = "NAME",
-      description =
-          "Run a published bug (see 'ordeal help bugs'), or all, on a release that has it and on one"
-              + " that has not, or on --system. Exit code: 0 the bug occurred, 1 the other release failed too, 2 it did not occur.")
-  private @Nullable String bug;
-
-  @Option(
-      names = "--runs",
-      paramLabel = "N",
-      defaultValue = "3",
-      description = "With --bug: runs of each release. Default: ${DEFAULT-VALUE}.")
-  private int runs;
-
-  private int knownBugs(String name) {
-    for (ArgSpec argument : spec.commandLine().getParseResult().matchedArgs()) {
-      String word =
-          argument instanceof OptionSpec option ? option.longestName() : String.valueOf(workload);
-      if (!List.of("--bug", "--runs", "--system", "--store").contains(word)) {
-        throw new UsageException(
-            "--bug and %s cannot be combined: the bug has its own run.".formatted(word));
-      }
-    }
-    if (runs < 1) {
-      throw new UsageException("--runs must be at least 1.");
-    }
-    List<KnownBug> bugs =
-        name.equals("all")
-            ? KnownDefects.bugs()
-            : List.of(UsageException.named("bug", name, KnownDefects.bugs(), KnownBug::name));
-    String system = given("--system") ? options.tested.system : null;
-    Console console = Console.of(spec, false);
-    return console.interruptible(
-        "Interrupted.",
-        new KnownBugRuns(
-                bugs,
-                system,
-                runs,
-                new Invocation(commandLine(), options.store.path()),
-                console.testbed())
-            ::run);
-  }
-
   /**
    * Lets a run whose faults and time the user has left to us end after three minutes, or after five
    * with a broker that recovers more slowly. The last retries, the final reads and the judge take
    * the rest.
    */
   private @Nullable Instant roundsUntil(RunSpec request) {
-    boolean chosen = Stream.of("--time", "--faults", "--spec", "--schedule").anyMatch(this::given);
+    boolean chosen = Stream.of("--time", "--faults", "--spec").anyMatch(this::given);
     boolean reference = Systems.traits(request.system()).lineage() == Lineage.REFERENCE;
     return chosen ? null : Instant.now().plusSeconds(reference ? 135 : 235);
   }
 
   @Override
   public Integer call() {
-    if (bug != null) {
-      return knownBugs(bug);
-    }
-    refuse("needs --bug", "--runs");
+
     RunSpec request = options.request(workload);
-    // A schedule on standard output is one that --schedule reads: nothing else goes there.
+    // A schedule on standard output is one that --spec reads: nothing else goes there.
     Console console = Console.of(spec, json || dryRun).verbose(verbose);
     options.like.messages().forEach(console::log);
     Invocation invocation =
         new Invocation(commandLine(), options.store.path(), null, roundsUntil(request));
-    SingleRun run = new SingleRun(console, request, invocation, options.like.notes());
-    return dryRun ? run.dryRun() : run.run();
+    return dryRun
+        ? dryRun(console, request, options.notes())
+        : run(console, request, invocation, options.notes());
+  }
+
+  /** Prints the schedule in the format that {@code --spec} reads, and returns the exit code. */
+  private static int dryRun(Console console, RunSpec spec, List<Note> notes) {
+    RunPlan plan = Testbed.planHere(spec);
+    console.testbed().noting(notes).notes(plan).forEach(note -> console.log(note.message()));
+    console.seed(plan.request().seed(), plan.traits());
+    if (!plan.spec().tuned()) {
+      console.testbed().changes(plan).forEach(console::log);
+    }
+    console.result(ScheduleFile.text(plan.schedule()).stripTrailing());
+    return ExitCode.PASS.number();
+  }
+
+  /** Executes the run, and returns its exit code. */
+  private static int run(Console console, RunSpec spec, Invocation invocation, List<Note> notes) {
+    Progress progress = console.progress();
+    RunPlan plan = Testbed.plan(spec);
+    console.seed(plan.request().seed(), plan.traits());
+    console.naming(spec.cluster().names());
+    console.paragraph("Testing: " + plan.guarantee().message());
+    Testbed testbed = console.testbed().showing(progress).noting(notes);
+    Map<String, String> settings = new TreeMap<>(plan.spec().nameServerProperties());
+    settings.putAll(testbed.system(spec).settings(plan.spec()));
+    String owner = spec.cluster().files().isEmpty() ? "the servers" : "n0";
+    progress.detail("Settings of %s: %s".formatted(owner, Secrets.hidden(settings)));
+    GivenProperties.unknown(plan.request().cluster().properties()).forEach(console::log);
+    testbed.notes(plan).forEach(note -> progress.detail(note.message()));
+    List<Job<RunOutcome>> job = List.of(Job.ofRun("", spec, invocation, JobOutcome::run));
+    return console.interruptible(
+        "The run was interrupted.",
+        () -> console.outcome(new Campaign<RunOutcome>(testbed, _ -> true).run(job).getFirst()));
   }
 }

@@ -208,10 +208,7 @@ class WrongBrokerTest {
         testbed.interrupting(
             () ->
                 session.compare(
-                    ConformanceSuite.of(List.of("reply")),
-                    directory,
-                    false,
-                    _ -> interruption.stop()));
+                    ConformanceSuite.of(List.of("reply")), directory, _ -> interruption.stop()));
 
     assertThat(report.verdict()).isEqualTo(Verdict.UNKNOWN);
     assertThat(report.since(report).verdict()).isEqualTo(Verdict.UNKNOWN);

@@ -90,9 +90,7 @@ class ReproduceCommandTest {
 
   @Test
   void shouldRefuseOptionsThatWouldHaveNoEffect() {
-    CommandRun stored = CommandRun.of("reproduce", "store/run", "--dry-run");
-    assertThat(stored.code()).isEqualTo(64);
-    assertThat(stored.output()).contains("--dry-run needs --once");
+
     CommandRun recorded = CommandRun.of("dev", "record", "answers", "--json");
     assertThat(recorded.code()).isEqualTo(64);
     assertThat(recorded.output()).contains("--json cannot be recorded");

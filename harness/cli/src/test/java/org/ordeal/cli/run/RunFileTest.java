@@ -62,7 +62,7 @@ class RunFileTest {
   @Test
   void shouldFitItsHelpOnOneScreenAndExplainTheRestElsewhere() {
     assertThat(CommandRun.of("run", "--help").output().lines()).hasSizeLessThanOrEqualTo(36);
-    assertThat(CommandRun.of("help", "run").output()).contains("--message-size=BYTES");
+    assertThat(CommandRun.of("help", "run").output()).contains("--clients=N");
   }
 
   @ParameterizedTest
@@ -87,5 +87,12 @@ class RunFileTest {
       assertThat(gate.code()).as("%s: %s", text, gate.output()).isEqualTo(64);
       assertThat(gate.output()).contains(name).doesNotContain("org.ordeal");
     }
+  }
+
+  @Test
+  void shouldRunLinearizabilityAsTheWorkloadLog() {
+    assertThat(CommandRun.of("run", "linearizability", "--seed=1", "--dry-run"))
+        .isEqualTo(CommandRun.of("run", "log", "--seed=1", "--dry-run"))
+        .matches(run -> run.code() == 0);
   }
 }

@@ -33,7 +33,7 @@ public record FaultPlan(
     faults = List.copyOf(faults);
     long upgrades = faults.stream().filter(one -> one.kind() == PodAction.UPGRADE).count();
     if ((upgrades > 0) != (upgradeImage != null)) {
-      throw new UsageException("The fault upgrade and --upgrade-to IMAGE go together.");
+      throw new UsageException("The fault upgrade and --to IMAGE go together.");
     }
     if (faults.stream().filter(one -> one.kind() == PodAction.DISK_LOSS).count() > 1) {
       throw new UsageException(

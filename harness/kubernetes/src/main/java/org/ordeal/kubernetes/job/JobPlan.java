@@ -15,7 +15,6 @@ import io.fabric8.kubernetes.api.model.rbac.PolicyRule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import org.ordeal.model.configuration.Secrets;
 import org.ordeal.model.failure.UsageException;
 
@@ -27,9 +26,15 @@ import org.ordeal.model.failure.UsageException;
  * @param shards number of pods, at least 1
  * @param rules the pods' rights. A Job that has any injects faults: it is never started again, and
  *     no second one runs beside it.
+ * @param template overrides the requests, and adds to the pods
  */
 public record JobPlan(
-    String image, List<String> arguments, int shards, Needs needs, List<PolicyRule> rules) {
+    String image,
+    List<String> arguments,
+    int shards,
+    Needs needs,
+    List<PolicyRule> rules,
+    PodTemplate template) {
 
   /** Times that a shard is started again after the loss of its pod. */
   private static final int RETRIES = 6;
@@ -41,24 +46,7 @@ public record JobPlan(
    * @param memory a quantity, such as {@code 3Gi}
    * @param faultDisks whether it mounts fault disks, for which it must be privileged and root
    */
-  public record Needs(String cpu, String memory, boolean faultDisks) {
-
-    /** A quantity of Kubernetes whose number has a digit other than 0. */
-    private static final Pattern POSITIVE_QUANTITY =
-        Pattern.compile("(?=[0.]*[1-9])(\\d+\\.?\\d*|\\.\\d+)([mkMGTPE]|[KMGTPE]i|[eE]\\d{1,2})?");
-
-    /** Throws a {@link UsageException} unless both quantities are well-formed and positive. */
-    public Needs {
-      requireQuantity(cpu, "processors: write 2, 1.5 or 500m");
-      requireQuantity(memory, "memory: write 3Gi or 512Mi");
-    }
-
-    private static void requireQuantity(String text, String advice) {
-      if (!POSITIVE_QUANTITY.matcher(text).matches()) {
-        throw new UsageException("'%s' is not a positive quantity of %s.".formatted(text, advice));
-      }
-    }
-  }
+  public record Needs(String cpu, String memory, boolean faultDisks) {}
 
   boolean injects() {
     return !rules.isEmpty();
@@ -83,6 +71,7 @@ public record JobPlan(
                 needs.cpu(),
                 "memory",
                 needs.memory()));
+    job.getSpec().setTemplate(template.over(job.getSpec().getTemplate()));
     PodSpec pod = job.getSpec().getTemplate().getSpec();
     if (injects()) {
       pod.setServiceAccountName(name);
@@ -114,7 +103,6 @@ public record JobPlan(
    * @throws UsageException if an argument holds a secret
    */
   public String print(Namespace namespace) {
-    // Without the names of options: --pull-secret only names a Secret.
     List<String> values =
         arguments.stream().map(word -> word.replaceFirst("^--[\\w-]+=", "")).toList();
     for (String hidden : Secrets.hidden(values)) {

@@ -190,7 +190,7 @@ public record Namespace(KubernetesClient client, List<String> pullSecrets)
       var waiting = container.getState().getWaiting();
       if (waiting != null && NO_IMAGE.contains(String.valueOf(waiting.getReason()))) {
         throw new EnvironmentException(
-            "The cluster cannot pull the image %s (%s). Push it to a registry that the nodes reach; --pull-secret names an account."
+            "The cluster cannot pull the image %s (%s). Push it to a registry that the nodes reach; imagePullSecrets in --pod-template names an account."
                 .formatted(container.getImage(), waiting.getMessage()));
       }
     }

@@ -38,7 +38,8 @@ class JobRunTest {
         List.of("audit", "--topic=$(HOME)"),
         1,
         new JobPlan.Needs("1", "1Gi", faultDisks),
-        injects ? List.of(Namespace.rule("", "pods", List.of("b-0"), "delete")) : List.of());
+        injects ? List.of(Namespace.rule("", "pods", List.of("b-0"), "delete")) : List.of(),
+        PodTemplate.NONE);
   }
 
   private JobRun run() {

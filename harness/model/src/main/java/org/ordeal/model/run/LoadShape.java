@@ -37,15 +37,15 @@ public record LoadShape(
    * @throws UsageException with the bounds
    */
   public LoadShape {
-    check("topics", topics, 1, MAX_QUEUES);
-    check("--queues", queues, 1, MAX_QUEUES);
-    check("--message-size", messageBytes, MIN_BYTES, MAX_BYTES);
+    check("load.shape.topics", topics, 1, MAX_QUEUES);
+    check("load.shape.queues", queues, 1, MAX_QUEUES);
+    check("load.shape.messageBytes", messageBytes, MIN_BYTES, MAX_BYTES);
   }
 
-  private static void check(String option, @Nullable Integer value, int min, int max) {
+  private static void check(String field, @Nullable Integer value, int min, int max) {
     if (value != null && (value < min || value > max)) {
       throw new UsageException(
-          "%s %d is out of range: give %d to %d.".formatted(option, value, min, max));
+          "%s %d is out of range: give %d to %d.".formatted(field, value, min, max));
     }
   }
 

@@ -21,9 +21,6 @@ import org.ordeal.model.run.RunInfo;
 /** The directory of one run: {@code store/<workload>/<timestamp>/}. Immutable. */
 public record RunDirectory(Path path) {
 
-  /** Directory of a store with runs of known bugs of published releases. */
-  public static final String KNOWN_BUGS = "known-bugs";
-
   /** Directory of a store with runs of the detection benchmark. */
   public static final String DETECTION = "detection";
 

@@ -56,6 +56,14 @@ public final class SpecFile {
     return given.replaceFirst("^\\d+\\.[.\\d]+$", "rocketmq:$0");
   }
 
+  /**
+   * Returns the name under which a workload's runs are stored: {@code linearizability} is {@code
+   * log}.
+   */
+  public static String workloadName(String given) {
+    return given.equals("linearizability") ? "log" : given;
+  }
+
   /** Returns a document with the fields that it omits; see {@link #parse}. */
   public static ObjectNode withDefaults(ObjectNode document, RunSpec defaults) {
     ObjectNode all = (ObjectNode) Documents.tree(defaults);
@@ -65,6 +73,9 @@ public final class SpecFile {
     }
     merge(all, document);
     all.remove("$schema");
+    if (all.at("/load/workload").isTextual()) {
+      all.withObject("/load").put("workload", workloadName(all.at("/load/workload").asText()));
+    }
     return all;
   }
 

@@ -2,18 +2,11 @@ package org.ordeal.runner.plan;
 
 import static java.util.stream.Collectors.joining;
 
-import java.io.IOException;
-import java.io.Reader;
-import java.nio.charset.CharacterCodingException;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -28,8 +21,8 @@ import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.UsageException;
 
 /**
- * Properties that a user gives with {@code --conf}. They are read once, without blanks around their
- * values, and what is checked here is what the brokers are told.
+ * Properties that a user gives with {@code --property}. What is checked here is what the brokers
+ * are told.
  */
 public final class GivenProperties {
 
@@ -54,37 +47,6 @@ public final class GivenProperties {
       Set.of("duplicationEnable", "enableSlaveActingMaster");
 
   private GivenProperties() {}
-
-  /**
-   * Reads a property file.
-   *
-   * @throws UsageException where it is missing or no property file
-   */
-  public static Map<String, String> read(Path file) {
-    Properties read = new Properties();
-    try (Reader reader = Files.newBufferedReader(file)) {
-      read.load(reader);
-    } catch (NoSuchFileException missing) {
-      throw new UsageException("There is no property file %s.".formatted(file), missing);
-    } catch (CharacterCodingException binary) {
-      throw new UsageException(
-          "The property file %s is not text: it holds bytes that are no UTF-8.".formatted(file),
-          binary);
-    } catch (IOException unreadable) {
-      throw new UsageException(
-          "The property file %s cannot be read: %s.".formatted(file, unreadable.getMessage()),
-          unreadable);
-    } catch (IllegalArgumentException corrupt) {
-      throw new UsageException(
-          "The property file %s holds a \\u that is not followed by four hexadecimal digits."
-              .formatted(file),
-          corrupt);
-    }
-    Map<String, String> properties = new TreeMap<>();
-    read.stringPropertyNames()
-        .forEach(name -> properties.put(name, read.getProperty(name).strip()));
-    return properties;
-  }
 
   /**
    * Checks that a verdict can rest on a cluster with these properties.
@@ -244,7 +206,7 @@ public final class GivenProperties {
       String other = all.putIfAbsent(setting.getKey(), setting.getValue());
       if (other != null && !other.equals(setting.getValue())) {
         throw new UsageException(
-            "--hardened sets %s and --conf or --property sets %s; drop one of the two."
+            "--hardened sets %s and --property sets %s; drop one of the two."
                 .formatted(setting, other));
       }
     }

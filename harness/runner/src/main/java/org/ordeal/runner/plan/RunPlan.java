@@ -242,7 +242,7 @@ public record RunPlan(
     }
     if (Objects.requireNonNullElse(request.load().shape().queues(), 1) > 1) {
       throw new ImpossibleException(
-          "A proxy does not tell to which queue it has sent a message, so each topic has one queue in each broker group: drop --queues. The field load.shape.topics of --spec gives more queues.");
+          "A proxy does not tell to which queue it has sent a message, so each topic has one queue in each broker group: remove load.shape.queues from the specification. load.shape.topics gives more queues.");
     }
   }
 

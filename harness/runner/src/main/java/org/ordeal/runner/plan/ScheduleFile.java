@@ -42,17 +42,17 @@ public final class ScheduleFile {
   }
 
   /**
-   * Reads a file of either form as the faults of a run.
+   * Converts a document of either form to the faults of a run.
    *
-   * @throws UsageException if there is no such file, or it is not a schedule
+   * @param source names the document in messages
+   * @throws UsageException if it is not a schedule
    */
-  public static FaultSpec faults(Path file, Duration recovery, Pace pace) {
-    JsonNode tree = Documents.read(file, JsonNode.class);
+  public static FaultSpec faults(String source, JsonNode tree, Duration recovery, Pace pace) {
     if (tree.has("rounds")) {
-      FaultScript script = Documents.strict(file.toString(), tree, FaultScript.class);
+      FaultScript script = Documents.strict(source, tree, FaultScript.class);
       return FaultSpec.of(script, recovery, pace);
     }
-    Schedule schedule = Documents.strict(file.toString(), tree, Schedule.class);
+    Schedule schedule = Documents.strict(source, tree, Schedule.class);
     return new FaultSpec(List.of(), schedule, recovery, pace, List.of());
   }
 

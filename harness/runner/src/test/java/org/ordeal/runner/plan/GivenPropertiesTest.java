@@ -4,12 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.net.URISyntaxException;
-import java.net.URL;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -19,20 +15,12 @@ import org.ordeal.model.failure.UsageException;
 import org.ordeal.workloads.Workload;
 import org.ordeal.workloads.Workloads;
 
-/** The properties of {@code --conf}; files in {@code conf/}. */
+/** The properties of {@code --property}. */
 class GivenPropertiesTest {
 
   @Test
-  void shouldReadValuesWithoutTheBlanksThatRocketMqTrips() {
-    assertThat(GivenProperties.read(file("flush.conf")))
-        .isEqualTo(Map.of("flushDiskType", "SYNC_FLUSH"));
-    assertThat(GivenProperties.read(file("replicas.conf")))
-        .isEqualTo(Map.of("inSyncReplicas", "2"));
-  }
-
-  @Test
   void shouldRefuseOtherDelayLevelsOnlyWhereTheCheckRestsOnThem() {
-    Map<String, String> levels = GivenProperties.read(file("levels.conf"));
+    Map<String, String> levels = Map.of("messageDelayLevel", "10s 5s 1s 30s 1m");
     assertThatThrownBy(() -> check(levels, workload("delay")))
         .isInstanceOf(UsageException.class)
         .hasMessageContaining("messageDelayLevel=10s 5s 1s 30s 1m: the checks of this workload");
@@ -99,14 +87,5 @@ class GivenPropertiesTest {
         .filter(workload -> workload.name().equals(name))
         .findFirst()
         .orElseThrow();
-  }
-
-  private static Path file(String name) {
-    URL file = GivenPropertiesTest.class.getResource("conf/" + name);
-    try {
-      return Path.of(Objects.requireNonNull(file, name).toURI());
-    } catch (URISyntaxException e) {
-      throw new IllegalArgumentException(name, e);
-    }
   }
 }

@@ -50,7 +50,7 @@ class LoadShapeTest {
   void shouldRefuseWhatNoLoadCanHave() {
     assertThatThrownBy(() -> new LoadShape(null, null, 10, null))
         .isInstanceOf(UsageException.class)
-        .hasMessage("--message-size 10 is out of range: give 64 to 4000000.");
+        .hasMessage("load.shape.messageBytes 10 is out of range: give 64 to 4000000.");
     assertThatThrownBy(() -> new LoadShape(0, null, null, null)).isInstanceOf(UsageException.class);
     assertThatThrownBy(() -> new LoadShape(null, 17, null, null))
         .isInstanceOf(UsageException.class);

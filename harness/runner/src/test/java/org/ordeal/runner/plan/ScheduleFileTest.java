@@ -3,6 +3,7 @@ package org.ordeal.runner.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ import org.ordeal.model.failure.ImpossibleException;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.RunSpec.FaultSpec;
 import org.ordeal.model.run.RunSpec.Pace;
+import org.ordeal.model.store.Documents;
 
 /** Schedule files that have rounds of steps. */
 class ScheduleFileTest {
@@ -113,7 +115,12 @@ class ScheduleFileTest {
 
   private Timetable plan(int brokers, String text) throws IOException {
     Path file = Files.writeString(directory.resolve("rounds.json"), text.replace('\'', '"'));
-    FaultSpec faults = ScheduleFile.faults(file, Duration.ofMinutes(1), Pace.EAGER);
+    FaultSpec faults =
+        ScheduleFile.faults(
+            file.toString(),
+            Documents.read(file, JsonNode.class),
+            Duration.ofMinutes(1),
+            Pace.EAGER);
     return Planner.of(brokers)
         .plan(Planner.RUN.withSystem("rocketmq:5.5.1").withFaults(faults), Planner.SAFE);
   }

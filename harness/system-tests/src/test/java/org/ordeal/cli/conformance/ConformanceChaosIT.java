@@ -118,7 +118,7 @@ public class ConformanceChaosIT {
             Systems.resolve("rocketmq:5.1.0", line -> {}), Map.of(), directory, line -> {})) {
       Target target = Targets.of(cluster);
 
-      ConformanceSuite.of(List.of("nameserver")).run(target, false, result -> {});
+      ConformanceSuite.of(List.of("nameserver")).run(target, result -> {});
 
       // The NameServer forgets the brokers of a closed connection a little later.
       await()

@@ -61,7 +61,7 @@ class ReferenceRunChaosIT {
         .filteredOn(note -> note.kind() == NoteKind.UNLIKE_FILES)
         .singleElement()
         .matches(note -> note.message().contains("reference broker"));
-    assertThat(CommandRun.of("reproduce", "--once", run.path().toString(), "--dry-run").output())
+    assertThat(CommandRun.of("run", "--spec", run.path().toString(), "--dry-run").output())
         .contains("reference broker");
     assertThat(results.checks())
         .hasEntrySatisfying(

@@ -61,7 +61,7 @@ class TruncatedGoodCopyChaosIT {
             "durability",
             "--topology=dledger",
             "--flush=sync",
-            "--schedule=" + SCHEDULE,
+            "--spec=" + SCHEDULE,
             "--system=" + system,
             option);
     Assumptions.assumeTrue(run.code() != ExitCode.ENVIRONMENT.number(), run.output());

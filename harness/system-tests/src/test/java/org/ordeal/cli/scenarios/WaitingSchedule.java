@@ -51,7 +51,7 @@ public final class WaitingSchedule {
     Path file = directory.resolve("waiting-schedule.json");
     Documents.saveText(file, out.toString());
     Documents.save(file, of(ScheduleFile.read(file)));
-    command.add("--schedule=" + file);
+    command.add("--spec=" + file);
     return CommandRun.of(command.toArray(String[]::new));
   }
 

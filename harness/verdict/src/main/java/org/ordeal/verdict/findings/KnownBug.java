@@ -1,14 +1,13 @@
 package org.ordeal.verdict.findings;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.model.run.RunSpec;
-import org.ordeal.model.store.Documents;
 
 /**
  * A bug of Apache RocketMQ that others have published, and the run or the conformance case that
@@ -52,11 +51,13 @@ public record KnownBug(
     public WrongAnswer {
       properties = properties == null ? Map.of() : Map.copyOf(properties);
     }
-  }
 
-  /** Returns the digest of the run or the case. */
-  public String digest() {
-    return Documents.digest(Arrays.asList(run, answer));
+    /** Returns the arguments of {@code ordeal} that run the case. */
+    public List<String> command() {
+      List<String> words = new ArrayList<>(List.of("conformance", "--case=" + id));
+      new TreeMap<>(properties).entrySet().forEach(one -> words.add("--property=" + one));
+      return words;
+    }
   }
 
   /** Returns the run or the case in one line. */

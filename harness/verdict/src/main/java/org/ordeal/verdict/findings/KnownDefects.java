@@ -68,7 +68,14 @@ public final class KnownDefects {
   public static RunSpec run(String id) {
     Map<String, RunSpec> runs = new TreeMap<>();
     ALL.forEach(defect -> runs.computeIfAbsent(defect.id(), _ -> defect.analysis().run()));
-    bugs().forEach(bug -> runs.computeIfAbsent(bug.name(), _ -> bug.run()));
+    for (KnownBug bug : bugs()) {
+      if (bug.answer() != null && bug.name().equals(id)) {
+        throw new UsageException(
+            "%s is a wrong answer, and needs no run. A build has it unless this case is like 5.5.0: ordeal %s --system %s"
+                .formatted(id, String.join(" ", bug.answer().command()), bug.affected()));
+      }
+      runs.computeIfAbsent(bug.name(), _ -> bug.run());
+    }
     return Optional.ofNullable(runs.get(id))
         .orElseThrow(() -> UsageException.unknownName("defect with a run", id, runs.keySet()));
   }

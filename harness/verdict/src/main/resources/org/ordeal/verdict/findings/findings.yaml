@@ -1820,7 +1820,7 @@
       needs: Master 和 Controller 的 Leader 同时被杀。
 
 ---
-# Published bugs of Apache RocketMQ for 'ordeal run --bug NAME'. KnownBug explains the fields.
+# Published bugs of Apache RocketMQ for 'ordeal run --spec defect:NAME'. KnownBug explains the fields.
 # Here a 'run' has no faults unless it names some, and keeps their exact times.
 
 - name: rocketmq-2706
