@@ -29,5 +29,5 @@ conformance:
 controls:
   - {name: loss-by-disk, topology: single, flush: async, faults: [power-loss], lost: 1}
 
-# Neither weakens a trial: it needs its own fail-over, and its own messages at stake.
+# Neither weakens a trial: it needs its own fail-over, and its own messages at risk.
 notes: [no-fail-over, load-short]

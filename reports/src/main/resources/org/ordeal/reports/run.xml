@@ -1,7 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
 {# Pebble drops the line end after a value, so an empty line ends the line. #}
 {# One test case for each check, and one for the run, which also stands for what no check says.
-   What was inconclusive is an error, so that no build server takes it for a pass. #}
+   What was unknown is an error, so that no build server takes it for a pass. #}
 {% set all = [results] | merge(checks) %}
 <testsuites>
 <testsuite name="{{ suite }}" tests="{{ all | length }}" failures="{{ all | where("verdict=FAIL") | length }}"
@@ -22,7 +22,7 @@
   <testcase classname="{{ suite }}" name="{{ loop.first ? "verdict" : one.check }}" time="{{ (loop.first ? 0.0 : one.seconds) | fixed }}">
   {% if one.verdict != "PASS" %}
     {% set element = one.verdict == "FAIL" ? "failure" : "error" %}
-    <{{ element }} message="{{ one.reason }}" type="{{ one.verdict == "FAIL" ? "violated-guarantee" : "inconclusive" }}">{{ one.reason }}
+    <{{ element }} message="{{ one.reason }}" type="{{ one.verdict == "FAIL" ? "violated-guarantee" : "unknown" }}">{{ one.reason }}
 
 {% if loop.first %}
 {% set counts = results.messages %}

@@ -53,7 +53,7 @@ final class JunitXmlTest {
   void shouldReportWhatProvesNothingAsError() throws Exception {
     Document document = write(new SampleRun(Verdict.UNKNOWN, 1, 60, ""));
     assertThat(first(document, "testsuite").getAttribute("errors")).isEqualTo("2");
-    assertThat(first(document, "error").getAttribute("type")).isEqualTo("inconclusive");
+    assertThat(first(document, "error").getAttribute("type")).isEqualTo("unknown");
     assertThat(first(document, "error").getTextContent()).contains("left no evidence: partition");
   }
 

@@ -198,7 +198,7 @@ final class ReportPageTest {
     Files.writeString(scratch.resolve("store/matrix/index.html"), "");
     String page = StoreIndex.page(scratch.resolve("store"));
     assertThat(page)
-        .contains("4 runs: 1 failed, 1 inconclusive, 1 passed.")
+        .contains("4 runs: 1 failed, 1 unknown, 1 passed.")
         .contains("Summaries: ", "href=\"./matrix/index.html\"")
         .contains("no results", "href=\"./w%20x/FAIL/report.html\"")
         .doesNotContain("<img", "\u2028");

@@ -237,7 +237,7 @@ class DiskLinkFaultIT {
   }
 
   @Test
-  void shouldNotClaimWhatNothingWasThereToFeel() throws Exception {
+  void shouldReportNoEffectWithoutDiskTraffic() throws Exception {
     for (String toxic : List.of("latency", "timeout", "bandwidth", "reset_peer")) {
       Injection idle = inject(Map.of("toxic", toxic));
       idle.heal();

@@ -110,7 +110,7 @@ class SpecFileTest {
       case 3 ->
           spec.withFaults(
               FaultSpec.of(
-                  ScheduleFile.builtIn("scenarios/kill-ahead"), Duration.ofSeconds(9), Pace.EAGER));
+                  ScheduleFile.builtIn("compound/kill-ahead"), Duration.ofSeconds(9), Pace.EAGER));
       case 4 -> spec.withFaults(List.of(), spec.load().time());
       default -> spec;
     };

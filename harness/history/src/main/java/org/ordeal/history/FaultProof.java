@@ -21,7 +21,7 @@ import org.ordeal.history.text.Labeled;
  *     seen to act and enough of the exposed obligations were satisfied; otherwise {@code unknown}
  * @param message what happened and what held, for people
  * @param hadStake whether it took effect on enough obligations, and in every state of {@link
- *     FaultRecord#stakes()}. Only then is it a trial, whatever the verdict of its run
+ *     FaultRecord#preconditions()}. Only then is it a trial, whatever the verdict of its run
  */
 public record FaultProof(
     String fault,

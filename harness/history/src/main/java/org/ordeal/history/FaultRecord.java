@@ -3,6 +3,7 @@ package org.ordeal.history;
 import static org.ordeal.history.FaultTraits.Trait.REBOOTS_WHEN_HEALED;
 import static org.ordeal.history.FaultTraits.Trait.ROLLS_BACK_FILES;
 
+import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
@@ -11,7 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.ordeal.history.Schedule.Stake;
+import org.ordeal.history.Schedule.Precondition;
 import org.ordeal.history.text.Labeled;
 
 /**
@@ -26,7 +27,7 @@ import org.ordeal.history.text.Labeled;
  * @param endNanos when healing was complete, or null where it never was
  * @param tookEffect whether the evidence shows that the fault was active
  * @param evidence what was seen, one sentence each, with its time
- * @param stakes for each state that the schedule asks for, whether it was seen
+ * @param preconditions for each state that the schedule asks for, whether it was seen
  */
 public record FaultRecord(
     String fault,
@@ -39,7 +40,8 @@ public record FaultRecord(
     @Nullable Long endNanos,
     @JsonProperty("took") boolean tookEffect,
     List<Evidence> evidence,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<Stake, Boolean> stakes) {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonAlias("stakes")
+        Map<Precondition, Boolean> preconditions) {
 
   /** Makes the record of a fault for which no state was arranged. */
   public FaultRecord(
@@ -66,16 +68,18 @@ public record FaultRecord(
   }
 
   public FaultRecord {
-    stakes = Map.copyOf(Objects.requireNonNullElse(stakes, Map.of()));
+    preconditions = Map.copyOf(Objects.requireNonNullElse(preconditions, Map.of()));
     nodes = List.copyOf(nodes);
     attributes = Map.copyOf(attributes);
     evidence = List.copyOf(evidence);
     Objects.requireNonNull(traits, "a fault has no traits");
   }
 
-  /** Returns the stakes that were seen, or those that were asked for and not seen, in order. */
-  public List<Stake> stakes(boolean seen) {
-    return stakes.entrySet().stream()
+  /**
+   * Returns the preconditions that were seen, or those that were asked for and not seen, in order.
+   */
+  public List<Precondition> preconditions(boolean seen) {
+    return preconditions.entrySet().stream()
         .filter(one -> one.getValue() == seen)
         .map(Map.Entry::getKey)
         .sorted()

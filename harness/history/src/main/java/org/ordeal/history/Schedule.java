@@ -4,6 +4,7 @@ import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_DEFAULT;
 import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_EMPTY;
 import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
 
+import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
@@ -34,9 +35,9 @@ public record Schedule(
   }
 
   /** Returns whether a fault waits for one of these states. */
-  public boolean stakes(Stake... some) {
+  public boolean preconditions(Precondition... some) {
     return faults.stream()
-        .flatMap(fault -> fault.stakes().stream())
+        .flatMap(fault -> fault.preconditions().stream())
         .anyMatch(List.of(some)::contains);
   }
 
@@ -97,7 +98,7 @@ public record Schedule(
    *     then stand for roles: what is called n0 is whoever has that role in the run at hand. Empty
    *     where the names are meant literally
    * @param traits what the fault can do. A plan asks the fault for them, whatever a file says
-   * @param stakes the states for which it waits, and without which it proves nothing
+   * @param preconditions the states for which it waits, and without which it proves nothing
    */
   public record Entry(
       @JsonProperty(required = true) @JsonSetter(nulls = Nulls.FAIL) long atMillis,
@@ -109,10 +110,10 @@ public record Schedule(
       @JsonInclude(NON_NULL) @Nullable Trigger when,
       @JsonInclude(NON_EMPTY) List<Role> roles,
       FaultTraits traits,
-      @JsonInclude(NON_EMPTY) List<Stake> stakes) {
+      @JsonInclude(NON_EMPTY) @JsonAlias("stakes") List<Precondition> preconditions) {
 
     public Entry {
-      stakes = List.copyOf(Objects.requireNonNullElse(stakes, List.of()));
+      preconditions = List.copyOf(Objects.requireNonNullElse(preconditions, List.of()));
       nodes = List.copyOf(nodes);
       attributes = Map.copyOf(attributes);
       // Absent in a schedule that means names literally.
@@ -159,36 +160,63 @@ public record Schedule(
           when,
           roles,
           traits,
-          stakes);
+          preconditions);
     }
 
     /** The same fault, started by another event, or by the clock. */
     public Entry when(@Nullable Trigger other) {
       return new Entry(
-          atMillis, durationMillis, fault, target, nodes, attributes, other, roles, traits, stakes);
+          atMillis,
+          durationMillis,
+          fault,
+          target,
+          nodes,
+          attributes,
+          other,
+          roles,
+          traits,
+          preconditions);
     }
 
     /** The same fault for another length of time. */
     public Entry lasting(long otherMillis) {
       return new Entry(
-          atMillis, otherMillis, fault, target, nodes, attributes, when, roles, traits, stakes);
+          atMillis,
+          otherMillis,
+          fault,
+          target,
+          nodes,
+          attributes,
+          when,
+          roles,
+          traits,
+          preconditions);
     }
 
     /** The same fault with the traits that it declares. */
     public Entry declaring(FaultTraits other) {
       return new Entry(
-          atMillis, durationMillis, fault, target, nodes, attributes, when, roles, other, stakes);
+          atMillis,
+          durationMillis,
+          fault,
+          target,
+          nodes,
+          attributes,
+          when,
+          roles,
+          other,
+          preconditions);
     }
 
-    /** The same fault with other stakes. */
-    public Entry staking(List<Stake> others) {
+    /** The same fault with other preconditions. */
+    public Entry awaiting(List<Precondition> others) {
       return new Entry(
           atMillis, durationMillis, fault, target, nodes, attributes, when, roles, traits, others);
     }
   }
 
   /** States that the recovery from a fault must handle. */
-  public enum Stake implements Labeled {
+  public enum Precondition implements Labeled {
     /** The leader has messages that no follower has, which it must truncate after a fail-over. */
     LEADER_AHEAD("a master with messages that no slave had"),
     /** A follower has messages that the fault takes from the leader. */
@@ -209,7 +237,7 @@ public record Schedule(
 
     private final String phrase;
 
-    Stake(String phrase) {
+    Precondition(String phrase) {
       this.phrase = phrase;
     }
 

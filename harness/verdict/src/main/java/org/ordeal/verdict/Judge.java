@@ -428,18 +428,15 @@ public final class Judge {
     return Optional.of(new InconclusiveReason(TOO_SHORT, why)).filter(_ -> !idle.isEmpty());
   }
 
-  /** Says how many deliveries needed no waiver, and how many could not have had one. */
+  /** Counts the deliveries that were not judged, and those for which no duplicate is permitted. */
   private static String unwaivedShare(Obligations all, Judgement judgement) {
     Obligations owed = all.only(count -> count.kind() == Category.DELIVERY);
-    long judged = owed.opened() - owed.count(WAIVED) - owed.count(ObligationState.UNTESTED);
+    long excused = owed.count(WAIVED) + owed.count(ObligationState.UNTESTED);
     long strict =
         judgement.checks().values().stream()
             .mapToLong(one -> one.counts().getOrDefault(GroupsCheck.STRICT, 0L))
             .sum();
-    return owed.opened() == 0
-        ? ""
-        : Caveat.UNWAIVED_SHARE.with(
-            100 * judged / owed.opened(), owed.opened(), 100 * strict / owed.opened());
+    return owed.opened() == 0 ? "" : Caveat.UNWAIVED_SHARE.with(owed.opened(), excused, strict);
   }
 
   /** Says which features were on, if the workload has a choice. */

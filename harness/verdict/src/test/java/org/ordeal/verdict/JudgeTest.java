@@ -90,7 +90,7 @@ class JudgeTest {
 
     assertThat(results.verdict()).as(results.reason()).isEqualTo(verdict);
     if (verdict == Verdict.PASS) {
-      assertThat(results.reason()).contains("88 % of 1957 deliveries were judged without a waiver");
+      assertThat(results.reason()).contains("Consumers were owed 1957 deliveries");
     } else if (verdict == Verdict.FAIL) {
       assertThat(results.violations()).contains("double-ownership");
     }

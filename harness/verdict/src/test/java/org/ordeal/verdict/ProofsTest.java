@@ -81,8 +81,11 @@ class ProofsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"true, PASS, At stake: a master with messages", "false, UNKNOWN, which was not seen"})
-  void shouldCountAFaultOnlyIfItMetItsStake(boolean seen, Verdict verdict, String words)
+  @CsvSource({
+    "true, PASS, Precondition met: a master with messages",
+    "false, UNKNOWN, which was not seen"
+  })
+  void shouldCountAFaultOnlyIfItMetItsPrecondition(boolean seen, Verdict verdict, String words)
       throws IOException {
     fault(FaultTraits.of(Trait.CUTS_NETWORK, Trait.SILENCES), 4_000, 6_000);
     role(4_500, "n0", BrokerRole.FOLLOWER);
@@ -99,7 +102,7 @@ class ProofsTest {
             kill.endNanos(),
             true,
             kill.evidence(),
-            Map.of(Schedule.Stake.LEADER_AHEAD, seen)));
+            Map.of(Schedule.Precondition.LEADER_AHEAD, seen)));
     role(5_500, "n1", BrokerRole.LEADER);
 
     Results results = sends(_ -> true).readToEnd().judge();
@@ -194,7 +197,7 @@ class ProofsTest {
     Results results = sends(millis -> millis < 3_000 || millis > 7_000).readToEnd().judge();
 
     assertThat(results.verdict()).isEqualTo(Verdict.UNKNOWN);
-    assertThat(results.reason()).contains("Nothing unsynced was at stake");
+    assertThat(results.reason()).contains("No data was unsynced");
   }
 
   @Test

@@ -161,7 +161,8 @@ public record EventSuite(Testbed testbed, Invocation invocation) {
                 outcome -> {
                   all.add(outcome.run());
                   // A cluster that has acknowledged nothing ends the test, whatever it was for.
-                  if (event.equals(TestEvent.ACKS) && outcome.results().messages().acknowledged() > 0) {
+                  if (event.equals(TestEvent.ACKS)
+                      && outcome.results().messages().acknowledged() > 0) {
                     outcome.results().acknowledgements().lines().forEach(testbed.output()::log);
                   } else {
                     runs.add(outcome.run());

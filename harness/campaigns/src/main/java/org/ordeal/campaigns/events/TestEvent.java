@@ -21,9 +21,9 @@ import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.run.RunSpec.FaultSpec;
 import org.ordeal.model.run.RunSpec.Pace;
 import org.ordeal.model.run.ScriptStep;
+import org.ordeal.runner.plan.CompoundFault;
 import org.ordeal.runner.plan.FaultCatalogue;
 import org.ordeal.runner.plan.RunPlan;
-import org.ordeal.runner.plan.Scenario;
 import org.ordeal.verdict.findings.KnownDefect;
 import org.ordeal.verdict.findings.KnownDefects;
 import org.ordeal.verdict.guarantee.FaultImpact;
@@ -110,7 +110,7 @@ public record TestEvent(@JsonValue String name, String title, long millis)
 
   /** Returns whether it needs a program of the user. */
   public boolean hitsProgram() {
-    return Scenario.of(request()).filter(Scenario::hitsProgram).isPresent();
+    return CompoundFault.of(request()).filter(CompoundFault::hitsProgram).isPresent();
   }
 
   /** Returns whether a master is down for as long as Ordeal chooses, unless another takes over. */

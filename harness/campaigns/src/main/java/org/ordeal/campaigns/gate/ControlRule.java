@@ -31,7 +31,7 @@ record ControlRule(Scope scope, long runs, long lost) implements RunRule {
     // A fault with no arranged state and no attributes may well take nothing.
     boolean plain =
         scope.faults().stream()
-            .allMatch(one -> one.scenario() == null && one.attributes().isEmpty());
+            .allMatch(one -> one.compound() == null && one.attributes().isEmpty());
     return scope.run(plain ? 3 : 1);
   }
 

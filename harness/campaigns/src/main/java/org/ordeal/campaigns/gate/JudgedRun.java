@@ -96,8 +96,8 @@ record JudgedRun(StoredRun stored, Results results, Optional<Status> accepted) {
 
   /** Returns whether a fault only prepared the precondition of another fault. */
   boolean onlyArranges(FaultProof proof) {
-    return record(proof).stakes().isEmpty()
-        && overlapping(proof).anyMatch(other -> !record(other).stakes().isEmpty());
+    return record(proof).preconditions().isEmpty()
+        && overlapping(proof).anyMatch(other -> !record(other).preconditions().isEmpty());
   }
 
   /**

@@ -14,30 +14,31 @@ import org.ordeal.history.FaultProof;
 import org.ordeal.history.FaultProof.NodeRole;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultTarget;
-import org.ordeal.history.Schedule.Stake;
+import org.ordeal.history.Schedule.Precondition;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.FaultRequest;
 import org.ordeal.model.run.ScriptStep;
 import org.ordeal.model.run.ScriptStep.HoldCondition;
+import org.ordeal.runner.plan.CompoundFault;
 import org.ordeal.runner.plan.FaultCatalogue;
-import org.ordeal.runner.plan.Scenario;
 
 /**
  * A fault that a policy names, and the rule for what counts as a trial of it. The rule reads what
  * happened, not what was planned.
  *
  * @param target null for the hard case: the leader, and a fail-over if the fault silences it
- * @param scenario the scenario whose preconditions a trial must have met; null for a single fault
+ * @param compound the compound fault whose preconditions a trial must have met; null for a single
+ *     fault
  */
 record RequiredFault(
     String name,
     @Nullable FaultTarget target,
     Map<String, Object> attributes,
-    @Nullable Scenario scenario) {
+    @Nullable CompoundFault compound) {
 
-  /** The scenarios that make a fail-over worth testing. */
-  private static final List<Scenario> FAIL_OVERS =
-      List.of(Scenario.KILL_AHEAD, Scenario.CUT_OFF_AHEAD);
+  /** The compound faults that make a fail-over worth testing. */
+  private static final List<CompoundFault> FAIL_OVERS =
+      List.of(CompoundFault.KILL_AHEAD, CompoundFault.CUT_OFF_AHEAD);
 
   /** Stands for every fault of a run whose faults Ordeal has chosen. */
   private static final RequiredFault MIXED =
@@ -54,37 +55,39 @@ record RequiredFault(
       throw new UsageException("A rule needs a fault. To accept any fault, leave 'faults' out.");
     }
     FaultRequest request = requests.getFirst();
-    Scenario scenario = Scenario.of(request).orElse(null);
-    if (scenario != null) {
-      if (scenario.hitsProgram()) {
+    CompoundFault compound = CompoundFault.of(request).orElse(null);
+    if (compound != null) {
+      if (compound.hitsProgram()) {
         throw new UsageException(
             "The fault %s needs your program, and a gate runs none.".formatted(word));
       }
-      FaultRequest trial = trial(scenario, replicas).request();
-      return new RequiredFault(trial.fault(), trial.target(), Map.of(), scenario);
+      FaultRequest trial = trial(compound, replicas).request();
+      return new RequiredFault(trial.fault(), trial.target(), Map.of(), compound);
     }
     Fault fault = FaultCatalogue.ofClassPath().named(request.fault());
     FaultTarget target = request.target() == null ? null : request.targetAmong(fault.targets());
     return new RequiredFault(fault.name(), target, request.attributes(), null);
   }
 
-  /** Returns the step of a scenario for which the others arrange a state, or else its last. */
-  private static ScriptStep trial(Scenario scenario, boolean replicas) {
-    List<ScriptStep> steps = scenario.steps(replicas);
+  /**
+   * Returns the step of a compound fault for which the others arrange a state, or else its last.
+   */
+  private static ScriptStep trial(CompoundFault compound, boolean replicas) {
+    List<ScriptStep> steps = compound.steps(replicas);
     return steps.stream()
-        .filter(step -> !step.stakes().isEmpty())
+        .filter(step -> !step.preconditions().isEmpty())
         .findFirst()
         .orElse(steps.getLast());
   }
 
-  /** Returns the scenario that a new run of this fault injects, if there is one. */
-  Optional<Scenario> schedule(boolean failsOver) {
+  /** Returns the compound fault that a new run of this fault injects, if there is one. */
+  Optional<CompoundFault> schedule(boolean failsOver) {
     boolean plain = failsOver && target == null && attributes.isEmpty();
-    return scenario == null
+    return compound == null
         ? FAIL_OVERS.stream()
             .filter(one -> plain && trial(one, true).request().fault().equals(name))
             .findFirst()
-        : Optional.of(scenario);
+        : Optional.of(compound);
   }
 
   /** Returns the steps of one trial. */
@@ -110,7 +113,8 @@ record RequiredFault(
   private boolean names(FaultRecord fault) {
     return name.equals(fault.fault())
         && (target == null || target == fault.target())
-        && (scenario == null || fault.stakes().keySet().containsAll(trial(scenario, true).stakes()))
+        && (compound == null
+            || fault.preconditions().keySet().containsAll(trial(compound, true).preconditions()))
         && attributes.entrySet().stream()
             .allMatch(
                 set -> plain(set.getValue()).equals(plain(fault.attributes().get(set.getKey()))));
@@ -141,11 +145,11 @@ record RequiredFault(
 
   /** A replica that is behind is at stake in an election only if the right fault held it back. */
   private boolean isPrepared(JudgedRun run, FaultProof proof) {
-    return scenario == null
-        || !trial(scenario, true).stakes().contains(Stake.REPLICA_BEHIND)
+    return compound == null
+        || !trial(compound, true).preconditions().contains(Precondition.REPLICA_BEHIND)
         || run.overlapping(proof)
             .map(run::record)
-            .anyMatch(parse(scenario.steps(true).getFirst().fault(), true)::names);
+            .anyMatch(parse(compound.steps(true).getFirst().fault(), true)::names);
   }
 
   /**
@@ -182,15 +186,15 @@ record RequiredFault(
     boolean failsOver =
         elects
             && groupSize > 1
-            && (scenario == null || trial(scenario, true).until() == HoldCondition.FAIL_OVER);
+            && (compound == null || trial(compound, true).until() == HoldCondition.FAIL_OVER);
     boolean stayed = failsOver && silences && !outage && !proof.leaderChanged();
     return stayed ? Optional.of("the leader was not replaced") : Optional.empty();
   }
 
   @Override
   public String toString() {
-    return scenario == null
+    return compound == null
         ? new FaultRequest(name, target, attributes).toString()
-        : scenario.label();
+        : compound.label();
   }
 }

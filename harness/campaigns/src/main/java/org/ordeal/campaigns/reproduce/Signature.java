@@ -43,7 +43,7 @@ public record Signature(String worst) {
               switch (result) {
                 case FAILED -> "failed";
                 case HELD -> "did not fail with " + worst;
-                case INCONCLUSIVE -> "inconclusive: " + outcome.results().reason();
+                case INCONCLUSIVE -> "unknown: " + outcome.results().reason();
               };
           output.log(
               "%s (%.0f s): %s"

@@ -62,7 +62,8 @@ public record Variants(RunSpec run) implements Function<Candidate, List<Candidat
       schedules.add(slowSyncs(schedule, last));
     }
     if (run.cluster().groups() == 1
-        && !schedule.stakes(Schedule.Stake.REPLICA_BEHIND, Schedule.Stake.REPLICA_CATCHING_UP)) {
+        && !schedule.preconditions(
+            Schedule.Precondition.REPLICA_BEHIND, Schedule.Precondition.REPLICA_CATCHING_UP)) {
       List<String> brokers =
           IntStream.range(0, candidate.nodes()).mapToObj(NodeKind.BROKER::node).toList();
       ScheduleFile.withReplicasBehind(Timetable.of(schedule, List.of(0)), brokers)

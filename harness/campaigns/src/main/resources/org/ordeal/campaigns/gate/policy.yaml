@@ -41,7 +41,7 @@ known:
   - {finding: revived-queue-entries, anomalies: 100}
   - {finding: slave-ahead, anomalies: 200}
 
-# None of these weakens a trial: it needs its own fail-over, and its own messages at stake.
+# None of these weakens a trial: it needs its own fail-over, and its own messages at risk.
 notes: [no-fail-over, load-short, saturated, series-ended]
 
 # The summary lists these, beside the clusters, faults and features that no result had.

@@ -310,7 +310,9 @@ class EventsTest {
     assertThat(lucky.despite(TestEvent.KILL.risks(TestEvent.KILL.plan(hardened)))).isEqualTo(lucky);
     assertThat(
             printed(
-                report(false, lucky.despite(TestEvent.POWER_ALL.risks(TestEvent.POWER_ALL.plan(hardened))))))
+                report(
+                    false,
+                    lucky.despite(TestEvent.POWER_ALL.risks(TestEvent.POWER_ALL.plan(hardened))))))
         .contains("can lose some", "(truncated-synced)");
   }
 

@@ -52,7 +52,7 @@ class SchemasTest {
   @Test
   void shouldAcceptSchedulesThatHaveRounds() throws IOException {
     for (String name :
-        List.of("scenarios/kill-ahead", "patterns/rebuilt-leader", "patterns/brokers-first")) {
+        List.of("compound/kill-ahead", "patterns/rebuilt-leader", "patterns/brokers-first")) {
       String text = Documents.text(ScheduleFile.builtIn(name));
       assertThat(errors("rounds", text)).isEmpty();
       assertThat(errors("rounds", text.replace("durationMillis", "duration"))).isNotEmpty();

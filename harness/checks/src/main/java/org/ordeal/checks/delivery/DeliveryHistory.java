@@ -60,7 +60,7 @@ final class DeliveryHistory {
   /** By queue or topic: why it is not known what it has. */
   private final Map<String, Optional<String>> unread = new HashMap<>();
 
-  /** Whether a broker may be about to deliver what only its log holds. */
+  /** True if a broker may be about to deliver what only its log holds. */
   private boolean pending;
 
   private final @Nullable String cut;

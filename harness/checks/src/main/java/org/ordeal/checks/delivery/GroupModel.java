@@ -101,7 +101,7 @@ final class GroupModel {
 
     @Nullable Operation deadLetter;
 
-    /** Whether the group has done all that it can to be rid of it. */
+    /** True if the group has done all that it can to be rid of it. */
     boolean finished;
 
     /**

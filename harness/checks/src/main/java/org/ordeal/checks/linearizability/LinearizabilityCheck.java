@@ -107,7 +107,7 @@ public class LinearizabilityCheck implements HistoryCheck {
       }
       return result(history, compiled, decisions, limits, start);
     } catch (RemainingBudget.Exceeded e) {
-      return unknown("undecided: " + e.reason() + " before the history was read", start);
+      return unknown("unknown: " + e.reason() + " before the history was read", start);
     } catch (OutOfMemoryError e) {
       return unknown("the heap of this process is too small for this history", start);
     }
@@ -222,7 +222,7 @@ public class LinearizabilityCheck implements HistoryCheck {
     String reason =
         switch (verdict) {
           case PASS -> "every object has a linearization";
-          case UNKNOWN -> "undecided: " + unknown;
+          case UNKNOWN -> "unknown: " + unknown;
           case FAIL -> anomalies.get(0).summary();
         };
     if (compiled.truncated().isPresent()) {
@@ -241,7 +241,7 @@ public class LinearizabilityCheck implements HistoryCheck {
             ? List.of()
             : new LossesOfObjects(history, compiled).explain(failed, limits),
         times.list(),
-        verdict == Verdict.FAIL && !unknown.isEmpty() ? "undecided: " + unknown : null,
+        verdict == Verdict.FAIL && !unknown.isEmpty() ? "unknown: " + unknown : null,
         Map.of(),
         unknown.isEmpty() ? writes(timed) : null,
         anomalies);

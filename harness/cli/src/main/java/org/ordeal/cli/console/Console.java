@@ -228,7 +228,7 @@ public final class Console implements Output {
     }
     if (results.verdict() == Verdict.FAIL
         || (progress.brief && results.verdict() == Verdict.UNKNOWN)) {
-      results.inconclusive().forEach(why -> paragraph("undecided: " + why.message()));
+      results.inconclusive().forEach(why -> paragraph("unknown: " + why.message()));
     }
   }
 

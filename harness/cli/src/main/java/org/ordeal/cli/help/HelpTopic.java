@@ -16,11 +16,11 @@ import org.ordeal.faults.FaultRegistry;
 import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.Selection;
 import org.ordeal.history.AnomalyKind;
-import org.ordeal.history.Schedule.Stake;
+import org.ordeal.history.Schedule.Precondition;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.run.ScriptStep;
-import org.ordeal.runner.plan.Scenario;
+import org.ordeal.runner.plan.CompoundFault;
 import org.ordeal.verdict.findings.KnownBug;
 import org.ordeal.verdict.findings.KnownDefect;
 import org.ordeal.verdict.findings.KnownDefects;
@@ -75,7 +75,7 @@ enum HelpTopic {
           case FAULTS ->
               Stream.concat(
                   FaultRegistry.all().stream().map(HelpTopic::fault),
-                  Stream.of(Scenario.values()).map(HelpTopic::scenario));
+                  Stream.of(CompoundFault.values()).map(HelpTopic::compound));
           case TARGETS ->
               Selection.options().stream()
                   .map(o -> new Item(o.target().toString(), o.description()));
@@ -122,13 +122,16 @@ enum HelpTopic {
         .with("Needs", fault.needs().stream().map(FaultRequirement::describe).sorted().toList());
   }
 
-  private static Item scenario(Scenario scenario) {
-    List<ScriptStep> steps = scenario.steps(true);
-    return new Item(scenario.label(), scenario.description())
+  private static Item compound(CompoundFault compound) {
+    List<ScriptStep> steps = compound.steps(true);
+    return new Item(compound.label(), compound.description())
         .with("Steps", steps.stream().map(ScriptStep::fault).toList())
         .with(
             "Preconditions",
-            steps.stream().flatMap(step -> step.stakes().stream()).map(Stake::label).toList());
+            steps.stream()
+                .flatMap(step -> step.preconditions().stream())
+                .map(Precondition::label)
+                .toList());
   }
 
   private static Item anomaly(AnomalyKind kind) {

@@ -15,7 +15,7 @@ public final class Usage {
 
   /** The meaning of each exit code; {@code %n} ends a line. */
   public static final String EXIT_CODES =
-      "0 pass, 1 a guarantee was violated, 2 inconclusive, 64 wrong usage,%n70 internal error, 75 the environment lacks something.";
+      "0 pass, 1 a guarantee was violated, 2 unknown, 64 wrong usage,%n70 internal error, 75 the environment lacks something.";
 
   /** Headings of the list of commands, by the command that begins each group. */
   private static final Map<String, String> GROUPS =

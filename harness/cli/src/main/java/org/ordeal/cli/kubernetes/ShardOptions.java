@@ -19,6 +19,7 @@ import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.cluster.Systems;
 import org.ordeal.cluster.systems.CarriedSystem;
 import org.ordeal.cluster.systems.ReferenceProvider;
+import org.ordeal.history.text.Plurals;
 import org.ordeal.kubernetes.job.JobPlan;
 import org.ordeal.kubernetes.job.JobRun;
 import org.ordeal.kubernetes.job.JobRun.Uploads;
@@ -106,9 +107,9 @@ public final class ShardOptions extends JobOptions {
                 new Uploads(files, Map.of(), List.of(), folder, campaign.resumes()),
                 terminal(command, console, false));
         console.log(
-            "%d shard(s) in %s%s"
+            "%s in %s%s"
                 .formatted(
-                    shards,
+                    Plurals.counted(shards, "shard"),
                     where.describe(),
                     campaign.faultDisks() ? "; privileged, for disk faults" : ""));
         return where.translated(

@@ -158,7 +158,7 @@ public final class ReproduceCommand extends Subcommand {
         new Reproducer(runs, variants, budget, console::log).search(Candidate.of(plan));
     if (found.original().failures() == 0) {
       console.result(
-          "The failure did not occur again in %d runs (95 %%: less than %.2f), %d more were inconclusive."
+          "The failure did not occur again in %d runs; with 95 %% confidence, its probability is below %.2f. %d more runs were unknown."
               .formatted(found.fresh().runs(), found.fresh().high(), found.inconclusive()));
       return ExitCode.INCONCLUSIVE;
     }

@@ -102,7 +102,7 @@ public final class RunCommand extends Subcommand {
   /** Executes the run, and returns its exit code. */
   private static int run(Console console, RunSpec spec, Invocation invocation, List<Note> notes) {
     Progress progress = console.progress();
-    RunPlan plan = Testbed.plan(spec);
+    RunPlan plan = Testbed.planHere(spec);
     console.seed(plan.request().seed(), plan.traits());
     console.naming(spec.cluster().names());
     console.paragraph("Testing: " + plan.guarantee().message());

@@ -34,8 +34,8 @@ final class ConsoleTest {
     RunDirectory run = new RunDirectory(Path.of("../verdict/src/test/runs/application"));
     Results passed = Judge.of(run).judge(CheckBudget.standard());
     assertThat(outcome(run, passed, false))
-        .contains("deliveries were judged without a waiver")
-        .doesNotContain("undecided: ", "System under test");
+        .contains("were waived or not tested")
+        .doesNotContain("unknown: ", "System under test");
 
     String logged = Caveat.LOGGED_DEFECT.with("n0", "it (5.1) hangs", "hang");
     ObjectNode tree = ((ObjectNode) Documents.tree(passed)).put("reason", "A. " + logged + " B.");
@@ -46,7 +46,7 @@ final class ConsoleTest {
         .putArray("doubts")
         .add(Documents.tree(new InconclusiveReason(InconclusiveReason.Kind.HARNESS, "No space.")));
     assertThat(outcome(run, Documents.strict("results", tree, Results.class), false))
-        .contains("undecided: No space.");
+        .contains("unknown: No space.");
 
     tree.put("verdict", "unknown").put("reason", "The run proves nothing: No space.");
     assertThat(outcome(run, Documents.strict("results", tree, Results.class), false))
@@ -67,7 +67,7 @@ final class ConsoleTest {
   @Test
   void shouldSumUpWhatHeldInAWorkloadOfManyKinds() {
     assertThat(outcome("application"))
-        .containsPattern("\\d+ messages are still served and \\d+ other acknowledgements held");
+        .containsPattern("\\d+ messages are still served and \\d+ other acknowledgements passed");
   }
 
   @Test

@@ -43,7 +43,7 @@ class FaultListTest {
     run --faults kill-ahed                              | 64 | Did you mean kill-ahead
     test --events kill-ahed                             | 64 | Did you mean kill-ahead
     """)
-  void shouldPlanAScenarioOrSayWhyNot(String command, int code, String text) {
+  void shouldPlanACompoundFaultOrSayWhyNot(String command, int code, String text) {
     CommandRun run = CommandRun.of((command + " --dry-run").split(" "));
 
     assertThat(run.code()).as(run.output()).isEqualTo(code);

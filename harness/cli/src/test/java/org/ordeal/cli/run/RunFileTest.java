@@ -95,4 +95,17 @@ class RunFileTest {
         .isEqualTo(CommandRun.of("run", "log", "--seed=1", "--dry-run"))
         .matches(run -> run.code() == 0);
   }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"preconditions", "stakes"})
+  void shouldReadPreconditionsUnderTheirOlderNameToo(String key) throws IOException {
+    String step = "'durationMillis': 900, '%s': ['leader-ahead']".formatted(key);
+    for (String schedule :
+        List.of(
+            "{'rounds': [[{'fault': 'kill:leader', %s}]]}",
+            "{'seed': 1, 'durationMillis': 9000, 'faults': [{'atMillis': 1, 'fault': 'kill', 'target': 'leader', 'nodes': [], 'attributes': {}, %s}]}")) {
+      assertThat(CommandRun.of("run", file(schedule.formatted(step)), "--dry-run"))
+          .matches(run -> run.code() == 0 && run.output().contains("leader-ahead"));
+    }
+  }
 }

@@ -28,7 +28,7 @@ public record FailureGroup(
     String directory,
     @Nullable DefectMatch known) {
 
-  /** What the broker's process says. Only a confirmed group can fail an exploration. */
+  /** The result in the broker's own process. Only a confirmed group can fail an exploration. */
   public enum Confirmation {
     CONFIRMED,
     /** The helper JVM showed it, and no process has been started on it. */

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 public enum Caveat {
   LOGGED_DEFECT("The log of %s shows a known defect: %s (%s)."),
   UNWAIVED_SHARE(
-      "%d %% of %d deliveries were judged without a waiver; for %d %%, any repeat would have failed the run.");
+      "Consumers were owed %d deliveries: %d were waived or not tested, and %d were checked for duplicates.");
 
   private final String format;
 
@@ -25,10 +25,6 @@ public enum Caveat {
   /** Returns such sentences in a reason, which may be that of a stored run. */
   public List<String> in(String reason) {
     String regex = Pattern.quote(format).replace("%s", "\\E.+?\\Q").replace("%d", "\\E\\d+\\Q");
-    return Pattern.compile(regex.replace("%%", "%"))
-        .matcher(reason)
-        .results()
-        .map(MatchResult::group)
-        .toList();
+    return Pattern.compile(regex).matcher(reason).results().map(MatchResult::group).toList();
   }
 }

@@ -14,7 +14,9 @@ import org.ordeal.kubernetes.audit.PodFault.PodAction;
 import org.ordeal.kubernetes.job.Namespace;
 import org.ordeal.model.failure.UsageException;
 
-/** What an audit would do to a namespace, and what it needs for that. Changes nothing. */
+/**
+ * The planned effects of an audit on a namespace, and the rights that it needs. Changes nothing.
+ */
 public final class Survey {
 
   private final Namespace namespace;

@@ -91,7 +91,7 @@ public final class JobRun {
   /** The Job's pods at the last look. */
   private volatile List<Pod> pods = List.of();
 
-  /** Whether no further pod will come. */
+  /** True if no further pod will come. */
   private volatile boolean over;
 
   private volatile long answeredNanos = System.nanoTime();

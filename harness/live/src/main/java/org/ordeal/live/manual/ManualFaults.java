@@ -28,10 +28,10 @@ import org.ordeal.model.run.FaultRequest.AimedRequest;
 import org.ordeal.model.run.ScriptStep;
 import org.ordeal.runner.nemesis.FaultAction;
 import org.ordeal.runner.nemesis.FaultStatus;
+import org.ordeal.runner.plan.CompoundFault;
 import org.ordeal.runner.plan.FaultCatalogue;
 import org.ordeal.runner.plan.FaultValidator;
 import org.ordeal.runner.plan.RunPlan;
-import org.ordeal.runner.plan.Scenario;
 import org.ordeal.verdict.guarantee.Guarantees;
 import org.ordeal.verdict.program.ProgramRound.FaultSpan;
 
@@ -119,9 +119,9 @@ final class ManualFaults {
     List<String> known = cluster.nodes().stream().map(ClusterNode::name).toList();
     AimedRequest aimed = FaultRequest.parse(text, known);
     String name = aimed.request().fault();
-    Optional<Scenario> scenario = Scenario.of(aimed.request());
-    if (scenario.isPresent()) {
-      return inject(onlyStep(scenario.get(), aimed.nodes()));
+    Optional<CompoundFault> compound = CompoundFault.of(aimed.request());
+    if (compound.isPresent()) {
+      return inject(onlyStep(compound.get(), aimed.nodes()));
     }
     Fault fault = catalogue.named(name);
     List<String> nodes = aimed.nodes();
@@ -169,17 +169,17 @@ final class ManualFaults {
     }
   }
 
-  /** Returns the fault of a scenario that needs none of the clients of a run. */
-  private String onlyStep(Scenario scenario, List<String> nodes) {
-    List<ScriptStep> steps = scenario.steps(RunPlan.groups(cluster.spec()).getFirst().size() > 1);
+  /** Returns the fault of a compound fault that needs none of the clients of a run. */
+  private String onlyStep(CompoundFault compound, List<String> nodes) {
+    List<ScriptStep> steps = compound.steps(RunPlan.groups(cluster.spec()).getFirst().size() > 1);
     if (!nodes.isEmpty()) {
-      throw new UsageException("The fault %s chooses its own nodes.".formatted(scenario.label()));
+      throw new UsageException("The fault %s chooses its own nodes.".formatted(compound.label()));
     }
-    if (scenario.hitsProgram() || steps.size() > 1 || !steps.getFirst().stakes().isEmpty()) {
+    if (compound.hitsProgram() || steps.size() > 1 || !steps.getFirst().preconditions().isEmpty()) {
       throw new ImpossibleException(
           "The fault %s needs the clients of 'ordeal run' or 'ordeal test'. Here you can inject its steps: %s."
               .formatted(
-                  scenario.label(),
+                  compound.label(),
                   String.join(", ", steps.stream().map(ScriptStep::fault).toList())));
     }
     return steps.getFirst().fault();

@@ -2,12 +2,13 @@ package org.ordeal.model.run;
 
 import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_EMPTY;
 
+import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.Schedule;
-import org.ordeal.history.Schedule.Stake;
+import org.ordeal.history.Schedule.Precondition;
 import org.ordeal.history.text.Labeled;
 
 /**
@@ -23,7 +24,8 @@ import org.ordeal.history.text.Labeled;
  * @param delayMillis time from that event; for a round's first step, from the start of the round
  * @param durationMillis time for which it is active
  * @param until the effect for which it is held longer; null for none
- * @param stakes the states for which it waits; the steps within which it begins are held meanwhile
+ * @param preconditions the states for which it waits; the steps within which it begins are held
+ *     meanwhile
  */
 @JsonInclude(NON_EMPTY)
 public record ScriptStep(
@@ -33,11 +35,11 @@ public record ScriptStep(
     String delayMillis,
     String durationMillis,
     @Nullable HoldCondition until,
-    List<Stake> stakes) {
+    @JsonAlias("stakes") List<Precondition> preconditions) {
 
   /** Throws {@link IllegalArgumentException} without a fault, or for an event of no step. */
   public ScriptStep {
-    stakes = List.copyOf(Objects.requireNonNullElse(stakes, List.of()));
+    preconditions = List.copyOf(Objects.requireNonNullElse(preconditions, List.of()));
     nodes = List.copyOf(Objects.requireNonNullElse(nodes, List.of()));
     after = Objects.requireNonNullElse(after, Schedule.Event.ACTIVE);
     delayMillis = Objects.requireNonNullElse(delayMillis, "0");
@@ -56,7 +58,13 @@ public record ScriptStep(
   /** Returns the step on other nodes, with another delay and a longer duration, in milliseconds. */
   public ScriptStep on(List<String> others, long delay, long longer) {
     return new ScriptStep(
-        fault, others, after, String.valueOf(delay), durationMillis + "+" + longer, until, stakes);
+        fault,
+        others,
+        after,
+        String.valueOf(delay),
+        durationMillis + "+" + longer,
+        until,
+        preconditions);
   }
 
   /** Effects for which a step can be held. */

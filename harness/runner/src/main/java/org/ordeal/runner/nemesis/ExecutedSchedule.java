@@ -72,6 +72,6 @@ record ExecutedSchedule(RunEvents events, long loadStartNanos, long nowNanos) {
         when,
         action.roles,
         action.entry.traits(),
-        action.entry.stakes());
+        action.entry.preconditions());
   }
 }

@@ -30,8 +30,8 @@ import org.ordeal.history.FaultRecord.Evidence;
 import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.NodeKind;
 import org.ordeal.history.Schedule;
-import org.ordeal.history.Schedule.Stake;
-import org.ordeal.runner.nemesis.StakeWatch.FaultStakes;
+import org.ordeal.history.Schedule.Precondition;
+import org.ordeal.runner.nemesis.PreconditionWatch.FaultPreconditions;
 import org.ordeal.verdict.program.ProgramRound.FaultSpan;
 
 /** One fault of a schedule, or one that a user ordered, and its state. Thread-safe. */
@@ -73,11 +73,11 @@ public final class FaultAction {
   /** True where the system failed under it before the injection was complete. */
   volatile boolean brokeSystem;
 
-  /** Null until it waits for stakes. */
-  volatile @Nullable FaultStakes watched;
+  /** Null until it waits for preconditions. */
+  volatile @Nullable FaultPreconditions watched;
 
-  /** For each stake of the entry, whether it was seen. */
-  final Map<Stake, Boolean> stakes = new ConcurrentHashMap<>();
+  /** For each precondition of the entry, whether it was seen. */
+  final Map<Precondition, Boolean> preconditions = new ConcurrentHashMap<>();
 
   private final Map<Trait, Map<String, Long>> before = new ConcurrentHashMap<>();
 
@@ -88,7 +88,7 @@ public final class FaultAction {
     this.number = number;
     this.entry = entry;
     this.seed = seed;
-    entry.stakes().forEach(stake -> stakes.put(stake, false));
+    entry.preconditions().forEach(precondition -> preconditions.put(precondition, false));
   }
 
   /** Records that the injection begins, at a time since the start of the run. */
@@ -199,10 +199,11 @@ public final class FaultAction {
   }
 
   /**
-   * Returns since when an election is its effect; the step that arranges its stakes may cause it.
+   * Returns since when an election is its effect; the step that arranges its preconditions may
+   * cause it.
    */
   long outageNanos() {
-    FaultStakes present = watched;
+    FaultPreconditions present = watched;
     return present == null || present.sinceNanos == 0 ? begunNanos : present.sinceNanos;
   }
 
@@ -316,6 +317,6 @@ public final class FaultAction {
         endNanos,
         present != null && present.tookEffect() && contradicted == null,
         evidence,
-        stakes);
+        preconditions);
   }
 }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
-import org.ordeal.history.Schedule.Stake;
+import org.ordeal.history.Schedule.Precondition;
 import org.ordeal.history.messages.MessageSet;
 import org.ordeal.history.messaging.DeliveryOperations;
 import org.ordeal.history.messaging.MessageType;
@@ -17,8 +17,9 @@ import org.ordeal.model.run.RunInfo.Criteria;
 import org.ordeal.runner.load.CommitLogTail.LogPlace;
 
 /**
- * The recent messages in the log files of one broker group, and the stakes that they show. A log
- * that could not be read shows nothing, and so lacks nothing. Nobody may change the collections.
+ * The recent messages in the log files of one broker group, and the preconditions that they show. A
+ * log that could not be read shows nothing, and so lacks nothing. Nobody may change the
+ * collections.
  *
  * @param sends the sends that count
  * @param leader the broker that led before the fault
@@ -46,8 +47,8 @@ record GroupLogs(
    * @param hit the nodes that the fault hits, as far as they are known
    * @param earlier the logs when the fault began to wait
    */
-  boolean isReady(Stake stake, List<String> hit, GroupLogs earlier, long nowNanos) {
-    return switch (stake) {
+  boolean isReady(Precondition precondition, List<String> hit, GroupLogs earlier, long nowNanos) {
+    return switch (precondition) {
       case LEADER_AHEAD -> leaderIsAhead();
       // The leader has them too, but unsynced if an earlier step holds its syncs.
       case FOLLOWER_AHEAD -> sends.stream().anyMatch(this::isOnFollower);

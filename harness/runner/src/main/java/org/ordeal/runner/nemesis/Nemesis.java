@@ -31,12 +31,12 @@ import org.ordeal.history.FaultTarget;
 import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.Schedule;
 import org.ordeal.history.Schedule.Event;
-import org.ordeal.history.Schedule.Stake;
+import org.ordeal.history.Schedule.Precondition;
 import org.ordeal.history.Schedule.Trigger;
 import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.runner.clock.RunClock;
-import org.ordeal.runner.nemesis.StakeWatch.FaultStakes;
+import org.ordeal.runner.nemesis.PreconditionWatch.FaultPreconditions;
 import org.ordeal.runner.plan.FaultCatalogue;
 import org.ordeal.runner.plan.FaultRound;
 import org.ordeal.runner.plan.SeededRandom;
@@ -70,7 +70,7 @@ public final class Nemesis {
   private volatile long originNanos;
 
   private volatile int earlierElections;
-  private volatile @Nullable StakeWatch stakes;
+  private volatile @Nullable PreconditionWatch preconditions;
   private volatile boolean inRounds;
   private volatile int promptEntry = -1;
   private volatile long failOverMillis = Long.MAX_VALUE;
@@ -171,8 +171,8 @@ public final class Nemesis {
 
   private void launch(List<FaultAction> some, long origin) {
     originNanos = origin;
-    if (stakes != null) {
-      stakes.beginRound();
+    if (preconditions != null) {
+      preconditions.beginRound();
     }
     some.forEach(action -> action.launched = true);
     for (FaultAction action : some) {
@@ -266,7 +266,7 @@ public final class Nemesis {
     try {
       try {
         if (awaitStart(action)
-            && awaitStakes(action)
+            && awaitPreconditions(action)
             && (clients == null || clients.before(action))) {
           inject(action);
         }
@@ -339,10 +339,10 @@ public final class Nemesis {
     return !events.stopped();
   }
 
-  /** Waits for an entry's stakes; returns false if the entry must not begin any more. */
-  private boolean awaitStakes(FaultAction action) throws InterruptedException {
-    StakeWatch watch = stakes;
-    if (watch == null || action.entry.stakes().isEmpty()) {
+  /** Waits for an entry's preconditions; returns false if the entry must not begin any more. */
+  private boolean awaitPreconditions(FaultAction action) throws InterruptedException {
+    PreconditionWatch watch = preconditions;
+    if (watch == null || action.entry.preconditions().isEmpty()) {
       return true;
     }
     Trigger when = action.entry.when();
@@ -360,15 +360,16 @@ public final class Nemesis {
             Selection.leaderOf(environment, environment.target(hit.getFirst()).member().group());
       }
       // The backlog of a replica is older than the step that slows its copying.
-      boolean backlog = action.entry.stakes().contains(Schedule.Stake.REPLICA_CATCHING_UP);
+      boolean backlog =
+          action.entry.preconditions().contains(Schedule.Precondition.REPLICA_CATCHING_UP);
       long since = outer == null || backlog ? 0 : outer.startNanos().orElse(0);
-      FaultStakes watched =
-          watch.new FaultStakes(action, leader, since, eventTimeout.multipliedBy(2));
+      FaultPreconditions watched =
+          watch.new FaultPreconditions(action, leader, since, eventTimeout.multipliedBy(2));
       action.watched = watched;
       watched.awaitReady(hit);
     } catch (FaultException leaderless) {
       log.accept(
-          "%s cannot wait for its stakes: %s"
+          "%s cannot wait for its preconditions: %s"
               .formatted(action.describe(), leaderless.getMessage()));
     }
     return !events.stopped();
@@ -525,13 +526,13 @@ public final class Nemesis {
   }
 
   /**
-   * Lets faults wait for their stakes. Without this call, no stake is seen.
+   * Lets faults wait for their preconditions. Without this call, no precondition is seen.
    *
    * @param clients the directories of the client nodes
    */
-  public void watchStakes(RunningCluster cluster, List<Path> clients, LogWatch logs) {
-    if (schedule.stakes(Stake.values())) {
-      stakes = new StakeWatch(cluster, clients, events, logs);
+  public void watchPreconditions(RunningCluster cluster, List<Path> clients, LogWatch logs) {
+    if (schedule.preconditions(Precondition.values())) {
+      preconditions = new PreconditionWatch(cluster, clients, events, logs);
     }
   }
 

@@ -26,7 +26,7 @@ import org.ordeal.model.run.ScriptStep.HoldCondition;
 
 /**
  * The one list of fault names, for every command and for policies: the single faults, and the
- * {@link Scenario scenarios} that are made of them. Immutable.
+ * {@link CompoundFault compound faults} that are made of them. Immutable.
  *
  * @param faults the single faults, by name
  */
@@ -50,10 +50,11 @@ public record FaultCatalogue(List<Fault> faults) {
     return new FaultCatalogue(FaultRegistry.all());
   }
 
-  /** Returns all names: the single faults, then the scenarios. */
+  /** Returns all names: the single faults, then the compound faults. */
   public List<String> names() {
     return Stream.concat(
-            faults.stream().map(Fault::name), Stream.of(Scenario.values()).map(Scenario::label))
+            faults.stream().map(Fault::name),
+            Stream.of(CompoundFault.values()).map(CompoundFault::label))
         .toList();
   }
 
@@ -83,8 +84,8 @@ public record FaultCatalogue(List<Fault> faults) {
    * @throws UsageException for an unknown fault or target
    */
   public List<ScriptStep> trial(FaultRequest request, boolean replicas) {
-    return Scenario.of(request)
-        .map(scenario -> scenario.steps(replicas))
+    return CompoundFault.of(request)
+        .map(compound -> compound.steps(replicas))
         .orElseGet(() -> List.of(step(request)));
   }
 
@@ -124,13 +125,13 @@ public record FaultCatalogue(List<Fault> faults) {
     }
     int brokers = run.cluster().groupSize();
     List<ScriptStep> steps = trial(request, brokers > 1);
-    Scenario scenario = Scenario.of(request).orElse(null);
-    if (scenario != null && !scenario.script().fits(brokers, run.cluster().topology())) {
+    CompoundFault compound = CompoundFault.of(request).orElse(null);
+    if (compound != null && !compound.script().fits(brokers, run.cluster().topology())) {
       throw new ImpossibleException(
           "The fault %s needs %d brokers in a group, and this cluster has %d."
-              .formatted(request, scenario.script().minBrokers(), brokers));
+              .formatted(request, compound.script().minBrokers(), brokers));
     }
-    if (scenario == null || !scenario.hitsProgram()) {
+    if (compound == null || !compound.hitsProgram()) {
       return steps;
     }
     if (run.load().program() == null || run.load().clients() == null) {
@@ -142,13 +143,14 @@ public record FaultCatalogue(List<Fault> faults) {
   }
 
   /**
-   * Returns a run that names a scenario as a script of trials, each fault in turn; any other run as
-   * it is.
+   * Returns a run that names a compound fault as a script of trials, each fault in turn; any other
+   * run as it is.
    */
   RunSpec expand(RunSpec run) {
     FaultSpec asked = run.faults();
     List<FaultRequest> requests = asked.requests();
-    if (asked.schedule() != null || requests.stream().allMatch(one -> Scenario.of(one).isEmpty())) {
+    if (asked.schedule() != null
+        || requests.stream().allMatch(one -> CompoundFault.of(one).isEmpty())) {
       return run;
     }
     List<List<ScriptStep>> each = requests.stream().map(one -> round(one, run)).toList();
@@ -166,8 +168,8 @@ public record FaultCatalogue(List<Fault> faults) {
 
   /** Returns the single faults that a request injects. */
   public static Stream<FaultRequest> parts(FaultRequest request) {
-    return Scenario.of(request)
-        .map(scenario -> scenario.steps(true).stream().map(ScriptStep::request))
+    return CompoundFault.of(request)
+        .map(compound -> compound.steps(true).stream().map(ScriptStep::request))
         .orElse(Stream.of(request));
   }
 

@@ -14,7 +14,7 @@ import org.ordeal.history.FaultTraits;
 import org.ordeal.history.NodeKind;
 import org.ordeal.history.Schedule;
 import org.ordeal.history.Schedule.Entry;
-import org.ordeal.history.Schedule.Stake;
+import org.ordeal.history.Schedule.Precondition;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.ImpossibleException;
 import org.ordeal.model.failure.UsageException;
@@ -59,13 +59,14 @@ public record FaultValidator(
                 .formatted(node, step.fault(), String.join(", ", names)));
       }
     }
-    for (Stake stake : step.stakes()) {
+    for (Precondition precondition : step.preconditions()) {
       boolean replicas =
-          !Set.of(Stake.QUIET_QUEUE, Stake.FILE_ROLLED, Stake.WORK_DUE).contains(stake);
+          !Set.of(Precondition.QUIET_QUEUE, Precondition.FILE_ROLLED, Precondition.WORK_DUE)
+              .contains(precondition);
       if (!step.target().hitsBrokers() || (replicas && groups().getFirst().size() < 2)) {
         throw new ImpossibleException(
-            "The stake %s needs a fault that hits a broker%s."
-                .formatted(stake.label(), replicas ? " with replicas" : ""));
+            "The precondition %s needs a fault that hits a broker%s."
+                .formatted(precondition.label(), replicas ? " with replicas" : ""));
       }
     }
     return step.declaring(valid.traits());

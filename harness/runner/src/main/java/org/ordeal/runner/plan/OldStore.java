@@ -9,7 +9,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import org.ordeal.cluster.Systems;
 import org.ordeal.history.Schedule;
-import org.ordeal.history.Schedule.Stake;
+import org.ordeal.history.Schedule.Precondition;
 import org.ordeal.history.settings.HarnessSetting;
 import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.StoreChoice;
@@ -104,7 +104,7 @@ public record OldStore(Map<String, String> properties) {
 
   /** Returns whether a schedule waits for files to roll, and so decides the store, not the seed. */
   public static boolean mustRoll(Schedule schedule) {
-    return schedule.stakes(Stake.FILE_ROLLED, Stake.QUIET_QUEUE);
+    return schedule.preconditions(Precondition.FILE_ROLLED, Precondition.QUIET_QUEUE);
   }
 
   static List<String> keys(List<StoreChoice> choices) {

@@ -30,7 +30,7 @@ import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.Selection;
 import org.ordeal.history.NodeKind;
 import org.ordeal.history.Schedule;
-import org.ordeal.history.Schedule.Stake;
+import org.ordeal.history.Schedule.Precondition;
 import org.ordeal.history.holds.HoldTrial;
 import org.ordeal.history.messaging.Feature;
 import org.ordeal.history.settings.HarnessSetting;
@@ -176,9 +176,9 @@ public record RunPlan(
     Timetable timetable = new Scheduler(request, validator, configuration, faultFree).plan();
     Schedule schedule = timetable.schedule();
     checkControllers(spec, schedule);
-    if (schedule.stakes(Stake.WORK_DUE) && !workload.checks().contains("delay")) {
+    if (schedule.preconditions(Precondition.WORK_DUE) && !workload.checks().contains("delay")) {
       throw new ImpossibleException(
-          "The stake work-due needs delayed messages, and the workload %s sends none here."
+          "The precondition work-due needs delayed messages, and the workload %s sends none here."
               .formatted(workload.name()));
     }
     boolean mixed = request.faults().mixed();
@@ -334,7 +334,7 @@ public record RunPlan(
       options.put(DurabilityWorkload.NO_READERS, true);
       options.putIfAbsent(QueueTraffic.BODY_BYTES, SPEED_MESSAGE_BYTES);
     }
-    if (schedule().stakes(Stake.QUIET_QUEUE)) {
+    if (schedule().preconditions(Precondition.QUIET_QUEUE)) {
       options.put(QueueTraffic.QUIET_EVERY, 10);
     }
     return new Request.Load(

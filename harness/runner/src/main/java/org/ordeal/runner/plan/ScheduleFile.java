@@ -66,7 +66,7 @@ public final class ScheduleFile {
   }
 
   /**
-   * Returns the rounds of a timetable with {@code scenarios/replica-behind} around each disk fault
+   * Returns the rounds of a timetable with {@code compound/replica-behind} around each disk fault
    * that spares part of a group; empty if there is no such fault. A group that replicates by
    * majorities shows a member's loss only if the others that elect with it lag, as in Jepsen's
    * analysis of NATS 2.12.1. A fault whose nodes depend on the moment gets a random member.
@@ -107,7 +107,7 @@ public final class ScheduleFile {
    * Fits the file's steps to a fault and a group: the hit and the lagging members are a majority.
    */
   private static List<ScriptStep> behind(Entry fault, long delayMillis, List<String> brokers) {
-    List<ScriptStep> file = builtIn("scenarios/replica-behind").rounds().getFirst();
+    List<ScriptStep> file = builtIn("compound/replica-behind").rounds().getFirst();
     List<String> hit = fault.nodes().isEmpty() ? brokers.subList(0, 1) : fault.nodes();
     List<String> others = brokers.stream().filter(node -> !hit.contains(node)).toList();
     int votes = brokers.size() / 2 + 1 - hit.size();
@@ -115,7 +115,7 @@ public final class ScheduleFile {
     FaultTarget target = hit.size() == 1 ? FaultTarget.ONE : fault.target();
     return Stream.of(
             file.getFirst().on(others.subList(0, lagging), delayMillis, 0),
-            written(fault.staking(file.get(1).stakes()), target).on(hit, 0, 0),
+            written(fault.awaiting(file.get(1).preconditions()), target).on(hit, 0, 0),
             file.getLast().on(others.subList(lagging, others.size()), 0, fault.durationMillis()))
         .filter(step -> !step.nodes().isEmpty())
         .toList();
@@ -130,6 +130,6 @@ public final class ScheduleFile {
         "0",
         String.valueOf(step.durationMillis()),
         null,
-        step.stakes());
+        step.preconditions());
   }
 }

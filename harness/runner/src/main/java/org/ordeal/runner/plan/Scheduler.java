@@ -223,7 +223,9 @@ final class Scheduler {
         long delay = millis(step.delayMillis(), times);
         Trigger when = new Trigger(step.after(), steps.size() - 1, null, 0, delay);
         FaultRequest fault = fault(step, chance);
-        steps.add(validator.declare(step(fault, nodes, millis).when(when).staking(step.stakes())));
+        steps.add(
+            validator.declare(
+                step(fault, nodes, millis).when(when).awaiting(step.preconditions())));
         if (millis == 0 && !validator.catalogue().named(fault.fault()).momentary()) {
           throw new UsageException("The step '%s' needs a durationMillis.".formatted(fault));
         }

@@ -4,7 +4,7 @@
  * <pre>
  *   --faults kill,pause   NamedFaults  \
  *   --faults mixed        MixedFaults   &gt;  Scheduler -&gt; Timetable -&gt; FaultRound -&gt; steps
- *   --spec, scenarios     ScheduleFile /
+ *   --spec, CompoundFault ScheduleFile /
  * </pre>
  *
  * <p>The same specification gives the same {@link org.ordeal.runner.plan.Timetable} on any machine

@@ -283,7 +283,7 @@ record RoundLoop(
         && !reader.routes()) {
       return "a NameServer lacks routes";
     }
-    return facts.roundEnds(clock.nanos()) ? null : "the run is already inconclusive";
+    return facts.roundEnds(clock.nanos()) ? null : "the verdict is already unknown";
   }
 
   /** Ends a load whose faults kept their times as the last round of a series ends. */
@@ -347,7 +347,8 @@ record RoundLoop(
     boolean ownTimeouts =
         plan.spec().topology() == Topology.CONTROLLER
             && plan.traits().has(Behaviour.CONTROLLER_TIMEOUTS);
-    return (faults.size() == 1 || faults.getLast().stakes().contains(Schedule.Stake.LEADER_AHEAD))
+    return (faults.size() == 1
+            || faults.getLast().preconditions().contains(Schedule.Precondition.LEADER_AHEAD))
         && faults.getFirst().roles().isEmpty()
         && plan.spec().groups() == 1
         && traits.has(ENDS_PROCESS, SILENCES)

@@ -23,7 +23,7 @@ import org.ordeal.history.ClusterEvent.LoadPaused;
 import org.ordeal.history.NodeKind;
 import org.ordeal.history.Note;
 import org.ordeal.history.Note.NoteKind;
-import org.ordeal.history.Schedule.Stake;
+import org.ordeal.history.Schedule.Precondition;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.configuration.Secrets;
 import org.ordeal.model.failure.EnvironmentException;
@@ -381,7 +381,7 @@ public final class Run {
       if (Guarantees.mayLose(plan.configuration(), plan.schedule(), plan.spec().nodes())) {
         logs.start();
       }
-      nemesis.watchStakes(cluster, fleet.directories(), logs);
+      nemesis.watchPreconditions(cluster, fleet.directories(), logs);
       progress.phase("load");
       int processes = plan.workload().defaults().processesPerQueue();
       long begin = cluster.nanos() + LEAD_NANOS;
@@ -391,10 +391,10 @@ public final class Run {
       fleet.start(order);
       LoadWatch counters = new LoadWatch(fleet, nemesis, events, facts, progress, order);
       long start = counters.awaitCarried(journal, plan.request().load().rate() == null);
-      // Only held messages pile up in an outage, and a stake needs the load to come about.
+      // Only held messages pile up in an outage, and a precondition needs the load to come about.
       if (!plan.workload().holdsMessages()
           || plan.schedule().faults().isEmpty()
-          || plan.schedule().stakes(Stake.values())) {
+          || plan.schedule().preconditions(Precondition.values())) {
         counters.keepRate();
       }
       nemesis.loadStarts(start, plan.request().faults().recovery());

@@ -43,7 +43,7 @@ import org.ordeal.history.Obligations.Category;
 import org.ordeal.history.Obligations.Count;
 import org.ordeal.history.Operation;
 import org.ordeal.history.Results.Failure;
-import org.ordeal.history.Schedule.Stake;
+import org.ordeal.history.Schedule.Precondition;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.text.Plurals;
 import org.ordeal.verdict.evidence.Accounts.Violation;
@@ -134,7 +134,7 @@ public final class Proofs {
         .filter(outer -> fault.startNanos() < outer.lastNanos())
         .filter(outer -> outer.nodes().equals(fault.nodes()))
         .findFirst()
-        .filter(_ -> fault.stakes(true).contains(Stake.LEADER_AHEAD))
+        .filter(_ -> fault.preconditions(true).contains(Precondition.LEADER_AHEAD))
         .orElse(fault);
   }
 
@@ -296,21 +296,21 @@ public final class Proofs {
         // Nothing can outlast the only disk: the waived loss is all that there is to see.
         satisfied += exposed(reach()).count(WAIVED);
       }
-      if (!fault.stakes(false).isEmpty()) {
+      if (!fault.preconditions(false).isEmpty()) {
         return Optional.of(
-            "It was to meet %s, which was not seen, so it proves nothing."
-                .formatted(stakes(false)));
+            "Its precondition was %s, which was not seen, so it proves nothing."
+                .formatted(preconditions(false)));
       }
       // The step that arranges a state may itself have stopped the acknowledgements.
-      if (!atStake && (fault.stakes().isEmpty() || dangerTo < 0)) {
+      if (!atStake && (fault.preconditions().isEmpty() || dangerTo < 0)) {
         return Optional.of(
             fault.traits().has(DROPS_UNSYNCED)
-                ? "Nothing unsynced was at stake, so it proves nothing."
+                ? "No data was unsynced, so it proves nothing."
                 : "Nothing was acknowledged during it or in the second before, so it proves nothing.");
       }
       if (satisfied < minSamples) {
         return Optional.of(
-            "Only %d acknowledgements of that time were seen to hold, fewer than the minimum of %d."
+            "Only %d acknowledgements of that time were verified, fewer than the minimum of %d."
                 .formatted(satisfied, minSamples));
       }
       return Optional.of("It can do nothing but replace a leader, so it proves nothing.")
@@ -321,8 +321,9 @@ public final class Proofs {
                       && fault.traits().effects().equals(Set.of(DEPOSES_LEADER)));
     }
 
-    private String stakes(boolean seen) {
-      return FaultText.names(fault.stakes(seen).stream().map(Stake::describe).toList());
+    private String preconditions(boolean seen) {
+      return FaultText.names(
+          fault.preconditions(seen).stream().map(Precondition::describe).toList());
     }
 
     String happened() {
@@ -334,7 +335,9 @@ public final class Proofs {
                           hit ->
                               hit.node() + (hit.role() == NodeRole.LEADER ? " (the master)" : ""))
                       .toList())
-              + (fault.stakes(true).isEmpty() ? "" : " At stake: %s.".formatted(stakes(true)));
+              + (fault.preconditions(true).isEmpty()
+                  ? ""
+                  : " Precondition met: %s.".formatted(preconditions(true)));
       return takeOver
           .map(change -> "%s %s took over.".formatted(message, change.next()))
           .orElse(
@@ -394,9 +397,9 @@ public final class Proofs {
       }
     }
     if (summed) {
-      parts.add(others.opened() + " other acknowledgements held");
+      parts.add(others.opened() + " other acknowledgements passed");
     }
-    return (parts.isEmpty() ? "nothing was seen to hold" : FaultText.names(parts)) + ".";
+    return (parts.isEmpty() ? "nothing was verified" : FaultText.names(parts)) + ".";
   }
 
   /**
@@ -412,7 +415,7 @@ public final class Proofs {
         .filter(
             one ->
                 one.faultFreeSince < 0
-                    || !one.fault.stakes(false).isEmpty()
+                    || !one.fault.preconditions(false).isEmpty()
                     || one.satisfiedSince >= minSamples
                     || (one.fault.traits().dropsUnsynced() && !dropped))
         .flatMap(one -> one.lack().map(why -> one.happened() + " " + why).stream())

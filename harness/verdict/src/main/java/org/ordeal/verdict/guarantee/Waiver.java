@@ -186,7 +186,9 @@ public enum Waiver {
 
   private final String reason;
 
-  /** What a system must declare for the row to hold; null if it holds for every system. */
+  /**
+   * The trait that a system must declare for the row to hold; null if it holds for every system.
+   */
   final @Nullable Limitation limitation;
 
   Waiver(WaiverCondition condition, String reason) {

@@ -267,7 +267,7 @@ public final class WaiverTally implements AnomalyJudge {
       return counted;
     }
     String why =
-        "Undecided anomalies: %d. %s The first: %s of %s, at %d s."
+        "Anomalies whose verdict is unknown: %d. %s The first: %s of %s, at %d s."
             .formatted(
                 undecided.values().stream().mapToLong(Long::longValue).sum(),
                 String.join(" ", undecided.keySet()),

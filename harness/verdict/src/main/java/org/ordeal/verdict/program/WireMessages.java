@@ -55,7 +55,7 @@ final class WireMessages {
     /** From when on it must be in its queue, if it was acknowledged. */
     long dueNanos;
 
-    /** Whether it was rolled back or recalled. */
+    /** True if it was rolled back or recalled. */
     boolean withdrawn;
 
     /** By the name of the reader. */
@@ -102,7 +102,7 @@ final class WireMessages {
      */
     boolean finished;
 
-    /** Whether the line that names it fits another message too. */
+    /** True if the line that names it fits another message too. */
     boolean sharedLine;
 
     boolean committedEarly;
@@ -123,7 +123,7 @@ final class WireMessages {
   /** By reader and queue, in order. */
   final Map<List<String>, List<FetchSeen>> fetches = new HashMap<>();
 
-  /** Whether a line of the output fits the deliveries of several groups. */
+  /** True if a line of the output fits the deliveries of several groups. */
   boolean ambiguous;
 
   private final GroupMembers members;

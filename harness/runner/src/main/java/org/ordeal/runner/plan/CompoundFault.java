@@ -12,9 +12,9 @@ import org.ordeal.model.run.ScriptStep;
 
 /**
  * A fault of the {@link FaultCatalogue} that is a fixed round of other faults. Its steps are in the
- * file {@code scenarios/NAME.json}.
+ * file {@code compound/NAME.json}.
  */
-public enum Scenario implements Labeled {
+public enum CompoundFault implements Labeled {
   CUT_OFF,
   CUT_OFF_AHEAD,
   KILL_AHEAD,
@@ -28,12 +28,12 @@ public enum Scenario implements Labeled {
   WORK_DUE;
 
   /**
-   * Returns the scenario that a request names; empty for any other fault.
+   * Returns the compound fault that a request names; empty for any other fault.
    *
-   * @throws UsageException if the request gives a scenario a target or an attribute
+   * @throws UsageException if the request gives a compound fault a target or an attribute
    */
-  public static Optional<Scenario> of(FaultRequest request) {
-    Optional<Scenario> named =
+  public static Optional<CompoundFault> of(FaultRequest request) {
+    Optional<CompoundFault> named =
         Stream.of(values()).filter(one -> one.label().equals(request.fault())).findAny();
     if (named.isPresent() && (request.target() != null || !request.attributes().isEmpty())) {
       throw new UsageException(
@@ -45,7 +45,7 @@ public enum Scenario implements Labeled {
 
   /** Returns its file, which has one round. */
   public FaultScript script() {
-    return ScheduleFile.builtIn("scenarios/" + label());
+    return ScheduleFile.builtIn("compound/" + label());
   }
 
   /** Returns its effect, in sentences. */
@@ -56,7 +56,7 @@ public enum Scenario implements Labeled {
   /** Returns its steps for a master with or without replicas. */
   public List<ScriptStep> steps(boolean replicas) {
     boolean alone = this == CUT_OFF && !replicas;
-    return (alone ? ScheduleFile.builtIn("scenarios/cut-off-alone") : script()).rounds().getFirst();
+    return (alone ? ScheduleFile.builtIn("compound/cut-off-alone") : script()).rounds().getFirst();
   }
 
   /** Returns whether it hits the instances of the user's program. */

@@ -14,7 +14,7 @@ import org.ordeal.cluster.ClusterNode;
 import org.ordeal.cluster.RunningCluster;
 import org.ordeal.faults.Injection;
 import org.ordeal.history.FaultTraits.Trait;
-import org.ordeal.history.Schedule.Stake;
+import org.ordeal.history.Schedule.Precondition;
 import org.ordeal.history.messages.MessageSet;
 import org.ordeal.history.typed.History;
 import org.ordeal.history.typed.Op.SendOp;
@@ -24,13 +24,14 @@ import org.ordeal.runner.load.CommitLogTail.LogPlace;
 import org.ordeal.workloads.recorder.HistoryMerge;
 
 /**
- * Makes faults wait for their stakes, and records whether they met them. The evidence is what
- * clients have recorded and what brokers have in their files, never what a broker says of itself.
+ * Makes faults wait for their preconditions, and records whether they met them. The evidence is
+ * what clients have recorded and what brokers have in their files, never what a broker says of
+ * itself.
  *
- * <p>A fault whose stakes do not come is injected all the same: it may fail a run, but proves
- * nothing. Thread-safe.
+ * <p>A fault whose preconditions do not come is injected all the same: it may fail a run, but
+ * proves nothing. Thread-safe.
  */
-final class StakeWatch {
+final class PreconditionWatch {
   private static final long LOOK_NANOS = 50_000_000L;
 
   private final RunningCluster cluster;
@@ -46,7 +47,7 @@ final class StakeWatch {
    * @param clients the directories of the client nodes
    * @param disks tells which disks may be read
    */
-  StakeWatch(RunningCluster cluster, List<Path> clients, RunEvents events, LogWatch disks) {
+  PreconditionWatch(RunningCluster cluster, List<Path> clients, RunEvents events, LogWatch disks) {
     this.cluster = cluster;
     this.clients = clients;
     this.events = events;
@@ -68,14 +69,14 @@ final class StakeWatch {
     }
   }
 
-  /** The stakes of one fault, in one group. For the fault's thread. */
-  final class FaultStakes {
+  /** The preconditions of one fault, in one group. For the fault's thread. */
+  final class FaultPreconditions {
     private final FaultAction action;
     private final String leader;
     final long sinceNanos;
     private final Duration timeout;
     private final List<String> followers;
-    private List<Stake> ready = List.of();
+    private List<Precondition> ready = List.of();
     private GroupLogs earlier = new GroupLogs(List.of(), "", List.of(), Map.of());
 
     /**
@@ -84,7 +85,7 @@ final class StakeWatch {
      * @param sinceNanos only later sends count
      * @param timeout of each wait
      */
-    FaultStakes(FaultAction action, String leader, long sinceNanos, Duration timeout) {
+    FaultPreconditions(FaultAction action, String leader, long sinceNanos, Duration timeout) {
       this.action = action;
       this.leader = leader;
       this.sinceNanos = sinceNanos;
@@ -105,14 +106,17 @@ final class StakeWatch {
 
     /** Waits until all states that precede the fault are there at the same time. */
     void awaitReady(List<String> hit) throws InterruptedException {
-      List<Stake> wanted =
-          action.entry.stakes().stream().filter(stake -> !arisesUnderFault(stake)).toList();
+      List<Precondition> wanted =
+          action.entry.preconditions().stream()
+              .filter(precondition -> !arisesUnderFault(precondition))
+              .toList();
       earlier = read();
       poll(
           group -> {
             ready =
                 wanted.stream()
-                    .filter(stake -> group.isReady(stake, hit, earlier, cluster.nanos()))
+                    .filter(
+                        precondition -> group.isReady(precondition, hit, earlier, cluster.nanos()))
                     .toList();
             return ready.equals(wanted);
           });
@@ -120,32 +124,33 @@ final class StakeWatch {
 
     /** Looks again when the fault is active: the replica may have caught up, or have been hit. */
     void confirm(Injection injection) {
-      Stake stake = Stake.REPLICA_CATCHING_UP;
-      if (ready.contains(stake)
-          && !read().isReady(stake, injection.nodes(), earlier, cluster.nanos())) {
-        ready = ready.stream().filter(other -> other != stake).toList();
+      Precondition precondition = Precondition.REPLICA_CATCHING_UP;
+      if (ready.contains(precondition)
+          && !read().isReady(precondition, injection.nodes(), earlier, cluster.nanos())) {
+        ready = ready.stream().filter(other -> other != precondition).toList();
       }
     }
 
     /** A leader that is cut off gets ahead by itself; one that is killed must be ahead before. */
-    private boolean arisesUnderFault(Stake stake) {
-      return stake == Stake.LEADER_AHEAD && !action.entry.traits().has(Trait.ENDS_PROCESS);
+    private boolean arisesUnderFault(Precondition precondition) {
+      return precondition == Precondition.LEADER_AHEAD
+          && !action.entry.traits().has(Trait.ENDS_PROCESS);
     }
 
-    /** Holds the active fault for the states that arise under it, and records all stakes. */
+    /** Holds the active fault for the states that arise under it, and records all preconditions. */
     void awaitMet(Injection injection) throws InterruptedException {
       boolean hitLeader = injection.nodes().contains(leader);
       poll(
           group -> {
             boolean done = true;
-            for (Stake stake : action.entry.stakes()) {
+            for (Precondition precondition : action.entry.preconditions()) {
               boolean met =
-                  switch (stake) {
+                  switch (precondition) {
                     case LEADER_AHEAD -> hitLeader && group.leaderIsAhead();
                     case FOLLOWER_AHEAD ->
                         hitLeader && group.followerIsAhead(injection.startNanos());
-                    case REPLICA_BEHIND, REPLICA_CATCHING_UP -> ready.contains(stake);
-                    case QUIET_QUEUE, FILE_ROLLED -> hitLeader && ready.contains(stake);
+                    case REPLICA_BEHIND, REPLICA_CATCHING_UP -> ready.contains(precondition);
+                    case QUIET_QUEUE, FILE_ROLLED -> hitLeader && ready.contains(precondition);
                     // A restart is over when its injection is complete.
                     case WORK_DUE ->
                         hitLeader
@@ -153,11 +158,11 @@ final class StakeWatch {
                                 ? group.comesDue(injection.startNanos(), injection.completeNanos())
                                 : group.comesDue(injection.completeNanos(), cluster.nanos()));
                   };
-              action.stakes.put(stake, met);
+              action.preconditions.put(precondition, met);
               boolean mayCome =
-                  arisesUnderFault(stake)
+                  arisesUnderFault(precondition)
                       || !group.logs().containsKey(leader)
-                      || (stake == Stake.WORK_DUE
+                      || (precondition == Precondition.WORK_DUE
                           && group.comesDue(injection.completeNanos(), Long.MAX_VALUE));
               done &= met || !mayCome;
             }

@@ -31,7 +31,7 @@ import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.SampleFaults;
 import org.ordeal.history.Schedule;
-import org.ordeal.history.Schedule.Stake;
+import org.ordeal.history.Schedule.Precondition;
 import org.ordeal.history.format.HistoryWriter;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Topology;
@@ -55,7 +55,7 @@ import org.ordeal.workloads.control.Request;
 
 /** Runs Ordeal's own schedules on a simulated clock, while the test writes the brokers' logs. */
 @Timeout(60)
-class StakesTest {
+class PreconditionsTest {
   private static final long SECOND = 1_000_000_000L;
   private static final String QUEUE = "t-g0-0";
   private static final String[] ALL = {"n0", "n1", "n2"};
@@ -82,17 +82,17 @@ class StakesTest {
   void shouldKeepAMasterCutOffUntilItIsAheadAndOnlyThenKillIt() throws Throwable {
     List<FaultRecord> faults = run("kill-ahead", () -> send(QUEUE, 1, "n0"));
 
-    assertThat(faults.get(1).stakes(true)).containsExactly(Stake.LEADER_AHEAD);
+    assertThat(faults.get(1).preconditions(true)).containsExactly(Precondition.LEADER_AHEAD);
     assertThat(faults.get(1).startNanos()).isBetween(10 * SECOND, 11 * SECOND);
     assertThat(faults.get(0).lastNanos()).isGreaterThanOrEqualTo(faults.get(1).startNanos());
   }
 
   @Test
-  void shouldInjectWithoutTheStakeIfASlaveHasEverything() throws Throwable {
+  void shouldInjectWithoutThePreconditionIfASlaveHasEverything() throws Throwable {
     FaultRecord kill = run("kill-ahead", () -> send(QUEUE, 1, "n0", "n2")).get(1);
 
     assertThat(kill.tookEffect()).isTrue();
-    assertThat(kill.stakes(false)).containsExactly(Stake.LEADER_AHEAD);
+    assertThat(kill.preconditions(false)).containsExactly(Precondition.LEADER_AHEAD);
   }
 
   @Test
@@ -107,7 +107,7 @@ class StakesTest {
                 })
             .get(1);
 
-    assertThat(kill.stakes(true)).isEmpty();
+    assertThat(kill.preconditions(true)).isEmpty();
   }
 
   @Test
@@ -121,7 +121,7 @@ class StakesTest {
                 })
             .get(1);
 
-    assertThat(kill.stakes(true)).isEmpty();
+    assertThat(kill.preconditions(true)).isEmpty();
   }
 
   @Test
@@ -130,22 +130,23 @@ class StakesTest {
 
     assertThat(cut.startNanos()).isLessThan(SECOND);
     assertThat(cut.lastNanos()).isGreaterThanOrEqualTo(10 * SECOND);
-    assertThat(cut.stakes(true)).containsExactly(Stake.LEADER_AHEAD);
+    assertThat(cut.preconditions(true)).containsExactly(Precondition.LEADER_AHEAD);
   }
 
   @ParameterizedTest
   @CsvSource({"n1, true", "n0 n1, false"})
   void shouldSeeASlaveAheadOnlyIfTheMasterHasLostItsMessage(String holders, boolean seen)
       throws Throwable {
-    assertThat(run("slave-ahead", () -> send(QUEUE, 1, holders.split(" "))).get(1).stakes())
-        .containsEntry(Stake.FOLLOWER_AHEAD, seen);
+    assertThat(run("slave-ahead", () -> send(QUEUE, 1, holders.split(" "))).get(1).preconditions())
+        .containsEntry(Precondition.FOLLOWER_AHEAD, seen);
   }
 
   @ParameterizedTest
   @CsvSource({"n0, true", "n0 n1 n2, false"})
   void shouldWaitForAReplicaToFallBehind(String holders, boolean seen) throws Throwable {
-    assertThat(run("replica-behind", () -> send(QUEUE, 30, holders.split(" "))).get(1).stakes())
-        .containsEntry(Stake.REPLICA_BEHIND, seen);
+    assertThat(
+            run("replica-behind", () -> send(QUEUE, 30, holders.split(" "))).get(1).preconditions())
+        .containsEntry(Precondition.REPLICA_BEHIND, seen);
   }
 
   @ParameterizedTest
@@ -162,8 +163,8 @@ class StakesTest {
           }
         };
 
-    assertThat(run("stale-replica", brokers).get(2).stakes())
-        .containsEntry(Stake.REPLICA_CATCHING_UP, seen);
+    assertThat(run("stale-replica", brokers).get(2).preconditions())
+        .containsEntry(Precondition.REPLICA_CATCHING_UP, seen);
   }
 
   @ParameterizedTest
@@ -187,8 +188,8 @@ class StakesTest {
                 })
             .getFirst();
 
-    assertThat(cut.stakes())
-        .isEqualTo(Map.of(Stake.QUIET_QUEUE, isQuiet, Stake.FILE_ROLLED, rolled));
+    assertThat(cut.preconditions())
+        .isEqualTo(Map.of(Precondition.QUIET_QUEUE, isQuiet, Precondition.FILE_ROLLED, rolled));
   }
 
   @ParameterizedTest
@@ -205,25 +206,25 @@ class StakesTest {
                 })
             .getFirst();
 
-    assertThat(cut.stakes()).containsEntry(Stake.WORK_DUE, seen);
+    assertThat(cut.preconditions()).containsEntry(Precondition.WORK_DUE, seen);
     assertThat(cut.lastNanos() - cut.startNanos() > 3 * SECOND).isEqualTo(seen);
   }
 
   @Test
-  void shouldRefuseAStakeThatCannotCome() {
+  void shouldRefuseAPreconditionThatCannotCome() {
     checks = List.of("durability");
     FaultScript anyGroup =
         new FaultScript(
-            null, null, List.of(), ScheduleFile.builtIn("scenarios/slave-ahead").rounds());
+            null, null, List.of(), ScheduleFile.builtIn("compound/slave-ahead").rounds());
 
-    assertThatThrownBy(() -> plan(ScheduleFile.builtIn("scenarios/work-due"), 3))
+    assertThatThrownBy(() -> plan(ScheduleFile.builtIn("compound/work-due"), 3))
         .hasMessageContaining("needs delayed messages");
     assertThatThrownBy(() -> plan(anyGroup, 1)).hasMessageContaining("a broker with replicas");
   }
 
   @Test
   void shouldPlanSmallFilesAndASkewedLoadForAQuietQueue() {
-    RunPlan plan = plan(ScheduleFile.builtIn("scenarios/quiet-queue"), 1);
+    RunPlan plan = plan(ScheduleFile.builtIn("compound/quiet-queue"), 1);
 
     assertThat(plan.spec().brokerProperties()).containsEntry("mappedFileSizeCommitLog", "262144");
     assertThat(plan.load(plan.layout("t", List.of("g0")), 1, 1, 1, 0, 1).options())
@@ -238,7 +239,7 @@ class StakesTest {
         plan(behind("power-loss", members, hit).orElseThrow(), members).schedule().faults();
 
     assertThat(steps.get(0).nodes()).hasSize(lagging);
-    assertThat(steps.get(1).stakes()).containsExactly(Stake.REPLICA_BEHIND);
+    assertThat(steps.get(1).preconditions()).containsExactly(Precondition.REPLICA_BEHIND);
     assertThat(steps.get(1).attributes()).containsEntry("setup", "durable");
     assertThat(steps.stream().skip(2).flatMap(step -> step.nodes().stream())).hasSize(frozen);
     assertThat(steps).flatMap(Schedule.Entry::nodes).hasSize(members).doesNotHaveDuplicates();
@@ -276,7 +277,7 @@ class StakesTest {
 
   /** Executes a schedule, and lets the brokers act 10 s after its start; it waits for 12 s. */
   private List<FaultRecord> run(String script, Executable brokers) throws Throwable {
-    RunPlan plan = plan(ScheduleFile.builtIn("scenarios/" + script), 3);
+    RunPlan plan = plan(ScheduleFile.builtIn("compound/" + script), 3);
     var launch =
         new ClusterRuntime.Launch(
             world.system(),
@@ -297,13 +298,15 @@ class StakesTest {
       Nemesis nemesis =
           new Nemesis(
               cluster, catalogue, plan.schedule(), journal, new RunEvents(world.clock), _ -> {});
-      nemesis.watchStakes(cluster, List.of(directory), nemesis.logs(cluster));
+      nemesis.watchPreconditions(cluster, List.of(directory), nemesis.logs(cluster));
       nemesis.loadStarts(0, plan.request().faults().recovery());
       nemesis.startRound(0, plan.timetable().rounds().getFirst());
       world.clock.sleep(Duration.ofMillis(10_010));
       brokers.execute();
       nemesis.await();
-      assertThat(nemesis.executed().stakes(Stake.values())).as("a replay waits too").isTrue();
+      assertThat(nemesis.executed().preconditions(Precondition.values()))
+          .as("a replay waits too")
+          .isTrue();
       return nemesis.records();
     }
   }
