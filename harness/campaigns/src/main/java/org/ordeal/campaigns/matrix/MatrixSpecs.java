@@ -138,6 +138,9 @@ public record MatrixSpecs(RunSpec common, boolean hardened, boolean ownCluster) 
           "mixed is no column of a matrix, since its guarantee differs from seed to seed: use 'ordeal run --faults mixed'.");
     }
     RunPlan plan = Testbed.plan(request);
+    if (plan.request().faults().script() != null) {
+      return plan; // A compound fault arranges its own rounds.
+    }
     Timetable apart = plan.timetable().withDiskFaultsApart();
     Schedule schedule = apart.schedule();
     if (plan.spec().topology() == Topology.DLEDGER) {
