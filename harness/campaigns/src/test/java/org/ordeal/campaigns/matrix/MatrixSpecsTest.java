@@ -111,6 +111,11 @@ class MatrixSpecsTest {
     assertThat(faults(Topology.SYNC_MASTER, "power-loss:one")).containsOnly("power-loss");
   }
 
+  @Test
+  void shouldKeepTheStepsOfACompoundFault() {
+    assertThat(faults(Topology.DLEDGER, "slave-ahead")).containsExactly("disk-stall", "power-loss");
+  }
+
   private List<String> faults(Topology topology, String fault) {
     MatrixCell cell = new MatrixCell(topology, Flush.SYNC, fault);
     return trials().plan(cell, 1).schedule().faults().stream().map(Schedule.Entry::fault).toList();

@@ -171,7 +171,10 @@ final class ManualFaults {
 
   /** Returns the fault of a compound fault that needs none of the clients of a run. */
   private String onlyStep(CompoundFault compound, List<String> nodes) {
-    List<ScriptStep> steps = compound.steps(RunPlan.groups(cluster.spec()).getFirst().size() > 1);
+    List<ScriptStep> steps =
+        compound.steps(
+            Selection.groups(Selection.members(cluster)).values().stream()
+                .anyMatch(group -> group.size() > 1));
     if (!nodes.isEmpty()) {
       throw new UsageException("The fault %s chooses its own nodes.".formatted(compound.label()));
     }

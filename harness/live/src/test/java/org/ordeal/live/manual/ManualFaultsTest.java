@@ -257,4 +257,14 @@ class ManualFaultsTest {
         .hasMessageContaining("needs a fault disk");
     assertThat(orders).isEmpty();
   }
+
+  @Test
+  void shouldInjectACompoundFaultOnlyIfItNeedsNoPrecondition() {
+    ManualFaults all = new ManualFaults(cluster(), FaultCatalogue.ofClassPath());
+
+    assertThatThrownBy(() -> all.inject("kill-ahead"))
+        .hasMessageContaining("partition:leader, kill:leader");
+    assertThatThrownBy(() -> all.inject("slow-syncs"))
+        .hasMessageContaining("The fault slow-fsync needs");
+  }
 }
