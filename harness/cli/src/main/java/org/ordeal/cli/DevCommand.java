@@ -1,14 +1,10 @@
 package org.ordeal.cli;
 
-import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import org.ordeal.cli.help.ReferenceCommand;
 import org.ordeal.cli.run.RecordCommand;
 import org.ordeal.conformance.ConformanceSuite;
-import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.store.Documents;
-import org.ordeal.reports.ReportWriter;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -28,20 +24,5 @@ final class DevCommand {
   void protocol(@Parameters(paramLabel = "DIR") Path directory) {
     ConformanceSuite.pages()
         .forEach((name, text) -> Documents.saveText(directory.resolve(name), text));
-  }
-
-  @Command(
-      name = "report",
-      description = "Writes report.html of stored runs from their results, without judging again.",
-      footer = "  ordeal dev report store/latest")
-  void report(@Parameters(paramLabel = "RUN", arity = "1..*") List<Path> runs) {
-    for (Path run : runs) {
-      try {
-        ReportWriter.write(run);
-      } catch (IOException e) {
-        throw new UsageException(
-            "No report of %s can be written: %s".formatted(run, e.getMessage()));
-      }
-    }
   }
 }

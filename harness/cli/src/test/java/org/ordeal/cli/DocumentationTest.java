@@ -16,7 +16,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -120,20 +119,6 @@ class DocumentationTest {
         .isEqualTo(
             "<!-- Translation of the English page with the CRC-32 %08x. -->"
                 .formatted(sum.getValue()));
-  }
-
-  @Test
-  void shouldWriteTheReportOfAStoredRunForTheSite(@TempDir Path run) throws IOException {
-    assertThat(CommandRun.of("dev", "report", run.toString()).code()).isEqualTo(64);
-    for (String file : List.of("run.json", "results.json")) {
-      Files.copy(
-          HOME.resolve("harness/verdict/src/test/findings/failed-sync/" + file), run.resolve(file));
-    }
-
-    CommandRun command = CommandRun.of("dev", "report", run.toString());
-
-    assertThat(command.code()).as(command.output()).isZero();
-    assertThat(run.resolve("report.html")).content().contains("lost");
   }
 
   private static void parse(String line) {
