@@ -5,14 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.model.store.RunDirectory;
 
 /** The evidence to which {@code docs/findings.md} links. */
 class StoredFindingsTest {
+  private static final Path RUNS = Path.of("../verdict/src/test/findings");
+
   @TempDir private Path directory;
 
   @ParameterizedTest
@@ -40,8 +44,16 @@ class StoredFindingsTest {
         .doesNotContain("New:", "Excerpt:");
   }
 
+  static List<String> excerpts() throws IOException {
+    try (Stream<Path> runs = Files.list(RUNS)) {
+      return runs.filter(run -> !Files.exists(new RunDirectory(run).history()))
+          .map(run -> run.getFileName().toString())
+          .toList();
+    }
+  }
+
   @ParameterizedTest
-  @ValueSource(strings = {"separated-master.excerpt", "last-copy", "epoch-file"})
+  @MethodSource("excerpts")
   void shouldCallARunWithoutAHistoryAnExcerpt(String name) throws IOException {
     RunDirectory run = copy(name);
 
@@ -55,7 +67,7 @@ class StoredFindingsTest {
   }
 
   private RunDirectory copy(String name) throws IOException {
-    Path stored = Path.of("../verdict/src/test/findings", name);
+    Path stored = RUNS.resolve(name);
     Path run = directory.resolve("run");
     try (Stream<Path> files = Files.walk(stored)) {
       for (Path file : files.toList()) {

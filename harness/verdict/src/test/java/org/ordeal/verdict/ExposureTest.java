@@ -190,7 +190,8 @@ class ExposureTest {
   @Test
   void shouldFailDledgerWithoutACrashAndHideNoOtherFailure() {
     Results results =
-        judge(new RunDirectory(Path.of("src/test/findings/dledger-unsynced")), Verdict.FAIL);
+        judge(
+            new RunDirectory(Path.of("src/test/findings/dledger-unsynced.no-crash")), Verdict.FAIL);
     assertThat(results.violations()).containsExactly("gone-after-restart", "not-durable");
     assertThat(results.failures().getLast().known()).extracting("id").isEqualTo("dledger-unsynced");
     assertThat(results.exposure().times())

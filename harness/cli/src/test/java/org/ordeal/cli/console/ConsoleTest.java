@@ -100,7 +100,7 @@ final class ConsoleTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"separated-master", "dledger-unsynced", "failed-sync.excerpt"})
+  @ValueSource(strings = {"separated-master", "dledger-unsynced.no-crash", "failed-sync.excerpt"})
   void shouldAnswerBrieflyWithTheRemedyAndThePath(String finding) {
     RunDirectory run = new RunDirectory(Path.of("../verdict/src/test/findings", finding));
     Results results = run.readResults();
