@@ -20,6 +20,7 @@ import org.ordeal.history.Results;
 import org.ordeal.history.Results.Failure;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.holds.AckTable;
+import org.ordeal.history.messages.DeliveryFigures;
 import org.ordeal.history.messages.MessageExposure;
 import org.ordeal.history.messages.MessageExposure.TimeToDurable;
 
@@ -154,6 +155,7 @@ final class HeadlineTest {
         List.of(),
         List.of(),
         AckTable.NONE,
-        new MessageExposure(List.of(TimeToDurable.of(1, 0, 0, new Histogram(3))), "", 1));
+        new MessageExposure(List.of(TimeToDurable.of(1, 0, 0, new Histogram(3))), "", 1),
+        DeliveryFigures.NONE);
   }
 }

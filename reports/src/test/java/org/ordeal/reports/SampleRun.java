@@ -33,6 +33,7 @@ import org.ordeal.history.SampleFaults;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.history.holds.AckTable;
+import org.ordeal.history.messages.DeliveryFigures;
 import org.ordeal.history.messages.MessageExposure;
 import org.ordeal.history.messages.MessageExposure.TimeToDurable;
 
@@ -189,7 +190,8 @@ record SampleRun(Verdict verdict, int ratePerSecond, int seconds, String text) {
             List.of(),
             List.of(),
             AckTable.NONE,
-            MessageExposure.NONE)
+            MessageExposure.NONE,
+            DeliveryFigures.NONE)
         .withExposure(fail ? exposure() : MessageExposure.NONE);
   }
 

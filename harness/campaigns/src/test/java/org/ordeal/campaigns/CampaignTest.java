@@ -26,6 +26,7 @@ import org.ordeal.history.Obligations;
 import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.holds.AckTable;
+import org.ordeal.history.messages.DeliveryFigures;
 import org.ordeal.history.messages.MessageExposure;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Topology;
@@ -232,7 +233,8 @@ class CampaignTest {
         List.of(),
         List.of(),
         AckTable.NONE,
-        MessageExposure.NONE);
+        MessageExposure.NONE,
+        DeliveryFigures.NONE);
   }
 
   @Test

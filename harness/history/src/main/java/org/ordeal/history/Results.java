@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.Obligations.ObligationState;
 import org.ordeal.history.holds.AckTable;
+import org.ordeal.history.messages.DeliveryFigures;
 import org.ordeal.history.messages.MessageExposure;
 
 /**
@@ -42,6 +43,7 @@ import org.ordeal.history.messages.MessageExposure;
  * @param notes further observations, which decide nothing
  * @param acknowledgements what the cluster waited for under the holds of the run
  * @param exposure how long acknowledged messages were not durable
+ * @param deliveries repeats and waits, which decide nothing
  */
 public record Results(
     Verdict verdict,
@@ -58,7 +60,8 @@ public record Results(
     @JsonProperty("doubts") List<InconclusiveReason> inconclusive,
     List<Note> notes,
     AckTable acknowledgements,
-    MessageExposure exposure) {
+    MessageExposure exposure,
+    DeliveryFigures deliveries) {
 
   /** Prefix of the counts of {@link #failedSends} in their check; the reason follows. */
   public static final String FAILED_SENDS = "not acknowledged: ";
@@ -68,6 +71,7 @@ public record Results(
   public Results {
     acknowledgements = Objects.requireNonNullElse(acknowledgements, AckTable.NONE); // older runs
     exposure = Objects.requireNonNullElse(exposure, MessageExposure.NONE);
+    deliveries = Objects.requireNonNullElse(deliveries, DeliveryFigures.NONE);
     unrecovered = List.copyOf(unrecovered);
     unavailability = List.copyOf(unavailability);
     checks = Map.copyOf(checks);
@@ -165,7 +169,8 @@ public record Results(
         open,
         notes,
         acknowledgements,
-        exposure);
+        exposure,
+        deliveries);
   }
 
   /**
@@ -199,7 +204,8 @@ public record Results(
         open,
         notes,
         acknowledgements,
-        exposure);
+        exposure,
+        deliveries);
   }
 
   /**
@@ -240,7 +246,8 @@ public record Results(
         inconclusive,
         notes,
         table,
-        times);
+        times,
+        deliveries);
   }
 
   /**

@@ -23,6 +23,7 @@ import org.ordeal.history.Obligations;
 import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.holds.AckTable;
+import org.ordeal.history.messages.DeliveryFigures;
 import org.ordeal.history.messages.MessageExposure;
 
 class OrdealExtensionIT {
@@ -229,7 +230,8 @@ class OrdealExtensionIT {
         List.of(),
         List.of(),
         AckTable.NONE,
-        MessageExposure.NONE);
+        MessageExposure.NONE,
+        DeliveryFigures.NONE);
   }
 
   @Test

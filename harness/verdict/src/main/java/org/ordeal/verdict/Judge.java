@@ -25,6 +25,7 @@ import org.ordeal.checks.HistoryCheck;
 import org.ordeal.checks.HistoryChecks;
 import org.ordeal.checks.availability.Availability;
 import org.ordeal.checks.availability.LivenessCheck;
+import org.ordeal.checks.delivery.DeliveryMeter;
 import org.ordeal.checks.delivery.GroupsCheck;
 import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.checks.log.EarlierReads;
@@ -45,6 +46,7 @@ import org.ordeal.history.Results.Unavailability;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.format.HistorySource;
 import org.ordeal.history.holds.AckTable;
+import org.ordeal.history.messages.DeliveryFigures;
 import org.ordeal.history.messages.MessageExposure;
 import org.ordeal.history.messaging.Feature;
 import org.ordeal.history.text.Caveat;
@@ -179,7 +181,8 @@ public final class Judge {
           MessageCounts.of(Map.of()),
           Obligations.NONE,
           recognizer(List.of(), new FaultTimeline()),
-          List.of());
+          List.of(),
+          DeliveryFigures.NONE);
     }
   }
 
@@ -367,7 +370,8 @@ public final class Judge {
         messages,
         accounts.obligations(),
         recognizer(proven, timeline),
-        messages.acknowledged() == 0 ? List.of() : Availability.of(history).unavailability());
+        messages.acknowledged() == 0 ? List.of() : Availability.of(history).unavailability(),
+        DeliveryMeter.measure(history, evidence.faults()));
   }
 
   private Results results(
@@ -376,7 +380,8 @@ public final class Judge {
       MessageCounts messages,
       Obligations obligations,
       Recognizer recognizer,
-      List<Unavailability> unavailability) {
+      List<Unavailability> unavailability,
+      DeliveryFigures deliveries) {
     List<String> descriptions = new ArrayList<>(List.of(judgement.reason()));
     // A waived loss is the news.
     descriptions.add(obligations.count(WAIVED) > 0 ? 1 : 0, summary);
@@ -408,7 +413,8 @@ public final class Judge {
             judgement.inconclusive(),
             evidence.notes(),
             AckTable.NONE,
-            MessageExposure.NONE);
+            MessageExposure.NONE,
+            deliveries);
     return recognizer.label(results);
   }
 

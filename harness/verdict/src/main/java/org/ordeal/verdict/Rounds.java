@@ -37,6 +37,7 @@ import org.ordeal.history.Results;
 import org.ordeal.history.Results.Failure;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.holds.AckTable;
+import org.ordeal.history.messages.DeliveryFigures;
 import org.ordeal.history.messages.MessageExposure;
 import org.ordeal.history.messaging.Feature;
 import org.ordeal.history.typed.History;
@@ -284,7 +285,8 @@ public record Rounds(
             : List.of(),
         List.of(),
         AckTable.NONE,
-        MessageExposure.NONE);
+        MessageExposure.NONE,
+        DeliveryFigures.NONE);
   }
 
   /** Returns the failures that name a fault of a round, and those that name no fault at all. */
@@ -370,7 +372,8 @@ public record Rounds(
         Stream.concat(inconclusive.stream(), worst.inconclusive().stream()).distinct().toList(),
         whole.notes(),
         whole.acknowledgements(),
-        whole.exposure());
+        whole.exposure(),
+        whole.deliveries());
   }
 
   /** Returns the facts in which two accounts of one failure agree: what, how often, and when. */

@@ -33,6 +33,7 @@ import org.ordeal.history.Results.Unavailability.Window;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.format.HistorySource;
 import org.ordeal.history.holds.AckTable;
+import org.ordeal.history.messages.DeliveryFigures;
 import org.ordeal.history.messages.MessageExposure;
 import org.ordeal.history.typed.History;
 import org.ordeal.history.typed.Op;
@@ -297,7 +298,8 @@ class EventsTest {
         List.of(),
         List.of(),
         AckTable.NONE,
-        MessageExposure.NONE);
+        MessageExposure.NONE,
+        DeliveryFigures.NONE);
   }
 
   @Test

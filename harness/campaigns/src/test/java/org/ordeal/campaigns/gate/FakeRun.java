@@ -47,6 +47,7 @@ import org.ordeal.history.holds.AckTable.Waits;
 import org.ordeal.history.holds.Awaited;
 import org.ordeal.history.holds.HoldTrial;
 import org.ordeal.history.holds.RequestKind;
+import org.ordeal.history.messages.DeliveryFigures;
 import org.ordeal.history.messages.MessageExposure;
 import org.ordeal.history.messages.MessageExposure.TimeToDurable;
 import org.ordeal.model.configuration.Flush;
@@ -508,7 +509,8 @@ final class FakeRun {
         inconclusive,
         notes,
         AckTable.NONE,
-        MessageExposure.NONE);
+        MessageExposure.NONE,
+        DeliveryFigures.NONE);
   }
 
   private void writeLatency(Path run) throws IOException {

@@ -18,6 +18,7 @@ import org.ordeal.history.Results;
 import org.ordeal.history.Results.Failure;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.holds.AckTable;
+import org.ordeal.history.messages.DeliveryFigures;
 import org.ordeal.history.messages.MessageExposure;
 
 class SignatureTest {
@@ -71,6 +72,7 @@ class SignatureTest {
         List.of(),
         List.of(),
         AckTable.NONE,
-        MessageExposure.NONE);
+        MessageExposure.NONE,
+        DeliveryFigures.NONE);
   }
 }

@@ -1,11 +1,7 @@
 package org.ordeal.history.messages;
 
-import java.nio.ByteBuffer;
-import java.util.Arrays;
-import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
-import java.util.zip.DataFormatException;
 import org.HdrHistogram.Histogram;
 
 /**
@@ -36,11 +32,9 @@ public record MessageExposure(List<TimeToDurable> times, String notMeasured, lon
       int copies, long exposed, long never, long lostNanos, String encoded) {
     /** Encodes a histogram of nanoseconds. */
     public static TimeToDurable of(int copies, long never, long lostNanos, Histogram nanos) {
-      ByteBuffer buffer = ByteBuffer.allocate(nanos.getNeededByteBufferCapacity());
-      byte[] bytes = Arrays.copyOf(buffer.array(), nanos.encodeIntoCompressedByteBuffer(buffer));
+
       long exposed = never + nanos.getTotalCount() - nanos.getCountAtValue(0);
-      return new TimeToDurable(
-          copies, exposed, never, lostNanos, Base64.getEncoder().encodeToString(bytes));
+      return new TimeToDurable(copies, exposed, never, lostNanos, EncodedHistograms.encode(nanos));
     }
 
     /**
@@ -50,11 +44,7 @@ public record MessageExposure(List<TimeToDurable> times, String notMeasured, lon
      * @throws IllegalArgumentException if the stored form is corrupt
      */
     public Histogram histogram() {
-      try {
-        return Histogram.fromString(encoded);
-      } catch (DataFormatException corrupt) {
-        throw new IllegalArgumentException("A histogram of exposure is corrupt.", corrupt);
-      }
+      return EncodedHistograms.decode(encoded);
     }
 
     /** Returns the number of all messages that were measured. */
