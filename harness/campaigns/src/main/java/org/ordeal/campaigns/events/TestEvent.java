@@ -179,7 +179,7 @@ public record TestEvent(@JsonValue String name, String title, long millis)
 
   @Override
   public int compareTo(TestEvent other) {
-    return Comparator.comparing(
+    return Comparator.comparingInt(
             (TestEvent one) -> TITLED.contains(one) ? TITLED.indexOf(one) : TITLED.size())
         .thenComparing(TestEvent::name)
         .compare(this, other);

@@ -30,7 +30,7 @@ class PublishedBugsTest {
     if (answer != null) {
       assertThat(ConformanceSuite.ofCases(List.of(answer.id())).cases()).hasSize(1);
     } else {
-      bug.systems()
+      Stream.concat(Stream.of(bug.affected()), Stream.ofNullable(bug.fixed()))
           .forEach(system -> Testbed.plan(KnownDefects.run(bug.name()).withSystem(system)));
       assertThat(bug.anomaly().equals(UNRECOVERED) || AnomalyKind.named(bug.anomaly()).isPresent())
           .isTrue();

@@ -1,6 +1,9 @@
 package org.ordeal.checks.linearizability;
 
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.linearizability.search.Automaton;
@@ -129,24 +132,60 @@ final class LogModel extends ObjectModel {
 
   @Override
   public Automaton automaton(Partition partition, RemainingBudget limits) {
-    return new NumberingAutomaton<List<Integer>>(
-        List.of(), LogModel::step, log -> show(log, partition.values), limits);
+    return new LogStates(partition.values, limits);
   }
 
-  private static List<List<Integer>> step(List<Integer> log, Transition kind) {
-    int offset = kind.b();
-    boolean fits =
-        offset != Partition.IMPOSSIBLE
-            && switch (kind.f()) {
-              case APPEND -> offset == Partition.UNKNOWN || offset == log.size();
-              case MAX_OFFSET -> offset == log.size();
-              default -> kind.a() == (offset < log.size() ? log.get(offset) : ValueTable.NULL);
-            };
-    if (!fits) {
-      return List.of();
+  /** The contents that a log can have, numbered as they are met. */
+  private static final class LogStates implements Automaton {
+    private static final long BYTES_PER_STATE = 400;
+
+    private final List<List<Integer>> states = new ArrayList<>(List.of(List.of()));
+    private final Map<List<Integer>, Integer> numbers = new HashMap<>();
+    private final ValueTable values;
+    private final RemainingBudget limits;
+
+    LogStates(ValueTable values, RemainingBudget limits) {
+      this.values = values;
+      this.limits = limits;
     }
-    return List.of(
-        kind.f() == APPEND ? Stream.concat(log.stream(), Stream.of(kind.a())).toList() : log);
+
+    @Override
+    public int initial() {
+      return 0;
+    }
+
+    @Override
+    public int next(int state, Transition kind, int n) {
+      List<Integer> log = states.get(state);
+      if (n > 0 || !fits(log, kind)) {
+        return NONE;
+      }
+      return kind.f() == APPEND
+          ? numbers.computeIfAbsent(
+              Stream.concat(log.stream(), Stream.of(kind.a())).toList(), this::add)
+          : state;
+    }
+
+    private int add(List<Integer> log) {
+      limits.take(BYTES_PER_STATE + (long) Integer.BYTES * log.size());
+      states.add(log);
+      return states.size() - 1;
+    }
+
+    @Override
+    public String show(int state) {
+      return LogModel.show(states.get(state), values);
+    }
+  }
+
+  private static boolean fits(List<Integer> log, Transition kind) {
+    int offset = kind.b();
+    return offset != Partition.IMPOSSIBLE
+        && switch (kind.f()) {
+          case APPEND -> offset == Partition.UNKNOWN || offset == log.size();
+          case MAX_OFFSET -> offset == log.size();
+          default -> kind.a() == (offset < log.size() ? log.get(offset) : ValueTable.NULL);
+        };
   }
 
   private static String show(List<Integer> log, ValueTable values) {

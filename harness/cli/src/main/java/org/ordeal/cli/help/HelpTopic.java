@@ -158,7 +158,7 @@ enum HelpTopic {
   }
 
   private static Item bug(KnownBug bug) {
-    return new Item(bug.name(), bug.summary())
+    return new Item(bug.name(), (bug.summary() + " " + bug.note()).strip())
         .with("Affected", List.of(bug.affected()))
         .with("Not affected", List.of(bug.fixed() == null ? "none known" : bug.fixed()))
         .with("Shown by", List.of(bug.describe()))

@@ -69,11 +69,6 @@ public record KnownBug(
             + (answer.properties.isEmpty() ? "" : " with " + new TreeMap<>(answer.properties));
   }
 
-  /** Returns the systems to compare, the affected one first. */
-  public List<String> systems() {
-    return fixed == null ? List.of(affected) : List.of(affected, fixed);
-  }
-
   /** Returns the address of the issue. */
   public String issue() {
     int dash = name.lastIndexOf('-');
