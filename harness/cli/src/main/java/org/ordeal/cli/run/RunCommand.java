@@ -18,6 +18,7 @@ import org.ordeal.history.Note;
 import org.ordeal.model.configuration.Secrets;
 import org.ordeal.model.configuration.SystemTraits.Lineage;
 import org.ordeal.model.failure.ExitCode;
+import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.runner.plan.GivenProperties;
 import org.ordeal.runner.plan.RunPlan;
@@ -70,7 +71,17 @@ public final class RunCommand extends Subcommand {
   private @Nullable Instant roundsUntil(RunSpec request) {
     boolean chosen = Stream.of("--time", "--faults", "--spec").anyMatch(this::given);
     boolean reference = Systems.traits(request.system()).lineage() == Lineage.REFERENCE;
-    return chosen ? null : Instant.now().plusSeconds(reference ? 135 : 235);
+    return chosen ? null : Instant.now().plusSeconds(reference ? 135 : 200);
+  }
+
+  /**
+   * Returns whether a default run must do with one controller. Each takes 10 to 15 % of a processor
+   * even when idle; a NameServer without a controller takes 2 %.
+   */
+  private boolean needsFewerControllers(RunSpec request) {
+    return request.cluster().topology() == Topology.CONTROLLER
+        && Runtime.getRuntime().availableProcessors() < 4
+        && Stream.of("--nameservers", "--like", "--faults", "--spec").noneMatch(this::given);
   }
 
   @Override
@@ -80,6 +91,11 @@ public final class RunCommand extends Subcommand {
     // A schedule on standard output is one that --spec reads: nothing else goes there.
     Console console = Console.of(spec, json || dryRun).verbose(verbose);
     options.like.messages().forEach(console::log);
+    if (needsFewerControllers(request)) {
+      console.log(
+          "This machine has few processors: starting one controller. --nameservers 3 starts three.");
+      request = request.withCluster(request.cluster().withNameServers(1));
+    }
     Invocation invocation =
         new Invocation(commandLine(), options.store.path(), null, roundsUntil(request));
     return dryRun

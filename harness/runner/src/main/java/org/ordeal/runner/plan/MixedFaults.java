@@ -52,6 +52,15 @@ record MixedFaults(
   static final List<FaultScript> PATTERNS =
       ScheduleFile.resource("mixed.txt").lines().map(ScheduleFile::builtIn).toList();
 
+  /**
+   * The first that fits is the first round. It tests a power loss and a fail-over at once, since a
+   * slow machine or a damaged store may leave a run no second round.
+   */
+  private static final List<FaultScript> OPENINGS =
+      List.of(
+          ScheduleFile.builtIn("patterns/powerless-leader"),
+          ScheduleFile.builtIn("patterns/replaced-leader"));
+
   /** Planned time of a round and its recovery; the load lasts longer where they take longer. */
   private static final long ROUND_MILLIS = 8_500;
 
@@ -66,6 +75,10 @@ record MixedFaults(
     FaultDecks decks = new FaultDecks(validator.catalogue(), this::fair);
     Set<Trait> spared = spared(run);
     List<FaultScript> patterns = PATTERNS.stream().filter(one -> fits(one, spared)).toList();
+    OPENINGS.stream()
+        .filter(one -> fits(one, spared))
+        .findFirst()
+        .ifPresent(one -> scheduler.resolve(one, random).forEach(this::append));
     long count = Math.max(2, loadMillis / ROUND_MILLIS);
     for (long i = 0; i < count; i++) {
       if (i % 2 == 0 && i + 1 < count) {

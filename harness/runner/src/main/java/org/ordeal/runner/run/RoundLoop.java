@@ -93,7 +93,7 @@ record RoundLoop(
     boolean eager = plan.request().faults().pace() == Pace.EAGER;
     // Mixed faults fill no given time, so nothing is gained by keeping theirs.
     boolean hurried = eager || plan.request().faults().mixed();
-    if (eager && plan.canFailOver()) {
+    if (hurried && plan.canFailOver()) {
       long reaction =
           plan.traits().reactionToSilence(plan.configuration()).orElse(Duration.ZERO).toMillis();
       nemesis.holdUntilFailOver(Math.max(FAIL_OVER_MILLIS, reaction));

@@ -77,7 +77,7 @@ class MixedFaultsTest {
       Schedule schedule = planner.mixed(seed, 60_000, SAFE);
       assertThat(schedule.faults())
           .as("seed %d", seed)
-          .hasSizeBetween(11, 18)
+          .hasSizeBetween(12, 19)
           .anyMatch(entry -> entry.fault().endsWith("restart") && entry.target().hitsBrokers())
           .extracting(entry -> entry.target().kind())
           .contains(NodeKind.BROKER, NodeKind.NAMESERVER, NodeKind.CLIENT);
@@ -275,5 +275,25 @@ class MixedFaultsTest {
         .extracting(entry -> entry.target().kind())
         .contains(NodeKind.BROKER)
         .doesNotContain(NodeKind.NAMESERVER);
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 13424807849570L})
+  void shouldBeginWithAPowerLossThatLastsUntilAFailOver(long seed) {
+    Configuration controller = new Configuration(Topology.CONTROLLER, Flush.SYNC, Map.of());
+    for (Configuration cluster : List.of(SAFE, controller)) {
+      Schedule.Entry first = planner(3, ALL).mixed(seed, 60_000, cluster).faults().getFirst();
+
+      assertThat(first.fault() + ":" + first.target()).isEqualTo("power-loss:leader");
+      assertThat(first.durationMillis()).isGreaterThanOrEqualTo(5_000);
+    }
+  }
+
+  @Test
+  void shouldBeginWithAFailOverWithoutFaultDisks() {
+    Schedule.Entry first = faults(planner(3, Set.of(FaultRequirement.PROCESS)), 1, 1).getFirst();
+
+    assertThat(first.fault() + ":" + first.target()).isEqualTo("kill:leader");
+    assertThat(first.durationMillis()).isGreaterThanOrEqualTo(5_000);
   }
 }
