@@ -36,7 +36,7 @@ import json
 results = json.load(open("store/latest/results.json"))
 print("  seed:", json.load(open("store/latest/run.json"))["seed"])
 print("  faults:", ", ".join(fault["fault"] for fault in results["faults"] if fault["took"]))
-print("  fail-overs:", sum(proof["failedOver"] for proof in results["proven"]))
+print("  changes of the leader:", sum(proof["leaderChanged"] for proof in results["proven"]))
 labels = [(failure.get("known") or {"id": "New"})["id"] for failure in results.get("failures", [])]
 print("  failures:", ", ".join(labels) or "none")
 END
