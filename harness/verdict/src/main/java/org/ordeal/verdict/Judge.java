@@ -36,7 +36,6 @@ import org.ordeal.history.FaultProof;
 import org.ordeal.history.HistoryFormatException;
 import org.ordeal.history.InconclusiveReason;
 import org.ordeal.history.MessageCounts;
-import org.ordeal.history.NodeKind;
 import org.ordeal.history.Obligations;
 import org.ordeal.history.Obligations.Category;
 import org.ordeal.history.Obligations.ObligationState;
@@ -131,10 +130,7 @@ public final class Judge {
   /** Returns the same judge for a run whose history may be decoded already. */
   public static Judge of(RunDirectory run, Map<String, HistoryCheck> known, HistorySource history) {
     RunInfo info = run.info();
-    Map<String, Path> logs = new TreeMap<>();
-    IntStream.range(0, info.spec().cluster().groups() * info.spec().cluster().groupSize())
-        .mapToObj(NodeKind.BROKER::node)
-        .forEach(broker -> logs.put(broker, run.durabilityLog(broker)));
+    Map<String, Path> logs = run.durabilityLogs();
     return new Judge(
         info,
         run.evidence().orElseGet(Judge::unfinished),

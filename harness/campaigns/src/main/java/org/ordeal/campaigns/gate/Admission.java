@@ -25,6 +25,8 @@ import org.ordeal.history.Note.NoteKind;
 import org.ordeal.history.Results;
 import org.ordeal.history.Results.Failure;
 import org.ordeal.history.Verdict;
+import org.ordeal.history.text.Plurals;
+import org.ordeal.verdict.findings.KnownDefects;
 
 /**
  * Decides whether a single run or exploration closes the gate, whether or not a rule is about it.
@@ -58,7 +60,7 @@ record Admission(Policy policy, LocalDate today, BuildResults release, BuildResu
     Status status = run.is(Verdict.FAIL) ? failure(run, 0, "").status() : Status.FAIL;
     return status == Status.FAIL
         ? run
-        : new JudgedRun(run.stored(), run.results(), Optional.of(status));
+        : new JudgedRun(run.stored(), run.results(), run.unproven(), Optional.of(status));
   }
 
   private List<RunRule> rules(JudgedRun run) {
@@ -126,6 +128,18 @@ record Admission(Policy policy, LocalDate today, BuildResults release, BuildResu
         .flatMap(failure -> Stream.ofNullable(failure.resembles()))
         .distinct()
         .forEach(id -> against.add("it only resembles " + id));
+    run.unproven()
+        .forEach(
+            (id, count) ->
+                against.add(
+                    "for %s labelled %s, it was not measured that %s"
+                        .formatted(
+                            Plurals.counted(count, "missing message"),
+                            id,
+                            KnownDefects.named(id).orElseThrow().fact().clause)));
+    if (!run.spoiled() && run.results().messages().undecided() > 0) {
+      against.add("nothing was measured for the messages that could not be read");
+    }
     Status status = Status.KNOWN;
     if (!against.isEmpty() && release.differsFrom(baseline)) {
       status = Status.OLD;

@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -45,7 +44,7 @@ record BuildResults(
 
   /** Chooses the results of a build, and judges its runs. */
   static BuildResults of(
-      Build build, boolean baseline, ResultStore store, Function<StoredRun, Results> judge) {
+      Build build, boolean baseline, ResultStore store, Function<StoredRun, JudgedRun> judge) {
     List<StoredRun> stored = store.runs().stream().filter(build::made).toList();
     Map<List<Object>, JudgedRun> runs = new LinkedHashMap<>();
     List<StoredRun> unsettled = new ArrayList<>();
@@ -54,8 +53,8 @@ record BuildResults(
         unsettled.add(run);
         continue;
       }
-      Results results = judge.apply(run);
-      JudgedRun judged = new JudgedRun(run, results, Optional.empty());
+      JudgedRun judged = judge.apply(run);
+      Results results = judged.results();
       if (judged.spoiled()) {
         unsettled.add(run);
       }
@@ -65,6 +64,7 @@ record BuildResults(
               run.info(),
               results.verdict(),
               results.failures(),
+              judged.unproven(),
               results.notes(),
               results.inconclusive(),
               results.proven(),

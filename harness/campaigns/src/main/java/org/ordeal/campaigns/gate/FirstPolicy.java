@@ -31,6 +31,8 @@ import org.ordeal.history.holds.HoldTrial;
 import org.ordeal.history.settings.HarnessSetting;
 import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.Flush;
+import org.ordeal.model.configuration.KnownKeys;
+import org.ordeal.model.configuration.KnownKeys.ServerKind;
 import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.configuration.SystemTraits.Lineage;
 import org.ordeal.model.configuration.Topology;
@@ -65,6 +67,9 @@ public final class FirstPolicy {
   private final Multimap<String, Object> sections = ArrayListMultimap.create();
   private final List<String> tolerated = new ArrayList<>(List.of("known", "old"));
   private final Set<String> defects = new HashSet<>();
+
+  /** The defects whose remedy is set in each rule that could meet them. */
+  private final Set<String> avoided = new HashSet<>();
 
   private FirstPolicy(String system, List<Servers> clusters) {
     this.system = system;
@@ -101,7 +106,10 @@ public final class FirstPolicy {
     }
     String omitted =
         "settings other than those of the rules; several broker groups or NameServers; proxies";
-    return new FirstPolicy(system, clusters).write(List.of(omitted));
+    FirstPolicy policy = new FirstPolicy(system, clusters);
+    clusters.replaceAll(one -> policy.avoiding(one, "short-queues"));
+    Servers timers = policy.avoiding(policy.prefer(SYNC, SINGLE), "timer-loop", "dropped-timers");
+    return policy.write(timers, List.of(omitted));
   }
 
   /**
@@ -117,6 +125,7 @@ public final class FirstPolicy {
     policy.defaults.put("nodes", cluster.groupSize());
     policy.defaults.put("properties", new TreeMap<>(cluster.properties()));
     return policy.write(
+        cluster,
         Stream.concat(Stream.of("several broker groups; proxies"), caveats.stream()).toList());
   }
 
@@ -154,7 +163,30 @@ public final class FirstPolicy {
         .orElse(clusters.getFirst());
   }
 
-  private String write(List<String> omitted) {
+  /**
+   * Adds the remedies of defects that would take messages, if the release has their settings. The
+   * remedies of failed-sync and forgotten-keys are not used: these defects take no message here,
+   * and the remedies replace the way of writing and of recovery that the rules must test.
+   */
+  private Servers avoiding(Servers cluster, String... ids) {
+    KnownKeys keys = KnownKeys.load();
+    String release = traits.release().isEmpty() ? keys.newest() : traits.release();
+    Map<String, String> properties = new TreeMap<>(cluster.properties());
+    for (String id : ids) {
+      Map<String, String> remedy = KnownDefects.named(id).orElseThrow().remedy().properties();
+      if (defects(cluster).contains(id)
+          && remedy.keySet().stream()
+              .map(name -> keys.key(ServerKind.BROKER, name))
+              .allMatch(key -> key != null && !keys.lacks(release, key))) {
+        properties.putAll(remedy);
+        avoided.add(id);
+      }
+    }
+    return cluster.withProperties(properties);
+  }
+
+  /** Returns the YAML; {@code timers} is the cluster for the workload with all kinds of message. */
+  private String write(Servers timers, List<String> omitted) {
     sections.putAll("omitted", omitted);
     Servers single = prefer(SYNC, SINGLE);
     Servers replicated = prefer(SYNC, SYNC_MASTER, DLEDGER);
@@ -174,7 +206,7 @@ public final class FirstPolicy {
     }
     trials("recovery", 2, rolling(single), "durability", "quiet-queue");
     // A clean stop saves the progress while messages wait. After a crash, the saved one is old.
-    trials("all-messages", 2, rolling(single), "application", "restart:all,work-due");
+    trials("all-messages", 2, rolling(timers), "application", "restart:all,work-due");
     linearizable(flushing(SYNC, elected));
     linearizable(flushing(ASYNC, raft));
     if (elected.groupSize() > 1) {
@@ -193,8 +225,7 @@ public final class FirstPolicy {
       long interval =
           traits.longerFlushInterval(settings(lazy)).map(Duration::toSeconds).orElse(10L);
       String limit = interval * 3 / 2 + "s";
-      trials("recovery-point", 3, lazy, "durability", "slow-fsync:all@latency_ms=30")
-          .put("exposure", limit);
+      trials("recovery-point", 3, lazy, "durability", Scope.SLOW_DISKS).put("exposure", limit);
       // A busy log is synced whenever four pages are full. This one needs over 20 s for them.
       if (interval <= 10) {
         trials("recovery-point-quiet", 3, lazy, "durability", "slow-syncs")
@@ -216,6 +247,7 @@ public final class FirstPolicy {
         cluster(CONTROLLER, ASYNC, Map.of("allAckInSyncStateSet", "false")),
         "kill-ahead");
 
+    defects.removeAll(avoided);
     String text =
         FINDING
             .matcher(Documents.resource(FirstPolicy.class, "policy.yaml"))

@@ -28,21 +28,17 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.campaigns.Campaign;
 import org.ordeal.campaigns.Shard;
 import org.ordeal.campaigns.Testbed;
-import org.ordeal.checks.CheckBudget;
 import org.ordeal.cluster.Systems;
 import org.ordeal.cluster.systems.Digests;
-import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.RunInfo;
-import org.ordeal.model.store.RunDirectory;
 import org.ordeal.reports.summary.Summary;
 import org.ordeal.reports.summary.SummaryRow;
 import org.ordeal.reports.summary.SummaryRun;
 import org.ordeal.reports.summary.SummarySection;
 import org.ordeal.reports.summary.SummarySection.SectionStyle;
 import org.ordeal.runner.run.Invocation;
-import org.ordeal.verdict.Judge;
 
 /** Checks stored results against a policy. Judges each run once. Not thread-safe. */
 public final class Gate {
@@ -135,19 +131,19 @@ public final class Gate {
   public record Named(
       @Nullable String release, @Nullable String baseline, UnaryOperator<String> digests) {}
 
-  private final Function<RunDirectory, Results> judge;
+  private final Function<StoredRun, JudgedRun> judge;
   private final LocalDate today;
   private final Named named;
-  private final Map<StoredRun, Results> judged = new HashMap<>();
+  private final Map<StoredRun, JudgedRun> judged = new HashMap<>();
   private SecondOpinion secondOpinion = new SecondOpinion(SecondOpinion::knossos);
   private List<String> part = List.of();
 
   /** Creates a gate that judges each run anew from its history, as of today in UTC. */
   public Gate(Named named) {
-    this(run -> Judge.of(run).judge(CheckBudget.standard()), LocalDate.now(ZoneOffset.UTC), named);
+    this(JudgedRun::of, LocalDate.now(ZoneOffset.UTC), named);
   }
 
-  Gate(Function<RunDirectory, Results> judge, LocalDate today, Named named) {
+  Gate(Function<StoredRun, JudgedRun> judge, LocalDate today, Named named) {
     this.judge = judge;
     this.today = today;
     this.named = named;
@@ -385,7 +381,7 @@ public final class Gate {
         .orElse(BuildResults.NONE);
   }
 
-  private Results judge(StoredRun run) {
-    return judged.computeIfAbsent(run, _ -> judge.apply(new RunDirectory(run.path())));
+  private JudgedRun judge(StoredRun run) {
+    return judged.computeIfAbsent(run, judge);
   }
 }

@@ -95,17 +95,30 @@ record GuaranteeRule(
   }
 
   /**
-   * Returns a rule for ordinary runs and, for limits on speed, another for runs that measure it.
-   * Their light clients read less, so they never stand for the trials that the policy asks for.
+   * Returns a rule for ordinary runs, and further rules for limits that these cannot measure. A
+   * hold prolongs the exposure. The light clients that measure speed read less, so their runs never
+   * stand for the trials that the policy asks for, and they have no fault disks.
    */
   Stream<GuaranteeRule> parts() {
-    if (!limits.onSpeed()) {
-      return Stream.of(this);
+    boolean apart = scope.hasTable() && !limits.exposureMillis().isEmpty();
+    Limits own =
+        new Limits(limits.ordinary(), List.of(), apart ? Map.of() : limits.exposureMillis());
+    var parts = Stream.<GuaranteeRule>builder();
+    parts.add(new GuaranteeRule(scope, nodes, least, bound, own, tolerated, regression));
+    if (apart) {
+      parts.add(
+          measuring(
+              scope.withoutHolds(), new Limits(List.of(), List.of(), limits.exposureMillis())));
     }
+    if (limits.onSpeed()) {
+      parts.add(measuring(scope, new Limits(limits.ordinary(), limits.speed(), Map.of())));
+    }
+    return parts.build();
+  }
+
+  private GuaranteeRule measuring(Scope runs, Limits some) {
     Minimums measured = new Minimums(1, least.runs, 1, 1);
-    return Stream.of(
-        new GuaranteeRule(scope, nodes, least, bound, limits.withoutSpeed(), tolerated, regression),
-        new GuaranteeRule(scope, nodes, measured, Optional.empty(), limits, tolerated, regression));
+    return new GuaranteeRule(runs, nodes, measured, Optional.empty(), some, tolerated, regression);
   }
 
   @Override
@@ -115,8 +128,7 @@ record GuaranteeRule(
   }
 
   private long minRuns() {
-    return Math.max(
-        Math.max(least.runs, least.seeds), limits.slowdown().isPresent() ? COMPARED_RUNS : 1);
+    return Math.max(Math.max(least.runs, least.seeds), limits.needBaseline() ? COMPARED_RUNS : 1);
   }
 
   private long trialsOfARun() {
@@ -136,7 +148,7 @@ record GuaranteeRule(
 
   @Override
   public boolean compares() {
-    return limits.slowdown().isPresent() || scope.hasTable();
+    return limits.needBaseline() || scope.hasTable();
   }
 
   /** Hardens the cluster unless the policy declines, or has settings of its own. */
@@ -144,8 +156,7 @@ record GuaranteeRule(
   public RunSpec spec() {
     RunSpec run = scope.run(trialsOfARun()).withWarmUp(limits.onSpeed() ? MAX_WARM_UP : null);
     // Disks write everything back when the run ends, so only a longer load can exceed a limit.
-    double millis =
-        Math.max(limits.exposureMillis().orElse(0.0), limits.quorumExposureMillis().orElse(0.0));
+    double millis = limits.exposureMillis().values().stream().reduce(0.0, Math::max);
     Integer rounds = run.faults().count();
     if (millis > 0 && rounds != null) {
       run =
@@ -235,7 +246,9 @@ record GuaranteeRule(
     BuildResults other = release.differsFrom(baseline) ? baseline : BuildResults.NONE;
     List<JudgedRun> limited =
         runs.stream().filter(run -> trialsAtAnySpeed(run, _ -> {}) > 0).toList();
-    ruleResults.addAll(limits.evaluate(scope, limited, other.runs(scope)));
+    // Further runs can still move a median.
+    Status exceeded = missing(runs) > 0 ? Status.UNMET : Status.FAIL;
+    ruleResults.addAll(limits.evaluate(scope, limited, other.runs(scope), exceeded));
     if (scope.hasTable()
         && release.differsFrom(baseline)
         && !AckCells.byCluster(other.runs())
@@ -299,6 +312,10 @@ record GuaranteeRule(
     }
     if (limits.onSpeed() != run.info().spec().load().measuresSpeed()) {
       uncounted.accept(limits.onSpeed() ? "the run had no --warm-up" : "the run measured speed");
+      return 0;
+    }
+    if (run.hasHolds() && !limits.exposureMillis().isEmpty()) {
+      uncounted.accept("a run with holds cannot test a limit on exposure");
       return 0;
     }
     Topology topology = run.info().topology();

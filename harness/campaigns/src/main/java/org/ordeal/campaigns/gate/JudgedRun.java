@@ -12,14 +12,17 @@ import static org.ordeal.history.Obligations.ObligationState.SATISFIED;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.ordeal.campaigns.gate.Gate.RuleResult;
+import org.ordeal.checks.CheckBudget;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.FaultProof;
 import org.ordeal.history.FaultRecord;
+import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.InconclusiveReason;
 import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
@@ -30,14 +33,18 @@ import org.ordeal.history.messages.MessageExposure;
 import org.ordeal.history.text.Labeled;
 import org.ordeal.model.run.Guarantee;
 import org.ordeal.model.run.RunInfo;
+import org.ordeal.model.store.RunDirectory;
+import org.ordeal.verdict.Judge;
 import org.ordeal.verdict.guarantee.Waivers;
 
 /**
  * A run with the results that the gate has derived from its history.
  *
+ * @param unproven see {@link MessageFacts#unproven}
  * @param accepted {@code KNOWN} or {@code OLD} once {@link Admission} has accepted its failure
  */
-record JudgedRun(StoredRun stored, Results results, Optional<Status> accepted) {
+record JudgedRun(
+    StoredRun stored, Results results, Map<String, Long> unproven, Optional<Status> accepted) {
 
   private static final Set<InconclusiveReason.Kind> OF_NODES_THAT_STAY_DOWN =
       Set.of(
@@ -61,6 +68,19 @@ record JudgedRun(StoredRun stored, Results results, Optional<Status> accepted) {
      * Messages that SYNC_FLUSH must have synced, in an encoding that the fault disks cannot read.
      */
     UNMEASURED
+  }
+
+  /** Judges a run anew from its history. */
+  static JudgedRun of(StoredRun stored) {
+    RunDirectory run = new RunDirectory(stored.path());
+    Results results = Judge.of(run).judge(CheckBudget.standard());
+    return new JudgedRun(stored, results, MessageFacts.unproven(run, results), Optional.empty());
+  }
+
+  /** Returns whether Ordeal has held syncs or links, and so prolonged the exposure itself. */
+  boolean hasHolds() {
+    return results.faults().stream()
+        .anyMatch(one -> one.traits().has(Trait.TESTS_ACKNOWLEDGEMENTS));
   }
 
   RuleResult result(int line, Status status, String message) {

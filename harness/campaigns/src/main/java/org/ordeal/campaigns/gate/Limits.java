@@ -6,10 +6,14 @@ import static org.ordeal.history.text.Plurals.counted;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.DoubleFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -22,127 +26,145 @@ import org.ordeal.model.store.RunCost;
 import org.ordeal.model.store.RunDirectory;
 
 /**
- * Limits on the times of runs. Single runs scatter (half of the time, the worst of ten is 1.5 times
- * the median), so medians of like runs are compared.
+ * Limits on the figures of runs. Single runs scatter (half of the time, the worst of ten is 1.5
+ * times the median), so medians of like runs are compared.
  *
- * @param unavailabilityMillis longest time of a run without a successful send
- * @param p99Millis 99th percentile of the latency of sends
- * @param slowdown most that each {@link Measure} may be, as a multiple of the baseline's
- * @param exposureMillis longest time from an acknowledgement until one disk has the message
- * @param quorumExposureMillis the same, until a majority of the group has it on disk
+ * @param ordinary limits on all runs
+ * @param speed limits on the runs that reached a steady state
+ * @param exposureMillis by key: longest time from an acknowledgement until the disks have a message
  */
-record Limits(
-    Optional<Double> unavailabilityMillis,
-    Optional<Double> p99Millis,
-    Optional<Double> slowdown,
-    Optional<Double> exposureMillis,
-    Optional<Double> quorumExposureMillis) {
+record Limits(List<Limit> ordinary, List<Limit> speed, Map<String, Double> exposureMillis) {
+  private static final String EXPOSURE = "exposure";
+  private static final String SENDS_NEEDED =
+      " It needs 100 sends, and a load that skipped none (note load-short).";
+
+  /** An outage below 100 ms is a gap between operations. */
+  private static final Measure OUTAGE =
+      cost("the longest time without a successful send", RunCost::outageMillis, 100, "");
+
+  private static final Measure P99 =
+      cost("the 99th percentile of sends", RunCost::sendP99Millis, 1e-3, SENDS_NEEDED);
 
   /**
    * The costs of a run. A build that refuses sends answers the others sooner, so both count. Under
    * a fault, the percentile of all sends is the outage, however slow the build is.
    */
-  private enum Measure {
-    OUTAGE("the longest time without a successful send", RunCost::outageMillis),
-    P99("the 99th percentile of sends", RunCost::sendP99Millis),
-    QUIET_P99("the 99th percentile before the first fault", RunCost::quietP99Millis),
-    PACE(
-        "the time for each operation at full load",
-        cost ->
-            cost.carriedPerSecond() == null ? null : 1e6 / Math.max(1, cost.carriedPerSecond())),
-    SENDS("the number of sends for each message", RunCost::sendsPerMessage);
+  private static final List<Measure> COSTS =
+      List.of(
+          OUTAGE,
+          P99,
+          cost(
+              "the 99th percentile before the first fault",
+              RunCost::quietP99Millis,
+              1e-3,
+              SENDS_NEEDED),
+          cost(
+              "the time for each operation at full load",
+              run ->
+                  run.carriedPerSecond() == null ? null : 1e6 / Math.max(1, run.carriedPerSecond()),
+              1e-3,
+              ""),
+          cost("the number of sends for each message", RunCost::sendsPerMessage, 1, ""));
 
-    private final String text;
+  /**
+   * The maximum of a measure: in its unit, or if {@code relative}, in multiples of the baseline's.
+   */
+  record Limit(String key, Measure measure, double max, boolean relative) {}
 
-    @SuppressWarnings("ImmutableEnumChecker") // an accessor
-    private final Function<RunCost, @Nullable Double> value;
+  /**
+   * A number that a run may have.
+   *
+   * @param floor smaller values are noise, and count as this value in a ratio
+   * @param needs a sentence on what a run needs to have it; may be empty
+   */
+  record Measure(
+      String text,
+      Function<JudgedRun, OptionalDouble> value,
+      DoubleFunction<String> format,
+      double floor,
+      String needs) {
 
-    Measure(String text, Function<RunCost, @Nullable Double> value) {
-      this.text = text;
-      this.value = value;
-    }
-
-    /** Returns its value in each run; none if a run lacks it, since that may be the slowest. */
-    double[] of(List<JudgedRun> runs) {
+    /** Returns its value in each run; none if a run lacks it, since that may be the worst. */
+    double[] of(List<JudgedRun> runs, double least) {
       double[] values =
           runs.stream()
-              .map(
-                  run ->
-                      value.apply(RunCost.of(new RunDirectory(run.stored().path()), run.results())))
-              .filter(Objects::nonNull)
-              .mapToDouble(Double::doubleValue)
+              .flatMapToDouble(run -> value.apply(run).stream())
+              .map(one -> Math.max(one, least))
               .toArray();
       return values.length == runs.size() ? values : new double[0];
     }
 
     String whyMissing() {
-      return "a run did not record %s.".formatted(text)
-          + (this == P99 || this == QUIET_P99
-              ? " It needs 100 sends, and a load that skipped none (note load-short)."
-              : "");
-    }
-
-    /** Returns values for a ratio. An outage below 100 ms is a gap between operations. */
-    double[] comparable(List<JudgedRun> runs) {
-      return Arrays.stream(of(runs)).map(v -> Math.max(v, this == OUTAGE ? 100 : 1e-3)).toArray();
+      return "a run did not record %s.%s".formatted(text, needs);
     }
   }
 
+  private static Measure cost(
+      String text, Function<RunCost, @Nullable Double> part, double floor, String needs) {
+    Function<JudgedRun, OptionalDouble> value =
+        run -> {
+          Double found =
+              part.apply(RunCost.of(new RunDirectory(run.stored().path()), run.results()));
+          return found == null ? OptionalDouble.empty() : OptionalDouble.of(found);
+        };
+    return new Measure(text, value, "%.1f ms"::formatted, floor, needs);
+  }
+
   static Limits of(PolicyEntry entry) {
-    return new Limits(
-        entry.millis("unavailability"),
-        entry.millis("p99"),
-        entry.factor("slowdown"),
-        entry.millis("exposure"),
-        entry.millis("quorum-exposure"));
+    List<Limit> ordinary = new ArrayList<>();
+    entry
+        .millis("unavailability")
+        .ifPresent(max -> ordinary.add(new Limit("unavailability", OUTAGE, max, false)));
+    List<Limit> speed = new ArrayList<>();
+    entry.millis("p99").ifPresent(max -> speed.add(new Limit("p99", P99, max, false)));
+    entry
+        .factor("slowdown")
+        .ifPresent(max -> COSTS.forEach(cost -> speed.add(new Limit("slowdown", cost, max, true))));
+    Map<String, Double> exposure = new TreeMap<>();
+    for (String key : List.of(EXPOSURE, "quorum-exposure")) {
+      entry.millis(key).ifPresent(max -> exposure.put(key, max));
+    }
+    return new Limits(ordinary, speed, exposure);
   }
 
   /** Returns whether a limit needs runs in a steady state. */
   boolean onSpeed() {
-    return p99Millis.isPresent() || slowdown.isPresent();
+    return !speed.isEmpty();
   }
 
-  Limits withoutSpeed() {
-    return new Limits(
-        unavailabilityMillis,
-        Optional.empty(),
-        Optional.empty(),
-        exposureMillis,
-        quorumExposureMillis);
+  boolean needBaseline() {
+    return Stream.concat(ordinary.stream(), speed.stream()).anyMatch(Limit::relative);
   }
 
-  /** Applies the limits on speed to the runs in a steady state, and the others to all runs. */
-  List<RuleResult> evaluate(Scope scope, List<JudgedRun> runs, List<JudgedRun> baseline) {
-    List<RuleResult> ruleResults = new ArrayList<>();
+  /**
+   * Applies the limits on speed to the runs in a steady state, and the others to all runs.
+   *
+   * @param exceeded the status of a limit that is exceeded
+   */
+  List<RuleResult> evaluate(
+      Scope scope, List<JudgedRun> runs, List<JudgedRun> baseline, Status exceeded) {
+    Set<RuleResult> results = new LinkedHashSet<>();
     for (var like :
         runs.stream().collect(groupingBy(Limits::kind, TreeMap::new, toList())).entrySet()) {
-      RunGroup group = new RunGroup(scope, like.getKey(), like.getValue());
-      Stream.of(
-              unavailabilityMillis.map(max -> group.hold("unavailability", Measure.OUTAGE, max)),
-              exposureMillis.map(max -> group.exposure("exposure", MessageExposure::oneCopy, max)),
-              quorumExposureMillis.map(
-                  max -> group.exposure("quorum-exposure", MessageExposure::quorum, max)))
-          .forEach(result -> result.ifPresent(ruleResults::add));
-      RunGroup steady =
-          new RunGroup(
-              scope,
-              group.kind,
-              group.runs.stream().filter(run -> run.info().reachedSteadyState()).toList());
-      if (steady.runs.isEmpty()) {
-        if (onSpeed() && group.runs.getFirst().info().spec().load().measuresSpeed()) {
-          String key = p99Millis.isPresent() ? "p99" : RunGroup.SLOWDOWN;
-          ruleResults.add(group.unmet(key, "no run reached a steady state."));
-        }
-        continue;
-      }
-      p99Millis.ifPresent(max -> ruleResults.add(steady.hold("p99", Measure.P99, max)));
-      var earlier =
+      List<JudgedRun> earlier =
           baseline.stream()
-              .filter(run -> kind(run).equals(group.kind) && !run.is(Verdict.UNKNOWN))
-              .filter(run -> run.info().reachedSteadyState());
-      slowdown.ifPresent(factor -> ruleResults.addAll(steady.compare(earlier.toList(), factor)));
+              .filter(run -> kind(run).equals(like.getKey()) && !run.is(Verdict.UNKNOWN))
+              .toList();
+      RunGroup all = new RunGroup(scope, like.getKey(), like.getValue(), earlier, exceeded);
+      ordinary.forEach(limit -> results.add(all.apply(limit)));
+      exposureMillis.forEach((key, max) -> results.add(all.exposure(key, max)));
+      RunGroup steady = new RunGroup(scope, all.kind, steady(all.runs), steady(earlier), exceeded);
+      if (!steady.runs.isEmpty()) {
+        speed.forEach(limit -> results.add(steady.apply(limit)));
+      } else if (onSpeed()) {
+        results.add(all.unmet(speed.getFirst().key, "no run reached a steady state."));
+      }
     }
-    return ruleResults;
+    return List.copyOf(results);
+  }
+
+  private static List<JudgedRun> steady(List<JudgedRun> runs) {
+    return runs.stream().filter(run -> run.info().reachedSteadyState()).toList();
   }
 
   private static String kind(JudgedRun run) {
@@ -159,32 +181,40 @@ record Limits(
             .toArray());
   }
 
-  /** Runs of one kind. */
-  private record RunGroup(Scope scope, String kind, List<JudgedRun> runs) {
-    private static final String SLOWDOWN = "slowdown";
+  /** Runs of one kind, and the {@code earlier} runs of that kind in the baseline. */
+  private record RunGroup(
+      Scope scope, String kind, List<JudgedRun> runs, List<JudgedRun> earlier, Status exceeded) {
 
-    RuleResult hold(String key, Measure measure, double limit) {
-      double[] found = measure.of(runs);
+    RuleResult apply(Limit limit) {
+      Measure measure = limit.measure;
+      double[] found = measure.of(runs, limit.relative ? measure.floor : 0);
       if (found.length == 0) {
-        return unmet(key, measure.whyMissing());
+        return unmet(limit.key, measure.whyMissing());
+      }
+      if (limit.relative) {
+        return compare(limit, found);
       }
       double median = Median.of(found);
-      double max = Arrays.stream(found).max().orElse(0);
       return result(
-          key,
-          median <= limit,
-          "%s is %.1f ms (median of %s, %.1f ms at most), the limit %.1f ms."
-              .formatted(measure.text, median, counted(found.length, "run"), max, limit));
+          limit.key,
+          median <= limit.max ? Status.OK : exceeded,
+          "%s is %s (median of %s, %s at most), the limit %s."
+              .formatted(
+                  measure.text,
+                  measure.format.apply(median),
+                  counted(found.length, "run"),
+                  measure.format.apply(Arrays.stream(found).max().orElse(0)),
+                  measure.format.apply(limit.max)));
     }
 
     /** A recovery point holds for every message, so the worst of all runs counts. */
-    RuleResult exposure(
-        String key, Function<MessageExposure, Optional<TimeToDurable>> copies, double limit) {
+    RuleResult exposure(String key, double limit) {
       double max = 0;
       long load = 0;
       for (JudgedRun run : runs) {
         MessageExposure exposure = run.results().exposure();
-        TimeToDurable times = copies.apply(exposure).orElse(null);
+        TimeToDurable times =
+            (key.equals(EXPOSURE) ? exposure.oneCopy() : exposure.quorum()).orElse(null);
         if (times == null || !exposure.notMeasured().isEmpty()) {
           return unmet(key, "the exposure was not measured: %s.".formatted(exposure.notMeasured()));
         }
@@ -202,36 +232,30 @@ record Limits(
       }
       return result(
           key,
-          max <= limit,
+          max <= limit ? Status.OK : Status.FAIL,
           "the %s is %.1f ms at most, the limit %.1f ms.".formatted(key, max, limit));
     }
 
-    List<RuleResult> compare(List<JudgedRun> earlier, double factor) {
+    private RuleResult compare(Limit limit, double[] found) {
       if (earlier.isEmpty()) {
-        return List.of(
-            unmet(SLOWDOWN, "the baseline has no such run of another build; give --baseline."));
+        return unmet(limit.key, "the baseline has no such run of another build; give --baseline.");
       }
       // A slower build gets a lighter load from its warm-up, and may then answer as fast.
-      if (rate(runs) * Math.max(1, factor) < rate(earlier)) {
-        return List.of(
-            unmet(
-                SLOWDOWN,
-                "the load was %.0f operations a second, the baseline's %.0f, so the latencies cannot be compared; run both with the same --rate."
-                    .formatted(rate(runs), rate(earlier))));
+      if (rate(runs) * Math.max(1, limit.max) < rate(earlier)) {
+        return unmet(
+            limit.key,
+            "the load was %.0f operations a second, the baseline's %.0f, so the runs cannot be compared; run both with the same --rate."
+                .formatted(rate(runs), rate(earlier)));
       }
-      return Stream.of(Measure.values()).map(each -> compare(each, earlier, factor)).toList();
-    }
-
-    private RuleResult compare(Measure measure, List<JudgedRun> earlier, double factor) {
-      double[] found = measure.comparable(runs);
-      double[] before = measure.comparable(earlier);
-      if (found.length == 0 || before.length == 0) {
-        return unmet(SLOWDOWN, measure.whyMissing());
+      Measure measure = limit.measure;
+      double[] before = measure.of(earlier, measure.floor);
+      if (before.length == 0) {
+        return unmet(limit.key, measure.whyMissing());
       }
       Ratio ratio = Ratio.of(before, found);
       return result(
-          SLOWDOWN,
-          ratio.median() <= factor,
+          limit.key,
+          ratio.median() <= limit.max ? Status.OK : exceeded,
           "%s is %.2f times the baseline's (95 %%: %.2f to %.2f, from %d and %d runs), the limit %s times."
               .formatted(
                   measure.text,
@@ -240,16 +264,15 @@ record Limits(
                   ratio.high(),
                   before.length,
                   found.length,
-                  factor));
+                  limit.max));
     }
 
     private RuleResult unmet(String key, String message) {
-      return result(key, false, message);
+      return result(key, Status.UNMET, message);
     }
 
-    private RuleResult result(String key, boolean held, String message) {
-      return new RuleResult(
-          scope.entry().line(key), held ? Status.OK : Status.UNMET, kind + ": " + message, null);
+    private RuleResult result(String key, Status status, String message) {
+      return new RuleResult(scope.entry().line(key), status, kind + ": " + message, null);
     }
   }
 }

@@ -52,6 +52,8 @@ record Scope(
     RunSize size,
     List<RequiredFault> faults) {
 
+  static final String SLOW_DISKS = "slow-fsync:all@latency_ms=30";
+
   /** The numbers of a run; {@code rate} is in operations a second. */
   record RunSize(Optional<Integer> rate, Optional<Integer> clients, Optional<Integer> nameServers) {
     boolean fits(RunSpec run) {
@@ -111,6 +113,21 @@ record Scope(
   /** Returns whether the rule is about the table of acknowledgements. */
   boolean hasTable() {
     return workload.equals(Optional.of(HoldTrial.NAME));
+  }
+
+  /** Returns the same clusters under a steady load, with syncs as slow as those of a hard disk. */
+  Scope withoutHolds() {
+    var slow = List.of(RequiredFault.parse(SLOW_DISKS, false));
+    return new Scope(
+        entry,
+        Optional.of("durability"),
+        system,
+        topology,
+        flush,
+        runtimes,
+        properties,
+        size,
+        slow);
   }
 
   /** Reads the key {@code system}. Checks the family alone: the versions are not known here. */

@@ -22,12 +22,12 @@ conformance:
 controls: GENERATED
 
 # The defects of Apache RocketMQ that these rules can meet, and the most that each may cost one run.
+# Each missing message also needs a measured fact, such as that the log still holds it.
 # 'ordeal help findings ID' explains one. Delete its line when your build has fixed it.
 known:
   - {finding: separated-master, messages: 200, anomalies: 200}
   - {finding: dledger-unsynced, messages: 200, anomalies: 20000}
   - {finding: failed-sync, anomalies: 200}
-  - {finding: truncated-synced, messages: 200}
   - {finding: delivered-unsynced, anomalies: 50}
   - {finding: unsynced-retries, anomalies: 10}
   - {finding: timer-loop, anomalies: 500}

@@ -12,8 +12,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.HistogramLogWriter;
@@ -75,7 +77,14 @@ final class FakeRun {
 
   /** A gate that believes the results that this class writes. */
   static Gate gate() {
-    return new Gate(RunDirectory::readResults, TODAY, new Gate.Named(null, null, _ -> ""));
+    return new Gate(
+        FakeRun.believing(RunDirectory::readResults), TODAY, new Gate.Named(null, null, _ -> ""));
+  }
+
+  /** Returns a judge for which each missing message has the fact that its label needs. */
+  static Function<StoredRun, JudgedRun> believing(Function<RunDirectory, Results> results) {
+    return run ->
+        new JudgedRun(run, results.apply(new RunDirectory(run.path())), Map.of(), Optional.empty());
   }
 
   static final Hit LEADER = new Hit("n0", "g0", NodeRole.LEADER);

@@ -51,7 +51,7 @@ class FirstPolicyTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"reference, 4, 1", "rocketmq:5.5.1, 10, 2", "rocketmq:4.9.7, 8, 1"})
+  @CsvSource({"reference, 4, 1", "rocketmq:5.5.1, 11, 2", "rocketmq:4.9.7, 9, 1"})
   void shouldAskForEveryPartThatASystemCanHave(String system, int tables, int controls)
       throws IOException {
     String policy = FirstPolicy.of(system);
@@ -131,5 +131,30 @@ class FirstPolicyTest {
                   .containsAllEntriesOf(properties)
                   .doesNotContainKeys("inSyncReplicas", "allAckInSyncStateSet");
             });
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "5.5.1, short-queues, recheckReputOffsetFromCq, linearizable-async, true",
+    "5.5.1, short-queues, recheckReputOffsetFromCq, acks-dledger-sync, true",
+    "5.5.1, timer-loop, timerWheelSnapshotFlush, all-messages, true",
+    "5.3.3, timer-loop, timerWheelSnapshotFlush, all-messages, false"
+  })
+  void shouldAvoidADefectIfTheReleaseHasItsRemedy(
+      String release, String id, String remedy, String rule, boolean avoided) throws IOException {
+    String system = "rocketmq:" + release;
+    String policy = FirstPolicy.of(system);
+
+    assertThat(runs(decide(policy, system, "aa11", rule)))
+        .extracting(run -> run.cluster().properties().containsKey(remedy))
+        .containsOnly(avoided);
+    assertThat(policy.contains("finding: " + id)).isNotEqualTo(avoided);
+  }
+
+  @Test
+  void shouldAddNoRemedyToTheUsersFiles() {
+    assertThat(FirstPolicy.like(APACHE, Servers.of(Topology.DLEDGER, Flush.SYNC), List.of()))
+        .contains("finding: short-queues")
+        .doesNotContain("recheckReputOffsetFromCq");
   }
 }

@@ -130,7 +130,10 @@ class KnownFindingsTest {
 
   private GateResult decide(String policy, LocalDate today) throws IOException {
     Path file = Files.writeString(directory.resolve("policy.yaml"), policy);
-    return new Gate(RunDirectory::readResults, today, new Gate.Named(null, null, _ -> ""))
+    return new Gate(
+            FakeRun.believing(RunDirectory::readResults),
+            today,
+            new Gate.Named(null, null, _ -> ""))
         .decide(file, List.of(directory), List.of(), List.of());
   }
 

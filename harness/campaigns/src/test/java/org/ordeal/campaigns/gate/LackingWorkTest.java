@@ -47,7 +47,7 @@ class LackingWorkTest {
   private GateResult decide(String policy, @Nullable String baseline) throws IOException {
     Path file = Files.writeString(store.resolve("policy.yaml"), policy);
     var named = new Gate.Named("reference", baseline, name -> name.equals(OLD) ? "bb22" : "aa11");
-    return new Gate(RunDirectory::readResults, FakeRun.TODAY, named)
+    return new Gate(FakeRun.believing(RunDirectory::readResults), FakeRun.TODAY, named)
         .decide(file, Gate.hasResults(store) ? List.of(store) : List.of(), List.of(), List.of());
   }
 
@@ -242,7 +242,10 @@ class LackingWorkTest {
     new FakeRun().seed(2).system("dist:rejected", "cc33", LATER).lost(5, 1).writeTo(kept);
     Path policy = Files.writeString(store.resolve("policy.yaml"), KILLS);
     Gate gate =
-        new Gate(RunDirectory::readResults, FakeRun.TODAY, new Gate.Named(null, null, _ -> ""));
+        new Gate(
+            FakeRun.believing(RunDirectory::readResults),
+            FakeRun.TODAY,
+            new Gate.Named(null, null, _ -> ""));
 
     assertThatThrownBy(() -> gate.decide(policy, List.of(store), List.of(kept), List.of()))
         .hasMessageContaining("must be one build");
@@ -296,7 +299,10 @@ class LackingWorkTest {
         Files.writeString(
             store.resolve("policy.yaml"), "promises: [{}]\nconformance: [{areas: [reply]}]");
     Gate gate =
-        new Gate(RunDirectory::readResults, FakeRun.TODAY, new Gate.Named(null, null, _ -> ""));
+        new Gate(
+            FakeRun.believing(RunDirectory::readResults),
+            FakeRun.TODAY,
+            new Gate.Named(null, null, _ -> ""));
 
     assertThat(gate.decide(policy, List.of(store), List.of(), List.of()).open()).isEqualTo(open);
   }

@@ -155,7 +155,7 @@ class StoredRunsTest {
     Documents.save(scratch.resolve("results.json"), results);
     Gate gate =
         new Gate(
-            _ -> new RunDirectory(scratch).readResults(),
+            FakeRun.believing(_ -> new RunDirectory(scratch).readResults()),
             FakeRun.TODAY,
             new Gate.Named(null, null, _ -> ""));
 
@@ -185,7 +185,7 @@ class StoredRunsTest {
     Files.write(scratch.resolve("history.jsonl"), lines);
     Gate gate =
         new Gate(
-            _ -> Judge.of(new RunDirectory(run)).judge(CheckBudget.standard()),
+            FakeRun.believing(_ -> Judge.of(new RunDirectory(run)).judge(CheckBudget.standard())),
             FakeRun.TODAY,
             new Gate.Named(null, null, _ -> ""));
 

@@ -11,7 +11,11 @@ import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.ordeal.history.NodeKind;
 import org.ordeal.history.Results;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.UsageException;
@@ -194,5 +198,15 @@ public record RunDirectory(Path path) {
   /** Reads {@code results.json}. */
   public Results readResults() {
     return Documents.read(results(), Results.class);
+  }
+
+  /** Returns the {@link #durabilityLog} of each broker, whether or not the file exists. */
+  public Map<String, Path> durabilityLogs() {
+    var cluster = info().spec().cluster();
+    Map<String, Path> logs = new TreeMap<>();
+    IntStream.range(0, cluster.groups() * cluster.groupSize())
+        .mapToObj(NodeKind.BROKER::node)
+        .forEach(broker -> logs.put(broker, durabilityLog(broker)));
+    return logs;
   }
 }

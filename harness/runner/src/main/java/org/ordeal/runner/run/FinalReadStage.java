@@ -17,6 +17,7 @@ import org.ordeal.checks.CheckBudget;
 import org.ordeal.cluster.ClusterNode;
 import org.ordeal.cluster.RunningCluster;
 import org.ordeal.faults.NodeState;
+import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.Operation;
 import org.ordeal.history.Results;
@@ -34,6 +35,7 @@ import org.ordeal.runner.run.Recovery.RecoveryResult;
 import org.ordeal.verdict.Rounds;
 import org.ordeal.verdict.WorkloadChecks;
 import org.ordeal.verdict.evidence.MissingMessages;
+import org.ordeal.verdict.findings.KnownDefects;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Reply.ReadResult;
 import org.ordeal.workloads.control.Request;
@@ -177,15 +179,14 @@ record FinalReadStage(
     }
     WorkloadChecks checks = new WorkloadChecks(plan.workload().checks(), context.checks());
     History history = facts.history(startMillis).only(_ -> true);
+    Set<String> missing = MissingMessages.in(history).values();
     Collection<CheckResult> results =
-        MissingMessages.in(history).values().isEmpty()
-            ? List.of()
-            : checks.judge(history, CheckBudget.standard()).values();
+        missing.isEmpty() ? List.of() : checks.judge(history, CheckBudget.standard()).values();
     if (results.stream().anyMatch(WorkloadChecks::missesMessages)) {
       progress.detail(
           "Acknowledged messages are missing: looking into the brokers' files, restarting the brokers"
               + " and reading once more, since what is on disk and not readable is not lost.");
-      searchFiles(history);
+      searchFiles(missing);
       recovery.restartBrokers(false); // consumers still run, and a kill would be a fault to them
       RecoveryResult back = recovery.await(timeout);
       facts.recovered(back);
@@ -193,7 +194,7 @@ record FinalReadStage(
       return;
     }
     if (results.stream().anyMatch(WorkloadChecks::missesDeliveries)) {
-      searchFiles(history);
+      searchFiles(missing);
     }
     if (inspects && plan.timetable().rounds().stream().noneMatch(FaultRound::hidesDamage)) {
       killAndReadAgain(recovery, timeout);
@@ -213,6 +214,7 @@ record FinalReadStage(
     facts.recovered(recovery.await(timeout));
     if (facts.unrecovered().isEmpty()) {
       facts.finalReadEnded(read(layout, true));
+      searchFiles(goneAfterRestart());
     }
     if (facts.unrecovered().isEmpty()) {
       inspect(Part.IDLE_STATE);
@@ -220,9 +222,19 @@ record FinalReadStage(
     facts.unrecoveredSince("This showed when all brokers were restarted after the final read.");
   }
 
+  /** Returns what a broker no longer serves, if a known defect may only have hidden it. */
+  private Set<String> goneAfterRestart() throws IOException {
+    boolean mayHide =
+        KnownDefects.of(plan.traits(), plan.configuration()).stream()
+            .flatMap(defect -> defect.signatures().runs().stream())
+            .anyMatch(signature -> signature.anomalies().contains(AnomalyKind.GONE_AFTER_RESTART));
+    return mayHide
+        ? MissingMessages.afterRestart(facts.history(startMillis).only(_ -> true)).values()
+        : Set.of();
+  }
+
   /** Searches the brokers' files for missing messages, as evidence beside the final read. */
-  private void searchFiles(History history) throws IOException {
-    Set<String> missing = MissingMessages.in(history).values();
+  private void searchFiles(Set<String> missing) {
     if (missing.isEmpty()) {
       return;
     }

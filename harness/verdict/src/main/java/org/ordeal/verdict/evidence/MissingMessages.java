@@ -1,12 +1,16 @@
 package org.ordeal.verdict.evidence;
 
 import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.ordeal.history.format.HistorySource;
 import org.ordeal.history.typed.History;
 import org.ordeal.history.typed.IndexedMessage;
 import org.ordeal.history.typed.Op;
+import org.ordeal.history.typed.Op.ScanOp;
 import org.ordeal.history.typed.Op.TransactionDecision;
 
 /** The messages that a history acknowledges and no final read returned. */
@@ -24,5 +28,19 @@ public record MissingMessages(Set<String> values) {
       }
     }
     return missing;
+  }
+
+  /** Returns the messages that a broker served in the final read, and not after its restart. */
+  public static MissingMessages afterRestart(History history) {
+    Map<List<String>, String> gone = new HashMap<>();
+    history
+        .ok(ScanOp.class)
+        .flatMap(scan -> scan.sightings().stream())
+        .forEach(
+            seen -> {
+              String value = seen.message().value();
+              gone.compute(List.of(seen.node(), value), (_, _) -> seen.isFinal() ? value : null);
+            });
+    return new MissingMessages(new TreeSet<>(gone.values()));
   }
 }

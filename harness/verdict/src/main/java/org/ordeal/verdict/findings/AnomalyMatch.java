@@ -35,20 +35,29 @@ public record AnomalyMatch(
     @Nullable Pattern log) {
 
   boolean matches(AnomalyKind kind, AnomalyDetails fields) {
+
+    return is(anomaly, kind)
+        && is(stage, fields.stage())
+        && is(observed, fields.observed())
+        && is(metadata, fields.metadata())
+        && is(awaited, fields.awaited())
+        && is(misplaced, fields.misplaced())
+        && is(offset, fields.offset())
+        && is(exitCode, fields.exitCode())
+        && meetsBounds(fields);
+  }
+
+  private static <T> boolean is(@Nullable T wanted, @Nullable T found) {
+    return wanted == null || wanted.equals(found);
+  }
+
+  private boolean meetsBounds(AnomalyDetails fields) {
     Long early = fields.earlyMillis();
     List<String> parts = fields.damagedParts();
-    return (anomaly == null || anomaly == kind)
-        && (stage == null || stage == fields.stage())
-        && (observed == null || observed == fields.observed())
-        && (metadata == null || metadata == fields.metadata())
-        && (awaited == null || awaited == fields.awaited())
-        && (consumer == null || fields.isConsumer(consumer))
-        && (misplaced == null || misplaced == fields.misplaced())
+    return (consumer == null || fields.isConsumer(consumer))
         && (damaged == null
             || (!parts.isEmpty() && parts.stream().allMatch(damaged.asMatchPredicate())))
         && (maxEarlyMillis == null || (early != null && early <= maxEarlyMillis))
-        && (offset == null || offset.equals(fields.offset()))
-        && (exitCode == null || exitCode.equals(fields.exitCode()))
         && (log == null || (fields.logLine() != null && log.matcher(fields.logLine()).find()));
   }
 }

@@ -1,6 +1,7 @@
 package org.ordeal.verdict.findings;
 
 import java.lang.module.ModuleDescriptor.Version;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -19,6 +20,7 @@ import org.ordeal.verdict.guarantee.FaultImpact;
  *
  * @param id never changes: policies name it, and it is the anchor in {@code docs/findings.md}
  * @param title one clause, without a full stop
+ * @param fact must be measured for each missing message before a gate accepts it as this defect
  */
 public record KnownDefect(
     String id,
@@ -27,8 +29,27 @@ public record KnownDefect(
     Releases releases,
     DefectScope configuration,
     Signatures signatures,
+    MessageFact fact,
     Remedy remedy,
     Analysis analysis) {
+
+  public KnownDefect {
+    fact = fact == null ? MessageFact.NONE : fact;
+  }
+
+  /** A fact that a run can measure for a single missing message. */
+  public enum MessageFact {
+    NONE("this defect is the cause"),
+    ON_NO_DISK("no disk had the message"),
+    IN_LOG("the log still holds the message"),
+    MASTER_CUT_OFF("the master was cut off from all replicas until its timeout");
+
+    public final String clause;
+
+    MessageFact(String clause) {
+      this.clause = clause;
+    }
+  }
 
   /**
    * The releases that have a defect.
@@ -72,6 +93,7 @@ public record KnownDefect(
    * @param topologies null for all
    * @param flush null for both modes
    * @param on a property that must be true; null for none
+   * @param unless each of these properties turns the defective component off
    * @param losesTo the faults under which the defect takes acknowledged messages
    * @param survives one of these faults that a topology makes up for by a fail-over
    * @param repaired by topology: the first release without the defect, where others still have it
@@ -80,11 +102,13 @@ public record KnownDefect(
       @Nullable Set<Topology> topologies,
       @Nullable Flush flush,
       @Nullable String on,
+      Map<String, String> unless,
       Set<FaultImpact> losesTo,
       Map<Topology, FaultImpact> survives,
       Map<Topology, String> repaired) {
 
     public DefectScope {
+      unless = unless == null ? Map.of() : Map.copyOf(unless);
       losesTo = losesTo == null ? Set.of() : Set.copyOf(losesTo);
       repaired = repaired == null ? Map.of() : Map.copyOf(repaired);
       survives = survives == null ? Map.of() : Map.copyOf(survives);
@@ -93,7 +117,8 @@ public record KnownDefect(
     boolean contains(Configuration other) {
       return (topologies == null || topologies.contains(other.topology()))
           && (flush == null || flush == other.flush())
-          && (on == null || other.on(on));
+          && (on == null || other.on(on))
+          && Collections.disjoint(unless.entrySet(), other.properties().entrySet());
     }
   }
 

@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -36,8 +37,8 @@ import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.NodeFile;
 
 /**
- * The ways in which a defect shows. One signature must fit with all its conditions; a condition
- * that is null always holds. Immutable.
+ * The ways in which a defect shows. They give a label, and open no gate. One signature must fit
+ * with all its conditions; a condition that is null always holds. Immutable.
  */
 public record Signatures(List<RunFailure> runs, List<ImageFailure> images) {
 
@@ -69,10 +70,7 @@ public record Signatures(List<RunFailure> runs, List<ImageFailure> images) {
    * @param most the most occurrences that the defect explains
    * @param mostPercent the same, in percent of the acknowledged messages
    * @param keepsSynced whether a master with SYNC_FLUSH must still have all that it acknowledged
-   * @param cutsLog whether the missing messages must be the newest of their log, and not all
-   * @param shadowed whether each missing message must have got the offset of an older message
-   * @param tearsEntry whether a boundary of sectors must lie before or in the tag of the message's
-   *     entry in its queue
+   * @param message the kind of message to which the defect is limited
    */
   public record RunFailure(
       Set<AnomalyKind> anomalies,
@@ -88,18 +86,9 @@ public record Signatures(List<RunFailure> runs, List<ImageFailure> images) {
       @Nullable Integer most,
       @Nullable Integer mostPercent,
       boolean keepsSynced,
-      boolean cutsLog,
-      boolean shadowed,
-      boolean tearsEntry) {
+      @Nullable AffectedMessage message) {
 
     private static final ZoneOffset LOG_ZONE = ZoneOffset.ofHours(8);
-
-    private static final int SECTOR_BYTES = 512;
-
-    /** An entry of a queue has a position (8 bytes), a size (4) and the hash of a tag (8). */
-    private static final int ENTRY_BYTES = 20;
-
-    private static final int TAG_POSITION = 12;
 
     /** Returns whether a failure has the symptom, and its run the kind of fault and the trace. */
     boolean resembles(Failure failure, Results results, Recognizer run) {
@@ -152,45 +141,25 @@ public record Signatures(List<RunFailure> runs, List<ImageFailure> images) {
      */
     Optional<Incident> match(Incident one, Recognizer run) {
       AnomalyDetails details = one.anomaly().details();
-      // The place of a held or unacknowledged message in the log is not known.
-      String newest = Incident.LogPart.NEWEST.label();
       boolean fits =
           anomalies.contains(one.kind())
               && (check == null || check.equals(one.check()))
               && (match == null || match.stream().anyMatch(way -> way.matches(one.kind(), details)))
-              && (!cutsLog
-                  || one.facts().getOrDefault(Incident.Aspect.LOG_PART, newest).equals(newest))
-              && (!shadowed || one.isIn(Incident.LogPart.SHADOWED))
-              && (!tearsEntry || isTorn(details.offset(), run))
+              && (message == null || message.fits(one, run.info()))
               && (trace == null || isTraced(trace, one, run));
-      return Optional.of(one)
-          .filter(_ -> fits)
-          .flatMap(
-              _ ->
-                  fault == null || fault.needsNone(one, run)
-                      ? Optional.of(one)
-                      : fault.cause(one, run).map(one::blaming));
+      if (!fits) {
+        return Optional.empty();
+      }
+      return fault == null || fault.needsNone(one, run)
+          ? Optional.of(one)
+          : fault.cause(one, run).map(one::blaming);
     }
 
     /**
      * Returns whether the anomaly is itself the defect, so that no occurrence needs more evidence.
      */
     boolean fitsAny() {
-      return check == null
-          && match == null
-          && trace == null
-          && fault == null
-          && !cutsLog
-          && !shadowed
-          && !tearsEntry;
-    }
-
-    private static boolean isTorn(@Nullable Long offset, Recognizer run) {
-      int fileBytes = run.info().configuration().number("mappedFileSizeConsumeQueue", 6_000_000);
-      long entries = Math.max(1, Math.ceilDiv(fileBytes, ENTRY_BYTES));
-      long toBoundary =
-          offset == null ? 0 : SECTOR_BYTES - offset % entries * ENTRY_BYTES % SECTOR_BYTES;
-      return TAG_POSITION <= toBoundary && toBoundary < ENTRY_BYTES;
+      return Stream.of(check, match, trace, fault, message).allMatch(Objects::isNull);
     }
 
     private boolean isTraced(Pattern sought, Incident one, Recognizer run) {
@@ -199,7 +168,7 @@ public record Signatures(List<RunFailure> runs, List<ImageFailure> images) {
         boolean own =
             one.kind() == AnomalyKind.NOT_SERVING || one.kind() == AnomalyKind.GONE_AFTER_RESTART;
         String master =
-            one.kind() == AnomalyKind.LOST || shadowed
+            one.kind() == AnomalyKind.LOST || message == AffectedMessage.SHADOWED
                 ? one.facts().get(Incident.Aspect.NODE)
                 : null;
         return tracedNodes(run)
@@ -381,27 +350,31 @@ public record Signatures(List<RunFailure> runs, List<ImageFailure> images) {
 
     boolean acted(FaultProof proof, Recognizer run) {
       FaultRecord fault = run.fault(proof);
-      long brokers = proof.nodes().stream().filter(hit -> hit.role() != NodeRole.NO_BROKER).count();
       return fault.acted()
           && effects.stream().anyMatch(fault.traits().effects()::contains)
           && (fact == null || !fault.seen(fact).isEmpty())
           && (afterKillSeconds == null
               || followsKill(fault, SECONDS.toNanos(afterKillSeconds), run))
-          && switch (hits) {
-            case BROKER -> brokers > 0;
-            case LEADER -> proof.hitLeader();
-            // Roles are those at the start of a fault, when a group may have had no leader.
-            case FAIL_OVER ->
-                proof.failedOver()
-                    || (proof.leaderChanged()
-                        && fault.traits().has(IN_TURN)
-                        && brokers >= proof.groupSize());
-            case MAJORITY ->
-                proof.groupSize() > 1
-                    && brokers > 0
-                    && 2 * (brokers + cutOff(proof, run)) > proof.groupSize();
-            case GROUP -> brokers > 0 && brokers >= proof.groupSize();
-          };
+          && hitEnough(proof, run);
+    }
+
+    private boolean hitEnough(FaultProof proof, Recognizer run) {
+      long brokers = proof.nodes().stream().filter(hit -> hit.role() != NodeRole.NO_BROKER).count();
+      return switch (hits) {
+        case BROKER -> brokers > 0;
+        case LEADER -> proof.hitLeader();
+        // Roles are those at the start of a fault, when a group may have had no leader.
+        case FAIL_OVER ->
+            proof.failedOver()
+                || (proof.leaderChanged()
+                    && run.fault(proof).traits().has(IN_TURN)
+                    && brokers >= proof.groupSize());
+        case MAJORITY ->
+            proof.groupSize() > 1
+                && brokers > 0
+                && 2 * (brokers + cutOff(proof, run)) > proof.groupSize();
+        case GROUP -> brokers > 0 && brokers >= proof.groupSize();
+      };
     }
 
     private static boolean followsKill(FaultRecord fault, long nanos, Recognizer run) {

@@ -20,11 +20,12 @@
       - anomalies: [lost] # no slave is dropped before a timeout, or before its link is closed
         trace: 'Error happen when change SyncStateSet.* newSyncStateSet:\[\d+]'
         fault: {effects: [cuts-network], hits: FAIL_OVER, afterSeconds: 10}
-        cutsLog: true
+        message: NEWEST
       - anomalies: [consumed-then-lost, truncated, inconsistent-offset] # alone, it also delivers at once
         most: 5
         trace: 'Error happen when change SyncStateSet.* newSyncStateSet:\[\d+]'
         fault: {effects: [cuts-network, silences], hits: FAIL_OVER, sinceSeconds: 10}
+  fact: MASTER_CUT_OFF
   remedy:
     text: No setting is known to prevent it. minInSyncReplicas=2 limits the loss to the sends in flight.
     properties: {minInSyncReplicas: "2"}
@@ -82,7 +83,7 @@
     runs:
       - anomalies: [lost, consumed-then-lost]
         fault: {effects: [drops-unsynced, reboots-when-healed], hits: GROUP, sinceSeconds: 10}
-        cutsLog: true
+        message: NEWEST
       - anomalies: [not-durable]
       - anomalies: [acknowledged-under-hold]
         match: [{awaited: own-disk}, {awaited: replica-disk}]
@@ -92,6 +93,7 @@
         file: dledger-\w+/(data|index)/\d+
       - anomalies: [not-durable]
         lacks: []
+  fact: ON_NO_DISK
   remedy:
     text: No remedy is known. Give each broker its own power supply.
   analysis:
@@ -140,7 +142,7 @@
     runs:
       - anomalies: [lost]
         fault: {effects: [drops-unsynced], hits: MAJORITY, sinceSeconds: 10}
-        cutsLog: true
+        message: NEWEST
   remedy:
     text: No remedy is known. Do not restart a broker after a power loss while another is unreachable.
   analysis:
@@ -181,7 +183,7 @@
     runs:
       - anomalies: [lost]
         fault: {effects: [loses-disk], hits: MAJORITY, sinceSeconds: 1}
-        cutsLog: true
+        message: NEWEST
   remedy:
     text: No remedy is known. Start a broker with an empty disk only while the other brokers have a leader.
   analysis:
@@ -226,7 +228,7 @@
     runs:
       - anomalies: [lost]
         fault: {effects: [drops-unsynced], hits: GROUP, sinceSeconds: 10}
-        cutsLog: true
+        message: NEWEST
   remedy:
     text: No remedy is known. Give each broker its own power supply.
   analysis:
@@ -275,6 +277,7 @@
       - anomalies: [acknowledged-under-hold] # older releases do not even try the sync again
         match: [{observed: sync-failed}]
         repaired: 5.4.0
+  fact: ON_NO_DISK
   remedy:
     text: From 5.4.0, set enableRunningFlagsInFlush=true and writeWithoutMmap=true. The broker then refuses writes after the error.
     properties: {enableRunningFlagsInFlush: "true", writeWithoutMmap: "true"}
@@ -313,23 +316,73 @@
       upstream: "#2706（2021 年）、#3129 和 #5235 报告了该错误被忽略。修复 #3382 和 #4306 未被合并。"
       repair: 任何一次刷盘失败后都把存储设为只读，不论异常类型和配置。这样修改后，该发现的命令运行一次并通过：Broker 在机器重启之前一直拒绝发送，626 条已确认的消息无一丢失。
 
+- id: dropped-pops
+  title: A popped message never comes again if the master refuses writes
+  assessment:
+    harm: UNDELIVERED
+    likelihood: OCCASIONAL
+    needs: The master refuses writes when a retry is due, for example because both slaves are down.
+    guarantee: &at-least-once Every message is delivered at least once (docs/en/Feature.md, section 5).
+    status: UNREPORTED
+    upstream: "#10985 reports a similar loss after a failed read."
+  releases: {since: 5.1.0, seen: [5.5.1]}
+  configuration: {}
+  signatures:
+    runs:
+      - anomalies: [never-delivered]
+        match: [{stage: retry}, {stage: first-delivery}]
+        most: 200
+        trace: 'revive error, msg is.*?%RETRY%(?<group>[^_+]+).*?ordeal:(?<message>[^:]+):'
+  fact: IN_LOG
+  remedy:
+    text: No remedy is proven. With minInSyncReplicas=2, never stop both slaves at once.
+    trial: popConsumerKVServiceEnable=true, with popConsumerKVServiceInit=true, avoided the defect in one run. The master refused a retry 31 times and scheduled it again each time, and the run passed. That service keeps its state in a local RocksDB. Our one run with a fail-over lost no retry, but was `unknown` because the machine was too busy.
+  analysis:
+    effect: A POP consumer does not acknowledge a message, and the invisible time ends while the master has too few slaves. The consumer group never gets the message again.
+    cause: The store refuses the write to the retry topic. `PopReviveService.rePutCK` then writes a checkpoint in order to try again later, and ignores that the store refuses this write too.
+    seen: One run dropped 37 retries.
+    run:
+      system: rocketmq:5.5.1
+      cluster: {topology: controller, nameServers: 1, properties: {allAckInSyncStateSet: "true", minInSyncReplicas: "2"}}
+      load: {clients: 1, rate: 10, timeMillis: 40000}
+    diagram: |
+      Master-xLog: retry, refused
+      Master-xLog: try later, refused
+      Note over Master: counts it as done
+    chinese:
+      title: Master 拒绝写入时，已 Pop 的消息不再重投
+      effect: 消息的不可见时间在 Master 的 Slave 不足时结束。其消费组再也收不到它。
+      cause: 重试消息的写入被拒绝。`PopReviveService.rePutCK` 忽略了自己的写入同样被拒绝。
+      seen: 一次运行丢弃了 37 次重试。
+      remedy: 尚无经过验证的对策。设置 minInSyncReplicas=2 时，切勿同时停止两个 Slave。
+      needs: 重试到期时 Master 拒绝写入，例如两个 Slave 都已宕机。
+      guarantee: &at-least-once-zh 每条消息至少投递一次（docs/en/Feature.md 第 5 节）。
+      upstream: "#10985 报告了读取失败后的类似丢失。"
+      trial: popConsumerKVServiceEnable=true（同时设置 popConsumerKVServiceInit=true）在一次运行中避免了该缺陷。Master 拒绝了 31 次重试，每次都重新排期，该运行通过。该服务把状态保存在本地 RocksDB 中。唯一一次带故障切换的运行没有丢失重试，但因机器过忙，结论为 `unknown`。
+
 - id: dropped-timers
   title: Timers are dropped while the disk is nearly full
   assessment:
     harm: UNDELIVERED
     likelihood: OCCASIONAL
     needs: The master's disk is more than 90 % full.
-    guarantee: &at-least-once Every message is delivered at least once (docs/en/Feature.md, section 5).
+    guarantee: *at-least-once
     status: DELIBERATE
     upstream: "#8980 added the limit, with a setting that turns it off."
   releases: {since: 5.3.2, seen: [5.5.1]}
-  configuration: {}
+  configuration: {unless: {timerWheelEnable: "false"}}
   signatures:
     runs:
       - anomalies: [never-delivered]
         check: delay
+        message: TIMER
         match: [{observed: only-in-log}]
         fault: {effects: [stops-writes], hits: LEADER}
+      - anomalies: [never-delivered]
+        message: TIMER
+        match: [{stage: retry}]
+        fault: {effects: [stops-writes], hits: LEADER, withinSeconds: 10} # our longest invisible time
+  fact: IN_LOG
   remedy:
     text: Set timerEnableRetryUntilSuccess=true.
     properties: {timerEnableRetryUntilSuccess: "true"}
@@ -337,7 +390,7 @@
     trial: With it, one run delivered all 1,097 timers.
   analysis:
     effect: A broker whose disk is over 90 % full never delivers the timers that come due.
-    cause: Since apache/rocketmq#8980, `TimerMessageStore` gives up after three tries.
+    cause: Since apache/rocketmq#8980, `TimerMessageStore` gives up after three tries. The checkpoint of a pop is a timer too (`PopMessageProcessor.buildCkMsg`), so a popped message that was not acknowledged may never come again.
     seen: Each of two runs dropped 26 timers.
     run:
       system: rocketmq:5.5.1
@@ -350,12 +403,12 @@
     chinese:
       title: 磁盘将满时定时消息被丢弃
       effect: 磁盘使用率超过 90 % 时，到期的定时消息永远不会投递。
-      cause: 自 apache/rocketmq#8980 起，`TimerMessageStore` 重试三次后就放弃。
+      cause: 自 apache/rocketmq#8980 起，`TimerMessageStore` 重试三次后就放弃。Pop 的检查点也是定时消息（`PopMessageProcessor.buildCkMsg`），因此已 Pop 但未确认的消息可能不再投递。
       seen: 两次运行各丢弃了 26 条。
       remedy: 设置 timerEnableRetryUntilSuccess=true。
       trial: 一次运行投递了全部 1,097 条。
       needs: Master 的磁盘使用率超过 90 %。
-      guarantee: &at-least-once-zh 每条消息至少投递一次（docs/en/Feature.md 第 5 节）。
+      guarantee: *at-least-once-zh
       upstream: "#8980 加入了该限制，以及关闭它的配置项。"
 
 - id: early-timers
@@ -372,6 +425,7 @@
     runs:
       - anomalies: [early-delivery]
         check: delay
+        message: TIMER
         match: [{maxEarlyMillis: 1999}]
   remedy:
     text: No remedy is known. Keep the default timer store.
@@ -406,13 +460,18 @@
     status: REPORTED
     upstream: "#9735 says that the wheel cannot be recovered reliably, and added the remedy. We found no report of the endless loop."
   releases: {since: 5.0.0, seen: [5.5.1]}
-  configuration: {}
+  configuration: {unless: {timerWheelEnable: "false"}}
   signatures:
     runs:
-      - anomalies: [never-delivered, late-delivery, not-serving]
-        match: [{stage: timer}, {anomaly: never-delivered, stage: retry}, {observed: process-ended}]
-        trace: dequeue_read_timerlog\S+ \S+ num:\d{7}
+      - anomalies: [never-delivered]
+        message: TIMER
+        trace: &long-slot dequeue_read_timerlog\S+ \S+ num:\d{7}
         fault: {effects: [drops-unsynced], hits: BROKER, lasts: true}
+      - anomalies: [not-serving]
+        match: [{observed: process-ended}]
+        trace: *long-slot
+        fault: {effects: [drops-unsynced], hits: BROKER, lasts: true}
+  fact: IN_LOG
   remedy:
     text: From 5.4.0, set timerWheelSnapshotFlush=true beforehand.
     properties: {timerWheelSnapshotFlush: "true"}
@@ -442,49 +501,6 @@
       guarantee: *at-least-once-zh
       upstream: "#9735 指出时间轮无法可靠恢复，并加入了对策。我们没有找到关于死循环的报告。"
 
-- id: dropped-pops
-  title: A popped message never comes again if the master refuses writes
-  assessment:
-    harm: UNDELIVERED
-    likelihood: OCCASIONAL
-    needs: The master refuses writes when a retry is due, for example because both slaves are down.
-    guarantee: *at-least-once
-    status: UNREPORTED
-    upstream: "#10985 reports a similar loss after a failed read."
-  releases: {since: 5.1.0, seen: [5.5.1]}
-  configuration: {}
-  signatures:
-    runs:
-      - anomalies: [never-delivered]
-        match: [{stage: retry}, {stage: first-delivery}]
-        most: 200
-        trace: 'revive error, msg is.*?%RETRY%(?<group>[^_+]+).*?ordeal:(?<message>[^:]+):'
-  remedy:
-    text: No remedy is proven. With minInSyncReplicas=2, never stop both slaves at once.
-    trial: popConsumerKVServiceEnable=true, with popConsumerKVServiceInit=true, avoided the defect in one run. The master refused a retry 31 times and scheduled it again each time, and the run passed. That service keeps its state in a local RocksDB. Our one run with a fail-over lost no retry, but was `unknown` because the machine was too busy.
-  analysis:
-    effect: A POP consumer does not acknowledge a message, and the invisible time ends while the master has too few slaves. The consumer group never gets the message again.
-    cause: The store refuses the write to the retry topic. `PopReviveService.rePutCK` then writes a checkpoint in order to try again later, and ignores that the store refuses this write too.
-    seen: One run dropped 37 retries.
-    run:
-      system: rocketmq:5.5.1
-      cluster: {topology: controller, nameServers: 1, properties: {allAckInSyncStateSet: "true", minInSyncReplicas: "2"}}
-      load: {clients: 1, rate: 10, timeMillis: 40000}
-    diagram: |
-      Master-xLog: retry, refused
-      Master-xLog: try later, refused
-      Note over Master: counts it as done
-    chinese:
-      title: Master 拒绝写入时，已 Pop 的消息不再重投
-      effect: 消息的不可见时间在 Master 的 Slave 不足时结束。其消费组再也收不到它。
-      cause: 重试消息的写入被拒绝。`PopReviveService.rePutCK` 忽略了自己的写入同样被拒绝。
-      seen: 一次运行丢弃了 37 次重试。
-      remedy: 尚无经过验证的对策。设置 minInSyncReplicas=2 时，切勿同时停止两个 Slave。
-      needs: 重试到期时 Master 拒绝写入，例如两个 Slave 都已宕机。
-      guarantee: *at-least-once-zh
-      upstream: "#10985 报告了读取失败后的类似丢失。"
-      trial: popConsumerKVServiceEnable=true（同时设置 popConsumerKVServiceInit=true）在一次运行中避免了该缺陷。Master 拒绝了 31 次重试，每次都重新排期，该运行通过。该服务把状态保存在本地 RocksDB 中。唯一一次带故障切换的运行没有丢失重试，但因机器过忙，结论为 `unknown`。
-
 - id: unsynced-retries
   title: A power loss or a fail-over drops the retry of a failed message
   assessment:
@@ -509,6 +525,7 @@
         most: 10
         fault: {effects: [ends-process, cuts-network], hits: FAIL_OVER, withinSeconds: 1}
         trace: 'AutoSwitchHAClient - truncate dirty files to \d+'
+  fact: IN_LOG
   remedy:
     text: No remedy is known.
   analysis:
@@ -551,6 +568,7 @@
         # After a reset of offsets, the two numbers are equal.
         trace: '^(?<time>.{19})\S* WARN \S+ - PULL_OFFSET_MOVED:correction offset.*? groupId=(?<group>[^,]+), requestOffset=(\d+), newOffset=(?!\3,)'
         traceSeconds: -10 # A client repeats a message after 5 s if it could not send it back.
+  fact: IN_LOG
   remedy:
     text: No remedy is known.
   analysis:
@@ -607,6 +625,7 @@
         beside: vanished
         trace: the topic ordeal0 not exist, consumer
         fault: {effects: [fails-syncs], hits: LEADER, lasts: true}
+  fact: IN_LOG
   remedy:
     text: No remedy is known. Keep a copy of store/config.
   analysis:
@@ -648,6 +667,7 @@
         beside: unreadable
         trace: main - \[BUG]logic queue order maybe wrong
         fault: {effects: [drops-unsynced], hits: BROKER, afterKillSeconds: 35, lasts: true}
+  fact: IN_LOG
   remedy:
     text: No remedy is known. By the source, running sync before the start avoids it.
   analysis:
@@ -713,11 +733,11 @@
     guarantee: *crash
     status: UNREPORTED
   releases: {since: 4.1.0, orEarlier: true, seen: [5.5.0, 5.5.1]}
-  configuration: {}
+  configuration: {unless: {storeType: defaultRocksDB}}
   signatures:
     runs:
       - anomalies: [skipped-by-tag]
-        tearsEntry: true
+        message: TORN_ENTRY
         fault: {effects: [drops-unsynced], hits: BROKER, onNode: true}
     images:
       - anomalies: [skipped-by-tag]
@@ -992,9 +1012,10 @@
   signatures:
     runs:
       - anomalies: [unreadable]
-        shadowed: true
+        message: SHADOWED
         trace: Begin handling broker role change term=\d+ role=LEADER currStoreRole=A?SYNC_MASTER
         fault: {effects: [ends-process], hits: BROKER, sinceSeconds: 0}
+  fact: IN_LOG
   remedy:
     text: No remedy is known.
   analysis:
@@ -1102,7 +1123,7 @@
         match: [{observed: short-queue}]
         trace: dledger maxPhyOffsetOfConsumeQueue
       - anomalies: [gone-after-restart]
-        cutsLog: true
+        message: NEWEST
         mostPercent: 35 # 48 bytes are cut for each entry, and no entry has less than 139
         match: [{observed: absent}]
         trace: dledger maxPhyOffsetOfConsumeQueue
@@ -1117,6 +1138,7 @@
         beside: offset-gap
         trace: dledger maxPhyOffsetOfConsumeQueue
         fault: {effects: [ends-process], hits: BROKER}
+  fact: IN_LOG
   remedy:
     text: Set recheckReputOffsetFromCq=true.
     properties: {recheckReputOffsetFromCq: "true"}
@@ -1451,7 +1473,7 @@
     status: UNREPORTED
     upstream: "#678 describes another way in which the checkpoint gets ahead of the queues."
   releases: {since: 4.9.7, orEarlier: true, seen: [5.5.1]}
-  configuration: {}
+  configuration: {unless: {storeType: defaultRocksDB}}
   signatures:
     images:
       - anomalies: [lost]
@@ -1568,7 +1590,7 @@
     status: REPORTED
     upstream: "#3868 (2022) and #8007 report this cause. Both were closed as stale, and so was the fix #8018."
   releases: {since: 4.1.0, orEarlier: true, seen: [5.5.1]}
-  configuration: {}
+  configuration: {unless: {indexFileReadEnable: "false"}}
   signatures:
     runs:
       - anomalies: [not-found-by-key]
@@ -1683,6 +1705,7 @@
         check: ordered-delivery
         trace: create new topic .*%RETRY%ordeal-fifo_
         fault: {effects: [ends-process], hits: GROUP, lasts: true}
+  fact: IN_LOG
   remedy:
     text: No remedy is known.
   analysis:

@@ -1,0 +1,198 @@
+package org.ordeal.campaigns.gate;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.ordeal.campaigns.gate.Gate.GateResult;
+import org.ordeal.history.format.HistorySource;
+import org.ordeal.history.typed.History;
+import org.ordeal.model.store.RunDirectory;
+import org.ordeal.verdict.evidence.MissingMessages;
+
+/** A label opens no gate: real runs of Apache RocketMQ, with and without the measured fact. */
+class MessageFactsTest {
+  private static final Path CASES = Path.of("src/test/resources/org/ordeal/campaigns/gate");
+  private static final Path FINDINGS =
+      Path.of(System.getProperty("ordeal.home"), "harness/verdict/src/test/findings");
+
+  @TempDir private Path run;
+
+  @ParameterizedTest
+  @ValueSource(strings = {"separated-master", "failed-sync"})
+  void shouldFindTheFactOfEachMessageThatTheRealDefectTook(String id) {
+    JudgedRun judged = judge(FINDINGS.resolve(id));
+
+    assertThat(labels(judged)).contains(id);
+    assertThat(judged.results().messages().lost()).isPositive();
+    assertThat(judged.unproven()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      evidence.json | n2->n1 | n2->n0
+      run.json | ("brokerSettings"\\W+) | $1haHousekeepingInterval":"60000","
+      """)
+  void shouldNotAcceptALossOfAMasterThatHadASlaveOrTime(String file, String from, String to)
+      throws IOException {
+    copy(FINDINGS.resolve("separated-master"));
+    edit(file, text -> text.replaceAll(from, to));
+
+    assertThat(judge(run).unproven()).isEqualTo(Map.of("separated-master", 25L));
+  }
+
+  @Test
+  void shouldNotAcceptTheOneLostMessageThatADiskHad() throws IOException {
+    copy(FINDINGS.resolve("failed-sync"));
+    String lost = MissingMessages.in(history()).values().iterator().next();
+    edit("durable/n0.log.gz", log -> "linked 1 x\nstored 1 x 0 9 %s\n".formatted(lost) + log);
+
+    assertThat(judge(run).unproven()).isEqualTo(Map.of("failed-sync", 1L));
+  }
+
+  @Test
+  void shouldNotTakeAMissingRecordForAnEmptyDisk() throws IOException {
+    copy(FINDINGS.resolve("failed-sync"));
+    Files.delete(run.resolve("durable/n0.log.gz"));
+    JudgedRun judged = judge(run);
+
+    assertThat(judged.unproven())
+        .containsEntry("failed-sync", judged.results().messages().lost());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 0, 90", "3, 90, 0", "3, 89, 1", "2, 90, 90"})
+  void shouldAcceptHiddenMessagesOnlyIfEachLogStillHoldsThem(int logs, int found, long unproven)
+      throws IOException {
+    copy(CASES.resolve("recovery-cuts-log"));
+    findInLogs(logs, found);
+
+    assertThat(judge(run).unproven().getOrDefault("short-queues", 0L)).isEqualTo(unproven);
+    assertThat(decide().open()).isEqualTo(unproven == 0);
+  }
+
+  @Test
+  void shouldNotCallACutLogOldBecauseTheBaselineHasTheSameLabel() throws IOException {
+    copy(CASES.resolve("recovery-cuts-log"));
+    JudgedRun cut = judge(run);
+    findInLogs(3, 90);
+    JudgedRun hidden = judge(run);
+
+    assertThat(Regression.of(cut, List.of(cut), List.of(hidden), 1)).isPresent();
+    assertThat(Regression.of(hidden, List.of(hidden), List.of(hidden), 1)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "false, 000ms-, ''",
+    "true, 000ms-, ''",
+    "false, 001ms-, ''",
+    "true, 001ms-, dropped-timers"
+  })
+  void shouldBlameTheTimerStoreOnlyIfItRunsAndHadTheMessages(
+      boolean wheel, String delay, String label) throws IOException {
+    copy(CASES.resolve("delays-called-timers"));
+    edit("run.json", text -> text.replaceAll("(timerWheelEnable\\W+)false", "$1" + wheel));
+    edit("history.jsonl.gz", text -> text.replace("000ms-", delay));
+
+    assertThat(labels(judge(run))).containsOnly(label);
+    assertThat(decide().open()).isEqualTo(!label.isEmpty());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"workload: acknowledgements", "hardened: false"})
+  void shouldMeasureExposureInAnotherRunThanThatOfTheHolds(String key) throws IOException {
+    copy(CASES.resolve("dledger-never-syncs"));
+    edit("policy.yaml", text -> text.replace("workload: acknowledgements", key));
+    GateResult decision = decide();
+
+    assertThat(decision.open()).isFalse();
+    assertThat(decision.lacking().stream().flatMap(work -> Stream.ofNullable(work.run())))
+        .singleElement()
+        .matches(
+            spec ->
+                spec.load().workload().equals("durability") && spec.load().time().toSeconds() > 10);
+  }
+
+  /** Appends what the runner records when it has searched the logs of the first brokers. */
+  private void findInLogs(int brokers, int messages) throws IOException {
+    History history = history();
+    String values =
+        MissingMessages.afterRestart(history).values().stream()
+            .limit(messages)
+            .collect(joining("\",\"", "[\"", "\"]"));
+    var last = history.line(history.positions().max().orElseThrow());
+    StringBuilder lines = new StringBuilder();
+    for (int i = 0; i < 2 * brokers; i++) {
+      lines.append(
+          """
+          {"index":%d,"time":%d,"process":2000000000,"type":"%s","f":"found-in-files",\
+          "value":%s,"key":"ordeal0-g0-0","node":"n%d"}
+          """
+              .formatted(
+                  last.index() + 1 + i,
+                  last.time() + 1 + i,
+                  i % 2 == 0 ? "invoke" : "ok",
+                  i % 2 == 0 ? "null" : values,
+                  i / 2));
+    }
+    edit("history.jsonl.gz", text -> text + lines);
+  }
+
+  private History history() throws IOException {
+    return History.of(HistorySource.of(new RunDirectory(run).history()));
+  }
+
+  private static JudgedRun judge(Path path) {
+    return JudgedRun.of(new StoredRun(path, new RunDirectory(path).info()));
+  }
+
+  private static List<String> labels(JudgedRun judged) {
+    return judged.results().failures().stream().map(AcceptedDefect::id).toList();
+  }
+
+  private GateResult decide() {
+    return new Gate(new Gate.Named(null, null, _ -> ""))
+        .decide(run.resolve("policy.yaml"), List.of(run), List.of(), List.of());
+  }
+
+  private void copy(Path from) throws IOException {
+    try (Stream<Path> files = Files.walk(from)) {
+      for (Path file : files.skip(1).toList()) {
+        Files.copy(file, run.resolve(from.relativize(file)));
+      }
+    }
+  }
+
+  private void edit(String name, UnaryOperator<String> change) throws IOException {
+    Path file = run.resolve(name);
+    if (!name.endsWith(".gz")) {
+      Files.writeString(file, change.apply(Files.readString(file)));
+      return;
+    }
+    String text;
+    try (var in = new GZIPInputStream(Files.newInputStream(file))) {
+      text = new String(in.readAllBytes(), UTF_8);
+    }
+    try (var out = new GZIPOutputStream(Files.newOutputStream(file))) {
+      out.write(change.apply(text).getBytes(UTF_8));
+    }
+  }
+}

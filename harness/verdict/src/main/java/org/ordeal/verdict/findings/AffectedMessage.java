@@ -1,0 +1,58 @@
+package org.ordeal.verdict.findings;
+
+import java.util.stream.Stream;
+import org.ordeal.history.Incident;
+import org.ordeal.history.Incident.Aspect;
+import org.ordeal.history.Incident.LogPart;
+import org.ordeal.history.anomaly.AnomalyDetails;
+import org.ordeal.history.anomaly.AnomalyDetails.DeliveryStage;
+import org.ordeal.history.messaging.DeliveryOperations;
+import org.ordeal.history.messaging.Subscription.ConsumerKind;
+import org.ordeal.model.run.RunInfo;
+
+/** The kinds of message to which a defect can be limited. */
+public enum AffectedMessage {
+  /** One of the newest of its log, which has kept older messages. */
+  NEWEST,
+  /** It got the offset of an older message. */
+  SHADOWED,
+  /** A boundary of sectors lies before or in the tag of its entry in its queue. */
+  TORN_ENTRY,
+  /** It waits in the timer store: a timer message, or the retry of a pop. No delay level does. */
+  TIMER;
+
+  private static final int SECTOR_BYTES = 512;
+
+  /** An entry of a queue has a position (8 bytes), a size (4) and the hash of a tag (8). */
+  private static final int ENTRY_BYTES = 20;
+
+  private static final int TAG_POSITION = 12;
+
+  boolean fits(Incident one, RunInfo run) {
+    AnomalyDetails details = one.anomaly().details();
+    return switch (this) {
+      // The place of a held or unacknowledged message in the log is not known.
+      case NEWEST -> one.isIn(LogPart.NEWEST) || !one.facts().containsKey(Aspect.LOG_PART);
+      case SHADOWED -> one.isIn(LogPart.SHADOWED);
+      case TORN_ENTRY -> details.offset() != null && isTorn(details.offset(), run);
+      case TIMER -> isTimer(details, run);
+    };
+  }
+
+  private static boolean isTorn(long offset, RunInfo run) {
+    int fileBytes = run.configuration().number("mappedFileSizeConsumeQueue", 6_000_000);
+    long entries = Math.max(1, Math.ceilDiv(fileBytes, ENTRY_BYTES));
+    long toBoundary = SECTOR_BYTES - offset % entries * ENTRY_BYTES % SECTOR_BYTES;
+    return TAG_POSITION <= toBoundary && toBoundary < ENTRY_BYTES;
+  }
+
+  /** A workload's timers are no whole seconds, unlike levels. Behind a proxy, every group pops. */
+  private static boolean isTimer(AnomalyDetails details, RunInfo run) {
+    boolean pops =
+        run.spec().cluster().proxies() > 0
+            || Stream.of(ConsumerKind.POP, ConsumerKind.PUSH_POP).anyMatch(details::isConsumer);
+    return details.stage() == DeliveryStage.TIMER
+        ? DeliveryOperations.delayMillis(String.valueOf(details.message())) % 1_000 > 0
+        : details.stage() == DeliveryStage.RETRY && pops;
+  }
+}
