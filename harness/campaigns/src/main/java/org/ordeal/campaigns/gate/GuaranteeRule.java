@@ -225,6 +225,7 @@ record GuaranteeRule(
     String what =
         (held ? "trials that passed" : "trials without a new failure")
             + (limits.onSpeed() ? " after a warm-up" : "")
+            + (limits.exposureMillis().isEmpty() ? "" : ", in runs without holds")
             + properties(counting);
     RuleResult enough = scope.atLeast("trials", trials, least.trials, what);
     ruleResults.add(scope.result("trials", enough.held(), enough.message() + reasons));

@@ -73,8 +73,7 @@ class MessageFactsTest {
     Files.delete(run.resolve("durable/n0.log.gz"));
     JudgedRun judged = judge(run);
 
-    assertThat(judged.unproven())
-        .containsEntry("failed-sync", judged.results().messages().lost());
+    assertThat(judged.unproven()).containsEntry("failed-sync", judged.results().messages().lost());
   }
 
   @ParameterizedTest

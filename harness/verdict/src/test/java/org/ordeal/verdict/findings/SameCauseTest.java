@@ -159,4 +159,17 @@ class SameCauseTest {
         .extracting(FaultProof::fault)
         .containsExactly("power-loss");
   }
+
+  /**
+   * A real run. A message was popped at 165.1 s for 3 s, so its checkpoint was a timer for 167.1 s.
+   * The master refused writes from then on, dropped three other timers, and logged no failed retry.
+   */
+  @Test
+  void shouldKnowTheCheckpointOfAPopAsADroppedTimer() {
+    assertThat(judge(Path.of("src/test/signatures/dropped-checkpoint")).failures())
+        .filteredOn(one -> one.known() != null && one.known().id().equals("dropped-timers"))
+        .flatMap(one -> one.evidence().incidents())
+        .extracting(one -> one.anomaly().details().message())
+        .contains("412#29", "5444ms-25#2");
+  }
 }
