@@ -59,6 +59,11 @@ record GuaranteeRule(
           "acknowledged",
           "bound",
           "unavailability",
+          "repeats",
+          "fresh-repeats",
+          "deliveries-per-message",
+          "wait",
+          "fresh-wait",
           "p99",
           "slowdown");
 

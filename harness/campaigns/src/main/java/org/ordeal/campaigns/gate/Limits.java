@@ -10,6 +10,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.TreeMap;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.campaigns.Median;
 import org.ordeal.campaigns.gate.Gate.RuleResult;
 import org.ordeal.history.Verdict;
+import org.ordeal.history.messages.DeliveryFigures.Figure;
 import org.ordeal.history.messages.MessageExposure;
 import org.ordeal.history.messages.MessageExposure.TimeToDurable;
 import org.ordeal.model.store.RunCost;
@@ -115,6 +117,7 @@ record Limits(List<Limit> ordinary, List<Limit> speed, Map<String, Double> expos
     entry
         .millis("unavailability")
         .ifPresent(max -> ordinary.add(new Limit("unavailability", OUTAGE, max, false)));
+    Stream.of(Figure.values()).forEach(figure -> limit(entry, figure).ifPresent(ordinary::add));
     List<Limit> speed = new ArrayList<>();
     entry.millis("p99").ifPresent(max -> speed.add(new Limit("p99", P99, max, false)));
     entry
@@ -125,6 +128,28 @@ record Limits(List<Limit> ordinary, List<Limit> speed, Map<String, Double> expos
       entry.millis(key).ifPresent(max -> exposure.put(key, max));
     }
     return new Limits(ordinary, speed, exposure);
+  }
+
+  private static Optional<Limit> limit(PolicyEntry entry, Figure figure) {
+    String key = figure.label();
+    Optional<Double> times = entry.multiple(key);
+    Optional<Double> max =
+        times.or(
+            () ->
+                switch (figure) {
+                  case REPEATS, FRESH_REPEATS -> entry.percent(key);
+                  case DELIVERIES_PER_MESSAGE -> entry.factor(key);
+                  case WAIT, FRESH_WAIT -> entry.millis(key);
+                });
+    double floor = figure == Figure.WAIT || figure == Figure.FRESH_WAIT ? 1_000 : 1;
+    Measure measure =
+        new Measure(
+            "the figure " + key,
+            run -> run.results().deliveries().worst(figure),
+            figure::format,
+            floor,
+            " It needs a workload with consumer groups, such as application.");
+    return max.map(value -> new Limit(key, measure, value, times.isPresent()));
   }
 
   /** Returns whether a limit needs runs in a steady state. */

@@ -10,6 +10,7 @@ import static org.ordeal.history.AnomalyKind.UNREADABLE;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import org.ordeal.checks.explanation.DurableCopies;
@@ -117,7 +118,7 @@ record MessageFacts(Configuration cluster, History history) {
     List<String> links =
         groups.keySet().stream()
             .filter(node -> !node.equals(send.node()))
-            .filter(node -> groups.get(node).equals(groups.get(send.node())))
+            .filter(node -> Objects.equals(groups.get(node), groups.get(send.node())))
             .map(replica -> replica + "->" + send.node())
             .toList();
     var held = fault.seen(FaultRecord.Fact.LINK_HELD).stream().map(FaultRecord.Evidence::node);

@@ -161,6 +161,19 @@ final class PolicyEntry {
         .map(Double::valueOf);
   }
 
+  /** Returns a number above 0 that is written as in {@code 2x}; empty for any other value. */
+  Optional<Double> multiple(String key) {
+    return value(key, text -> text)
+        .filter(text -> text.matches("(?=.*[1-9])\\d*\\.?\\d+x"))
+        .map(text -> Double.valueOf(text.replace("x", "")));
+  }
+
+  /** Returns a percentage, at least 0 and below 100. */
+  Optional<Double> percent(String key) {
+    return matching(key, "\\d\\d?(\\.\\d+)? ?%", "A percentage such as 5%")
+        .map(text -> Double.valueOf(text.replace("%", "")));
+  }
+
   /** Returns a time, in milliseconds. */
   Optional<Double> millis(String key) {
     return matching(key, "\\d*\\.?\\d+ ?m?s", "A time such as 250ms or 10s")

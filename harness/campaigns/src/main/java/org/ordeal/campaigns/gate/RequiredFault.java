@@ -122,7 +122,7 @@ record RequiredFault(
 
   /** Returns a value as text, in which 1 and 1.0 are equal. */
   private static String plain(@Nullable Object value) {
-    return String.valueOf(value).replaceFirst("\\.0+$", null);
+    return String.valueOf(value).replaceFirst("\\.0+$", "");
   }
 
   /**

@@ -10,6 +10,8 @@ defaults: GENERATED
 guarantees: GENERATED
   # With --baseline: latency, retries and outage are at most 1.5 times those of the baseline.
   # - {topology: single, flush: sync, slowdown: 1.5}
+  # The same for repeated deliveries, and for the time to delivery.
+  # - {topology: single, workload: application, faults: [kill], deliveries-per-message: 1.5x, wait: 2x}
 
 # Stores that a power loss can leave of one broker.
 explorations: GENERATED
