@@ -63,7 +63,7 @@ class CommandLineTest {
         "dev detect",
         "dev detect forks.yaml",
         "run durability --system mutant:x",
-        "test --system=mutant:x"
+        "test --system=mutant:x --store=target/store"
       })
   void shouldSayThatAReleaseHasNoMutants(String text) {
     assertThat(inARelease(text.split(" "))).isEqualTo(75);

@@ -35,7 +35,7 @@ class OtherMachinesIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"cluster keep", "run durability", "test", "explore"})
+  @ValueSource(strings = {"cluster keep", "run durability", "test --store=target/store", "explore"})
   void shouldNameACommandThatWorksOnAMac(String command) throws Exception {
     assertThat(ordeal("-Dos.name=Mac OS X", command))
         .contains("docker run")

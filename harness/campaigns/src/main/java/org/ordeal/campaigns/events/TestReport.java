@@ -192,6 +192,11 @@ public record TestReport(
         IntStream.range(0, before.events().size()).mapToObj(i -> row(i, store)).toList(),
         runs,
         List.of(
+            new SummarySection(
+                "Counts",
+                SectionStyle.LIST,
+                List.of(
+                    "An event counts the messages of its own part of a run. The flush modes count whole runs.")),
             new SummarySection("Your program", SectionStyle.PREFORMATTED, before.programLines()),
             new SummarySection(
                 "Your program, with the fix",

@@ -82,7 +82,11 @@ class RunFileTest {
       Files.writeString(folder.resolve(name), text.replace('\'', '"'));
 
       CommandRun gate =
-          CommandRun.of("gate", "--policy=" + policy, directory.resolve("runs").toString());
+          CommandRun.of(
+              "gate",
+              "--policy=" + policy,
+              "--store=" + directory,
+              directory.resolve("runs").toString());
 
       assertThat(gate.code()).as("%s: %s", text, gate.output()).isEqualTo(64);
       assertThat(gate.output()).contains(name).doesNotContain("org.ordeal");
