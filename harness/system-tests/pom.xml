@@ -28,6 +28,11 @@
       <artifactId>ordeal-cli</artifactId>
     </dependency>
     <dependency>
+      <!-- The gate needs Clojure for Knossos. Otherwise the exclusion in ordeal-junit would remove it. -->
+      <groupId>org.ordeal</groupId>
+      <artifactId>ordeal-history</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.javassist</groupId>
       <artifactId>javassist</artifactId>
       <version>${javassist.version}</version>
