@@ -19,7 +19,7 @@ import org.ordeal.reports.timeline.LatencySummary;
 /**
  * The figures of one cluster in one flush mode, added up over its runs.
  *
- * @param latency of acknowledged sends
+ * @param latency of acknowledged sends before the first fault
  * @param exposure from the acknowledgement of a message until one disk had it
  */
 record FlushMode(

@@ -9,7 +9,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import org.HdrHistogram.EncodableHistogram;
 import org.HdrHistogram.Histogram;
@@ -193,13 +192,12 @@ public final class LatencySummary {
     return points;
   }
 
-  /** Returns a new histogram of the sends that were acknowledged after the warm-up. */
+  /**
+   * Returns a new histogram of the sends that were acknowledged between the warm-up and the first
+   * fault. Later sends show the length of an outage, not the cost of a flush mode.
+   */
   public Histogram acknowledgedSends() {
-    Histogram all = new Histogram(3);
-    for (Phase phase : List.of(Phase.BEFORE, Phase.DURING, Phase.AFTER)) {
-      LatencyTag tag = new LatencyTag("send", phase, hasOutcomes() ? OperationType.OK : null);
-      Optional.ofNullable(byTag.get(tag)).ifPresent(all::add);
-    }
-    return all;
+    LatencyTag tag = new LatencyTag("send", Phase.BEFORE, hasOutcomes() ? OperationType.OK : null);
+    return byTag.getOrDefault(tag, new Histogram(3)).copy();
   }
 }
