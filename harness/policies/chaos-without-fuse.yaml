@@ -5,7 +5,7 @@ defaults:
   topology: dledger
   nameservers: 1
   runtime: [container, process]
-  workload: log
+  workload: linearizability
   rate: 50
   faults: [partition, kill]
   knossos: true

@@ -9,13 +9,13 @@ defaults: {topology: dledger, nameservers: 1, runtime: [container, process]}
 guarantees:
   - name: sync
     flush: sync
-    workload: log
+    workload: linearizability
     rate: 50
     faults: [partition, disk-link, kill, 'power-loss:all']
     knossos: true
   - name: async
     flush: async
-    workload: log
+    workload: linearizability
     rate: 50
     faults: [partition, disk-link, kill]
     knossos: true
@@ -26,7 +26,12 @@ guarantees:
 
 # ASYNC_FLUSH must be seen to lose messages. Otherwise the power loss is too weak to test SYNC_FLUSH.
 controls:
-  - {name: async-power-loss, flush: async, workload: durability, clients: 1, faults: ['power-loss:all@setup=durable']}
+  - name: async-power-loss
+    flush: async
+    workload: durability
+    rate: 50
+    clients: 1
+    faults: ['power-loss:all@setup=durable']
 
 # None of these weakens a trial: a partition or a kill counts only with its own fail-over.
 notes: [no-fail-over, load-short, saturated, series-ended]

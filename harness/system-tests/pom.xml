@@ -87,7 +87,8 @@
 
   <profiles>
     <profile>
-      <!-- The gate is a command and no test, so no switch for tests can skip it or ignore its failure. -->
+      <!-- The gate is a command and no test, so no switch for tests can skip it or ignore its failure.
+           .mvn/jvm.config hides the stack trace that the plugin prints for a closed gate. -->
       <id>chaos</id>
       <build>
         <plugins>

@@ -72,7 +72,7 @@ final class SecondOpinion {
 
   private Opinion ask(StoredRun run) {
     if (!run.info().criteria().checks().contains(OWN_ENGINE.name())) {
-      return new Opinion(Status.UNMET, "Knossos needs 'workload: log'.");
+      return new Opinion(Status.UNMET, "Knossos needs 'workload: linearizability'.");
     }
     try {
       engine = engine == null ? loader.get() : engine;

@@ -84,6 +84,14 @@ public final class Console implements Output {
     progress.names = names;
   }
 
+  /**
+   * Returns the progress of a command with many runs: stages, counters and each round's verdict.
+   */
+  Progress progressOfManyRuns() {
+    progress.details = false;
+    return progress;
+  }
+
   public Progress progress() {
     return progress;
   }

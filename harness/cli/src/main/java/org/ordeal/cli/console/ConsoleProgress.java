@@ -28,6 +28,10 @@ final class ConsoleProgress implements Progress {
   private boolean live;
   private String lastDetail = "";
   volatile boolean brief;
+
+  /** False to leave out each injection and each healing, where a command makes many runs. */
+  volatile boolean details = true;
+
   volatile NodeNames names = new NodeNames(Map.of());
   private double lastPlain = -PLAIN_INTERVAL_SECONDS;
 
@@ -51,8 +55,17 @@ final class ConsoleProgress implements Progress {
   }
 
   @Override
-  public synchronized void detail(String line) {
-    if (brief) {
+  public void detail(String line) {
+    show(line, details);
+  }
+
+  @Override
+  public void proved(String line) {
+    show(line, true);
+  }
+
+  private synchronized void show(String line, boolean wanted) {
+    if (brief || !wanted) {
       lastDetail = line.lines().findFirst().orElse("");
     } else {
       log(line);

@@ -49,7 +49,7 @@ public final class SummaryOutput {
 
   /** Returns a testbed that prints the stages and counters of each run. */
   public Testbed testbed() {
-    return console.testbed().showing(console.progress());
+    return console.testbed().showing(console.progressOfManyRuns());
   }
 
   /**
