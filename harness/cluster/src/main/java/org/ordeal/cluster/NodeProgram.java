@@ -99,4 +99,19 @@ public record NodeProgram(
   public boolean isForeign() {
     return mainClass.isEmpty();
   }
+
+  /**
+   * Returns the ahead-of-time cache, unless the class path may have changed since it was made. JDK
+   * 25.0.3 does not notice a rebuilt jar: it runs the cached classes, and so an earlier build.
+   */
+  public Optional<Path> currentAotCache() {
+    long changed =
+        classPath.stream()
+            .map(Path::toFile)
+            .mapToLong(entry -> entry.isFile() ? entry.lastModified() : Long.MAX_VALUE)
+            .max()
+            .orElse(0);
+    return Optional.ofNullable(aotCache)
+        .filter(cache -> Files.isReadable(cache) && cache.toFile().lastModified() >= changed);
+  }
 }

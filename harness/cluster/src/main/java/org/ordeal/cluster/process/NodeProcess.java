@@ -307,10 +307,7 @@ final class NodeProcess extends ServerNode {
   private List<String> javaCommand() {
     List<String> command = new ArrayList<>();
     command.add(Machine.java());
-    Path cache = program.aotCache();
-    if (cache != null && Files.isReadable(cache)) {
-      command.add("-XX:AOTCache=" + cache);
-    }
+    program.currentAotCache().ifPresent(cache -> command.add("-XX:AOTCache=" + cache));
     command.addAll(HostsFile.jvmFlags(member, directory));
     command.addAll(program.javaArguments(directory, Machine.classPath(program.classPath())));
     return command;

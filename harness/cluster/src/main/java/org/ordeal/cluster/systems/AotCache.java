@@ -62,7 +62,7 @@ public record AotCache(Path directory) {
       Path caches, ApacheSystem system, NodeProgram training, Consumer<String> progress)
       throws InterruptedException {
     try {
-      // A JVM refuses a cache whose jars have moved, or have another time.
+      // A cache is good only for the same jars in the same places.
       List<Object> key = new ArrayList<>(training.jvmFlags());
       key.addAll(List.of(system.digest(), System.getProperty("java.home"), Runtime.version()));
       for (Path jar : training.classPath()) {
