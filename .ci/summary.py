@@ -24,9 +24,9 @@ def tier(report):
 
 def closes_gate(outcome, name, why):
     if outcome == "skipped":
-        # Knossos is no dependency of the default build, and the full set of scenarios runs at night.
+        # Knossos is no dependency of the default build, and long tests have nightly jobs of their own.
         allowed = ["KnossosTest", *os.environ.get("ORDEAL_CI_MAY_SKIP", "").split()]
-        return name.rpartition(".")[2] not in allowed and "-Dordeal.scenarios=full" not in why
+        return name.rpartition(".")[2] not in allowed and "give -Dordeal." not in why
     # Bugs of replication seldom show twice in a row, so a second try that passes changes nothing.
     return True
 
