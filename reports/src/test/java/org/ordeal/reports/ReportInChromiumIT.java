@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import javax.imageio.ImageIO;
@@ -175,7 +176,17 @@ final class ReportInChromiumIT {
 
   @Test
   void shouldShowALiveClusterAndTakeItsNamesForText() throws Exception {
-    String page = Templates.livePage(List.of());
+    var kill =
+        Map.of(
+            "name",
+            "kill",
+            "description",
+            "kills",
+            "targets",
+            List.of("leader"),
+            "settings",
+            List.of());
+    String page = Templates.livePage(List.of(kill));
     String name =
         ReportPageTest.HOSTILE
             .chars()
@@ -188,13 +199,14 @@ final class ReportInChromiumIT {
         """
         <script>
         const name = %s;
-        events.onmessage({data: JSON.stringify({system: name, configuration: name, phase: "",
+        events.onmessage({data: JSON.stringify({system: name, configuration: name,
           now: 9000, nameServer: name, samples: [{at: 8500, stored: 20, refused: 0, median: 1, worst: 2}],
           nodes: [{name: "n0", kind: "broker", group: name, state: "running", role: "leader", term: 3, address: name}],
           links: [], leaders: [{group: name, node: "n0", term: 3, from: 1000, to: null}],
           faults: [{number: 0, fault: "kill", target: name, nodes: [name], stage: "healed", from: 2000, to: 3000, trouble: name}],
           topics: [{name: name, queues: [{group: name, id: 0, begin: 0, end: 7}]}],
-          consumers: [{name: name, topic: name, consumed: 1, lag: 2}], messages: null})});
+          consumers: [{name: name, topic: name, consumed: 1, lag: 2}],
+          messages: {perSecond: 0, outages: [], acknowledged: 7, refused: 0, unknown: 0, lastRead: null}})});
         </script>
         """
             .formatted(name);

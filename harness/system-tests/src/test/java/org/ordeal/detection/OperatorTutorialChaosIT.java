@@ -57,7 +57,7 @@ class OperatorTutorialChaosIT {
             "The fix helped",
             "the consumer missed 0",
             "a producer with Apache's defaults")
-        .containsPattern("kept +lost none of");
+        .containsPattern("with the fix: pass, lost none of");
     assertThat(conf.resolve("broker.conf")).hasContent(FILE);
   }
 }

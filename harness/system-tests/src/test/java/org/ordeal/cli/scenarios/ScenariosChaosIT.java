@@ -3,30 +3,22 @@ package org.ordeal.cli.scenarios;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Assumptions;
-import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.ordeal.cli.CommandRun;
-import org.ordeal.model.failure.ExitCode;
 
 /**
- * The nightly scenarios: workload, topology, flush mode and faults. A scenario that is inconclusive
- * fails. Every build runs the short gate of {@code GateRecipeChaosIT} instead.
+ * The nightly scenarios: workload, topology, flush mode and faults. A scenario that is unknown, or
+ * that this machine cannot run, fails.
  */
 @EnabledIfSystemProperty(
     named = "ordeal.scenarios",
     matches = "full",
     disabledReason = "It takes most of an hour: give -Dordeal.scenarios=full.")
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ScenariosChaosIT {
-
-  private final AtomicInteger carriedOut = new AtomicInteger();
 
   static Stream<String> scenarios() {
     return Stream.of(
@@ -84,17 +76,8 @@ class ScenariosChaosIT {
             "--store=" + System.getProperty("ordeal.store", "target/store")));
   }
 
-  private void assertPasses(CommandRun run) {
-
+  private static void assertPasses(CommandRun run) {
     System.out.println(run.output());
-    Assumptions.assumeTrue(
-        run.code() != ExitCode.ENVIRONMENT.number(), "This machine lacks something.");
-    carriedOut.incrementAndGet();
     assertThat(run.code()).as(run.output()).isZero();
-  }
-
-  @AfterAll
-  void shouldHaveCarriedOutAScenario() {
-    assertThat(carriedOut).as("scenarios that were carried out").hasPositiveValue();
   }
 }
