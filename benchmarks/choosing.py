@@ -68,7 +68,7 @@ def measure(launcher, store, only):
                 options = options.replace("--hardened", "")  # Its SYNC_MASTER always waits.
             words = f"run {run} {options} --system {release} --nameservers 1 --seed 1".split()
             print("ordeal", *words, flush=True)
-            code = subprocess.call([launcher, *words, "--store", place])
+            code = subprocess.call([launcher, *words, "--store", place.resolve()], cwd=ROOT)
             if code not in (0, 1, 2):
                 raise SystemExit(f"The run in {place} ended without a verdict, with the exit code {code}.")
             (place / "finished").touch()
@@ -133,7 +133,7 @@ if __name__ == "__main__":
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--store", type=Path, default=Path("store/choosing"))
     parser.add_argument("--only", default="*", help="the runs to make, such as 'acks-*' or '*-D-5.5.1'")
-    parser.add_argument("--launcher", default=ROOT / "ordeal")
+    parser.add_argument("--launcher", type=lambda path: Path(path).resolve(), default=ROOT / "ordeal")
     arguments = parser.parse_args()
     measure(arguments.launcher, arguments.store, arguments.only)
     write(arguments.store)

@@ -59,19 +59,17 @@ schedule() {
 
 single=(--system rocketmq:5.5.1 --flush sync --seed 1)
 load='"load":{"shape":{"queues":2}}'
-controller=(run durability --system rocketmq:5.5.1 --topology controller --flush sync --hardened --spec "$dir/controller.json" --rate 5 --seed 1)
+controller=(run durability --system rocketmq:5.5.1 --topology controller --flush sync --hardened --rate 5 --seed 1)
 reference=(run durability --system reference --topology dledger --flush sync --faults kill:leader --seed 1)
 for part in "$@"; do
   case "$part" in
     build) build ;;
     single-old) measure run durability "${single[@]}" --topology single --nameservers 1 --faults power-loss:all --time 12s ;;
     single-new) measure explore "${single[@]}" --time 60s ;;
-    controller-old)
-      echo "{$load}" >"$dir/controller.json"
-      measure "${controller[@]}" --faults partition:leader-site --time 15s ;;
+    controller-old) measure "${controller[@]}" --queues 2 --faults partition:leader-site --time 15s ;;
     controller-new)
       echo "{$load,\"faults\":{\"schedule\":$(schedule)}}" >"$dir/controller.json"
-      measure "${controller[@]}" --verbose ;;
+      measure "${controller[@]}" --spec "$dir/controller.json" --verbose ;;
     reference-old) measure "${reference[@]}" --time 12s ;;
     reference-new) measure "${reference[@]}" --rounds 12 --verbose ;;
     table) ;;
