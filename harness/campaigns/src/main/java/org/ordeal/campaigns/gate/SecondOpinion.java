@@ -38,7 +38,7 @@ final class SecondOpinion {
     CheckResult check(HistorySource history) throws IOException;
   }
 
-  private record Opinion(Status status, String message) {}
+  record Opinion(Status status, String message) {}
 
   private final Supplier<LogEngine> loader;
   private final Map<StoredRun, Opinion> opinions = new HashMap<>();
@@ -64,21 +64,23 @@ final class SecondOpinion {
         .filter(run -> !run.is(Verdict.UNKNOWN))
         .map(
             run -> {
-              Opinion opinion = opinions.computeIfAbsent(run.stored(), this::ask);
+              Opinion opinion = opinions.computeIfAbsent(run.stored(), _ -> ask(run));
               return run.result(scope.entry().line(KEY), opinion.status, opinion.message);
             })
         .toList();
   }
 
-  private Opinion ask(StoredRun run) {
-    if (!run.info().criteria().checks().contains(OWN_ENGINE.name())) {
+  private Opinion ask(JudgedRun run) {
+    CheckResult whole = run.results().checks().get(OWN_ENGINE.name());
+    if (whole == null) {
       return new Opinion(Status.UNMET, "Knossos needs 'workload: linearizability'.");
     }
     try {
       engine = engine == null ? loader.get() : engine;
       HistorySource reduced =
-          ReducedLog.of(History.of(HistorySource.of(new RunDirectory(run.path()).history())));
-      return compare(OWN_ENGINE.check(reduced, BUDGET), engine.check(reduced));
+          ReducedLog.of(
+              History.of(HistorySource.of(new RunDirectory(run.stored().path()).history())));
+      return compare(whole, OWN_ENGINE.check(reduced, BUDGET), engine.check(reduced));
     } catch (EnvironmentException offline) {
       return new Opinion(
           Status.OK,
@@ -88,13 +90,23 @@ final class SecondOpinion {
     }
   }
 
-  private static Opinion compare(CheckResult own, CheckResult other) {
+  /** Compares the check of a whole run with those of its reduced history. */
+  static Opinion compare(CheckResult whole, CheckResult own, CheckResult other) {
     String answers = "Ordeal says that %s; %s.".formatted(own.reason(), other.reason());
     if (own.verdict() == Verdict.UNKNOWN || other.verdict() == Verdict.UNKNOWN) {
       return new Opinion(Status.UNMET, "The engines could not be compared. " + answers);
     }
     if (own.verdict() != other.verdict()) {
       return new Opinion(Status.FAIL, "The engines disagree; please report this run. " + answers);
+    }
+    if (own.verdict() == Verdict.FAIL
+        && whole.verdict() == Verdict.PASS
+        && whole.violations().isEmpty()
+        && whole.waived().isEmpty()) {
+      return new Opinion(
+          Status.UNMET,
+          "The run passed its check, but its reduced history is not linearizable; please report this run. "
+              + answers);
     }
     return new Opinion(
         Status.OK,

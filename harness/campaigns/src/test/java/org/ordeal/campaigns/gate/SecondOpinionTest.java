@@ -36,7 +36,11 @@ class SecondOpinionTest {
   }
 
   private static Supplier<LogEngine> saying(Verdict verdict) {
-    return () -> _ -> new CheckResult("knossos", verdict, "", 1, 0, Map.of(), List.of(), Map.of());
+    return () -> _ -> result(verdict);
+  }
+
+  private static CheckResult result(Verdict verdict) {
+    return new CheckResult("knossos", verdict, "", 1, 0, Map.of(), List.of(), Map.of());
   }
 
   @ParameterizedTest
@@ -75,5 +79,15 @@ class SecondOpinionTest {
   @Test
   void shouldCloseIfTheWorkloadHasNoHistoryForKnossos() throws IOException {
     assertThat(decide("queue", saying(Verdict.PASS)).open()).isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"PASS, false, UNMET", "PASS, true, OK", "FAIL, false, OK"})
+  void shouldNotConfirmACleanRunWhoseReducedHistoryBothEnginesReject(
+      Verdict run, boolean waived, Status status) {
+    CheckResult whole = result(run).withWaived(waived ? Map.of("unsynced", 1L) : Map.of());
+
+    assertThat(SecondOpinion.compare(whole, result(Verdict.FAIL), result(Verdict.FAIL)).status())
+        .isEqualTo(status);
   }
 }
