@@ -37,6 +37,8 @@ public final class SampleFaults {
               : FaultTraits.of(Trait.STALLS_SYNCS);
       case "disk-full" -> FaultTraits.of(Trait.FILLS_DISK);
       case "disk-stall" -> FaultTraits.of(Trait.STALLS_SYNCS);
+      case "hold-syncs" -> FaultTraits.of(Trait.STALLS_SYNCS, Trait.TESTS_ACKNOWLEDGEMENTS);
+      case "hold-links" -> FaultTraits.of(Trait.CUTS_NETWORK, Trait.TESTS_ACKNOWLEDGEMENTS);
       case "disk-slow" -> FaultTraits.of(Trait.SLOWS_DISK);
       case "slow-fsync" -> FaultTraits.of(Trait.SLOWS_SYNCS);
       case "bit-flip", "truncate" -> FaultTraits.of(Trait.ENDS_PROCESS, Trait.DAMAGES_FILES);

@@ -10,6 +10,7 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 import org.ordeal.history.CheckResult;
+import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.messages.MessageExposure.TimeToDurable;
@@ -66,7 +67,12 @@ record FlushMode(
             + (exposure.total() == acknowledged
                 ? ""
                 : " of %s measured".formatted(Figures.count(exposure.total())));
-    double outage = runs.stream().mapToDouble(Results::longestOutageMillis).max().orElse(0);
+    double outage =
+        runs.stream()
+            .filter(run -> !hasOnlyHolds(run))
+            .mapToDouble(Results::longestOutageMillis)
+            .max()
+            .orElse(0);
     boolean watched = runs.stream().anyMatch(run -> run.checks().containsKey("availability"));
     return List.of(
         linearizable(),
@@ -75,6 +81,12 @@ record FlushMode(
         exposure.total() == 0 ? NOT_MEASURED : exposed,
         latency.total() == 0 ? NOT_MEASURED : latency.at(99),
         outage > 0 ? Figures.duration(outage * 1e6) : watched ? "none" : NOT_MEASURED);
+  }
+
+  /** In such a run, Ordeal itself keeps the broker from answering for as long as it chooses. */
+  private static boolean hasOnlyHolds(Results run) {
+    return !run.faults().isEmpty()
+        && run.faults().stream().allMatch(one -> one.traits().has(Trait.TESTS_ACKNOWLEDGEMENTS));
   }
 
   /** A check passes if its anomalies are waived, but its history is not linearizable. */

@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.ordeal.campaigns.gate.Gate.RuleResult;
+import org.ordeal.history.Note;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.store.SpecFile;
@@ -109,9 +110,11 @@ final class RuleRows {
         status == RowStatus.NOT_RUN
             ? "This build has no result for it."
             : worst.held() && !own.isEmpty() ? harm(own) : worst.message();
+    // A note that the policy accepts is no finding, but it may say that a broker crashed.
+    Stream<Note> notes =
+        own.stream().filter(_ -> worst.held()).flatMap(run -> run.results().notes().stream());
     List<String> details =
-        findings.stream()
-            .map(RuleResult::message)
+        Stream.concat(findings.stream().map(RuleResult::message), notes.map(Note::message))
             .filter(one -> !one.equals(text))
             .distinct()
             .toList();

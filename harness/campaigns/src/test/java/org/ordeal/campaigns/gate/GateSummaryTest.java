@@ -14,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
+import org.ordeal.history.Note.NoteKind;
 import org.ordeal.history.Verdict;
 import org.ordeal.reports.summary.Summary;
 import org.ordeal.reports.summary.SummaryRow;
@@ -27,6 +28,7 @@ class GateSummaryTest {
         - {name: kills, faults: [kill]}
         - {name: any}
         - {name: power, faults: [power-loss]}
+      notes: [node-ended]
       known: [{finding: dledger-unsynced, messages: 5}]
       """;
 
@@ -124,5 +126,21 @@ class GateSummaryTest {
             "not measured",
             "not measured",
             "900 ms");
+  }
+
+  @Test
+  void shouldTellAnAcceptedNoteAndWhatWasNotTested() throws IOException {
+    Summary summary = summary(new FakeRun().note(NoteKind.NODE_ENDED));
+    new SummaryWriter(summary).write(store);
+
+    assertThat(summary.rows().getFirst().verdict()).isEqualTo(Verdict.PASS);
+    assertThat(store.resolve("junit.xml")).content().contains("It was so.", "Not tested:");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"hold-syncs, 900 ms", "hold-links, 900 ms", "disk-stall, 22.5 s"})
+  void shouldCountNoOutageOfARunThatOnlyHoldsTheBroker(String fault, String cell)
+      throws IOException {
+    assertThat(figures(new FakeRun(), new FakeRun().faults(fault).outage(22_500))).endsWith(cell);
   }
 }
