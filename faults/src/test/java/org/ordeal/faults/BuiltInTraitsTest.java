@@ -29,7 +29,7 @@ class BuiltInTraitsTest {
   void shouldAgreeWithTheTraitsThatTestsUse() {
     assertThat(FaultRegistry.all())
         .filteredOn(fault -> !SampleFaults.traits(fault.name(), Map.of()).has(Trait.UNKNOWN))
-        .hasSize(25)
+        .hasSize(27)
         .allSatisfy(
             fault ->
                 assertThat(SampleFaults.traits(fault.name(), Map.of()).effects())

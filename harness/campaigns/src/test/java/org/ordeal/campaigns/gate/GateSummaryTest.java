@@ -143,4 +143,17 @@ class GateSummaryTest {
       throws IOException {
     assertThat(figures(new FakeRun(), new FakeRun().faults(fault).outage(22_500))).endsWith(cell);
   }
+
+  @ParameterizedTest
+  @CsvSource({"1s, 1, PASS", "500ms, 1, FAIL", "500ms, 3, UNKNOWN"})
+  void shouldFailAnExceededLimitOnceTheRuleHasAllItsRuns(String limit, int runs, RowStatus status)
+      throws IOException {
+    new FakeRun().outage(900).writeTo(store);
+    String text = "guarantees: [{unavailability: %s, runs: %d}]".formatted(limit, runs);
+    Path policy = Files.writeString(store.resolve("policy.yaml"), text);
+
+    assertThat(FakeRun.gate().decide(policy, List.of(store), List.of(), List.of()).rows())
+        .extracting(SummaryRow::status)
+        .containsExactly(status);
+  }
 }
