@@ -1,6 +1,6 @@
 summary: A message whose last retry has failed waits for its last delay once more (two hours by default) before it is a dead letter.
 promise: After the last retry a message is in the dead-letter topic.
-anomalies: [late-delivery, never-delivered]
+anomalies: [fresh-wait]
 from: [rocketmq#2724]
 # Needs: no fault. A push consumer that fails on one message more often than maxReconsumeTimes.
 code:

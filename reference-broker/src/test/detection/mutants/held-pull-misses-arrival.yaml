@@ -1,6 +1,6 @@
 summary: A message that arrives just before a pull is held does not wake it, so the consumer waits for the next message or the end of its long poll.
 promise: A waiting consumer gets a message as soon as it is stored.
-anomalies: [late-delivery]
+anomalies: [fresh-wait]
 from: [rocketmq#7358]
 code:
   edits:

@@ -1,6 +1,6 @@
 summary: The acknowledgement of a popped message that comes within 500 ms of the pop is answered and forgotten.
 promise: A message that was popped and acknowledged does not come again.
-anomalies: [redelivered]
+anomalies: [repeats]
 from: ["rocketmq#8835", "rocketmq#7724"]
 code:
   edits:

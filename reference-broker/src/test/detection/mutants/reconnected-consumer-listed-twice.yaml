@@ -1,6 +1,6 @@
 summary: A consumer that has reconnected is listed twice while the broker still has its old connection, so a share of the queues goes to nobody.
 promise: The members of a group consume all its queues.
-anomalies: [never-delivered, late-delivery, unrecovered]
+anomalies: [never-delivered, wait, unrecovered]
 from: [rocketmq#7870, rocketmq#1547]
 code:
   edits:

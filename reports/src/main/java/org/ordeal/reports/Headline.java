@@ -20,9 +20,11 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.MessageCounts;
+import org.ordeal.history.Obligations.Category;
 import org.ordeal.history.Results;
 import org.ordeal.history.Results.Failure;
 import org.ordeal.history.anomaly.AnomalyDetails.ObservedState;
+import org.ordeal.history.text.Plurals;
 import org.ordeal.reports.html.Figures;
 
 /**
@@ -52,7 +54,11 @@ public record Headline(String what, String who, @Nullable Failure failure) {
   /** Returns a headline for each kind of failure, missing messages first; at least one. */
   public static List<Headline> all(Results results) {
     return switch (results.verdict()) {
-      case PASS -> List.of(ofPass(results).and(results.testedFlush() ? "" : FLUSH_UNTESTED));
+      case PASS ->
+          List.of(
+              ofPass(results)
+                  .and(skipsAndStaleReads(results))
+                  .and(results.testedFlush() ? "" : FLUSH_UNTESTED));
       case FAIL -> ofFailures(results);
       case UNKNOWN ->
           List.of(
@@ -161,6 +167,15 @@ public record Headline(String what, String who, @Nullable Failure failure) {
             "Until an operator steps in, clients have fewer replicas, or no service at all.");
   }
 
+  private static String skipsAndStaleReads(Results results) {
+    long skipped =
+        results.waivedLosses() == 0 ? 0 : results.waivedMissing() - results.waivedLosses();
+    return (skipped == 0 ? "" : "; consumers skipped %s more".formatted(Figures.count(skipped)))
+        + (results.staleReads() == 0
+            ? ""
+            : "; not linearizable: " + Plurals.counted(results.staleReads(), "stale read"));
+  }
+
   /** A waived loss is the news of a run that passed. */
   private static Headline ofPass(Results results) {
     MessageCounts messages = results.messages();
@@ -185,7 +200,7 @@ public record Headline(String what, String who, @Nullable Failure failure) {
   public static Stream<String> waived(Results results) {
     long all = results.messages().acknowledged();
     return results.obligations().counts().stream()
-        .filter(count -> count.state() == WAIVED)
+        .filter(count -> count.state() == WAIVED && count.kind() != Category.DELIVERY)
         .flatMap(
             count ->
                 AnomalyKind.named(count.reason())

@@ -11,7 +11,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
-import org.ordeal.history.InconclusiveReason;
 import org.ordeal.history.MessageCounts;
 import org.ordeal.history.Obligations;
 import org.ordeal.history.Obligations.Category;
@@ -96,7 +95,7 @@ final class HeadlineTest {
 
     assertThat(Headline.of(dated).what()).doesNotContain("flush mode");
     for (MessageExposure none : List.of(MessageExposure.NONE, notFound)) {
-      assertThat(Headline.of(dated.withExposure(none)).what())
+      assertThat(Headline.of(with(dated, Map.of(), none)).what())
           .endsWith("; the flush mode was not tested");
     }
   }
@@ -129,7 +128,9 @@ final class HeadlineTest {
 
   private static Results failing(Results results, String name, Map<String, Long> counts) {
     var check = new CheckResult(name, Verdict.FAIL, "", 1, 0, counts, List.of(), Map.of());
-    return results.plus(check, InconclusiveReason.Kind.HARNESS, List.of(), List.of());
+    Map<String, CheckResult> all = new HashMap<>(results.checks());
+    all.put(name, check);
+    return with(results, all, results.exposure());
   }
 
   private static String pass(Map<String, Long> counts, Obligations obligations) {
@@ -156,6 +157,46 @@ final class HeadlineTest {
         List.of(),
         AckTable.NONE,
         new MessageExposure(List.of(TimeToDurable.of(1, 0, 0, new Histogram(3))), "", 1),
-        DeliveryFigures.NONE);
+        DeliveryFigures.NONE,
+        List.of());
+  }
+
+  private static Results with(
+      Results r, Map<String, CheckResult> checks, MessageExposure exposure) {
+    return new Results(
+        r.verdict(),
+        r.exitCode(),
+        "",
+        r.messages(),
+        r.obligations(),
+        r.proven(),
+        r.unrecovered(),
+        List.of(),
+        checks,
+        r.faults(),
+        r.failures(),
+        List.of(),
+        List.of(),
+        AckTable.NONE,
+        exposure,
+        DeliveryFigures.NONE,
+        List.of());
+  }
+
+  @Test
+  void shouldSayOfAPassThatItIsNotLinearizable() {
+    Results passed = results(Verdict.PASS, Map.of(), Obligations.NONE);
+    var check =
+        new CheckResult(
+            "linearizable-log",
+            Verdict.PASS,
+            "",
+            1,
+            0,
+            Map.of(Results.STALE_READS, 3L),
+            List.of(),
+            Map.of());
+    assertThat(Headline.of(with(passed, Map.of(check.check(), check), passed.exposure())).what())
+        .endsWith("; not linearizable: 3 stale reads");
   }
 }

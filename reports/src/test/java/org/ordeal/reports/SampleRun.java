@@ -166,33 +166,33 @@ record SampleRun(Verdict verdict, int ratePerSecond, int seconds, String text) {
             List.of(),
             Map.of()));
     return new Results(
-            verdict,
-            verdict.exitCode(),
-            or(reason),
-            new MessageCounts(36_000, 35_241, 12, 402, 345, 0, fail ? 3 : 0, 0, 0, 4, 61, 0, 0),
-            Obligations.NONE,
-            List.of(),
-            fail ? List.of(or("n0")) : List.of(),
-            unavailability(),
-            checks,
-            faults(!unknown),
-            fail
-                ? List.of(
-                    new Failure(
-                        or(reason),
-                        Map.of(AnomalyKind.LOST, 3L),
-                        List.of(),
-                        new Failure.Span(20_000_000_000L, 21_000_000_000L),
-                        null,
-                        null,
-                        FailureEvidence.NONE))
-                : List.of(),
-            List.of(),
-            List.of(),
-            AckTable.NONE,
-            MessageExposure.NONE,
-            DeliveryFigures.NONE)
-        .withExposure(fail ? exposure() : MessageExposure.NONE);
+        verdict,
+        verdict.exitCode(),
+        or(reason),
+        new MessageCounts(36_000, 35_241, 12, 402, 345, 0, fail ? 3 : 0, 0, 0, 4, 61, 0, 0),
+        Obligations.NONE,
+        List.of(),
+        fail ? List.of(or("n0")) : List.of(),
+        unavailability(),
+        checks,
+        faults(!unknown),
+        fail
+            ? List.of(
+                new Failure(
+                    or(reason),
+                    Map.of(AnomalyKind.LOST, 3L),
+                    List.of(),
+                    new Failure.Span(20_000_000_000L, 21_000_000_000L),
+                    null,
+                    null,
+                    FailureEvidence.NONE))
+            : List.of(),
+        List.of(),
+        List.of(),
+        AckTable.NONE,
+        fail ? exposure() : MessageExposure.NONE,
+        deliveries(),
+        List.of());
   }
 
   private static MessageExposure exposure() {
@@ -529,5 +529,15 @@ record SampleRun(Verdict verdict, int ratePerSecond, int seconds, String text) {
       }
     }
     writer.close();
+  }
+
+  private static DeliveryFigures deliveries() {
+    Histogram waits = new Histogram(2);
+    waits.recordValueWithCount(2_000_000, 30);
+    var sample = DeliveryFigures.DeliverySample.of(waits, 10);
+    return new DeliveryFigures(
+        List.of(
+            new DeliveryFigures.GroupFigures(-1, "", sample, sample),
+            new DeliveryFigures.GroupFigures(0, "<b>shop", sample, sample)));
   }
 }

@@ -2,7 +2,6 @@ package org.ordeal.campaigns;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -257,7 +256,8 @@ public final class Campaign<R> {
             ? testbed.execute(
                 joined(first, plans.stream().map(RunPlan::schedule).toList()), invocation)
             : allRounds(first, invocation, batch.getFirst().digest());
-    List<Results> own = counted(run.results(), isRound(first) ? testbed.rounds(run) : List.of());
+    List<Results> rounds = isRound(first) ? testbed.rounds(run) : List.of();
+    List<Results> own = rounds.isEmpty() ? List.of(run.results()) : rounds;
     double seconds = (System.nanoTime() - begun) / 1e9 / own.size();
     return IntStream.range(0, own.size())
         .mapToObj(i -> runs.get(i).summary().apply(new JobOutcome(run, own.get(i), seconds)))
@@ -307,30 +307,6 @@ public final class Campaign<R> {
                   .formatted(run.directory().path(), verdict.label(), rest.size()));
       next = joined(plan, rest);
     }
-  }
-
-  /**
-   * Returns the results that count for the rounds of a run; its own if it began none. A verdict
-   * that no round owns must not get lost: it goes to every round if all passed, and a failure
-   * otherwise to the last.
-   */
-  static List<Results> counted(Results run, List<Results> rounds) {
-    if (!rounds.isEmpty() && run.failedOnlyByKnownExposure() && run.inconclusive().isEmpty()) {
-      return rounds; // The judge has given it to the rounds that it concerns.
-    }
-    List<Verdict> verdicts = rounds.stream().map(Results::verdict).distinct().toList();
-    if (rounds.isEmpty()
-        || (run.verdict() != Verdict.PASS && verdicts.equals(List.of(Verdict.PASS)))) {
-      return Collections.nCopies(Math.max(1, rounds.size()), run);
-    }
-    List<Results> all = new ArrayList<>(rounds);
-    if (run.verdict() == Verdict.FAIL
-        && !run.failedOnlyByKnownExposure()
-        && rounds.stream()
-            .allMatch(one -> one.verdict() != Verdict.FAIL || one.failedOnlyByKnownExposure())) {
-      all.set(all.size() - 1, run);
-    }
-    return all;
   }
 
   /** Stores the results of a batch, and reopens the jobs that need a try or another one. */

@@ -20,7 +20,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.MessageCounts;
 import org.ordeal.history.Obligations;
 import org.ordeal.history.Results;
@@ -179,31 +178,6 @@ class CampaignTest {
     assertThat(journal("a").all()).hasSize(verdict == UNKNOWN ? 0 : 1);
   }
 
-  @Test
-  void shouldLetKnownExposureNeitherFailOtherRoundsNorHideAFailure() {
-    Results.Failure early = new Results.Failure("", Map.of(AnomalyKind.NOT_DURABLE, 5L));
-    Results fresh = results(FAIL).withFailures(List.of(early));
-    Results known =
-        fresh.withFailures(List.of(early.as(new Results.DefectMatch("id", "", "", Map.of()))));
-    Results pass = results(PASS);
-
-    assertThat(Campaign.counted(known, List.of(pass, pass))).containsExactly(pass, pass);
-    assertThat(Campaign.counted(fresh, List.of(pass, pass))).containsExactly(fresh, fresh);
-    assertThat(Campaign.counted(fresh, List.of(known, pass))).containsExactly(known, fresh);
-  }
-
-  @Test
-  void shouldKeepAVerdictThatNoRoundOwns() {
-    Results pass = results(PASS);
-    Results unknown = results(UNKNOWN);
-
-    assertThat(Campaign.counted(unknown, List.of(pass, pass))).containsExactly(unknown, unknown);
-    assertThat(Campaign.counted(unknown, List.of(pass, unknown))).containsExactly(pass, unknown);
-    assertThat(Campaign.counted(pass, List.of(pass, pass))).containsExactly(pass, pass);
-    assertThat(Campaign.counted(results(FAIL), List.of(pass, unknown)))
-        .containsExactly(pass, results(FAIL));
-  }
-
   @ParameterizedTest
   @CsvSource({"0, 5, ''", "2, 3, ', about 15 min'", "1, 7, ', about 1 h 10 min'"})
   void shouldEstimateTheTimeLeft(int executed, int open, String text) {
@@ -234,7 +208,8 @@ class CampaignTest {
         List.of(),
         AckTable.NONE,
         MessageExposure.NONE,
-        DeliveryFigures.NONE);
+        DeliveryFigures.NONE,
+        List.of());
   }
 
   @Test

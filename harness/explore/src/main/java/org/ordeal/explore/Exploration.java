@@ -22,8 +22,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.ordeal.checks.explanation.AnomalyJudge;
-import org.ordeal.checks.explanation.Risk;
 import org.ordeal.cluster.ClusterException;
 import org.ordeal.cluster.ClusterNode;
 import org.ordeal.cluster.ClusterSpec;
@@ -31,6 +29,7 @@ import org.ordeal.cluster.NodeProgram;
 import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.cluster.Systems;
 import org.ordeal.cluster.process.ProcessRuntime;
+import org.ordeal.explore.check.CrashGuarantee;
 import org.ordeal.explore.check.ImageAnomaly;
 import org.ordeal.explore.check.ImageCheck;
 import org.ordeal.explore.check.ImageResult;
@@ -81,7 +80,6 @@ import org.ordeal.runner.plan.GivenProperties;
 import org.ordeal.runner.run.Progress;
 import org.ordeal.verdict.findings.ImageEvidence;
 import org.ordeal.verdict.findings.KnownDefects;
-import org.ordeal.verdict.guarantee.WaiverTally;
 
 /**
  * One exploration, or the repetition of one of its images. For one use, by one thread; an interrupt
@@ -112,7 +110,7 @@ public final class Exploration {
   private final SystemUnderTest system;
   private final SystemTraits traits;
   private final ClusterSpec cluster;
-  private final WaiverTally waivers;
+  private final CrashGuarantee waivers;
   private final Path directory;
   private final String startedAt = Instant.now().toString();
   private final List<String> notes = new ArrayList<>();
@@ -144,7 +142,7 @@ public final class Exploration {
     this.system = Systems.resolve(spec.system(), progress::log);
     this.cluster = IsolatedMember.cluster(group);
     Systems.requireSupport(system, cluster);
-    this.waivers = WaiverTally.ofCrash(group, traits, spec.require());
+    this.waivers = new CrashGuarantee(group, traits, spec.require());
     this.directory = RunDirectory.create(store, recording ? "explore" : "explore-again").path();
     if (!owesSyncs()) {
       notes.add(
@@ -289,7 +287,7 @@ public final class Exploration {
   }
 
   private boolean owesSyncs() {
-    return !waivers.wouldWaive(Risk.UNSYNCED_WRITE.at(0));
+    return !waivers.mayLose(0, true);
   }
 
   private void ruleOutPass(InconclusiveReason.Kind kind, String why) {
@@ -314,7 +312,7 @@ public final class Exploration {
   private Ledger calibrated(Ledger ledger, ClusterNode broker, ExplorationFixture fixture)
       throws InterruptedException {
     ImageResult intact =
-        new BrokerProcess(broker, new ImageCheck(ledger, AnomalyJudge.STRICT), fixture.scratch())
+        new BrokerProcess(broker, new ImageCheck(ledger, waivers.strict()), fixture.scratch())
             .inspect(Moment.END);
     Set<AnomalyKind> lacking = intact.lackingFeatures();
     for (ImageAnomaly anomaly : intact.anomalies()) {

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.anomaly.AnomalyDetails;
+import org.ordeal.history.anomaly.AnomalyDetails.ObservedState;
 
 /**
  * One thing that should not have happened, with the fewest operations that show it.
@@ -48,5 +49,18 @@ public record Anomaly(
   /** Returns the time of its last witness; {@link Long#MAX_VALUE} if it has none. */
   public long shownNanos() {
     return operations.stream().mapToLong(Operation::time).max().orElse(Long.MAX_VALUE);
+  }
+
+  /**
+   * Returns since when the affected state existed: by its details, or else by its first witness.
+   */
+  public long sinceNanos() {
+    Long since = details.sinceNanos();
+    return since != null ? since : operations.stream().mapToLong(Operation::time).min().orElse(0);
+  }
+
+  /** Returns the same anomaly with the state that was found. */
+  public Anomaly observed(ObservedState state) {
+    return new Anomaly(kind, key, summary, operations, details.observed(state), explanation);
   }
 }

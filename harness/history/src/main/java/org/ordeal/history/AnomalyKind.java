@@ -48,8 +48,8 @@ public enum AnomalyKind {
       LossCause.values()),
   NEVER_DELIVERED(
       "An acknowledged message that no consumer of a settled group received.", LossCause.values()),
-  REDELIVERED(
-      "A message that a group got again although it was finished, or still hidden by a pop.",
+  SKIPPED(
+      "A stored message that a group passed over, or whose offset the group had passed before.",
       LossCause.values()),
   ORDER_VIOLATION("Messages of one sharding key delivered out of order."),
   DOUBLE_OWNERSHIP("Two consumers hold one queue under orderly consumption."),
@@ -60,8 +60,8 @@ public enum AnomalyKind {
       LossCause.values()),
   UNCOMMITTED_VISIBLE("A message that was read before its transaction was committed."),
   ROLLED_BACK_VISIBLE("A message that was read although its transaction was rolled back."),
-  EARLY_DELIVERY("A delayed message or a retry delivered before its time."),
-  LATE_DELIVERY("A message that came long after it was due, with no fault near."),
+  EARLY_DELIVERY("A delayed message delivered before its time."),
+
   NOT_LINEARIZABLE("No order of the operations explains what was returned.", LossCause.values()),
   VANISHED(
       "A topic or consumer group that was created and never deleted, and that the leader does not"
@@ -144,19 +144,19 @@ public enum AnomalyKind {
           END_OFFSET_REGRESSION,
           DUPLICATE_BY_CLIENT ->
           log;
-      case DUPLICATE -> log || check.equals("delay") || check.equals("transactions");
+      case DUPLICATE -> log || check.equals("inspection") || check.equals("transactions");
       case CONSUMED_THEN_LOST, ABORTED_READ -> finalReads;
       case INCONSISTENT_OFFSET, OFFSET_GAP, DIVERGENCE ->
           finalReads || check.equals("displacement");
       case UNEXPECTED -> finalReads || check.startsWith("linearizable-");
       case POLL_SKIP, NONMONOTONIC_POLL, GROUP_OFFSET_REGRESSION -> check.equals("consumption");
       case NEVER_DELIVERED -> consumers;
-      case LATE_DELIVERY -> consumers || check.equals("transactions");
-      case REDELIVERED -> groups;
+
+      case SKIPPED -> groups;
       case ORDER_VIOLATION, DOUBLE_OWNERSHIP -> check.equals("ordered-delivery");
       case COMMITTED_MISSING, NEVER_ASKED, UNCOMMITTED_VISIBLE, ROLLED_BACK_VISIBLE ->
           check.equals("transactions");
-      case EARLY_DELIVERY -> check.equals("delay") || check.equals("deliveries");
+      case EARLY_DELIVERY -> check.equals("delay");
       case NOT_LINEARIZABLE -> check.startsWith("linearizable-");
       case VANISHED, RESURRECTED -> check.equals("existence");
       case ACKNOWLEDGED_UNDER_HOLD -> check.equals("acknowledgements");
@@ -188,12 +188,12 @@ public enum AnomalyKind {
       case DUPLICATE -> List.of("retries inside the broker", "a replay after a fail-over");
       case UNEXPECTED -> List.of("torn writes", "reused files");
       case ABORTED_READ -> List.of("an error that does not prove that nothing was stored");
-      case GROUP_OFFSET_REGRESSION, NEVER_DELIVERED, REDELIVERED, GONE_AFTER_RESTART ->
+      case GROUP_OFFSET_REGRESSION, NEVER_DELIVERED, SKIPPED, GONE_AFTER_RESTART ->
           List.of("state that is in memory only, or on one broker only");
       case ORDER_VIOLATION, DOUBLE_OWNERSHIP -> List.of("the queue's lock after a fail-over");
       case COMMITTED_MISSING, NEVER_ASKED, UNCOMMITTED_VISIBLE, ROLLED_BACK_VISIBLE ->
           List.of("the record that ends a half message, after a crash or a fail-over");
-      case EARLY_DELIVERY, LATE_DELIVERY -> List.of("clocks", "the timer after a fail-over");
+      case EARLY_DELIVERY -> List.of("clocks", "the timer after a fail-over");
       case VANISHED, RESURRECTED -> List.of("how slaves receive topics and groups");
       case FORGOTTEN -> List.of("what checkpoints and snapshots leave out");
       case ACKNOWLEDGED_UNDER_HOLD ->
@@ -224,13 +224,5 @@ public enum AnomalyKind {
       case "offset-invented", "offset-rewound" -> GROUP_OFFSET_REGRESSION;
       default -> named(id).orElse(OTHER);
     };
-  }
-
-  /**
-   * Returns the name of a check's count of occurrences whose message is in no queue, but in a live
-   * log.
-   */
-  public String inLog() {
-    return id + "-in-log";
   }
 }

@@ -25,7 +25,6 @@ import org.jspecify.annotations.Nullable;
  * @param anomalies the anomalies with their witnesses; at most a bounded number of each name
  * @param details further data of the check (a linearization, a table per queue); plain data
  * @param explanations faults that explain occurrences of anomalies
- * @param occurrences when anomalies showed, where a waiver may depend on it
  * @param inconclusive why there may be more anomalies than it found, as a sentence; null where it
  *     judged everything. A failure that is waived is inconclusive then, and no pass
  * @param waived numbers of the anomalies that the judge has waived, by row of its table
@@ -43,14 +42,10 @@ public record CheckResult(
     List<Anomaly> anomalies,
     Map<String, Object> details,
     List<Explanation> explanations,
-    List<Occurrences> occurrences,
     @JsonProperty("doubt") @JsonInclude(NON_NULL) @Nullable String inconclusive,
     @JsonInclude(NON_EMPTY) Map<String, Long> waived,
     @JsonIgnore @Nullable ObligationLog statuses,
     @JsonIgnore List<Anomaly> found) {
-
-  /** A count that is 1 if only an overloaded cluster has left the check undecided. */
-  private static final String OVERLOADED = "undecided-by-overload";
 
   public CheckResult {
     counts = Map.copyOf(counts);
@@ -58,7 +53,7 @@ public record CheckResult(
     found = found == null ? anomalies : List.copyOf(found);
     details = Map.copyOf(details);
     explanations = List.copyOf(explanations);
-    occurrences = List.copyOf(occurrences);
+
     waived = waived == null ? Map.of() : Map.copyOf(waived);
     assert explainsNoMore(counts, explanations) : check + ": " + counts + ", " + explanations;
   }
@@ -92,7 +87,6 @@ public record CheckResult(
         anomalies,
         details,
         List.of(),
-        List.of(),
         null,
         Map.of(),
         null,
@@ -117,7 +111,7 @@ public record CheckResult(
 
   /** Returns the same result with another verdict and reason. */
   public CheckResult with(Verdict other, String why) {
-    return copy(counts, other, why, inconclusive, waived, statuses);
+    return copy(other, why, inconclusive, waived, statuses, found);
   }
 
   /**
@@ -126,7 +120,7 @@ public record CheckResult(
    * @param why as a sentence; null where it judged everything
    */
   public CheckResult withInconclusive(@Nullable String why) {
-    return copy(counts, verdict, reason, why, waived, statuses);
+    return copy(verdict, reason, why, waived, statuses, found);
   }
 
   /**
@@ -134,73 +128,61 @@ public record CheckResult(
    * not stored.
    */
   public CheckResult withStatuses(@Nullable ObligationLog ended) {
-    return copy(counts, verdict, reason, inconclusive, waived, ended);
+    return copy(verdict, reason, inconclusive, waived, ended, ended == null ? anomalies : found);
   }
 
-  /** Returns the same result with the numbers of further rows of the table of waivers. */
+  /** Returns the same result with the numbers of its waived anomalies, by row of the table. */
   public CheckResult withWaived(Map<String, Long> rows) {
-    Map<String, Long> all = new HashMap<>(waived);
-    all.putAll(rows);
-    all.values().removeIf(count -> count <= 0);
-    return copy(counts, verdict, reason, inconclusive, all, statuses);
+    return copy(verdict, reason, inconclusive, rows, statuses, found);
   }
 
   private CheckResult copy(
-      Map<String, Long> numbers,
       Verdict other,
       String why,
       @Nullable String whyInconclusive,
       Map<String, Long> rows,
-      @Nullable ObligationLog ended) {
+      @Nullable ObligationLog ended,
+      List<Anomaly> all) {
     return new CheckResult(
         check,
         other,
         why,
         operations,
         seconds,
-        numbers,
+        counts,
         anomalies,
         details,
         explanations,
-        occurrences,
         whyInconclusive,
         rows,
         ended,
-        ended == null ? anomalies : found);
+        all);
   }
 
-  /** Returns the same result, marked as undecided by overload alone, or not. */
-  public CheckResult withOverload(boolean alone) {
+  /**
+   * Returns the same result with other anomalies in place of {@link #found}, and counts that
+   * follow.
+   */
+  public CheckResult withFound(List<Anomaly> others) {
     Map<String, Long> numbers = new HashMap<>(counts);
-    numbers.compute(OVERLOADED, (name, before) -> alone ? 1L : null);
-    return copy(numbers, verdict, reason, inconclusive, waived, statuses);
-  }
-
-  /** Returns the kind of reason that the check gives its run if it is undecided. */
-  public InconclusiveReason.Kind inconclusiveKind() {
-    return counts.containsKey(OVERLOADED)
-        ? InconclusiveReason.Kind.SATURATED
-        : InconclusiveReason.Kind.UNDECIDED_CHECK;
-  }
-
-  /** Returns the same result without anomalies of other kinds. */
-  public CheckResult only(Set<AnomalyKind> kinds) {
-    Map<String, Long> kept = new HashMap<>(counts);
-    kept.keySet().removeIf(name -> !AnomalyKind.named(name).map(kinds::contains).orElse(true));
+    found.forEach(
+        one ->
+            numbers.computeIfPresent(one.kind().id(), (id, count) -> count > 1 ? count - 1 : null));
+    others.forEach(one -> numbers.merge(one.kind().id(), 1L, Long::sum));
+    List<Anomaly> examples = others.stream().limit(Math.max(1, anomalies.size())).toList();
     return new CheckResult(
         check,
         verdict,
         reason,
         operations,
         seconds,
-        kept,
-        anomalies.stream().filter(one -> kinds.contains(one.kind())).toList(),
+        numbers,
+        examples,
         details,
-        explanations.stream().filter(one -> kinds.contains(one.anomaly())).toList(),
-        occurrences.stream().filter(one -> kinds.contains(one.anomaly())).toList(),
+        List.of(),
         inconclusive,
         waived,
         statuses,
-        found.stream().filter(one -> kinds.contains(one.kind())).toList());
+        others);
   }
 }

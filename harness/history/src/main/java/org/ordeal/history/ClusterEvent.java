@@ -58,11 +58,6 @@ public sealed interface ClusterEvent {
       attributes = Map.copyOf(attributes);
     }
 
-    /** Returns the same injection with another number. */
-    public FaultInfo numbered(int other) {
-      return new FaultInfo(name, other, traits, target, nodes, attributes, flushInterval);
-    }
-
     /** Returns a text that all events of this injection share, and no others. */
     public String id() {
       return name + " " + number;

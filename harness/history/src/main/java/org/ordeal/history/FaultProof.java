@@ -57,12 +57,6 @@ public record FaultProof(
     NO_BROKER
   }
 
-  /** Returns the same proof at another position, or with another verdict. */
-  public FaultProof with(int position, Verdict other, String why) {
-    return new FaultProof(
-        fault, position, traits, nodes, groupSize, leaderChanged, exposed, other, why, hadStake);
-  }
-
   /** Returns whether the fault hit a broker that led its group. */
   public boolean hitLeader() {
     return nodes.stream().anyMatch(hit -> hit.role == NodeRole.LEADER);
@@ -77,5 +71,20 @@ public record FaultProof(
   public long messagesTaken() {
     var messages = exposed.only(count -> count.kind().isMessage());
     return messages.count(ObligationState.VIOLATED) + messages.count(ObligationState.WAIVED);
+  }
+
+  /** Returns the same proof at another position. */
+  public FaultProof at(int position) {
+    return new FaultProof(
+        fault,
+        position,
+        traits,
+        nodes,
+        groupSize,
+        leaderChanged,
+        exposed,
+        verdict,
+        message,
+        hadStake);
   }
 }

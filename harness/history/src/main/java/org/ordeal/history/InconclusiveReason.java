@@ -23,7 +23,7 @@ public record InconclusiveReason(Kind kind, @JsonProperty("sentence") String mes
     for (Kind kind : kinds) {
       spoiled &=
           switch (kind) {
-            case NOT_SERVING, NOT_HEALED, NOTHING_AT_STAKE -> false;
+            case NOT_SERVING, NO_FAIL_OVER, NOT_HEALED, NOTHING_AT_STAKE -> false;
             case UNDECIDED_CHECK -> kinds.contains(Kind.INCOMPLETE_HISTORY);
             case FAULT_WITHOUT_EVIDENCE,
                 MISTIMED_FAULT,
@@ -68,6 +68,8 @@ public record InconclusiveReason(Kind kind, @JsonProperty("sentence") String mes
     STARVED,
     /** Most sends failed, or work of one kind stood still, with no fault active. */
     NOT_SERVING,
+    /** A master was out for longer than its replacement may take, and no broker took over. */
+    NO_FAIL_OVER,
     /** A fault could not be lifted. */
     NOT_HEALED,
     /** The queues were not read to their end, for a reason of the harness. */

@@ -79,6 +79,13 @@ public final class LogOperations {
   public static final String IDLE_STATE = "idle-state";
 
   /**
+   * Key of an {@link #IDLE_STATE} that has the committed offsets, by {@code TOPIC@GROUP/QUEUE}. A
+   * run asks once the idle cluster has had the time to store and copy its progress, and again after
+   * the closing restart.
+   */
+  public static final String PROGRESS = "progress";
+
+  /**
    * Follows the id in the value of a damaged message, before the parts that its reader found wrong.
    */
   public static final String DIFFERS_IN = AnomalyDetails.DIFFERS_IN;

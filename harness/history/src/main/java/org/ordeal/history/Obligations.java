@@ -8,6 +8,7 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.ordeal.history.text.Labeled;
 import org.ordeal.history.text.Plurals;
 
@@ -27,15 +28,15 @@ public record Obligations(@JsonValue List<Count> counts) {
   public enum Category implements Labeled {
     /** Must be whole at its offset on every replica. */
     SEND("message"),
-    /** Must be delivered, not before its time and within a bound after it. */
+    /** Must be delivered, not before its time. */
     DELAYED_SEND("delayed message"),
     /** Must be decided or asked about, and be visible if and only if it was committed. */
     HALF_MESSAGE("half message"),
-    /** A group that has subscribed to a stored message must finish it, once. */
+    /** A group that has subscribed to a stored message must finish it. */
     DELIVERY("subscribed message"),
     /** A group's offset must not go back behind it. */
     OFFSET_COMMIT("offset commit"),
-    /** The message must not be popped again. */
+    /** Only in results of earlier versions: a message that is popped again is a repeat. */
     POP_ACKNOWLEDGEMENT("acknowledged pop"),
     /** The queue must not be given to another consumer at the same time. */
     LOCK("lock"),
@@ -104,6 +105,16 @@ public record Obligations(@JsonValue List<Count> counts) {
     /** Returns another number of obligations that ended like these. */
     public Count times(long number) {
       return new Count(kind, state, reason, number);
+    }
+
+    /** Returns as many obligations of this kind that were seen to hold. */
+    public Count satisfied() {
+      return new Count(kind, ObligationState.SATISFIED, "", count);
+    }
+
+    /** Returns whether these are messages that ended by an anomaly of one of some kinds. */
+    public boolean areMessages(AnomalyKind... anomalies) {
+      return kind.isMessage() && Stream.of(anomalies).map(AnomalyKind::id).anyMatch(reason::equals);
     }
 
     private String describe() {

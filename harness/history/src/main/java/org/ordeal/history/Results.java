@@ -7,18 +7,14 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumSet;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.Obligations.ObligationState;
 import org.ordeal.history.holds.AckTable;
@@ -44,6 +40,7 @@ import org.ordeal.history.messages.MessageExposure;
  * @param acknowledgements what the cluster waited for under the holds of the run
  * @param exposure how long acknowledged messages were not durable
  * @param deliveries repeats and waits, which decide nothing
+ * @param loggedDefects a sentence for each known defect that a node's log proves, harmful or not
  */
 public record Results(
     Verdict verdict,
@@ -61,17 +58,20 @@ public record Results(
     List<Note> notes,
     AckTable acknowledgements,
     MessageExposure exposure,
-    DeliveryFigures deliveries) {
+    DeliveryFigures deliveries,
+    List<String> loggedDefects) {
 
   /** Prefix of the counts of {@link #failedSends} in their check; the reason follows. */
   public static final String FAILED_SENDS = "not acknowledged: ";
 
-  private static final String APART = " Apart from that: ";
+  /** Name of the count of {@link #staleReads} in its check. */
+  public static final String STALE_READS = "stale-reads";
 
   public Results {
     acknowledgements = Objects.requireNonNullElse(acknowledgements, AckTable.NONE); // older runs
     exposure = Objects.requireNonNullElse(exposure, MessageExposure.NONE);
     deliveries = Objects.requireNonNullElse(deliveries, DeliveryFigures.NONE);
+    loggedDefects = List.copyOf(Objects.requireNonNullElse(loggedDefects, List.of()));
     unrecovered = List.copyOf(unrecovered);
     unavailability = List.copyOf(unavailability);
     checks = Map.copyOf(checks);
@@ -116,96 +116,12 @@ public record Results(
 
   /** Returns the same results of a command that ended with another exit code. */
   public Results withExitCode(int code) {
-    return with(code, failures, acknowledgements, exposure);
+    return with(code, failures);
   }
 
   /** Returns the same results with other descriptions of the failures. */
   public Results withFailures(List<Failure> described) {
-    return with(exitCode, described, acknowledgements, exposure);
-  }
-
-  /** Returns the same results with another table of acknowledgements. */
-  public Results withAcknowledgements(AckTable table) {
-    return with(exitCode, failures, table, exposure);
-  }
-
-  /** Returns the same results with another exposure. */
-  public Results withExposure(MessageExposure times) {
-    return with(exitCode, failures, acknowledgements, times);
-  }
-
-  /**
-   * Adds a check that is independent of all others, with its obligations and its failures.
-   *
-   * @param gap the kind of reason, if the check has left something undecided
-   */
-  public Results plus(
-      CheckResult check,
-      InconclusiveReason.Kind gap,
-      List<Obligations.Count> ended,
-      List<Failure> found) {
-    Verdict worst = Collections.max(List.of(verdict, check.verdict()));
-    Map<String, CheckResult> all = new HashMap<>(checks);
-    all.put(check.check(), check.withStatuses(null));
-    List<InconclusiveReason> open = new ArrayList<>(inconclusive);
-    String why = check.verdict() == Verdict.UNKNOWN ? check.reason() : check.inconclusive();
-    if (why != null) {
-      open.add(new InconclusiveReason(gap, why));
-    }
-    return new Results(
-        worst,
-        worst.exitCode(),
-        worst != verdict
-            ? check.reason() + APART + reason
-            : check.verdict() == Verdict.PASS ? reason : reason + " " + check.reason(),
-        messages,
-        new Obligations(Stream.concat(obligations.counts().stream(), ended.stream()).toList()),
-        proven.stream().map(proof -> failedBy(found, proof)).toList(),
-        unrecovered,
-        unavailability,
-        all,
-        faults,
-        Stream.concat(failures.stream(), found.stream()).toList(),
-        open,
-        notes,
-        acknowledgements,
-        exposure,
-        deliveries);
-  }
-
-  /**
-   * Takes back a check that {@link #plus} has added with its reason as its only failure, if any.
-   */
-  public Results minus(String name) {
-    if (!checks.containsKey(name)) {
-      return this;
-    }
-    String own = checks.get(name).reason();
-    List<Failure> failed = failures.stream().filter(one -> !one.message.equals(own)).toList();
-    List<InconclusiveReason> open =
-        inconclusive.stream().filter(one -> !one.message().equals(own)).toList();
-    Verdict rest =
-        !failed.isEmpty() ? Verdict.FAIL : open.isEmpty() ? Verdict.PASS : Verdict.UNKNOWN;
-    rest =
-        checks.get(name).verdict() == verdict ? Collections.min(List.of(rest, verdict)) : verdict;
-    String why = reason.replace(own + APART, "").replace(" " + own, "");
-    return new Results(
-        rest,
-        rest.exitCode(),
-        why,
-        messages,
-        obligations,
-        proven,
-        unrecovered,
-        unavailability,
-        checks,
-        faults,
-        failed,
-        open,
-        notes,
-        acknowledgements,
-        exposure,
-        deliveries);
+    return with(exitCode, described);
   }
 
   /**
@@ -217,20 +133,7 @@ public record Results(
         && failures.stream().allMatch(one -> one.known() != null && one.isEarlyAcknowledgement());
   }
 
-  /** Fails the proof of a fault that a new failure names. */
-  private FaultProof failedBy(List<Failure> found, FaultProof proof) {
-    int position = proven.indexOf(proof);
-    var starts =
-        found.stream().filter(one -> one.known == null).map(one -> one.evidence.faultNanos);
-    boolean named =
-        position < faults.size()
-            && starts.anyMatch(all -> all.contains(faults.get(position).startNanos()));
-    return named && proof.verdict() != Verdict.FAIL
-        ? proof.with(proof.number(), Verdict.FAIL, proof.message() + " A guarantee was violated.")
-        : proof;
-  }
-
-  private Results with(int code, List<Failure> described, AckTable table, MessageExposure times) {
+  private Results with(int code, List<Failure> described) {
     return new Results(
         verdict,
         code,
@@ -245,9 +148,10 @@ public record Results(
         described,
         inconclusive,
         notes,
-        table,
-        times,
-        deliveries);
+        acknowledgements,
+        exposure,
+        deliveries,
+        loggedDefects);
   }
 
   /**
@@ -264,27 +168,53 @@ public record Results(
   /** Returns the number of messages that were lost where the configuration allows it. */
   public long waivedLosses() {
     return obligations
-        .only(count -> count.kind().isMessage() && count.reason().equals(AnomalyKind.LOST.id()))
+        .only(count -> count.areMessages(AnomalyKind.LOST))
         .count(ObligationState.WAIVED);
   }
 
-  /** Returns the number of acknowledged messages that were not read again from a master. */
+  /**
+   * Returns the number of acknowledged messages that a master's consumers may never get: lost,
+   * unreadable, undecided, only on a follower, gone after the closing restart, or undelivered.
+   */
   public long missingMessages() {
-    long inRounds = proven.stream().mapToLong(FaultProof::messagesTaken).sum();
-    return Math.max(inRounds, messages.lost() + messages.unreadable())
+    return messages.lost()
+        + messages.unreadable()
         + messages.undecided()
         + followerOnly()
+        + undelivered().opened()
         + failures.stream()
             .mapToLong(one -> one.anomalies().getOrDefault(AnomalyKind.GONE_AFTER_RESTART, 0L))
             .sum();
   }
 
-  /** Returns how many acknowledged messages a follower serves and its leader does not. */
-  public long followerOnly() {
+  /** Returns the number of missing messages that the configuration allows. */
+  public long waivedMissing() {
+    return waivedLosses() + undelivered().count(ObligationState.WAIVED);
+  }
+
+  /** Returns the stored messages that some consumer group has skipped, or has never finished. */
+  private Obligations undelivered() {
+    return obligations.only(
+        count -> count.areMessages(AnomalyKind.SKIPPED, AnomalyKind.NEVER_DELIVERED));
+  }
+
+  /**
+   * Returns the number of out-of-date answers, each of which makes the history not linearizable.
+   */
+  public long staleReads() {
+    return count(STALE_READS);
+  }
+
+  private long count(String name) {
     return checks.values().stream()
-        .mapToLong(check -> check.counts().getOrDefault(MessageCounts.FOLLOWER_ONLY, 0L))
+        .mapToLong(check -> check.counts().getOrDefault(name, 0L))
         .max()
         .orElse(0);
+  }
+
+  /** Returns how many acknowledged messages a follower serves and its leader does not. */
+  public long followerOnly() {
+    return Math.min(messages.partlyServed(), count(MessageCounts.FOLLOWER_ONLY));
   }
 
   /** Counts the sends that were not acknowledged by reason, the most frequent first. */

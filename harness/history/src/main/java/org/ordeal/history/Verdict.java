@@ -17,6 +17,11 @@ public enum Verdict implements Labeled {
     this.exitCode = exitCode;
   }
 
+  /** Returns the verdict on a run, a round, a fault or a check: a violation outweighs a gap. */
+  public static Verdict of(boolean violated, boolean hasGap) {
+    return violated ? FAIL : hasGap ? UNKNOWN : PASS;
+  }
+
   /** The exit code of a command whose verdict this is. */
   public int exitCode() {
     return exitCode;

@@ -231,7 +231,8 @@ class OrdealExtensionIT {
         List.of(),
         AckTable.NONE,
         MessageExposure.NONE,
-        DeliveryFigures.NONE);
+        DeliveryFigures.NONE,
+        List.of());
   }
 
   @Test

@@ -12,8 +12,8 @@ import org.ordeal.model.run.RunSpec;
  * @param id name, which is that of its file
  * @param summary what the broker does, as a sentence
  * @param guarantee the guarantee that this breaks; empty for a control
- * @param anomalies names of the anomalies that name the bug, {@code unrecovered} among them; empty
- *     for a control
+ * @param anomalies names of the anomalies that name the bug, {@code unrecovered} among them, or of
+ *     the figures that show it; empty for a control
  * @param from the real bugs that it is drawn from
  * @param code how it differs from the reference broker
  * @param run reveals it, on whichever system and seed; null if a case of conformance does

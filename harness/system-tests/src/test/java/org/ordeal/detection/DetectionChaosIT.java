@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -20,6 +21,7 @@ import org.ordeal.faults.disk.FuseSupport;
 import org.ordeal.history.Results;
 import org.ordeal.history.Schedule;
 import org.ordeal.history.Verdict;
+import org.ordeal.history.messages.DeliveryFigures;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.model.store.SpecFile;
@@ -52,6 +54,19 @@ class DetectionChaosIT {
     return run.withSystem("mutant:" + subject.id()).withSeed(seed);
   }
 
+  /** Figures fail no run. A mutant must exceed a limit that is far above the sound broker's. */
+  private static boolean shows(Results results, Subject mutant) {
+    for (var limit :
+        Map.of(DeliveryFigures.Figure.REPEATS, 25, DeliveryFigures.Figure.FRESH_WAIT, 8_000)
+            .entrySet()) {
+      if (mutant.anomalies().contains(limit.getKey().label())) {
+        return results.deliveries().worst(limit.getKey()).orElse(0) > limit.getValue();
+      }
+    }
+    return results.verdict() == Verdict.FAIL
+        && mutant.anomalies().stream().anyMatch(results.violations()::contains);
+  }
+
   @ParameterizedTest
   @MethodSource("subjects")
   void shouldCatchAMutantAndPassAControl(String name) throws IOException {
@@ -73,11 +88,7 @@ class DetectionChaosIT {
       if (results.verdict() == Verdict.FAIL) {
         assertThat(MutantSystem.reached(run.path())).as("wrong code ran: %s", output).isPositive();
       }
-      shown =
-          subject.control()
-              ? results.verdict() == Verdict.PASS
-              : results.verdict() == Verdict.FAIL
-                  && subject.anomalies().stream().anyMatch(results.violations()::contains);
+      shown = subject.control() ? results.verdict() == Verdict.PASS : shows(results, subject);
     }
 
     assertThat(shown).as("%s", output).isTrue();

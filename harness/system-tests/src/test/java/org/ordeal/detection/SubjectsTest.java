@@ -20,6 +20,7 @@ import org.ordeal.cluster.systems.ReferenceProvider;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.Schedule;
+import org.ordeal.history.messages.DeliveryFigures;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.run.RunSpec.Pace;
@@ -33,6 +34,7 @@ class SubjectsTest {
     Set<String> known =
         Arrays.stream(AnomalyKind.values()).map(AnomalyKind::id).collect(Collectors.toSet());
     known.add("unrecovered");
+    Arrays.stream(DeliveryFigures.Figure.values()).forEach(figure -> known.add(figure.label()));
     assertThat(Subjects.all()).isNotEmpty();
     for (Subject subject : Subjects.all()) {
       assertThat(known).as(subject.id()).containsAll(subject.anomalies());

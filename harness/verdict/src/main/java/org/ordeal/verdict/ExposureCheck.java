@@ -1,13 +1,12 @@
 package org.ordeal.verdict;
 
-import static org.ordeal.history.InconclusiveReason.Kind.HARNESS;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -18,24 +17,14 @@ import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.explanation.AnomalyCollector;
 import org.ordeal.checks.explanation.DurableCopies;
-import org.ordeal.checks.explanation.FaultTimeline;
-import org.ordeal.checks.holds.HoldCheck;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.ClusterEvent.BrokersRestarted;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.LossCause;
-import org.ordeal.history.Obligations.Category;
-import org.ordeal.history.Obligations.Count;
-import org.ordeal.history.Obligations.ObligationState;
-import org.ordeal.history.Results;
-import org.ordeal.history.Results.Failure;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.anomaly.AnomalyDetails;
-import org.ordeal.history.holds.AckRule;
-import org.ordeal.history.holds.AckTable;
-import org.ordeal.history.holds.HoldTrial;
 import org.ordeal.history.messages.MessageExposure;
 import org.ordeal.history.messages.MessageExposure.TimeToDurable;
 import org.ordeal.history.typed.History;
@@ -45,18 +34,12 @@ import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.run.RunEvidence;
 import org.ordeal.model.run.RunInfo;
-import org.ordeal.verdict.evidence.Causes;
 import org.ordeal.verdict.evidence.DiskFacts;
-import org.ordeal.verdict.findings.Recognizer;
-import org.ordeal.verdict.guarantee.AckQuorum;
 
 /**
- * Applies the two checks of early acknowledgements: the {@link HoldCheck}, and exposure, the time
- * for which acknowledged messages were not durable. Both compare the order of events, so a slow
- * machine can hide a violation but cannot cause one.
- *
- * <p>They are applied to finished results. An early acknowledgement needs no fault, and some
- * systems have it in every run: it must not change what the faults proved, nor hide another result.
+ * {@code exposure}: measures the time for which acknowledged messages were not durable, and reports
+ * those that SYNC_FLUSH must have synced. It compares the order of events, so a slow machine can
+ * hide a violation but cannot cause one.
  *
  * @param copies null if the run has no usable durability logs
  * @param problem why logs that exist cannot be used; otherwise null
@@ -67,7 +50,7 @@ record ExposureCheck(
     History whole,
     @Nullable DurableCopies copies,
     @Nullable String problem) {
-  private static final String NAME = "exposure";
+  static final String NAME = "exposure";
 
   /** Reads the durability logs of a run, given by broker. */
   static ExposureCheck of(
@@ -97,85 +80,30 @@ record ExposureCheck(
     return info.topology() == Topology.DLEDGER ? members / 2 + 1 : 1;
   }
 
-  /** Adds both checks to the results of the run. */
-  Results addTo(Results run) {
-    return withExposure(withHolds(run, run, whole), run, whole);
-  }
-
-  /**
-   * Adds both checks to the results of one round, given by a range of time. A known defect that
-   * exposes messages all the time fails only the rounds whose faults can take them.
-   */
-  Results addToRound(Results bare, Results run, long afterNanos, long untilNanos) {
-    History requests =
-        whole.only(
-            op ->
-                op instanceof NemesisOp
-                    || (op.startNanos() > afterNanos && op.startNanos() <= untilNanos));
-    Results round = withHolds(bare, run, requests);
-    Results judged = withExposure(round, run, requests);
-    List<Failure> added = judged.failures().stream().skip(round.failures().size()).toList();
-    boolean known = !added.isEmpty() && added.stream().allMatch(one -> one.known() != null);
-    return known && round.faults().stream().noneMatch(fault -> fault.traits().dropsUnsynced())
-        ? round.withExposure(judged.exposure())
-        : judged;
-  }
-
-  /** Adds the check of holds if it fails or the run has trials, and then their table too. */
-  private Results withHolds(Results results, Results run, History requests) {
-    if (info.audit() != null || run.checks().isEmpty()) {
-      return results;
-    }
-    AckRule rule =
-        AckQuorum.rule(info.traits(), info.configuration(), info.spec().cluster().groupSize());
-    boolean required = info.spec().requirement() != Requirement.NONE;
-    HoldCheck holds =
-        new HoldCheck(requests, evidence.faults(), required ? rule : rule.unrequired());
-    boolean disks = info.setup().disks() != null;
-    boolean complete = info.workload().equals(HoldTrial.NAME);
-    boolean trials = complete || has(results.faults(), Trait.TESTS_ACKNOWLEDGEMENTS);
-    AckTable table = trials ? holds.table(disks) : AckTable.NONE;
-    CheckResult check = holds.result(table, disks, complete);
-    return trials || holds.failed()
-        ? results
-            .withAcknowledgements(table)
-            .plus(check, holds.gap(), List.of(), failures(check, run))
-        : results;
-  }
-
-  private static boolean has(List<FaultRecord> faults, Trait trait) {
-    return faults.stream().anyMatch(fault -> fault.traits().has(trait));
-  }
-
-  private List<Failure> failures(CheckResult check, Results run) {
-    if (check.verdict() != Verdict.FAIL) {
-      return List.of();
-    }
-    Recognizer recognizer =
-        Recognizer.of(info, run.faults(), run.proven(), evidence.nodes(), FaultTimeline.of(whole));
-    List<Failure> found = new Causes(whole, recognizer, List.of()).of(List.of(check), _ -> false);
-    return recognizer.label(run.withFailures(found)).failures();
-  }
-
-  private Results withExposure(Results results, Results run, History sent) {
-    if (copies == null) {
-      return problem == null ? results : unreadable(results, problem);
-    }
-    List<SendOp> all = sent.ok(SendOp.class).toList();
+  /** Returns the sends that can be measured. */
+  private List<SendOp> sends(DurableCopies copies) {
     // Disks write everything back in the end. So a message that is served and was never found has
     // another encoding, unless a failed sync has left it in the page cache alone.
     Predicate<SendOp> found = send -> copies.nanos(send.message(), 1) != DurableCopies.NEVER;
-    boolean dropped = has(evidence.faults(), Trait.FAILS_SYNCS);
+    boolean dropped =
+        evidence.faults().stream().anyMatch(one -> one.traits().has(Trait.FAILS_SYNCS));
     boolean readable = whole.ok(SendOp.class).anyMatch(found);
     Predicate<SendOp> taken = send -> readable && (dropped || !whole.survived(send.message()));
-    List<SendOp> sends = all.stream().filter(found.or(taken)).toList();
+    return whole.ok(SendOp.class).filter(found.or(taken)).toList();
+  }
+
+  /** Measures the messages that were acknowledged in a round. */
+  MessageExposure during(RoundSpan round) {
+    if (copies == null) {
+      return problem == null ? MessageExposure.NONE : new MessageExposure(List.of(), problem, 0);
+    }
+    Predicate<SendOp> own = send -> round.contains(send.endNanos());
+    long all = whole.ok(SendOp.class).filter(own).count();
+    List<SendOp> sends = sends(copies).stream().filter(own).toList();
+    String unfound =
+        "%d of %d messages were not found in the brokers' files".formatted(all - sends.size(), all);
     String notMeasured =
-        all.isEmpty()
-            ? "no message was acknowledged"
-            : sends.size() == all.size()
-                ? ""
-                : "%d of %d messages were not found in the brokers' files"
-                    .formatted(all.size() - sends.size(), all.size());
+        all == 0 ? "no message was acknowledged" : sends.size() == all ? "" : unfound;
     List<TimeToDurable> times =
         IntStream.of(1, info.spec().cluster().groupSize() / 2 + 1)
             .distinct()
@@ -184,8 +112,20 @@ record ExposureCheck(
             .toList();
     var acknowledged = sends.stream().mapToLong(SendOp::endNanos).summaryStatistics();
     long load = sends.isEmpty() ? 0 : acknowledged.getMax() - acknowledged.getMin();
-    Results measured = results.withExposure(new MessageExposure(times, notMeasured, load));
-    return sends.isEmpty() || required() == 0 ? measured : judge(copies, measured, run, sends);
+    return new MessageExposure(times, notMeasured, load);
+  }
+
+  /** Returns the result; empty if nothing is guaranteed, or nothing was recorded. */
+  Optional<CheckResult> result() {
+    String unreadable = "It is not known when the messages became durable: %s.".formatted(problem);
+    return Optional.ofNullable(copies)
+        .filter(_ -> required() > 0)
+        .map(read -> check(read, sends(read)))
+        .filter(check -> check.operations() > 0)
+        .or(
+            () ->
+                Optional.of(WorkloadChecks.unknown(NAME, unreadable))
+                    .filter(_ -> problem != null && required() > 0));
   }
 
   private TimeToDurable measure(DurableCopies copies, List<SendOp> sends, int disks) {
@@ -231,15 +171,7 @@ record ExposureCheck(
         .orElse(0);
   }
 
-  private Results unreadable(Results results, String why) {
-    Results unmeasured = results.withExposure(new MessageExposure(List.of(), why, 0));
-    String reason = "It is not known when the messages became durable: %s.".formatted(why);
-    return required() == 0
-        ? unmeasured
-        : unmeasured.plus(WorkloadChecks.unknown(NAME, reason), HARNESS, List.of(), List.of());
-  }
-
-  private Results judge(DurableCopies copies, Results results, Results run, List<SendOp> sends) {
+  private CheckResult check(DurableCopies copies, List<SendOp> sends) {
     int required = required();
     boolean own = info.topology() != Topology.DLEDGER && info.spec().cluster().groupSize() > 1;
     String disks = own ? "the master's disk" : required == 1 ? "a disk" : required + " disks";
@@ -267,17 +199,6 @@ record ExposureCheck(
     String reason =
         "%d of %d messages were acknowledged before they were on %s; SYNC_FLUSH guarantees that none is."
             .formatted(early, sends.size(), disks);
-    CheckResult check =
-        anomalies.resultWith(
-            NAME, early == 0 ? Verdict.PASS : Verdict.FAIL, reason, sends.size(), Map.of());
-    List<Count> counts =
-        List.of(
-            new Count(Category.SYNCED_SEND, ObligationState.SATISFIED, "", sends.size() - early),
-            new Count(
-                Category.SYNCED_SEND,
-                ObligationState.VIOLATED,
-                AnomalyKind.NOT_DURABLE.id(),
-                early));
-    return results.plus(check, HARNESS, counts, failures(check, run));
+    return anomalies.resultWith(NAME, Verdict.of(early > 0, false), reason, sends.size(), Map.of());
   }
 }

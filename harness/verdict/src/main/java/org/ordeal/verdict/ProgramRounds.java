@@ -5,26 +5,20 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
 import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.ClusterEvent.LogRead;
 import org.ordeal.history.ClusterEvent.LogsUnread;
 import org.ordeal.history.FaultRecord;
-import org.ordeal.history.InconclusiveReason;
 import org.ordeal.history.Operation;
-import org.ordeal.history.Results;
-import org.ordeal.history.Results.Failure;
-import org.ordeal.history.Verdict;
 import org.ordeal.history.typed.History;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.RunEvidence;
 import org.ordeal.model.run.RunInfo;
 import org.ordeal.model.store.Documents;
-import org.ordeal.verdict.evidence.Causes;
+import org.ordeal.verdict.guarantee.RuledCheck;
 import org.ordeal.verdict.guarantee.Waivers;
 import org.ordeal.verdict.program.ProgramResult;
 import org.ordeal.verdict.program.ProgramResult.MessageFlow;
@@ -35,8 +29,8 @@ import org.ordeal.verdict.program.QueueReading;
 import org.ordeal.verdict.program.WireEvent;
 
 /**
- * Adds the verdicts on a user's program to the results of a run. Its missing messages get the
- * {@link Judgement} and the waivers of Ordeal's own. Immutable.
+ * {@code program}: checks the messages of a user's program, round by round. Its missing messages
+ * get the waivers of Ordeal's own. Immutable.
  *
  * @param directory has the program's events and readings
  */
@@ -47,21 +41,8 @@ record ProgramRounds(RunInfo info, RunEvidence evidence, History history, Path d
    */
   private static final Duration AT_RISK = Duration.ofSeconds(40);
 
-  /** Adds the worst round to the results of the whole run. */
-  Results addTo(Results whole) {
-    return IntStream.range(0, Math.max(1, evidence.rounds().size()))
-        .mapToObj(round -> addTo(whole, round))
-        .max(
-            Comparator.comparing(
-                one -> ProgramResult.in(one).map(ProgramResult::verdict).orElse(Verdict.PASS)))
-        .orElseThrow();
-  }
-
-  /** Adds one round, counted from 0; nothing if the run has no program. */
-  Results addTo(Results results, int round) {
-    if (info.spec().load().program() == null) {
-      return results;
-    }
+  /** Checks one round, counted from 0. */
+  CheckResult check(int round) {
     ProgramResult result;
     try {
       result = judge(round);
@@ -77,19 +58,15 @@ record ProgramRounds(RunInfo info, RunEvidence evidence, History history, Path d
     long acknowledged = result.flows().stream().mapToLong(MessageFlow::acknowledged).sum();
     Map<String, Object> details =
         Map.of(ProgramResult.CHECK, new ObjectMapper().convertValue(result, Object.class));
-    return results.plus(
-        new CheckResult(
-            ProgramResult.CHECK,
-            result.verdict(),
-            reason,
-            acknowledged,
-            0,
-            Map.of(),
-            List.of(),
-            details),
-        InconclusiveReason.Kind.UNDECIDED_CHECK,
+    return new CheckResult(
+        ProgramResult.CHECK,
+        result.verdict(),
+        reason,
+        acknowledged,
+        0,
+        Map.of(),
         List.of(),
-        result.verdict() == Verdict.FAIL ? List.of(new Failure(reason, Map.of())) : List.of());
+        details);
   }
 
   private QueueReading reading(int round) {
@@ -110,7 +87,7 @@ record ProgramRounds(RunInfo info, RunEvidence evidence, History history, Path d
         evidence.faults().stream()
             .takeWhile(fault -> fault.startNanos() <= reading.endNanos())
             .toList();
-    Waivers waivers = Waivers.of(info, faults).in(timeline);
+    Waivers waivers = new Waivers(info, faults, timeline);
     List<FaultSpan> own =
         faults.stream()
             .filter(fault -> fault.startNanos() > previous.endNanos())
@@ -127,14 +104,7 @@ record ProgramRounds(RunInfo info, RunEvidence evidence, History history, Path d
             previous,
             reading,
             nemesis,
-            check ->
-                Judgement.of(
-                        waivers,
-                        Map.of(check.check(), check),
-                        List.of(),
-                        Causes.withoutHistory(info),
-                        List.of())
-                    .verdict())
+            check -> RuledCheck.of(check, waivers::rule).stored().verdict())
         .result(own, FlowScope.ALL);
   }
 }

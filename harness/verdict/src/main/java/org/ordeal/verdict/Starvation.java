@@ -1,8 +1,6 @@
 package org.ordeal.verdict;
 
-import java.time.Duration;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -12,41 +10,46 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.ordeal.checks.delivery.GroupsCheck;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.checks.Gap;
 import org.ordeal.checks.explanation.Disruption;
 import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.history.Anomaly;
-import org.ordeal.history.AnomalyKind;
-import org.ordeal.history.CheckResult;
 import org.ordeal.history.ClusterEvent.ProcessorsUsed;
 import org.ordeal.history.ClusterEvent.RecoveryEnded;
+import org.ordeal.history.FaultProof.NodeRole;
 import org.ordeal.history.InconclusiveReason;
 import org.ordeal.history.InconclusiveReason.Kind;
+import org.ordeal.history.LogOperations;
+import org.ordeal.history.NodeKind;
 import org.ordeal.history.Note.NoteKind;
 import org.ordeal.history.Operation;
-import org.ordeal.history.Verdict;
 import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.history.anomaly.AnomalyDetails.DeliveryStage;
 import org.ordeal.history.anomaly.AnomalyDetails.ObservedState;
-import org.ordeal.history.messaging.Subscription.ConsumerKind;
 import org.ordeal.history.typed.History;
 import org.ordeal.history.typed.Op;
-import org.ordeal.history.typed.Op.ConsumeOp;
 import org.ordeal.history.typed.Op.NemesisOp;
 import org.ordeal.history.typed.Op.RoutesOp;
 import org.ordeal.history.typed.Op.ScanEndOp;
 import org.ordeal.history.typed.Op.SendOp;
 import org.ordeal.history.typed.Op.SettleOp;
+import org.ordeal.model.configuration.Configuration;
+import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.run.RunEvidence;
+import org.ordeal.model.run.RunInfo;
 
 /**
- * The one rule for slow machines: a deadline that was missed while processes of the run were
- * {@linkplain ProcessorsUsed#starved starved} for a quarter of its time is no failure, and makes
- * the run unknown. Sends that take seconds do the same, since a disk may be slow. But a broker can
- * cause those, so only starvation blames the machine. A message that is lost or skipped and a
- * process that ended are no matter of time. For one use, by one thread.
+ * The one rule for slow machines: a deadline that was missed while the processes with a part in it
+ * were {@linkplain ProcessorsUsed#starved starved} for a quarter of its time is no failure, and
+ * makes the run unknown. Sends that take seconds do the same, since a disk may be slow. But a
+ * broker can cause those, so only starvation blames the machine. A message that is lost or skipped
+ * and a process that ended are no matter of time. For one use, by one thread.
  */
 final class Starvation {
+  /** The process that serves the fault disks. */
+  private static final String DISKS = "disks";
 
   /** Least time that counts as the wait for a cluster that does not serve. */
   private static final long WAIT_NANOS = 20_000_000_000L;
@@ -54,22 +57,28 @@ final class Starvation {
   /** Least time for which a run has seen a short queue stand still before it gives up. */
   private static final long STILL_NANOS = 10_000_000_000L;
 
-  /** Late messages that prove something beside others which a slow machine explains. */
-  private static final int MIN_LATE = 3;
-
   private final History history;
   private final FaultTimeline timeline;
-  private final boolean saturated;
+
   private final long timeoutNanos;
+  private final boolean saturated;
+
+  /** The kind of node in which controllers run, if there are any. */
+  private final NodeKind elector;
+
   private final NavigableMap<Long, ProcessorsUsed> samples = new TreeMap<>();
   private final Set<String> starved = new TreeSet<>();
   private final Set<String> missed = new LinkedHashSet<>();
 
-  /** Takes a run whose waits for a recovery last as long as {@code timeout}. */
-  Starvation(History history, RunEvidence evidence, Duration timeout) {
+  Starvation(RunInfo info, RunEvidence evidence, History history) {
+    boolean apart = Configuration.standaloneControllers(info.configuration().properties());
+    elector =
+        info.topology() == Topology.CONTROLLER && !apart
+            ? NodeKind.NAMESERVER
+            : NodeKind.CONTROLLER;
     this.history = history;
     timeline = FaultTimeline.of(history);
-    timeoutNanos = timeout.toNanos();
+    timeoutNanos = info.spec().faults().recovery().toNanos();
     saturated =
         evidence.notes().stream().anyMatch(note -> note.kind() == NoteKind.SATURATED)
             || evidence.inconclusive().stream().anyMatch(why -> why.kind() == Kind.SATURATED);
@@ -80,52 +89,68 @@ final class Starvation {
     }
   }
 
-  /** Returns a result without the kinds of anomaly that a slow machine explains. */
-  CheckResult apply(CheckResult result) {
-    if (result.inconclusiveKind() == Kind.SATURATED && starvedUnderLoad(Long.MAX_VALUE)) {
-      missed.add(result.check());
-    }
-    Set<AnomalyKind> left = result.violations();
-    if (result.verdict() != Verdict.FAIL || !left.removeIf(kind -> explains(result, kind))) {
-      return result;
-    }
-    String why = "A deadline was missed under overload. (%s)".formatted(result.reason());
-    CheckResult rest = result.only(left).withInconclusive(why);
-    return left.isEmpty() ? rest.with(Verdict.UNKNOWN, why) : rest;
-  }
-
-  private boolean explains(CheckResult result, AnomalyKind kind) {
-    List<Anomaly> all = result.found().stream().filter(one -> one.kind() == kind).toList();
+  /** Returns whether an anomaly is a deadline that a slow machine can have missed. */
+  boolean explains(Anomaly anomaly) {
+    long settled = lastNanos(SettleOp.class);
     boolean explained =
-        !all.isEmpty()
-            && switch (kind) {
-              case LATE_DELIVERY ->
-                  all.stream().filter(one -> !delayed(one)).count()
-                      < Math.min(MIN_LATE, all.size());
-              case NOT_SERVING, UNSERVED_READS -> all.stream().allMatch(this::silenced);
-              case NEVER_DELIVERED, NEVER_ASKED, COMMITTED_MISSING ->
-                  all.size() >= result.count(kind)
-                      && mayCome(all)
-                      && during(lastNanos(SendOp.class), lastNanos(SettleOp.class));
-              default -> false;
-            };
+        switch (anomaly.kind()) {
+          case NOT_SERVING, UNSERVED_READS -> silenced(anomaly);
+          case NEVER_DELIVERED, NEVER_ASKED, COMMITTED_MISSING ->
+              mayCome(anomaly, lastNanos(SendOp.class), settled);
+          default ->
+              anomaly.details().observed() == ObservedState.IDLE_PROGRESS
+                  && starved(replicas(null), settled, anomaly.sinceNanos());
+        };
     if (explained) {
-      missed.add(kind.id());
+      missed.add(anomaly.kind().id());
     }
     return explained;
   }
 
-  private boolean delayed(Anomaly late) {
-    var times = late.operations().stream().mapToLong(Operation::time).summaryStatistics();
-    // The time before the last recovery has its own explanation, and must not dilute the rest.
-    long recovered = timeline.during(Disruption.UNRECOVERED).last(times.getMax());
-    // A pop whose answer is lost in a short stall hides its messages for long.
-    boolean pops =
-        late.details().isConsumer(ConsumerKind.POP)
-            || late.details().isConsumer(ConsumerKind.PUSH_POP);
-    return during(times.getMin(), times.getMax())
-        || (pops && starved(times.getMin(), times.getMin() + GroupsCheck.MAX_DELAY.toNanos()))
-        || during(Math.max(times.getMin(), recovered), times.getMax());
+  /** The first delivery of a stored message needs only its master and the consumer. */
+  private boolean mayCome(Anomaly undelivered, long from, long to) {
+    AnomalyDetails details = undelivered.details();
+    Predicate<String> servers =
+        replicas(undelivered.key())
+            .and(
+                node ->
+                    details.stage() != DeliveryStage.FIRST_DELIVERY
+                        || timeline.roles().hit(node, to).role() != NodeRole.FOLLOWER);
+    boolean stored =
+        details.observed() == ObservedState.ONLY_IN_LOG
+            || history.survived(history.message(String.valueOf(details.message())));
+    return stored && during(servers.or(NodeKind::isClientOfBrokers), from, to);
+  }
+
+  /**
+   * Selects the disks, and the brokers of the group of a queue or a node; all if that is not known.
+   */
+  private Predicate<String> replicas(@Nullable String subject) {
+    Map<String, String> groups = timeline.roles().groups();
+    String name = String.valueOf(subject);
+    String group =
+        LogOperations.groupOf(name, groups.values()).orElse(groups.getOrDefault(name, name));
+    return node ->
+        node.equals(DISKS)
+            || (groups.containsValue(group)
+                ? group.equals(groups.get(node))
+                : NodeKind.BROKER.names(node));
+  }
+
+  /** Selects the processes that a request needs. */
+  private Predicate<String> service(@Nullable String subject) {
+    return replicas(subject).or(NodeKind::isClientOfBrokers).or(elector::names);
+  }
+
+  /** Returns whether those that had to replace some nodes were starved. */
+  boolean explainsElection(List<String> out, long from, long to) {
+    boolean explained =
+        starved(
+            replicas(out.getFirst()).or(elector::names).and(node -> !out.contains(node)), from, to);
+    if (explained) {
+      missed.add("a fail-over");
+    }
+    return explained;
   }
 
   /** An outage lasts from its witness for as long as such requests fail. */
@@ -139,31 +164,8 @@ final class Starvation {
             .takeWhile(op -> !op.ok())
             .mapToLong(Op::startNanos)
             .reduce(first.time() + WAIT_NANOS, Math::max);
-    return outage.details().observed() != ObservedState.PROCESS_ENDED && during(first.time(), end);
-  }
-
-  /** Returns whether a broker still has each message, and no consumer group has passed over it. */
-  private boolean mayCome(List<Anomaly> undelivered) {
-    Map<String, Long> reached = new HashMap<>();
-    history
-        .all(ConsumeOp.class)
-        .flatMap(op -> op.sightings().stream())
-        .forEach(seen -> reached.merge(seen.key(), seen.offset(), Math::max));
-    for (Anomaly one : undelivered) {
-      AnomalyDetails details = one.details();
-      var places = history.finalPlaces(history.message(String.valueOf(details.message())));
-      boolean skipped =
-          details.stage() == DeliveryStage.FIRST_DELIVERY
-              && places.stream()
-                  .anyMatch(
-                      at ->
-                          at.offset()
-                              < reached.getOrDefault(details.group() + "@" + at.queue(), 0L));
-      if (skipped || (places.isEmpty() && details.observed() != ObservedState.ONLY_IN_LOG)) {
-        return false;
-      }
-    }
-    return true;
+    return outage.details().observed() != ObservedState.PROCESS_ENDED
+        && during(service(outage.key()), first.time(), end);
   }
 
   /**
@@ -174,6 +176,8 @@ final class Starvation {
   boolean explainsUnrecovered(List<String> names, boolean behind) {
     List<Long> gaveUp =
         history.all(Op.class).filter(Starvation::timedOut).map(Op::endNanos).toList();
+    Predicate<String> parts =
+        names.stream().map(this::service).reduce(names::contains, Predicate::or);
     Set<String> ended = new HashSet<>();
     samples.values().forEach(used -> ended.addAll(used.processes().keySet()));
     ended.removeIf(name -> samples.lastEntry().getValue().processes().containsKey(name));
@@ -181,7 +185,11 @@ final class Starvation {
         && Collections.disjoint(names, ended)
         && (saturated || !gaveUp.isEmpty())
         && gaveUp.stream()
-            .allMatch(at -> behind ? starved(at - STILL_NANOS, at) : during(at - timeoutNanos, at))
+            .allMatch(
+                at ->
+                    behind
+                        ? starved(parts, at - STILL_NANOS, at)
+                        : during(parts, at - timeoutNanos, at))
         && missed.add("the recovery of " + String.join(", ", names));
   }
 
@@ -195,35 +203,35 @@ final class Starvation {
     return history.all(kind).mapToLong(Op::startNanos).max().orElse(0);
   }
 
-  private boolean during(long from, long to) {
-    return starved(from, to)
+  private boolean during(Predicate<String> parts, long from, long to) {
+    return starved(parts, from, to)
         || saturated
         || timeline.during(Disruption.SLOW_SEND).coversQuarter(from, to);
   }
 
   private boolean starvedUnderLoad(long until) {
     long start = history.all(SendOp.class).mapToLong(Op::startNanos).findFirst().orElse(0);
-    return starved(start, Math.min(until, lastNanos(SendOp.class)));
+    return starved(service(null), start, Math.min(until, lastNanos(SendOp.class)));
   }
 
-  private boolean starved(long from, long to) {
-    boolean enough = timeline.during(Disruption.STARVED).coversQuarter(from, to);
-    if (enough) { // An election may have carried the starvation into this time.
-      samples.headMap(to).values().forEach(one -> starved.addAll(one.starved()));
-    }
-    return enough;
+  private boolean starved(Predicate<String> parts, long from, long to) {
+    List<String> found = timeline.starved(parts, from, to);
+    starved.addAll(found);
+    return !found.isEmpty();
   }
 
   /**
    * Returns the reason that stands first in the verdict, if overload has explained anything.
    *
-   * @param others the run's other inconclusive reasons. Starvation can cause a stall, and whatever
-   *     another try may settle
+   * @param gaps the run's other gaps. Starvation can cause a stall, and whatever another try may
+   *     settle
    */
-  Optional<InconclusiveReason> reason(List<InconclusiveReason> others) {
+  Optional<Gap> gap(List<Gap> gaps) {
+    List<InconclusiveReason> others = gaps.stream().map(Gap::reason).toList();
     long end = lastNanos(SendOp.class); // A load ends when its cluster stops serving.
     for (InconclusiveReason other : others) {
-      if ((other.kind() == Kind.NOT_SERVING && starved(Math.max(0, end - timeoutNanos), end))
+      if ((other.kind() == Kind.NOT_SERVING
+              && starved(service(null), Math.max(0, end - timeoutNanos), end))
           || (other.kind() == Kind.SATURATED && starvedUnderLoad(timeline.firstFaultNanos()))) {
         missed.add("the cluster's service");
       }
@@ -240,7 +248,7 @@ final class Starvation {
             ? "The machine was too busy to judge %s: %s waited for a processor. Run it with more processors to spare, or with a lower --rate."
             : "The cluster was too slow to judge %s: sends took seconds, and no lack of processors was seen. Check the disk, or give a lower --rate.";
     why = why.formatted(String.join(" and ", missed), String.join(", ", starved));
-    return Optional.of(new InconclusiveReason(machine ? Kind.STARVED : Kind.NOT_SERVING, why))
+    return Optional.of(new Gap(machine ? Kind.STARVED : Kind.NOT_SERVING, why))
         .filter(_ -> !missed.isEmpty());
   }
 }

@@ -15,12 +15,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.checks.CheckBudget;
+import org.ordeal.checks.DescribedCheck;
 import org.ordeal.checks.HistoryCheck;
-import org.ordeal.checks.JudgedCheck;
 import org.ordeal.checks.delivery.Script;
-import org.ordeal.checks.explanation.AnomalyJudge;
+import org.ordeal.checks.explanation.Disruption;
 import org.ordeal.checks.explanation.FaultTimeline;
-import org.ordeal.checks.explanation.Risk;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultTarget;
@@ -31,7 +30,6 @@ import org.ordeal.history.Verdict;
 import org.ordeal.history.typed.History;
 import org.ordeal.model.run.RunEvidence;
 import org.ordeal.model.store.RunDirectory;
-import org.ordeal.verdict.guarantee.WaiverTally;
 
 /** Tests the judge with faults that must waive nothing, and with too little memory. */
 class JudgeLimitsTest {
@@ -79,10 +77,8 @@ class JudgeLimitsTest {
     Script script = new Script();
     script.nemesis(INVOKE, FAULT, stage("inject")).nemesis(INVOKE, FAULT, stage("inject"));
     script.at(1_000).nemesis(INFO, FAULT, stage("healed")).sent("fresh", 0);
-    WaiverTally tally = new WaiverTally(FaultTimeline.of(History.of(script.source())));
-
-    assertThat(tally.wouldWaive(Risk.TRANSACTION_COMMIT.at(500_000_000))).isTrue();
-    assertThat(tally.wouldWaive(Risk.TRANSACTION_COMMIT.at(2_000_000_000))).isFalse();
+    var down = FaultTimeline.of(History.of(script.source())).during(Disruption.UNRECOVERED);
+    assertThat(down.endOf(500_000_000)).isBetween(1_000_000_000L, 2_000_000_000L);
   }
 
   @Test
@@ -115,9 +111,9 @@ class JudgeLimitsTest {
   @Test
   void shouldBeUnknownWhenTheHeapRunsOutInALinearCheck() {
     HistoryCheck hungry =
-        new JudgedCheck("hungry", "") {
+        new DescribedCheck("hungry", "") {
           @Override
-          public CheckResult check(History history, CheckBudget budget, AnomalyJudge judge) {
+          public CheckResult judge(History history, CheckBudget budget) {
             throw new OutOfMemoryError();
           }
         };

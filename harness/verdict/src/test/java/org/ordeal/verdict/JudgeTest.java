@@ -54,8 +54,6 @@ class JudgeTest {
     "role-watch-broke, UNKNOWN, which broker led",
     "every-commit-15-times, FAIL, duplicate",
     "excuse-outlives-recovery, FAIL, double-ownership",
-    "repeats-after-fault, FAIL, redelivered",
-    "time-out-excuses, FAIL, redelivered",
     "old-state-not-compared, FAIL, forgotten",
     "found-by-time-called-missing, UNKNOWN, interrupted",
     "tx-cut, UNKNOWN, cut short"
@@ -81,7 +79,7 @@ class JudgeTest {
     "run.json, '\"documented\"', '\"keeps\"', FAIL",
     "evidence.json, '\"took\": true', '\"took\": false', UNKNOWN"
   })
-  void shouldWaiveRepeatsOnlyAsDocumentedAndByAFaultThatTookEffect(
+  void shouldWaiveLostLocksOnlyAsDocumentedAndByAFaultThatTookEffect(
       String file, String text, String edited, Verdict verdict) throws IOException {
     Path run = copy("sound-apache");
     Files.writeString(run.resolve(file), Files.readString(run.resolve(file)).replace(text, edited));
@@ -90,7 +88,7 @@ class JudgeTest {
 
     assertThat(results.verdict()).as(results.reason()).isEqualTo(verdict);
     if (verdict == Verdict.PASS) {
-      assertThat(results.reason()).contains("Consumers were owed 1957 deliveries");
+      assertThat(results.deliveries().all().repeats()).isPositive();
     } else if (verdict == Verdict.FAIL) {
       assertThat(results.violations()).contains("double-ownership");
     }

@@ -9,7 +9,6 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.HistoryChecks;
 import org.ordeal.history.LogOperations;
@@ -27,8 +26,8 @@ import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.run.SampleRuns;
 
 /**
- * Apache's broker may miss, for a moment, what it has just acknowledged; nothing older, and the
- * reference broker never.
+ * Apache's broker may miss a message until it was read and a later send was acknowledged. The
+ * reference broker may not.
  */
 class LateReadsTest {
 
@@ -95,8 +94,7 @@ class LateReadsTest {
     Results judgement = judge(missedAfter(300), "rocketmq:5.5.0", Requirement.DOCUMENTED);
 
     assertThat(judgement.verdict()).as(judgement.reason()).isEqualTo(Verdict.PASS);
-    assertThat(judgement.checks().values())
-        .allSatisfy(check -> assertThat(check.reason()).contains("after it has acknowledged it"));
+    assertThat(judgement.staleReads()).isEqualTo(2);
   }
 
   @ParameterizedTest
@@ -106,31 +104,40 @@ class LateReadsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"300, DOCUMENTED, UNKNOWN", "300, KEEPS, FAIL", "3000, DOCUMENTED, FAIL"})
+  @CsvSource({"300, DOCUMENTED, UNKNOWN", "300, KEEPS, FAIL", "3000, DOCUMENTED, UNKNOWN"})
   void shouldNotGuessWhetherAnUndeclaredSystemGuaranteesMoreThanApache(
       long millis, Requirement require, Verdict verdict) {
     assertThat(judge(missedAfter(millis), "exec:./broker", require).verdict()).isEqualTo(verdict);
   }
 
-  /** A message that was read is in its queue for good, however young its acknowledgement is. */
   @ParameterizedTest
-  @ValueSource(strings = {LogOperations.READ, LogOperations.POLL, LogOperations.MAX_OFFSET})
-  void shouldFailApacheForMissingWhatItHadServed(String served) {
+  @CsvSource({"read, after, FAIL", "poll, after, FAIL", "read, before, PASS", "read, during, PASS"})
+  void shouldFailApacheForMissingWhatWasReadBeforeALaterSend(
+      String served, String send, Verdict verdict) {
     done(0, LogOperations.SEND, "0.0", List.of(0L, "0.0"));
-    switch (served) {
-      case LogOperations.READ -> done(1, served, Arrays.asList(0L, null), List.of(0L, "0.0"));
-      case LogOperations.POLL -> done(1, served, 0L, List.of(List.of(0L, "0.0")));
-      default -> done(1, served, null, 1L);
-    }
+    Runnable read =
+        () ->
+            done(
+                1,
+                served,
+                served.equals("read") ? Arrays.asList(0L, null) : (Object) 0L,
+                served.equals("read") ? List.of(0L, "0.0") : List.of(List.of(0L, "0.0")));
+    List<Runnable> steps =
+        new ArrayList<>(
+            List.of(
+                () -> event(0, OperationType.INVOKE, LogOperations.SEND, "0.1"),
+                () -> event(0, OperationType.OK, LogOperations.SEND, List.of(1L, "0.1"))));
+    steps.add(List.of("after", "during", "before").indexOf(send), read);
+    steps.forEach(Runnable::run);
     done(2, LogOperations.MAX_OFFSET, null, 0L);
     done(2, LogOperations.READ, Arrays.asList(0L, null), Arrays.asList(0L, null));
-    nowMillis += 5_000;
-    done(3, LogOperations.FINAL_READ, 0L, List.of(List.of(0L, "0.0")));
-    done(3, LogOperations.FINAL_READ_END, List.of(0L, 1L), List.of(0L, 1L));
-    HistorySource history = HistorySource.of("test", operations);
-
-    assertThat(judge(history, "rocketmq:5.5.0", Requirement.DOCUMENTED).verdict())
-        .isEqualTo(Verdict.FAIL);
+    done(3, LogOperations.FINAL_READ, 0L, List.of(List.of(0L, "0.0"), List.of(1L, "0.1")));
+    done(3, LogOperations.FINAL_READ_END, List.of(0L, 2L), List.of(0L, 2L));
+    assertThat(
+            judge(HistorySource.of("test", operations), "rocketmq:5.5.0", Requirement.DOCUMENTED)
+                .checks()
+                .values())
+        .allMatch(check -> check.verdict() == verdict);
   }
 
   /** Late answers are no failure, also where a queue was not read to its end. */
@@ -148,8 +155,9 @@ class LateReadsTest {
   }
 
   @Test
-  void shouldFailApacheForMissingWhatWasAcknowledgedLongAgo() {
-    assertThat(judge(missedAfter(1_500), "rocketmq:5.5.0", Requirement.DOCUMENTED).verdict())
-        .isEqualTo(Verdict.FAIL);
+  void shouldLetStaleReadsHideNoAnswerFromTheFuture() {
+    done(2, LogOperations.MAX_OFFSET, null, 1L);
+    assertThat(judge(missedAfter(1_500), "rocketmq:5.5.0", Requirement.DOCUMENTED).violations())
+        .containsExactly("not-linearizable");
   }
 }

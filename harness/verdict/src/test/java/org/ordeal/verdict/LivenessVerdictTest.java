@@ -19,11 +19,9 @@ import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.HistoryChecks;
 import org.ordeal.checks.availability.LivenessCheck;
 import org.ordeal.checks.delivery.Script;
-import org.ordeal.checks.explanation.AnomalyJudge;
 import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.BrokerRole;
-import org.ordeal.history.CheckResult;
 import org.ordeal.history.ClusterEvent.CaughtUp;
 import org.ordeal.history.ClusterEvent.ProcessorTime;
 import org.ordeal.history.ClusterEvent.ProcessorsUsed;
@@ -41,9 +39,14 @@ import org.ordeal.history.OperationType;
 import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.anomaly.AnomalyDetails;
+import org.ordeal.history.anomaly.AnomalyDetails.DeliveryStage;
 import org.ordeal.history.format.HistorySource;
 import org.ordeal.history.typed.History;
+import org.ordeal.model.run.Guarantee;
 import org.ordeal.model.run.RunEvidence;
+import org.ordeal.model.run.RunInfo;
+import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.run.SampleRuns;
 import org.ordeal.model.store.RunDirectory;
 
 /** Deadlines after a recovery and on busy machines, on edited histories of real runs. */
@@ -110,7 +113,6 @@ class LivenessVerdictTest {
 
   @ParameterizedTest
   @CsvSource({
-    "late-after-fault, FAIL, was idle",
     "feature-dies-after-fault, UNKNOWN, but no timers",
     "slow-reader-called-late, UNKNOWN, proves nothing"
   })
@@ -123,8 +125,8 @@ class LivenessVerdictTest {
 
   @ParameterizedTest
   @CsvSource({
-    "late-after-fault, starved, idle, UNKNOWN",
-    "late-after-fault, takes-all, starved, FAIL",
+    "refuses-after-20, starved, idle, UNKNOWN",
+    "refuses-after-20, takes-all, starved, FAIL",
     "refuses-after-20, idle, starved, UNKNOWN",
     "refuses-after-20, idle, wakes-many, FAIL",
     "refuses-after-20, spins, idle, FAIL",
@@ -167,51 +169,59 @@ class LivenessVerdictTest {
     add(90, "drain", "q", 0L, List.of(List.of(0L, "a"), List.of(1L, "b"), List.of(2L, "c")));
     var details =
         AnomalyDetails.of(message).group("g").stage(AnomalyDetails.DeliveryStage.FIRST_DELIVERY);
-    var anomaly = new Anomaly(AnomalyKind.NEVER_DELIVERED, "q", "", List.of(), details);
+    var anomaly =
+        new Anomaly(
+            message.equals("a") ? AnomalyKind.SKIPPED : AnomalyKind.NEVER_DELIVERED,
+            "q",
+            "",
+            List.of(),
+            details);
 
     assertThat(afterStarvation(anomaly)).isEqualTo(verdict);
   }
 
   private Verdict afterStarvation(Anomaly anomaly) {
-    var result =
-        new CheckResult(
-            "groups",
-            Verdict.FAIL,
-            "",
-            1,
-            0,
-            Map.of(anomaly.kind().id(), 1L),
-            List.of(anomaly),
-            Map.of());
-    var starvation =
-        new Starvation(
-            History.of(lines.iterator()), RunEvidence.of(List.of(), List.of()), Duration.ZERO);
-    return starvation.apply(result).verdict();
+    return starvation().explains(anomaly) ? Verdict.UNKNOWN : Verdict.FAIL;
   }
 
-  /** A message of second 0 comes at second 60; the cluster had recovered at second 50. */
-  @ParameterizedTest
-  @CsvSource({"51, UNKNOWN", "30, FAIL"})
-  void shouldLookForStarvationInTheWaitSinceTheRecovery(int since, Verdict verdict)
-      throws IOException {
-    Script script = new Script().sent("a", 0);
-    script.at(1_000).nemesis(OperationType.INVOKE, "kill", Map.of("stage", "inject"));
-    script.at(50_000).nemesis(OperationType.INFO, "kill", Map.of("stage", "healed"));
-    script.event(new CaughtUp()).at(60_000).readToEnd("a");
-    try (OperationStream written = script.source().open()) {
-      written.forEachRemaining(lines::add);
-    }
-    var late =
-        new Anomaly(
-            AnomalyKind.LATE_DELIVERY,
-            "q",
-            "",
-            List.of(lines.getFirst(), lines.getLast()),
-            AnomalyDetails.NONE);
-    sample(since, since + 9, "idle", "starved");
-    lines.sort(Comparator.comparingLong(Operation::time));
+  private Starvation starvation() {
+    RunInfo info =
+        SampleRuns.info(
+            RunSpec.of("log").withRecovery(Duration.ofSeconds(60)), new Guarantee(true, ""));
+    return new Starvation(info, RunEvidence.of(List.of(), List.of()), History.of(lines.iterator()));
+  }
 
-    assertThat(afterStarvation(late)).isEqualTo(verdict);
+  /** The group g0 has n0 as its master and n1 as its slave; n3 is of another group. */
+  @ParameterizedTest
+  @CsvSource({
+    "n0, FIRST_DELIVERY, UNKNOWN",
+    "c0, FIRST_DELIVERY, UNKNOWN",
+    "n1, FIRST_DELIVERY, FAIL",
+    "n1, RETRY, UNKNOWN",
+    "n3, RETRY, FAIL",
+    "ns0, RETRY, FAIL",
+    "harness, RETRY, FAIL"
+  })
+  void shouldCountOnlyTheStarvationOfThoseWithAPart(
+      String process, DeliveryStage stage, Verdict verdict) {
+    lines.add(new RoleChanged("n0", "g0", BrokerRole.LEADER, OptionalLong.empty()).at(0, 0));
+    lines.add(new RoleChanged("n1", "g0", BrokerRole.FOLLOWER, OptionalLong.empty()).at(0, 0));
+    lines.add(new RoleChanged("n3", "g1", BrokerRole.LEADER, OptionalLong.empty()).at(0, 0));
+    add(1, "send", "t-g0-0", "a", List.of(0L, "a"));
+    lines.add(
+        new ProcessorsUsed(2_000, 2, Map.of(process, new ProcessorTime(0, 1_900, 1_900)))
+            .at(0, 3 * SECOND));
+    add(4, "settle", "q", "g", "g");
+    add(4, "drain", "t-g0-0", 0L, List.of(List.of(0L, "a")));
+    assertThat(
+            afterStarvation(
+                new Anomaly(
+                    AnomalyKind.NEVER_DELIVERED,
+                    "t-g0-0",
+                    "",
+                    List.of(),
+                    AnomalyDetails.of("a").stage(stage))))
+        .isEqualTo(verdict);
   }
 
   private void add(int second, String f, String key, Object asked, Object answer) {
@@ -222,10 +232,10 @@ class LivenessVerdictTest {
 
   @Test
   void shouldLetStarvationAtAnotherTimeExplainNothing() throws IOException {
-    RunDirectory run = load("late-after-fault");
-    sample(0, 30, "starved", "starved");
-    sample(30, 200, "idle", "idle");
-    assertThat(judge(run).violations()).contains("late-delivery");
+    RunDirectory run = load("refuses-after-20");
+    sample(0, 150, "idle", "idle");
+    sample(150, 200, "starved", "starved");
+    assertThat(judge(run).violations()).contains("not-serving");
   }
 
   @ParameterizedTest
@@ -268,9 +278,7 @@ class LivenessVerdictTest {
     if (refused) {
       script.on(key).invoke(900, "send", value).end(900, OperationType.FAIL, value, "no");
     }
-    var why =
-        new LivenessCheck(History.of(script.source()), List.of(KILL), AnomalyJudge.STRICT)
-            .withoutFreshSends();
+    var why = new LivenessCheck(History.of(script.source()), List.of(KILL)).withoutFreshSends();
     assertThat(why.map(one -> one.message().replaceAll(".* but no |\\.$", "")))
         .isEqualTo(Optional.ofNullable(missing));
   }
@@ -295,7 +303,7 @@ class LivenessVerdictTest {
     }
     script.invoke(900, "send", "1500ms-b").end(900, OperationType.FAIL, "1500ms-b", "no");
 
-    var check = new LivenessCheck(History.of(script.source()), List.of(KILL), AnomalyJudge.STRICT);
+    var check = new LivenessCheck(History.of(script.source()), List.of(KILL));
 
     assertThat(check.withoutFreshSends().isPresent()).isEqualTo(missing);
   }
@@ -342,33 +350,6 @@ class LivenessVerdictTest {
     lines.add(new RecoveryEnded(false, List.of("n0"), "short").at(0, 100 * SECOND));
     lines.sort(Comparator.comparingLong(Operation::time));
 
-    var starvation =
-        new Starvation(
-            History.of(lines.iterator()),
-            RunEvidence.of(List.of(), List.of()),
-            Duration.ofSeconds(60));
-
-    assertThat(starvation.explainsUnrecovered(List.of("n0"), behind)).isEqualTo(explained);
-  }
-
-  /** A message of second 0 comes at second 60. The machine stalled for three seconds. */
-  @ParameterizedTest
-  @CsvSource({"push-pop, 1, UNKNOWN", "push-pop, 20, FAIL", "push, 1, FAIL"})
-  void shouldLetAStallHideAPopWhoseAnswerItMayHaveLost(
-      String consumer, int since, Verdict verdict) {
-    add(0, "send", "q", "a", List.of(0L, "a"));
-    Operation sent = lines.getLast();
-    sample(since, since + 3, "starved", "idle");
-    add(60, "consume", "g@q", List.of(0L, "a"), List.of(0L, "a"));
-
-    var late =
-        new Anomaly(
-            AnomalyKind.LATE_DELIVERY,
-            "q",
-            "",
-            List.of(sent, lines.getLast()),
-            AnomalyDetails.NONE.with("consumer", consumer));
-
-    assertThat(afterStarvation(late)).isEqualTo(verdict);
+    assertThat(starvation().explainsUnrecovered(List.of("n0"), behind)).isEqualTo(explained);
   }
 }

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.checks.CheckBudget;
+import org.ordeal.checks.HistoryChecks;
 import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.format.HistorySource;
@@ -38,7 +39,8 @@ class ProgramRoundsTest {
   @ParameterizedTest
   @CsvSource({"0, DOCUMENTED, PASS", "0, KEEPS, FAIL", "1, DOCUMENTED, FAIL", "-1, KEEPS, PASS"})
   void shouldWaiveOnlyWhatTheFaultMayTake(
-      int lost, Requirement required, Verdict verdict, @TempDir Path directory) throws IOException {
+      int lost, Requirement required, Verdict verdict, @TempDir Path root) throws IOException {
+    Path directory = Files.createDirectory(root.resolve(QueueReading.DIRECTORY));
     RunDirectory run = new RunDirectory(Path.of("src/test/runs/waived-power-loss"));
     RunEvidence evidence = run.evidence().orElseThrow();
     History history = History.of(HistorySource.of(run.history()));
@@ -61,20 +63,21 @@ class ProgramRoundsTest {
             .spec()
             .withRequirement(required)
             .withProgram(new ProgramSpec(List.of("shop"), 1, List.of(), null));
-    ProgramRounds program =
-        new ProgramRounds(
-            run.info().with(spec, run.info().criteria()), evidence, history, directory);
-    Results own = Judge.of(run).judge(CheckBudget.standard());
-    assertThat(program.addTo(own).verdict()).as("without a reading").isEqualTo(Verdict.UNKNOWN);
+    RunDirectory copy = new RunDirectory(root);
+    copy.write(run.info().with(spec, run.info().criteria()));
+    copy.write(evidence);
+    Judge judge = Judge.of(copy, HistoryChecks.byName(), history);
+    assertThat(ProgramResult.in(judge.judge(CheckBudget.standard())).orElseThrow().verdict())
+        .as("without a reading")
+        .isEqualTo(Verdict.UNKNOWN);
 
     Documents.write(
         QueueReading.file(directory, 0),
         new QueueReading(end + 2, end + 2, end + 3, events.size(), true, copies, List.of()));
-    Results all = program.addTo(own);
-
-    assertThat(all.verdict()).as(all.reason()).isEqualTo(verdict);
-    assertThat(all.minus(ProgramResult.CHECK))
-        .extracting(Results::verdict, Results::reason)
-        .containsExactly(Verdict.PASS, own.reason());
+    Results all = judge.judge(CheckBudget.standard());
+    Verdict own = required == Requirement.KEEPS ? Verdict.FAIL : Verdict.PASS;
+    assertThat(ProgramResult.in(all).orElseThrow().verdict()).as(all.reason()).isEqualTo(verdict);
+    assertThat(all.verdict()).isEqualTo(verdict.and(own));
+    assertThat(judge.withoutProgram().judge(CheckBudget.standard()).verdict()).isEqualTo(own);
   }
 }

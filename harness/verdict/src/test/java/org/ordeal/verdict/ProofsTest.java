@@ -247,7 +247,7 @@ class ProofsTest {
     assertThat(results.checks().values())
         .flatMap(check -> check.anomalies())
         .map(Anomaly::details)
-        .contains(AnomalyDetails.NONE.node("n0").observed(ObservedState.PROCESS_ENDED));
+        .contains(AnomalyDetails.NONE.node("n0").observed(ObservedState.PROCESS_ENDED).since(0));
   }
 
   @Test

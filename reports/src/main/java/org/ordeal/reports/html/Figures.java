@@ -6,10 +6,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.HdrHistogram.Histogram;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Verdict;
+import org.ordeal.history.messages.DeliveryFigures;
+import org.ordeal.history.messages.DeliveryFigures.DeliverySample;
 import org.ordeal.history.messages.MessageExposure;
 import org.ordeal.history.messages.MessageExposure.TimeToDurable;
 
@@ -134,5 +137,18 @@ public final class Figures {
                     duration(nanos.getValueAtPercentile(50)),
                     duration(nanos.getValueAtPercentile(99)),
                     duration(nanos.getMaxValue())));
+  }
+
+  /** Says how often and how late messages were delivered; empty if none was. */
+  public static Optional<String> deliveries(DeliveryFigures figures) {
+    DeliverySample all = figures.all();
+    return Optional.of(
+            "%s deliveries: %s were repeats, which RocketMQ allows; time to delivery p50 %s, p99 %s"
+                .formatted(
+                    count(all.deliveries()),
+                    count(all.repeats()),
+                    duration(all.waits().getValueAtPercentile(50)),
+                    duration(all.waits().getValueAtPercentile(99))))
+        .filter(_ -> all.deliveries() > 0);
   }
 }

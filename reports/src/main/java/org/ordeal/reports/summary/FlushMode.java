@@ -14,6 +14,7 @@ import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.messages.MessageExposure.TimeToDurable;
+import org.ordeal.history.text.Plurals;
 import org.ordeal.reports.html.Figures;
 import org.ordeal.reports.timeline.LatencySummary;
 
@@ -99,7 +100,9 @@ record FlushMode(
     if (worst == Verdict.FAIL
         || checks.stream()
             .anyMatch(one -> !one.violations().isEmpty() || !one.waived().isEmpty())) {
-      return worst == Verdict.PASS ? "no (permitted)" : "no";
+      long stale = total(Results::staleReads);
+      return (stale == 0 ? "no" : "not linearizable: " + Plurals.counted(stale, "stale read"))
+          + (worst == Verdict.PASS ? " (permitted)" : "");
     }
     if (worst == Verdict.UNKNOWN || checks.stream().anyMatch(one -> one.inconclusive() != null)) {
       return "unknown";

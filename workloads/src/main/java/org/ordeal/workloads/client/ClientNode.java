@@ -198,8 +198,8 @@ public final class ClientNode implements AutoCloseable {
       if (request.parts().contains(Request.Inspect.Part.MESSAGES)) {
         inspector.messages();
       }
-      if (request.parts().contains(Request.Inspect.Part.IDLE_STATE)) {
-        new IdleState(fresh, recorder.newProcess(), request.cluster()).record();
+      for (Request.Inspect.Part part : request.parts()) {
+        new IdleState(fresh, recorder.newProcess(), request.cluster()).record(part);
       }
       boolean routes = request.parts().contains(Request.Inspect.Part.ROUTES);
       return inspector.routes(routes ? config.nameServers() : List.of());

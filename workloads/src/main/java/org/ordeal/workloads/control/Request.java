@@ -174,7 +174,15 @@ public sealed interface Request {
       /** Some messages by key, id and time, on each broker. */
       MESSAGES,
       /** State that no client changes, on each broker. */
-      IDLE_STATE
+      IDLE_STATE,
+      /** Commits one more offset, so that a follower which has it has copied all progress. */
+      LAST_COMMIT,
+      /** The committed offsets, on each broker. */
+      PROGRESS,
+      /** The same on the masters only. */
+      MASTER_PROGRESS,
+      /** The same on each broker, once it has the offsets of its master or the time is over. */
+      COPIED_PROGRESS
     }
   }
 

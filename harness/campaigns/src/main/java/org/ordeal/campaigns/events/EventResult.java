@@ -139,7 +139,7 @@ public record EventResult(
       return open(
           event, EventStatus.MEASURED, "no OK came earlier than these settings allow", report);
     }
-    long missing = round.messages().lost() + round.messages().unreadable() + round.followerOnly();
+    long missing = round.missingMessages() - round.messages().undecided();
     boolean allRead =
         round.messages().undecided() == 0
             && round.unrecovered().isEmpty()

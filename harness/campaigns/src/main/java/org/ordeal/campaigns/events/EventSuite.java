@@ -7,13 +7,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -28,9 +26,9 @@ import org.ordeal.campaigns.Testbed;
 import org.ordeal.campaigns.events.EventResult.EventStatus;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.availability.ClientImpact;
-import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultTraits.Trait;
+import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.format.HistorySource;
 import org.ordeal.history.typed.History;
@@ -45,7 +43,6 @@ import org.ordeal.runner.plan.RunPlan;
 import org.ordeal.runner.run.Invocation;
 import org.ordeal.runner.run.RunOutcome;
 import org.ordeal.verdict.Judge;
-import org.ordeal.verdict.guarantee.WaiverTally;
 import org.ordeal.verdict.program.ProgramResult;
 import org.ordeal.verdict.program.ProgramResult.MessageFlow;
 
@@ -166,8 +163,7 @@ public record EventSuite(Testbed testbed, Invocation invocation) {
                     outcome.results().acknowledgements().lines().forEach(testbed.output()::log);
                   } else {
                     runs.add(outcome.run());
-                    program(outcome, Collections.frequency(runs, outcome.run()) - 1)
-                        .ifPresent(seen -> program.put(event, seen));
+                    ProgramResult.in(outcome.results()).ifPresent(seen -> program.put(event, seen));
                   }
                   return results.computeIfAbsent(
                       event, _ -> result(event, plan, outcome, program.get(event), histories));
@@ -209,19 +205,13 @@ public record EventSuite(Testbed testbed, Invocation invocation) {
         program);
   }
 
-  /**
-   * Finds the program's part of a round, which may have been given the results of the whole run.
-   */
-  private static Optional<ProgramResult> program(JobOutcome outcome, int round) {
-    return ProgramResult.in(outcome.results())
-        .flatMap(
-            own ->
-                !outcome.results().equals(outcome.run().results())
-                    ? Optional.of(own)
-                    : Judge.of(outcome.run().directory()).rounds(CheckBudget.standard()).stream()
-                        .skip(round)
-                        .findFirst()
-                        .flatMap(ProgramResult::in));
+  /** Returns the results of a round without those of the user's program. */
+  private static Results ofOwnLoad(JobOutcome outcome) {
+    Judge judge = Judge.of(outcome.run().directory()).withoutProgram();
+    return judge.rounds(CheckBudget.standard()).stream()
+        .filter(round -> round.faults().equals(outcome.results().faults()))
+        .findFirst()
+        .orElseGet(() -> judge.judge(CheckBudget.standard()));
   }
 
   /** The loss of a group's only disk would erase the messages that a consumer has missed before. */
@@ -240,7 +230,7 @@ public record EventSuite(Testbed testbed, Invocation invocation) {
     EventResult result =
         EventResult.of(
             event,
-            outcome.results().minus(ProgramResult.CHECK),
+            program == null ? outcome.results() : ofOwnLoad(outcome),
             plan.guarantee().keeps(),
             plan.canFailOver(),
             report(outcome.run().directory()));
@@ -257,8 +247,8 @@ public record EventSuite(Testbed testbed, Invocation invocation) {
       History history =
           histories.computeIfAbsent(outcome.run().directory().history(), EventSuite::read);
       long from = own.getFirst().startNanos();
-      WaiverTally judge = new WaiverTally(FaultTimeline.of(history));
-      result = result.seenBy(ClientImpact.of(history, judge, from, until));
+
+      result = result.seenBy(ClientImpact.of(history, from, until));
     }
     result = result.despite(event.risks(plan)).named(plan.request().cluster().names());
     result = program == null ? result : result.with(program);

@@ -67,7 +67,7 @@ record AcceptedDefect(int line, String defectId, long messages, long anomalies, 
     long own = 0;
     // The repetition of a spoiled run decides what this run could not read.
     long others =
-        run.results().waivedLosses() + (run.spoiled() ? run.results().messages().undecided() : 0);
+        run.results().waivedMissing() + (run.spoiled() ? run.results().messages().undecided() : 0);
     for (Failure failure : run.results().failures()) {
       long missing = count(failure, LOST, UNREADABLE, GONE_AFTER_RESTART);
       own += id(failure).equals(id) ? missing : 0;

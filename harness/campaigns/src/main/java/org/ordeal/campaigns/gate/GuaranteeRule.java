@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.ordeal.campaigns.Binomial;
 import org.ordeal.campaigns.gate.Gate.RuleResult;
 import org.ordeal.campaigns.gate.JudgedRun.Tolerance;
-import org.ordeal.history.FaultProof;
+import org.ordeal.history.InconclusiveReason;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.UsageException;
@@ -209,10 +209,7 @@ record GuaranteeRule(
     List<RuleResult> ruleResults = new ArrayList<>();
     int trials = 0;
     for (JudgedRun run : runs) {
-      for (FaultProof proof : limits.onSpeed() ? List.<FaultProof>of() : missedFailOvers(run)) {
-        String message =
-            "A fail-over did not happen: no broker took over from %s under %s."
-                .formatted(run.record(proof).nodes().getFirst(), proof.fault());
+      for (String message : limits.onSpeed() ? List.<String>of() : missedFailOvers(run)) {
         ruleResults.add(run.result(scope.entry().line(), Status.FAIL, message));
       }
       int found = trials(run, why -> uncounted.merge(why, 1, Integer::sum));
@@ -269,11 +266,10 @@ record GuaranteeRule(
     return ruleResults;
   }
 
-  /** Mixed faults and holds end at their times, and so wait for no fail-over. */
-  private static List<FaultProof> missedFailOvers(JudgedRun run) {
-    boolean waits = !run.info().spec().faults().mixed() && !run.hasTable();
-    return run.results().proven().stream()
-        .filter(proof -> waits && !run.onlyArranges(proof) && FailOvers.missed(run, proof))
+  private static List<String> missedFailOvers(JudgedRun run) {
+    return run.results().inconclusive().stream()
+        .filter(gap -> gap.kind() == InconclusiveReason.Kind.NO_FAIL_OVER)
+        .map(InconclusiveReason::message)
         .toList();
   }
 

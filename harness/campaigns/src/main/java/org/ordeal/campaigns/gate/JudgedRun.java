@@ -35,6 +35,7 @@ import org.ordeal.model.run.Guarantee;
 import org.ordeal.model.run.RunInfo;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.verdict.Judge;
+import org.ordeal.verdict.guarantee.Waiver;
 import org.ordeal.verdict.guarantee.Waivers;
 
 /**
@@ -137,12 +138,7 @@ record JudgedRun(
           results.messages().undecided() + " acknowledged messages have an unknown outcome");
     }
     for (CheckResult check : results.checks().values()) {
-      boolean told = reasons.stream().anyMatch(why -> why.message().equals(check.inconclusive()));
-      if (!down && !told && check.verdict() == Verdict.FAIL && check.inconclusive() != null) {
-        reasons.add(
-            new InconclusiveReason(
-                check.inconclusiveKind(), check.check() + ": " + check.inconclusive()));
-      } else if (down
+      if (down
           && check.verdict() == Verdict.UNKNOWN
           && (check.operations() == 0 || !check.violations().isEmpty())) {
         undecided.accept(check.check() + ": " + check.reason());
@@ -202,10 +198,10 @@ record JudgedRun(
           "the settings permit a loss under these faults (%s)".formatted(info().guarantee()));
     }
     // What a system does not guarantee of offsets or transactions takes nothing from its messages.
-    Waivers waivers = Waivers.of(info(), results.faults());
 
     if (results.obligations().only(count -> count.kind().isMessage()).count(SATISFIED) == 0
-        && results.checks().keySet().stream().anyMatch(waivers::isUnguaranteed)) {
+        && results.checks().containsKey(Waivers.OFFSET_REGISTERS)
+        && Waiver.UNSTORED_OFFSETS.holds(info().traits(), info().spec().requirement())) {
       return Optional.of(
           "%s never guaranteed to keep what the workload reads".formatted(info().system()));
     }

@@ -299,7 +299,8 @@ class EventsTest {
         List.of(),
         AckTable.NONE,
         MessageExposure.NONE,
-        DeliveryFigures.NONE);
+        DeliveryFigures.NONE,
+        List.of());
   }
 
   @Test

@@ -114,7 +114,7 @@ final class FakeRun {
   private boolean atStake = true;
   private String taker = "";
   private long taken;
-  private Map<String, Long> lostInRounds = Map.of();
+
   private final List<Note> notes = new ArrayList<>();
   private long rate = 1_000;
   private long seconds = 60;
@@ -259,12 +259,6 @@ final class FakeRun {
     return this;
   }
 
-  /** Adds a loss that only the round of a fault shows, and not the whole history. */
-  FakeRun lostInARound(String fault, long messages) {
-    lostInRounds = Map.of(fault, messages);
-    return this;
-  }
-
   /** Fails the run by messages that were acknowledged from some time before the faults on. */
   FakeRun lost(long messages, long sinceMillis) {
     verdict(Verdict.FAIL, messages);
@@ -393,9 +387,7 @@ final class FakeRun {
     }
     ObjectMapper json = new ObjectMapper();
     new RunDirectory(run).write(info());
-    json.writeValue(
-        run.resolve("results.json").toFile(),
-        results().withAcknowledgements(table).withExposure(exposure));
+    json.writeValue(run.resolve("results.json").toFile(), results());
     json.writeValue(run.resolve("executed.json").toFile(), executed());
     Files.createFile(run.resolve("history.jsonl"));
     if (latencyMillis > 0) {
@@ -475,8 +467,7 @@ final class FakeRun {
     for (String fault : faults) {
       var traits = SampleFaults.traits(fault, Map.of());
       List<String> names = hits.stream().map(Hit::node).toList();
-      long took =
-          records.size() == faults.indexOf(taker) ? taken : lostInRounds.getOrDefault(fault, 0L);
+      long took = records.size() == faults.indexOf(taker) ? taken : 0;
       Verdict own = took > 0 ? verdict : atStake ? Verdict.PASS : Verdict.UNKNOWN;
       proofs.add(
           new FaultProof(
@@ -517,9 +508,10 @@ final class FakeRun {
         failures,
         inconclusive,
         notes,
-        AckTable.NONE,
-        MessageExposure.NONE,
-        DeliveryFigures.NONE);
+        table,
+        exposure,
+        DeliveryFigures.NONE,
+        List.of());
   }
 
   private void writeLatency(Path run) throws IOException {

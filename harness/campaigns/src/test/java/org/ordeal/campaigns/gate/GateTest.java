@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -372,21 +373,14 @@ class GateTest {
             "power-loss",
             0,
             new Explanation.Copies("n0", List.of("n0"), List.of(), false));
+    var why = new Explanation(AnomalyKind.LOST, explained, List.of(fault), List.of());
+    var gone = new Anomaly(AnomalyKind.LOST, "t-0", "Gone.", List.of(), AnomalyDetails.NONE);
+    var all =
+        LongStream.range(0, count)
+            .mapToObj(i -> gone.explainedBy(i < explained ? why : null))
+            .toList();
     return new CheckResult(
-        "durability",
-        Verdict.FAIL,
-        "because",
-        10,
-        0.1,
-        Map.of("lost", count),
-        List.of(new Anomaly(AnomalyKind.LOST, "t-0", "Gone.", List.of(), AnomalyDetails.NONE)),
-        Map.of(),
-        List.of(new Explanation(AnomalyKind.LOST, explained, List.of(fault), List.of())),
-        List.of(),
-        null,
-        Map.of(),
-        null,
-        List.of(new Anomaly(AnomalyKind.LOST, "t-0", "Gone.", List.of(), AnomalyDetails.NONE)));
+        "durability", Verdict.FAIL, "because", 10, 0.1, Map.of("lost", count), all, Map.of());
   }
 
   @Test

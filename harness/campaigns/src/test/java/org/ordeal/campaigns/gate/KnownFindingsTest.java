@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,9 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.ordeal.campaigns.gate.Gate.GateResult;
 import org.ordeal.campaigns.gate.Gate.RuleResult;
 import org.ordeal.history.AnomalyKind;
-import org.ordeal.history.CheckResult;
 import org.ordeal.history.InconclusiveReason;
-import org.ordeal.history.Verdict;
 import org.ordeal.model.store.RunDirectory;
 
 class KnownFindingsTest {
@@ -66,20 +63,21 @@ class KnownFindingsTest {
   }
 
   static Stream<Arguments> unknown() {
-    CheckResult cutShort =
-        new CheckResult("log", Verdict.FAIL, "", 1, 0, Map.of(), List.of(), Map.of())
-            .withInconclusive("Its time was used up.");
+
     return Stream.of(
         arguments(powerLoss(51), "line 4 accepts 50 missing messages, not 51"),
         arguments(down().undecided(600), "line 5 accepts 0 missing messages, not 600"),
-        arguments(powerLoss(3).faults("power-loss", "kill").lostInARound("kill", 90), "not 93"),
         arguments(powerLoss(3).known("last-copy"), "lacks 'known: [{finding: last-copy}]'"),
         arguments(powerLoss(3).failed(AnomalyKind.NEVER_DELIVERED, 1), "no known finding"),
         arguments(powerLoss(3).failed(AnomalyKind.NEVER_DELIVERED, 1), "violated: Wrong. Not"),
         arguments(down().failedWithoutAnAnomaly(), "no known finding"),
         arguments(powerLoss(3).undecided(7), "7 acknowledged messages have an unknown outcome"),
         arguments(powerLoss(3).inconclusive("It was saturated."), "It was saturated."),
-        arguments(powerLoss(3).checked(cutShort), "log: Its time was used up."),
+        arguments(
+            powerLoss(3)
+                .inconclusive(
+                    InconclusiveReason.Kind.UNDECIDED_CHECK, "log: Its time was used up."),
+            "log: Its time was used up."),
         arguments(down().inconclusive(InconclusiveReason.Kind.INCOMPLETE_HISTORY, "Cut."), "Cut."));
   }
 

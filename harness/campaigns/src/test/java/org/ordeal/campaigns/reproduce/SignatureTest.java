@@ -73,6 +73,7 @@ class SignatureTest {
         List.of(),
         AckTable.NONE,
         MessageExposure.NONE,
-        DeliveryFigures.NONE);
+        DeliveryFigures.NONE,
+        List.of());
   }
 }

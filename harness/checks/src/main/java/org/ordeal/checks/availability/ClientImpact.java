@@ -8,7 +8,6 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.delivery.GroupsCheck;
 import org.ordeal.checks.delivery.GroupsCheck.GroupCounts;
-import org.ordeal.checks.explanation.AnomalyJudge;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.Results.Unavailability.Window;
 import org.ordeal.history.typed.History;
@@ -31,15 +30,14 @@ public record ClientImpact(
     Map<String, GroupCounts> groups) {
 
   /** Measures what began to show between two times, in nanoseconds since the start of the run. */
-  public static ClientImpact of(
-      History history, AnomalyJudge judge, long fromNanos, long untilNanos) {
+  public static ClientImpact of(History history, long fromNanos, long untilNanos) {
     LongPredicate within = nanos -> fromNanos <= nanos && nanos < untilNanos;
     return new ClientImpact(
         AvailabilityCheck.failedSends(history.range(fromNanos, untilNanos)),
         defaultOutage(history, within),
         history.ok(SettleOp.class).findAny().isEmpty()
             ? Map.of()
-            : GroupsCheck.count(history, judge, within));
+            : GroupsCheck.count(history, within));
   }
 
   /** Returns the sum of one count over all groups. */

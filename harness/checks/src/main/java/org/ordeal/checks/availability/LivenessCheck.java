@@ -20,10 +20,10 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.ordeal.checks.explanation.AnomalyJudge;
+import org.ordeal.checks.Gap;
+import org.ordeal.checks.explanation.AnomalyCollector;
 import org.ordeal.checks.explanation.Disruption;
 import org.ordeal.checks.explanation.FaultTimeline;
-import org.ordeal.checks.explanation.Risk;
 import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
@@ -34,12 +34,10 @@ import org.ordeal.history.ClusterEvent.LoadCarried;
 import org.ordeal.history.ClusterEvent.NodeStarted;
 import org.ordeal.history.ClusterEvent.RecoveryEnded;
 import org.ordeal.history.FaultRecord;
-import org.ordeal.history.InconclusiveReason;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.NodeKind;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
-import org.ordeal.history.Verdict;
 import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.history.anomaly.AnomalyDetails.ObservedState;
 import org.ordeal.history.messaging.DeliveryOperations;
@@ -130,7 +128,7 @@ public final class LivenessCheck {
   }
 
   private final History history;
-  private final AnomalyJudge judge;
+
   private final Map<String, String> groups;
   private final long firstFaultNanos;
 
@@ -173,13 +171,13 @@ public final class LivenessCheck {
 
   private final List<Anomaly> anomalies = new ArrayList<>();
   private final Set<String> stayedDown = new HashSet<>();
-  private long recoveredNanos = Long.MIN_VALUE / 2;
+  private long recoveredNanos;
   private boolean restarting;
 
   /** Checks a history; {@code faults} has the evidence of the run's faults. */
-  public LivenessCheck(History history, List<FaultRecord> faults, AnomalyJudge judge) {
+  public LivenessCheck(History history, List<FaultRecord> faults) {
     this.history = history;
-    this.judge = judge;
+
     this.faults = faults.stream().filter(FaultRecord::tookEffect).toList();
     lastHealNanos = this.faults.stream().mapToLong(FaultRecord::lastNanos).max().orElse(0);
     FaultTimeline timeline = FaultTimeline.of(history);
@@ -204,13 +202,9 @@ public final class LivenessCheck {
     if (operation.type() != OperationType.INVOKE) {
       queues.computeIfAbsent(key, any -> new QueueConsumption()).take(op);
     }
-    boolean ok = operation.type() == OperationType.OK;
+
     if (op instanceof ScanEndOp end && !op.node().isEmpty()) {
-      // A read after the final read follows the closing restart.
-      boolean again = finalReads.getOrDefault(op.node(), Map.of()).containsKey(key);
-      if (end.isFinalRead() || (again && op.outcome() == OperationType.FAIL)) {
-        finalReads.computeIfAbsent(op.node(), any -> new TreeMap<>()).put(key, end);
-      }
+      scanned(end);
     } else if (op instanceof CommitOp && current != null) {
       commits.count(operation);
     } else if (LogOperations.writes(f)) {
@@ -222,9 +216,21 @@ public final class LivenessCheck {
     if (operation.type() != OperationType.INVOKE && MUST_SUCCEED.contains(f)) {
       answered(op, operation);
     }
-    if (ok && operation.time() > lastHealNanos) {
-      writesAfter += LogOperations.writes(f) || f.equals("cas") ? 1 : 0;
-      readsAfter += f.equals(LogOperations.READ) ? 1 : 0;
+    if (operation.type() == OperationType.OK && operation.time() > lastHealNanos) {
+      succeededAfterFaults(f);
+    }
+  }
+
+  private void succeededAfterFaults(String f) {
+    writesAfter += LogOperations.writes(f) || f.equals("cas") ? 1 : 0;
+    readsAfter += f.equals(LogOperations.READ) ? 1 : 0;
+  }
+
+  /** A read after the final read follows the closing restart. */
+  private void scanned(ScanEndOp end) {
+    boolean again = finalReads.getOrDefault(end.node(), Map.of()).containsKey(end.key());
+    if (end.isFinalRead() || (again && end.outcome() == OperationType.FAIL)) {
+      finalReads.computeIfAbsent(end.node(), any -> new TreeMap<>()).put(end.key(), end);
     }
   }
 
@@ -305,9 +311,12 @@ public final class LivenessCheck {
 
   /** Reports a server that the harness found dead, and had to start again. */
   private void exited(String node, Operation start) {
-    if (!NodeKind.CLIENT.names(node)
-        && !judge.waives(Risk.PROCESS.during(recoveredNanos, start.time()).of(node))) {
-      AnomalyDetails details = AnomalyDetails.NONE.node(node).observed(ObservedState.PROCESS_ENDED);
+    if (!NodeKind.CLIENT.names(node)) {
+      AnomalyDetails details =
+          AnomalyDetails.NONE
+              .node(node)
+              .observed(ObservedState.PROCESS_ENDED)
+              .since(recoveredNanos);
       String summary = node + " had ended by itself.";
       anomalies.add(
           new Anomaly(AnomalyKind.NOT_SERVING, start.key(), summary, List.of(start), details));
@@ -324,8 +333,8 @@ public final class LivenessCheck {
   }
 
   /** Returns an inconclusive reason if some feature or queue took no send after the last fault. */
-  public Optional<InconclusiveReason> withoutFreshSends() {
-    return fresh.missing().map(why -> new InconclusiveReason(NOT_SERVING, why));
+  public Optional<Gap> withoutFreshSends() {
+    return fresh.missing().map(why -> new Gap(NOT_SERVING, why));
   }
 
   /** Returns whether the clients did nothing at all. */
@@ -344,16 +353,15 @@ public final class LivenessCheck {
   }
 
   /**
-   * Returns the failure of a cluster that did not serve, in the form of a check; else empty.
+   * Returns the anomalies of a cluster that did not serve, in the form of a check.
    *
    * @param behind nodes of which {@link #isUpAndBehind} holds
-   * @param ours whether refusals and exits may be the harness's doing, or nobody knows the faults
    * @param explained whether the run has another failure, of which unserved requests may be a
    *     symptom
    */
-  public Optional<CheckResult> failure(List<String> behind, boolean ours, boolean explained) {
-    List<Anomaly> found = new ArrayList<>(ours ? List.of() : anomalies);
-    if (!ours && !explained && found.isEmpty() && behind.isEmpty()) {
+  public CheckResult result(List<String> behind, boolean explained) {
+    List<Anomaly> found = new ArrayList<>(anomalies);
+    if (!explained && behind.isEmpty() && intervals.stream().noneMatch(one -> one.reported)) {
       outages.values().stream()
           .filter(Unserved::isOutage)
           .forEach(one -> found.add(notServing(one.message(), one.first())));
@@ -374,18 +382,9 @@ public final class LivenessCheck {
               List.of(end.completion()),
               AnomalyDetails.NONE.node(node).observed(ObservedState.SHORT_QUEUE)));
     }
-    return found.stream().findFirst().map(first -> result(Verdict.FAIL, first.summary(), found));
-  }
-
-  /** Returns the result of a cluster whose only anomalies were waived. */
-  public CheckResult passed() {
-    return result(Verdict.PASS, "A server stopped after a fault of its disk.", List.of());
-  }
-
-  private CheckResult result(Verdict verdict, String why, List<Anomaly> found) {
-    Map<String, Long> counts = new HashMap<>();
-    found.forEach(one -> counts.merge(one.kind().id(), 1L, Long::sum));
-    return new CheckResult("serving", verdict, why, writes.begun, 0, counts, found, Map.of());
+    AnomalyCollector all = new AnomalyCollector(history);
+    found.forEach(all::add);
+    return all.result("serving", null, "The cluster kept serving.", writes.begun, Map.of());
   }
 
   /**
@@ -394,10 +393,9 @@ public final class LivenessCheck {
    * @param acknowledged sends that the clients had counted
    * @param excepted brokers that need no final read
    */
-  public List<InconclusiveReason> gaps(long acknowledged, Collection<String> excepted) {
-    List<InconclusiveReason> inconclusive = new ArrayList<>();
-    Consumer<String> lacks =
-        why -> inconclusive.add(new InconclusiveReason(INCOMPLETE_HISTORY, why));
+  public List<Gap> gaps(long acknowledged, Collection<String> excepted) {
+    List<Gap> inconclusive = new ArrayList<>();
+    Consumer<String> lacks = why -> inconclusive.add(new Gap(INCOMPLETE_HISTORY, why));
     if (writes.succeeded < acknowledged) {
       lacks.accept(
           "The history has %d acknowledged sends, and the clients had counted %d: some were not recorded."
@@ -408,10 +406,10 @@ public final class LivenessCheck {
     unread.removeIf(node -> finalReads.containsKey(node) || excepted.contains(node));
     if (!unread.isEmpty()) {
       String why = "The history has no final read of %s.".formatted(String.join(", ", unread));
-      inconclusive.add(new InconclusiveReason(INCOMPLETE_READ, why));
+      inconclusive.add(new Gap(INCOMPLETE_READ, why));
     }
     if (!faults.isEmpty() && (firstFaultNanos == Long.MAX_VALUE || groups.isEmpty())) {
-      inconclusive.add(new InconclusiveReason(HARNESS, "The history has no faults, or no roles."));
+      inconclusive.add(new Gap(HARNESS, "The history has no faults, or no roles."));
     }
     history.truncated().map("The history was cut short: %s."::formatted).ifPresent(lacks);
     return inconclusive;
@@ -426,12 +424,11 @@ public final class LivenessCheck {
    * @param brokers number that the run has started
    * @param excepted brokers that need no final read
    */
-  public Optional<InconclusiveReason> unread(
-      List<String> created, int brokers, Collection<String> excepted) {
+  public Optional<Gap> unread(List<String> created, int brokers, Collection<String> excepted) {
     if (!created.isEmpty() && finalReads.size() + excepted.size() < brokers) {
       String why =
           "The history has final reads of %d of %d brokers.".formatted(finalReads.size(), brokers);
-      return Optional.of(new InconclusiveReason(INCOMPLETE_READ, why));
+      return Optional.of(new Gap(INCOMPLETE_READ, why));
     }
     Set<String> keys = new TreeSet<>(created);
     finalReads.values().forEach(ends -> keys.addAll(ends.keySet()));
@@ -444,7 +441,7 @@ public final class LivenessCheck {
             && !excepted.contains(node)
             && (end == null || end.outcome() == OperationType.INVOKE)) {
           String why = "The history has no final read of %s on %s.".formatted(key, node);
-          return Optional.of(new InconclusiveReason(INCOMPLETE_READ, why));
+          return Optional.of(new Gap(INCOMPLETE_READ, why));
         }
       }
     }
@@ -457,20 +454,43 @@ public final class LivenessCheck {
    * @param minSamples least number of acknowledgements after the last fault
    * @param consumes whether the run is to show something about consumers
    */
-  public List<InconclusiveReason> inconclusiveReasons(long minSamples, boolean consumes) {
-    List<String> reasons = new ArrayList<>();
+  public List<Gap> inconclusiveReasons(long minSamples, boolean consumes) {
     if (writes.succeeded + attempts("cas").succeeded == 0) {
-      return List.of(new InconclusiveReason(NOTHING_AT_STAKE, "Not one message was acknowledged."));
+      return List.of(new Gap(NOTHING_AT_STAKE, "Not one message was acknowledged."));
     }
-    anomalies.forEach(anomaly -> reasons.add(anomaly.summary()));
+    List<Gap> gaps = new ArrayList<>();
     for (FaultFreeInterval interval : intervals) {
       Attempts sends = interval.sends;
       if (sends.begun >= ATTEMPTS && sends.succeeded * 2 < sends.begun) {
-        reasons.add(
+        String why =
             "With no fault active, only %d of %d sends were acknowledged."
-                .formatted(sends.succeeded, sends.begun));
+                .formatted(sends.succeeded, sends.begun);
+        gaps.add(new Gap(NOT_SERVING, why, interval.startNanos, interval.startNanos));
       }
     }
+    if (!faults.isEmpty() && writesAfter < minSamples) {
+      String why =
+          "Only %d sends were acknowledged after the faults, fewer than the minimum of %d."
+              .formatted(writesAfter, minSamples);
+      gaps.add(new Gap(NOT_SERVING, why, lastHealNanos, Long.MAX_VALUE));
+    }
+    untested(minSamples, consumes).forEach(why -> gaps.add(new Gap(NOT_SERVING, why)));
+    if (gaps.isEmpty()) {
+      // Sums hide a queue, or a kind of request, that is out of service for good.
+      unserved.values().stream()
+          .filter(Unserved::lasts)
+          .limit(1)
+          .forEach(
+              requests ->
+                  gaps.add(
+                      new Gap(
+                          NOT_SERVING, requests.message(), requests.first.time(), Long.MAX_VALUE)));
+    }
+    return gaps;
+  }
+
+  private List<String> untested(long minSamples, boolean consumes) {
+    List<String> reasons = new ArrayList<>();
     if (attempts(DeliveryOperations.CONSUME).begun > 0
         && attempts(DeliveryOperations.JOIN).begun == 0
         && attempts(DeliveryOperations.LOCK).begun == 0) {
@@ -481,11 +501,7 @@ public final class LivenessCheck {
         && readsAfter < minSamples / 4) {
       reasons.add("Hardly any read succeeded after the faults.");
     }
-    if (!faults.isEmpty() && writesAfter < minSamples) {
-      reasons.add(
-          "Only %d sends were acknowledged after the faults, fewer than the minimum of %d."
-              .formatted(writesAfter, minSamples));
-    }
+
     queues.entrySet().stream()
         .filter(queue -> queue.getValue().missing(consumes) > 0)
         .findFirst()
@@ -507,14 +523,6 @@ public final class LivenessCheck {
                     .formatted(all.begun, f));
           }
         });
-    if (reasons.isEmpty()) {
-      // Sums hide a queue, or a kind of request, that is out of service for good.
-      unserved.values().stream()
-          .filter(Unserved::lasts)
-          .limit(1)
-          .forEach(requests -> reasons.add(requests.message()));
-    }
-
-    return reasons.stream().map(reason -> new InconclusiveReason(NOT_SERVING, reason)).toList();
+    return reasons;
   }
 }

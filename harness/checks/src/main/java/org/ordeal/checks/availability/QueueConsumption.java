@@ -47,12 +47,16 @@ final class QueueConsumption {
     } else if (op instanceof ScanEndOp end && end.isFinalRead() && op.ok()) {
       servedEnd = Math.max(servedEnd, new OffsetRange(0, 0).equals(end.served()) ? 0 : -1);
     } else if (op instanceof PollOp poll) {
-      polledNanos = op.startNanos();
-      boolean owed = acknowledgedEnd == 0 || acknowledgedEnd > poll.from();
-      fedNanos = empty && owed ? fedNanos : polledNanos;
-      empty = op.ok() ? op.sightings().isEmpty() : empty;
-      position = op.sightings().isEmpty() ? poll.from() : end(op.sightings());
+      polled(poll);
     }
+  }
+
+  private void polled(PollOp poll) {
+    polledNanos = poll.startNanos();
+    boolean owed = acknowledgedEnd == 0 || acknowledgedEnd > poll.from();
+    fedNanos = empty && owed ? fedNanos : polledNanos;
+    empty = poll.ok() ? poll.sightings().isEmpty() : empty;
+    position = poll.sightings().isEmpty() ? poll.from() : end(poll.sightings());
   }
 
   private static long end(List<Sighting> read) {

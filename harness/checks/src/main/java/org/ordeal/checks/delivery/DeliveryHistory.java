@@ -17,7 +17,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.DescribedCheck;
 import org.ordeal.checks.explanation.AnomalyCollector;
-import org.ordeal.checks.explanation.AnomalyJudge;
 import org.ordeal.checks.explanation.Disappearance;
 import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.checks.log.ReplicaFinalReads;
@@ -276,8 +275,8 @@ final class DeliveryHistory {
    * @param absent takes the send of each acknowledged message that nobody has seen
    * @return why the history proves nothing of these messages
    */
-  Optional<String> endHeldMessages(AnomalyJudge judge, Consumer<SendOp> absent) {
-    Duplicates.report(history, anomalies, judge);
+  Optional<String> endHeldMessages(Consumer<SendOp> absent) {
+
     for (SendOp send : history.ok(SendOp.class).toList()) {
       IndexedMessage message = send.message();
       List<QueueOffset> places = history.finalPlaces(message);
@@ -331,7 +330,7 @@ final class DeliveryHistory {
       @Nullable Operation... witnesses) {
     IndexedMessage message = subject(details);
     if (message.inFiles() && !pending) {
-      anomalies.count(kind.inLog(), 1);
+
       end(message, ObligationStatus.violated(kind, AnomalyKind.UNREADABLE.id()));
       anomalies.add(
           kind,

@@ -14,7 +14,6 @@ import org.ordeal.checks.delivery.GroupModel.ConsumerStep;
 import org.ordeal.checks.delivery.GroupModel.Delivery;
 import org.ordeal.checks.delivery.GroupModel.Group;
 import org.ordeal.checks.explanation.AnomalyCollector;
-import org.ordeal.checks.explanation.AnomalyJudge;
 import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.messages.DeliveryFigures;
@@ -62,9 +61,8 @@ public final class DeliveryMeter {
   /** Returns the figures of a run with these faults. */
   public static DeliveryFigures measure(History history, List<FaultRecord> faults) {
     DeliveryMeter meter = new DeliveryMeter(history, faults);
-    GroupModel model =
-        new GroupModel(history, new AnomalyCollector(history), kind -> true, AnomalyJudge.STRICT);
-    history.positions().forEach(model::take);
+    GroupModel model = new GroupModel(history, new AnomalyCollector(history), kind -> true);
+
     for (Group group : model.groups.values()) {
       group.deliveries.forEach(
           (message, delivery) -> meter.consumed(group, message.send, delivery));
@@ -81,9 +79,11 @@ public final class DeliveryMeter {
 
   private void consumed(Group group, SendOp send, Delivery delivery) {
     long due = Math.max(dueNanos(send), group.joins.isEmpty() ? 0 : group.joins.get(0).nanos());
-    long first = delivery.steps.get(0).nanos();
-    tallies(group.name(), group.leaves == 0, send, first)
-        .forEach(tally -> tally.waits.recordValue(Math.max(0, first - due)));
+    waited(group.name(), group.leaves == 0, send, due, delivery.steps.get(0).nanos());
+    if (delivery.deadLetter != null) {
+      waited(
+          "%DLQ%" + group.name(), true, send, delivery.last().nanos(), delivery.deadLetter.time());
+    }
     for (int i = 1; i < delivery.steps.size(); i++) {
       ConsumerStep again = delivery.steps.get(i);
       if (!again.is(HideOp.class)
@@ -114,13 +114,7 @@ public final class DeliveryMeter {
     history
         .sightings(send.message())
         .limit(1)
-        .forEach(
-            first ->
-                tallies("", true, send, first.endNanos())
-                    .forEach(
-                        tally ->
-                            tally.waits.recordValue(
-                                Math.max(0, first.endNanos() - dueNanos(send)))));
+        .forEach(first -> waited("", true, send, dueNanos(send), first.endNanos()));
     Set<QueueOffset> places = new HashSet<>(history.finalPlaces(send.message()));
     history
         .sightings(send.message())
@@ -128,6 +122,11 @@ public final class DeliveryMeter {
         .skip(1)
         .forEach(
             copy -> tallies("", true, send, copy.endNanos()).forEach(tally -> tally.repeats++));
+  }
+
+  private void waited(String group, boolean stable, SendOp send, long due, long came) {
+    tallies(group, stable, send, came)
+        .forEach(one -> one.waits.recordValue(Math.max(0, came - due)));
   }
 
   private static long dueNanos(SendOp send) {

@@ -5,25 +5,19 @@ import static java.util.stream.Collectors.groupingBy;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.explanation.AnomalyCollector;
-import org.ordeal.checks.explanation.AnomalyJudge;
 import org.ordeal.checks.explanation.FaultTimeline;
-import org.ordeal.checks.explanation.Risk;
-import org.ordeal.checks.explanation.RiskInterval;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Operation;
-import org.ordeal.history.OperationType;
 import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.history.messaging.Subscription;
 import org.ordeal.history.messaging.Subscription.ConsumerKind;
@@ -41,8 +35,8 @@ import org.ordeal.history.typed.Op.LockOp;
 import org.ordeal.history.typed.Op.NemesisOp;
 import org.ordeal.history.typed.Op.PollOp;
 import org.ordeal.history.typed.Op.PopOp;
-import org.ordeal.history.typed.Op.RebalanceOp;
 import org.ordeal.history.typed.Op.ResetOp;
+import org.ordeal.history.typed.Op.SendOp;
 import org.ordeal.history.typed.Op.SettleOp;
 import org.ordeal.history.typed.OpSpan;
 import org.ordeal.history.typed.Recorded;
@@ -50,7 +44,7 @@ import org.ordeal.history.typed.Sighting;
 
 /**
  * What the consumer groups of a history have done with each message, up to the moment at which they
- * had settled. {@link DeliveryRules} judges it. Takes every event in order. Not thread-safe.
+ * had settled. {@link DeliveryRules} judges it. Not thread-safe.
  */
 final class GroupModel {
 
@@ -104,16 +98,6 @@ final class GroupModel {
     /** True if the group has done all that it can to be rid of it. */
     boolean finished;
 
-    /**
-     * Changes of its invisible time that were late or got no answer: each may bring it once more.
-     */
-    int extraReceipts;
-
-    /**
-     * By pop or change of the invisible time: the acknowledgement or change that ended it in time.
-     */
-    final IdentityHashMap<ConsumerStep, ConsumerStep> endedBy = new IdentityHashMap<>(0);
-
     @Nullable ConsumerStep lastOf(int process) {
       return steps.stream()
           .filter(s -> s.invocation().process() == process)
@@ -150,29 +134,18 @@ final class GroupModel {
 
     final List<ConsumerStep> joins = new ArrayList<>();
 
-    /** Joins, leaves and the members' reports of new shares, by the time of their start. */
-    final TreeMap<Long, Op> changes = new TreeMap<>();
-
     /** By the time of their completion. */
     final TreeMap<Long, ResetOp> resets = new TreeMap<>();
-
-    /**
-     * By place, then by start: the ends of pops that got no answer, and may have taken messages.
-     */
-    final Map<String, TreeMap<Long, Long>> unanswered = new HashMap<>();
 
     /** By queue: the consumption that ended last. */
     final Map<String, ConsumerStep> lastConsumed = new HashMap<>();
 
-    /** Dead letters that no listener got: see {@link #lostPops}. */
-    final Set<QueuedMessage> undeliveredDeadLetters = new HashSet<>();
+    /** Dead letters that no listener got. */
+    final Map<QueuedMessage, Operation> undeliveredDeadLetters = new HashMap<>();
 
     long leaves;
 
     @Nullable Op lastLeave;
-
-    /** The most members that it had at once. */
-    long members;
 
     Group(Subscription subscription) {
       this.subscription = subscription;
@@ -223,16 +196,14 @@ final class GroupModel {
   final Map<String, Group> groups = new LinkedHashMap<>();
 
   final FaultTimeline faults;
-  final AnomalyJudge judge;
+
   final Leases leases;
+  final long lastSendNanos;
 
   /** The time of the last event that counts. */
   long now;
 
   boolean settled;
-
-  /** True once the history has ended; false while the run still waits for the groups. */
-  boolean closed;
 
   /** A group that consumed and never joined, so that nobody knows what is owed to it. */
   @Nullable String stranger;
@@ -244,22 +215,20 @@ final class GroupModel {
   private final History history;
 
   /** Makes a model of the groups of some kinds. */
-  GroupModel(
-      History history,
-      AnomalyCollector anomalies,
-      Predicate<ConsumerKind> judged,
-      AnomalyJudge judge) {
+  GroupModel(History history, AnomalyCollector anomalies, Predicate<ConsumerKind> judged) {
     this.faults = FaultTimeline.of(history);
-    this.judge = judge;
+
     this.history = history;
     this.queued = history.shared(QueuedMessages.class, QueuedMessages::new);
     this.messages = queued.all;
     this.anomalies = anomalies;
     this.judged = judged;
-    this.leases = new Leases(anomalies, faults, judge);
+    this.leases = new Leases(anomalies, faults);
+    history.positions().forEach(this::take);
+    lastSendNanos = history.all(SendOp.class).mapToLong(Op::startNanos).max().orElse(0);
   }
 
-  void take(int position) {
+  private void take(int position) {
     if (settled) {
       return;
     }
@@ -277,24 +246,11 @@ final class GroupModel {
   }
 
   private void begin(Op op) {
-    if ((op instanceof JoinOp || op instanceof LeaveOp || op instanceof RebalanceOp)
-        && groups.containsKey(op.key())) {
-      groups.get(op.key()).changes.put(now, op);
-    }
+
     if (op instanceof JoinOp join) {
       add(join.subscription());
     } else if (op instanceof LeaveOp && groups.containsKey(op.key())) {
       groups.get(op.key()).lastLeave = op;
-    } else if (op instanceof PopOp && !op.ok()) {
-      Group group = group(op);
-      long end =
-          op.outcome() == OperationType.INVOKE ? now + DeliveryRules.MAX_LONG_POLL : op.endNanos();
-      if (group != null) {
-        group
-            .unanswered
-            .computeIfAbsent(Subscription.placeOf(op.key()), any -> new TreeMap<>())
-            .put(now, end);
-      }
     } else if (op instanceof AckOp ack) {
       Delivery delivery = delivery(ack, ack.message());
       // One who had popped it before the last pop has a receipt that counts no more. A process that
@@ -342,9 +298,11 @@ final class GroupModel {
     } else if (op instanceof PopOp) {
       popped(step);
     } else if (op instanceof AckOp ack) {
-      acknowledged(step, delivery(op, ack.message()));
+      held(op, ack.message())
+          .filter(one -> one.acknowledgement == null)
+          .ifPresent(one -> one.acknowledgement = step);
     } else if (op instanceof HideOp hide) {
-      hidden(step, delivery(op, hide.message()));
+      held(op, hide.message()).ifPresent(one -> one.steps.add(step));
     } else if (op instanceof SettleOp) {
       settled = op.ok();
 
@@ -364,10 +322,8 @@ final class GroupModel {
     if (delivery == null
         && message != null
         && message.send.startNanos() <= now
-        && group.subscription.kind() == ConsumerKind.PUSH_POP
-        && group.subscription.wants(message.value, message.send.key())
-        && judge.waives(lostPops(group, message))) {
-      group.undeliveredDeadLetters.add(message);
+        && group.subscription.wants(message.value, message.send.key())) {
+      group.undeliveredDeadLetters.putIfAbsent(message, dead.completion());
     } else if (delivery == null) {
       unexpected(
           dead.completion(),
@@ -385,28 +341,10 @@ final class GroupModel {
       group.resets.put(reset.endNanos(), reset);
     } else if (step.ok() && step.is(JoinOp.class)) {
       group.joins.add(step);
-      group.members = Math.max(group.members, group.joins.size() - group.leaves);
+
     } else if (step.ok()) {
       group.leaves++;
     }
-  }
-
-  /**
-   * Returns the risk that POPs with lost responses used up all attempts at a message. If a much
-   * newer message of its queue was delivered, the first attempt was lost before that delivery.
-   */
-  private RiskInterval lostPops(Group group, QueuedMessage message) {
-    long until =
-        group.deliveries.entrySet().stream()
-            .filter(other -> other.getKey().queue.equals(message.queue))
-            .filter(
-                other ->
-                    other.getKey().send.startNanos() - DeliveryRules.MAX_DELIVERY_DELAY
-                        > message.visibleNanos)
-            .findFirst()
-            .map(other -> other.getValue().steps.get(0).nanos())
-            .orElse(now);
-    return Risk.ATTEMPT.during(message.send.startNanos() - DeliveryRules.MAX_LONG_POLL, until);
   }
 
   private void consumed(ConsumerStep step) {
@@ -420,18 +358,8 @@ final class GroupModel {
     // One that never gives its message back was killed, which proves nothing.
     ConsumerStep other = group.lastConsumed.put(step.key(), step);
     ConsumerKind kind = group.subscription.kind();
-    if (kind.isOrderly()
-        && other != null
-        && other.completedAt() > step.invokedAt()
-        && !mayOverlap(group, other, step)) {
-      anomalies.add(
-          AnomalyKind.DOUBLE_OWNERSHIP,
-          step.key(),
-          "Processes %d and %d had messages of one queue in hand at the same time."
-              .formatted(other.invocation().process(), step.invocation().process()),
-          AnomalyDetails.NONE,
-          other.invocation(),
-          step.invocation());
+    if (kind.isOrderly() && other != null && other.completedAt() > step.invokedAt()) {
+      overlapped(group, other, step);
     }
   }
 
@@ -440,29 +368,34 @@ final class GroupModel {
    * A pop hides its queue for a time only, which cannot begin before the message was sent; a
    * listener that outlasts this time no longer has the queue.
    */
-  private boolean mayOverlap(Group group, ConsumerStep one, ConsumerStep other) {
+  private void overlapped(Group group, ConsumerStep one, ConsumerStep other) {
+    long earlier = Math.min(one.nanos(), other.nanos());
     long later = Math.max(one.nanos(), other.nanos());
-    if (group.subscription.kind() == ConsumerKind.ORDERLY) {
-      // A member that leaves gives its locks back, even if its listener has not returned.
-      Op leave = group.lastLeave;
-      boolean givenBack =
-          leave != null
-              && leave.startNanos() < later
-              && leave.endNanos() > Math.min(one.nanos(), other.nanos());
-      return givenBack
-          || judge.waives(
-              Risk.QUEUE_ORDER.during(later - Leases.RELIED_ON.toNanos(), now).in(one.key()));
-    }
     long sent =
         Stream.of(one, other)
             .flatMap(step -> history.sends(step.op.sightings().get(0).message()))
             .mapToLong(Op::startNanos)
             .min()
             .orElse(later);
-    boolean expired =
-        Math.abs(one.nanos() - other.nanos()) > SECOND
-            && later - sent >= Subscription.ORDERLY_HOLD_MILLIS * 1_000_000;
-    return expired || judge.waives(Risk.ORDERLY_POP.during(sent, now));
+    // A member that leaves gives its locks back, even if its listener has not returned.
+    Op leave = group.lastLeave;
+    ConsumerKind kind = group.subscription.kind();
+    boolean released =
+        kind.pops()
+            ? later - earlier > SECOND
+                && later - sent >= Subscription.ORDERLY_HOLD_MILLIS * 1_000_000
+            : leave != null && leave.startNanos() < later && leave.endNanos() > earlier;
+    if (!released) {
+      long since = kind.pops() ? sent : later - Leases.RELIED_ON.toNanos();
+      anomalies.add(
+          AnomalyKind.DOUBLE_OWNERSHIP,
+          other.key(),
+          "Processes %d and %d had messages of one queue in hand at the same time."
+              .formatted(one.invocation().process(), other.invocation().process()),
+          AnomalyDetails.NONE.with("consumer", kind).since(since),
+          one.invocation(),
+          other.invocation());
+    }
   }
 
   private void popped(ConsumerStep step) {
@@ -494,38 +427,17 @@ final class GroupModel {
     anomalies.add(AnomalyKind.UNEXPECTED, read.key(), summary, AnomalyDetails.of(value), read);
   }
 
-  private void acknowledged(ConsumerStep step, @Nullable Delivery delivery) {
-    if (delivery == null || !step.ok()) {
-      return;
-    }
-    // One that comes too late changes nothing: the message is on its way to somebody else.
-    if (endsInTime(delivery, step) && delivery.acknowledgement == null) {
-      delivery.acknowledgement = step;
-    } else {
-      anomalies.end(step.completion(), DeliveryRules.TOO_LATE);
-    }
-  }
-
-  private void hidden(ConsumerStep step, @Nullable Delivery delivery) {
-    if (delivery != null && step.ok() && endsInTime(delivery, step)) {
-      delivery.steps.add(step);
-    } else if (delivery != null) {
-      delivery.extraReceipts++;
-    }
-  }
-
-  private static boolean endsInTime(Delivery delivery, ConsumerStep step) {
-    ConsumerStep held = delivery.lastOf(step.invocation().process());
-    boolean inTime = held != null && step.endNanos() < held.hiddenUntil();
-    if (inTime) {
-      delivery.endedBy.put(held, step);
-    }
-    return inTime;
+  /** Finds the delivery that a request has changed in time. A late request changes nothing. */
+  private Optional<Delivery> held(Op op, IndexedMessage message) {
+    Delivery delivery = delivery(op, message);
+    ConsumerStep held = delivery == null ? null : delivery.lastOf(op.invocation().process());
+    return Optional.ofNullable(delivery)
+        .filter(any -> op.ok() && held != null && op.endNanos() < held.hiddenUntil());
   }
 
   /** Ends the history. Call it once. */
   void close() {
-    closed = true;
+
     if (kinds.isEmpty() && stranger == null) {
       addNameless(judged.test(ConsumerKind.ORDERLY) ? ConsumerKind.ORDERLY : ConsumerKind.POP);
     }

@@ -2,7 +2,6 @@ package org.ordeal.checks.delivery;
 
 import static java.util.stream.Collectors.toMap;
 
-import java.time.Duration;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.Map;
@@ -10,9 +9,8 @@ import java.util.Set;
 import java.util.function.LongPredicate;
 import java.util.stream.Stream;
 import org.ordeal.checks.CheckBudget;
-import org.ordeal.checks.JudgedCheck;
+import org.ordeal.checks.DescribedCheck;
 import org.ordeal.checks.explanation.AnomalyCollector;
-import org.ordeal.checks.explanation.AnomalyJudge;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.messaging.Feature;
 import org.ordeal.history.messaging.Subscription;
@@ -26,10 +24,7 @@ import org.ordeal.history.typed.History;
  * <ul>
  *   <li>{@code never-delivered}: the groups have settled, and a message in a queue was neither
  *       finished by a group that wants it, nor is its dead letter; or a reset did not bring it;
- *   <li>{@code late-delivery}: messages waited 8 s for an idle group, or to become dead letters, or
- *       60 s for a retry that was due;
- *   <li>{@code early-delivery}: a retry came before its delay was over;
- *   <li>{@code redelivered}: a message came again that was finished or hidden;
+ *   <li>{@code skipped}: the group passed over such a message, or was ahead of its reused offset;
  *   <li>{@code unexpected}: a message came that nobody sent or that the group does not want, or is
  *       a dead letter before its last retry;
  *   <li>{@code order-violation}: an orderly group got a message before it had finished the one that
@@ -38,18 +33,17 @@ import org.ordeal.history.typed.History;
  *       had two owners (see {@link Leases}).
  * </ul>
  *
- * <p>Memory: some hundred bytes for each delivery.
+ * <p>Repeats and waits are for the {@link DeliveryMeter}. Memory: some hundred bytes for each
+ * delivery.
  */
-public class GroupsCheck extends JudgedCheck {
-  /** Maximum time for an idle group to get a message; a long poll lasts 15 s. */
-  public static final Duration MAX_DELAY = Duration.ofSeconds(8);
+public class GroupsCheck extends DescribedCheck {
 
   /** The check of groups that pop. */
   public static final class Pops extends GroupsCheck {
     public Pops() {
       super(
           Feature.POP.check(),
-          "A popped message is hidden until its time is over, and comes again unless it was acknowledged.",
+          "A popped message comes again until it is acknowledged.",
           EnumSet.of(ConsumerKind.POP));
     }
   }
@@ -64,15 +58,12 @@ public class GroupsCheck extends JudgedCheck {
     }
   }
 
-  /** Name of the count of delivered messages whose repetition no row would have waived. */
-  public static final String STRICT = "beyond-every-waiver";
-
   private final Set<ConsumerKind> kinds;
 
   public GroupsCheck() {
     this(
         Feature.PUSH.check(),
-        "Each group gets what it has subscribed to, soon, and again only after a failure, a fault or a rebalancing.",
+        "Each group gets what it has subscribed to at least once, and nothing else.",
         EnumSet.of(ConsumerKind.PUSH, ConsumerKind.PUSH_POP, ConsumerKind.LITE_PULL));
   }
 
@@ -91,29 +82,28 @@ public class GroupsCheck extends JudgedCheck {
   public record GroupCounts(long deliveries, long missed, long repeated) {}
 
   /** Returns how much the groups of a history have yet to show; at 0 they have settled. */
-  public static long awaited(History history, AnomalyJudge judge) {
-    return rules(history, judge).mapToLong(DeliveryRules::awaited).sum();
+  public static long awaited(History history) {
+    return rules(history).mapToLong(DeliveryRules::awaited).sum();
   }
 
   /** Counts by group what showed at some times, in nanoseconds since the start of the run. */
-  public static Map<String, GroupCounts> count(
-      History history, AnomalyJudge judge, LongPredicate when) {
-    return rules(history, judge).collect(toMap(one -> one.name, one -> one.during(history, when)));
+  public static Map<String, GroupCounts> count(History history, LongPredicate when) {
+    return rules(history).collect(toMap(one -> one.name, one -> one.during(history, when)));
   }
 
-  private static Stream<DeliveryRules> rules(History history, AnomalyJudge judge) {
+  private static Stream<DeliveryRules> rules(History history) {
     AnomalyCollector ignored = new AnomalyCollector(history);
-    GroupModel model = new GroupModel(history, ignored, kind -> true, judge);
-    history.positions().forEach(model::take);
+    GroupModel model = new GroupModel(history, ignored, kind -> true);
+
     return model.groups.values().stream().map(group -> new DeliveryRules(model, group, ignored));
   }
 
   @Override
-  public final CheckResult check(History source, CheckBudget budget, AnomalyJudge judge) {
+  public final CheckResult judge(History source, CheckBudget budget) {
     AnomalyCollector anomalies = new AnomalyCollector(source);
-    GroupModel model = new GroupModel(source, anomalies, kinds::contains, judge);
+    GroupModel model = new GroupModel(source, anomalies, kinds::contains);
     DeliveryHistory history = new DeliveryHistory(source, anomalies);
-    source.positions().forEach(model::take);
+
     model.close();
     Map<String, Long> counts = new HashMap<>();
     String reason = model.groups.isEmpty() ? "Nothing was consumed, so nothing was tested." : null;
@@ -134,12 +124,8 @@ public class GroupsCheck extends JudgedCheck {
     return history.result(
         name(),
         reason,
-        "%d deliveries to %d groups: each got all of its messages; %d were timed, and %d came again after a fault or a rebalancing."
-            .formatted(
-                deliveries,
-                model.groups.size(),
-                counts.getOrDefault("timed", 0L),
-                anomalies.count("repeated")),
+        "%d deliveries to %d groups: each got all of its messages."
+            .formatted(deliveries, model.groups.size()),
         deliveries,
         counts);
   }

@@ -4,12 +4,9 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import org.ordeal.checks.explanation.AnomalyCollector;
-import org.ordeal.checks.explanation.AnomalyJudge;
 import org.ordeal.checks.explanation.FaultTimeline;
-import org.ordeal.checks.explanation.Risk;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.ObligationLog.ObligationStatus;
-import org.ordeal.history.Obligations.ObligationState;
 import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.history.messaging.DeliveryOperations;
 import org.ordeal.history.typed.Op.LockOp;
@@ -31,14 +28,13 @@ final class Leases {
   private final Map<LeaseKey, LockOp> leases = new HashMap<>();
 
   private final FaultTimeline faults;
-  private final AnomalyJudge judge;
 
   private boolean asked;
   private boolean contested;
 
-  Leases(AnomalyCollector anomalies, FaultTimeline faults, AnomalyJudge judge) {
+  Leases(AnomalyCollector anomalies, FaultTimeline faults) {
     this.faults = faults;
-    this.judge = judge;
+
     this.anomalies = anomalies;
   }
 
@@ -49,17 +45,10 @@ final class Leases {
     boolean own = held != null && held.owner().equals(op.owner());
     asked = true;
     boolean contests = !op.releases() && op.ok() && held != null && !own;
-    long firstFault = faults.firstFaultNanos();
-    contested |= contests && (firstFault == Long.MAX_VALUE || firstFault <= op.endNanos());
+    contested |= contests && followsFirstFault(op);
     if (op.granted()) {
       if (held != null && !own && op.endNanos() - held.startNanos() < RELIED_ON.toNanos()) {
-        ObligationState ruled =
-            judge.rule(Risk.QUEUE_LOCK.during(held.startNanos(), op.endNanos()).in(op.key()));
-        AnomalyKind kind = AnomalyKind.DOUBLE_OWNERSHIP;
-        anomalies.end(held.completion(), DeliveryRules.status(ruled, kind, kind.id()));
-        if (ruled == ObligationState.VIOLATED) {
-          report(held, op);
-        }
+        report(held, op);
       }
       leases.put(lock, op);
     } else if (own && (op.releases() || op.ok())) {
@@ -67,6 +56,10 @@ final class Leases {
     } else if (held != null && contests) {
       anomalies.end(held.completion(), ObligationStatus.SATISFIED);
     }
+  }
+
+  private boolean followsFirstFault(LockOp op) {
+    return faults.firstFaultNanos() == Long.MAX_VALUE || faults.firstFaultNanos() <= op.endNanos();
   }
 
   boolean asked() {
@@ -79,12 +72,13 @@ final class Leases {
   }
 
   private void report(LockOp held, LockOp second) {
+    anomalies.end(held.completion(), ObligationStatus.violated(AnomalyKind.DOUBLE_OWNERSHIP));
     anomalies.add(
         AnomalyKind.DOUBLE_OWNERSHIP,
         second.key(),
         "The lock of a queue was granted to %s while %s had it."
             .formatted(second.owner(), held.owner()),
-        AnomalyDetails.NONE,
+        AnomalyDetails.NONE.since(held.startNanos()),
         held.completion(),
         second.completion());
   }

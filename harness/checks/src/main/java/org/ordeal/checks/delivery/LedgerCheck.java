@@ -58,14 +58,8 @@ public final class LedgerCheck extends DescribedCheck {
     long acknowledged = 0;
     Map<String, Long> expiredBefore = new HashMap<>();
     Map<String, Long> atRiskBefore = new HashMap<>();
+    readHorizons(history, expiredBefore, atRiskBefore);
     AnomalyCollector anomalies = new AnomalyCollector(history);
-    for (NemesisOp op : history.events()) {
-      if (op.event() instanceof MessagesExpired old) {
-        expiredBefore.merge(old.queues(), old.beforeNanos(), Math::max);
-      } else if (op.event() instanceof MessagesAtRisk risk) {
-        atRiskBefore.merge(risk.queues(), risk.beforeNanos(), Math::max);
-      }
-    }
     for (SendOp send : history.ok(SendOp.class).filter(one -> !one.held()).toList()) {
       acknowledged++;
       Sighting back =
@@ -82,15 +76,6 @@ public final class LedgerCheck extends DescribedCheck {
             .merge(send.key(), send.offset(), Math::min);
       }
     }
-    boolean read = history.ok(ScanEndOp.class).anyMatch(Op::isFinalRead);
-    String unread =
-        history
-            .all(ScanEndOp.class)
-            .filter(end -> end.isFinalRead() && end.outcome() == OperationType.FAIL)
-            .map(end -> end.node() + ": " + end.error())
-            .reduce((earlier, later) -> later)
-            .orElse(null);
-    String reason = truncation(history).orElse(null);
 
     List<SendOp> old =
         missing.values().stream()
@@ -101,9 +86,8 @@ public final class LedgerCheck extends DescribedCheck {
     old.forEach(send -> missing.remove(send.message()));
     long holes = old.stream().filter(send -> !isBefore(send, firstMoved)).count();
     long expired = old.size() - holes;
-    if (reason == null) {
-      reason = whyInconclusive(read, unread, missing.size(), acknowledged, expired);
-    }
+    String untested = whyInconclusive(history, missing.size(), acknowledged, expired);
+    String reason = truncation(history).orElse(untested);
     for (SendOp send : old) {
       boolean known = reason == null || acknowledged == expired;
       anomalies.end(
@@ -145,7 +129,15 @@ public final class LedgerCheck extends DescribedCheck {
   }
 
   private static @Nullable String whyInconclusive(
-      boolean read, @Nullable String unread, int missing, long acknowledged, long expired) {
+      History history, int missing, long acknowledged, long expired) {
+    boolean read = history.ok(ScanEndOp.class).anyMatch(Op::isFinalRead);
+    String unread =
+        history
+            .all(ScanEndOp.class)
+            .filter(end -> end.isFinalRead() && end.outcome() == OperationType.FAIL)
+            .map(end -> end.node() + ": " + end.error())
+            .reduce((earlier, later) -> later)
+            .orElse(null);
     if (acknowledged == 0) {
       return "No send was acknowledged, so nothing was tested.";
     }
@@ -193,5 +185,16 @@ public final class LedgerCheck extends DescribedCheck {
     return byQueues.getOrDefault(
         key.substring(0, Math.max(0, key.lastIndexOf('-'))),
         byQueues.getOrDefault("", Long.MIN_VALUE));
+  }
+
+  private static void readHorizons(
+      History history, Map<String, Long> expiredBefore, Map<String, Long> atRiskBefore) {
+    for (NemesisOp op : history.events()) {
+      if (op.event() instanceof MessagesExpired old) {
+        expiredBefore.merge(old.queues(), old.beforeNanos(), Math::max);
+      } else if (op.event() instanceof MessagesAtRisk risk) {
+        atRiskBefore.merge(risk.queues(), risk.beforeNanos(), Math::max);
+      }
+    }
   }
 }

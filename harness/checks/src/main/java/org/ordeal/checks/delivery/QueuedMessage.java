@@ -8,9 +8,12 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.checks.explanation.Disappearance;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
+import org.ordeal.history.messaging.MessageType;
 import org.ordeal.history.typed.History;
 import org.ordeal.history.typed.IndexedMessage;
 import org.ordeal.history.typed.Op;
@@ -38,16 +41,24 @@ final class QueuedMessage {
   /** Places at which it was seen: a broker may deliver a held message to its queue twice. */
   final List<QueueOffset> copies = new ArrayList<>(1);
 
-  /**
-   * Whether its queue offers it to every group. Other checks judge the loss of a message that is
-   * gone, or of those whose offsets it has taken.
-   */
+  /** Whether its queue has it in the end. Other checks judge a message that is gone. */
   boolean offered;
 
-  /** An earlier message at its offset or behind it: if that is gone, a group may be ahead. */
-  private @Nullable QueueOccupant former;
+  /**
+   * A message that stood at its offset or behind it, and is gone from there: a group may be ahead.
+   */
+  @Nullable QueueOccupant former;
 
-  private record QueueOccupant(IndexedMessage message, long offset, long nanos) {}
+  /** The highest offset from which it is gone; -1 for none. */
+  long vacated = -1;
+
+  /** The messages that were seen at its offset, or behind it before it was sent. */
+  private final List<QueueOccupant> rivals = new ArrayList<>(0);
+
+  private int placedAt;
+
+  /** A message at an offset, and the first operation that showed it there. */
+  record QueueOccupant(QueuedMessage message, long offset, Op shown) {}
 
   private QueuedMessage(History history, SendOp send) {
     this.value = send.message().value();
@@ -74,7 +85,7 @@ final class QueuedMessage {
         QueuedMessage last =
             send.ok() ? lastAcknowledged.put(sender, message) : lastAcknowledged.get(sender);
         message.before = send.equals(message.send) ? last : message.before;
-        message.place(new QueueOffset(send.key(), send.offset()), send.endNanos(), queues);
+        message.place(new QueueOffset(send.key(), send.offset()), op, queues);
       }
       boolean consumed =
           op instanceof ConsumeOp
@@ -83,44 +94,80 @@ final class QueuedMessage {
       for (Sighting seen : op.sightings()) {
         QueuedMessage message = all.get(seen.message());
         if (message != null && (consumed || seen.isDirect())) {
-          message.place(seen.place(), consumed ? op.startNanos() : op.endNanos(), queues);
+          message.place(seen.place(), op, queues);
         }
       }
     }
     boolean read = history.finalReads().anyMatch(Op::ok);
-    all.forEach(
-        (indexed, message) -> {
-          var queue = queues.getOrDefault(message.queue, new TreeMap<>());
-          QueueOccupant there = queue.get(message.offset);
-          QueueOccupant former = message.former;
-          boolean last = there != null && there.message.equals(indexed);
-          // If replicas differ at an offset, which fails the run, a group gets only one message.
-          boolean replaced = there != null && !last && history.survived(there.message);
-          message.offered =
-              (read ? history.survived(indexed) && !replaced : last)
-                  && (former == null
-                      || (former.equals(queue.get(former.offset))
-                          && history.survived(former.message) == read));
-        });
+    Predicate<QueueOccupant> stays =
+        read
+            ? one ->
+                history
+                    .finalPlaces(one.message.send.message())
+                    .contains(new QueueOffset(one.message.queue, one.offset))
+            : one ->
+                one.equals(queues.getOrDefault(one.message.queue, new TreeMap<>()).get(one.offset));
+    all.values()
+        .forEach(
+            message ->
+                message.close(
+                    read ? history.survived(message.send.message()) : message.isLastIn(queues),
+                    stays));
     return all;
   }
 
+  private boolean isLastIn(Map<String, NavigableMap<Long, QueueOccupant>> queues) {
+    QueueOccupant there = queues.getOrDefault(queue, new TreeMap<>()).get(offset);
+    return there != null && there.message == this;
+  }
+
+  private void close(boolean stored, Predicate<QueueOccupant> stays) {
+    // If replicas differ at an offset, which fails the run, a group gets only one message.
+    offered = stored && rivals.stream().filter(stays).noneMatch(one -> one.offset == offset);
+    former = rivals.stream().filter(stays.negate()).findFirst().orElse(null);
+    vacated =
+        copies.stream()
+            .mapToLong(QueueOffset::offset)
+            .filter(at -> !stays.test(new QueueOccupant(this, at, send)))
+            .max()
+            .orElse(-1);
+  }
+
+  /** Returns the disappearance of a message whose offset this message has reused. */
+  Disappearance displacing(QueueOccupant gone) {
+    SendOp lost = gone.message.send;
+    // A log has a held message twice, and a reading of the log does not tell which copy is left.
+    boolean held = lost.held() || MessageType.of(queue).isHeld();
+    int at = (lost.ok() && !held ? lost : gone.shown).completedAt();
+    return new Disappearance(
+        held ? at : lost.invokedAt(),
+        at,
+        at,
+        Math.max(at, placedAt),
+        held ? null : gone.message.value);
+  }
+
   private void place(
-      QueueOffset at, long nanos, Map<String, NavigableMap<Long, QueueOccupant>> queues) {
+      QueueOffset at, Op shown, Map<String, NavigableMap<Long, QueueOccupant>> queues) {
     if (at.offset() < 0) {
       return;
     }
     queue = at.queue();
     offset = at.offset();
-    visibleNanos = Math.min(visibleNanos, nanos);
+    visibleNanos = Math.min(visibleNanos, shown.endNanos());
     if (!copies.contains(at)) {
       copies.add(at);
       var occupants = queues.computeIfAbsent(queue, any -> new TreeMap<>());
       var next = occupants.ceilingEntry(offset);
-      if (next != null && (next.getKey() == offset || next.getValue().nanos < send.startNanos())) {
-        former = next.getValue();
+      QueueOccupant own = new QueueOccupant(this, offset, shown);
+      if (next != null && next.getKey() == offset) {
+        rivals.add(next.getValue());
+        next.getValue().message.rivals.add(own);
+      } else if (next != null && next.getValue().shown.completedAt() < send.invokedAt()) {
+        rivals.add(next.getValue());
       }
-      occupants.put(offset, new QueueOccupant(send.message(), offset, nanos));
+      occupants.put(offset, own);
+      placedAt = shown.completedAt();
     }
   }
 

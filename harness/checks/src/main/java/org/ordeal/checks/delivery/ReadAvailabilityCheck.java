@@ -5,16 +5,15 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.CheckBudget;
-import org.ordeal.checks.JudgedCheck;
+import org.ordeal.checks.DescribedCheck;
 import org.ordeal.checks.explanation.AnomalyCollector;
-import org.ordeal.checks.explanation.AnomalyJudge;
-import org.ordeal.checks.explanation.Risk;
-import org.ordeal.checks.explanation.RiskInterval;
+import org.ordeal.checks.explanation.Disruption;
+import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.BrokerRole;
 import org.ordeal.history.CheckResult;
@@ -36,10 +35,10 @@ import org.ordeal.history.typed.Op.PollOp;
  * #TIMEOUT}. An empty answer is no service: readers ask for messages that they have read before.
  *
  * <p>Who is down is what the harness saw when it asked the brokers, past all proxies. Time counts
- * only while a replica is up that was up when the master went. A history is {@code unknown} unless
- * followers served every queue of a group while it had no master.
+ * only while a replica is up that was up when the master went, has its data, and can be reached. A
+ * history is {@code unknown} unless followers served every queue of a group while it had no master.
  */
-public final class ReadAvailabilityCheck extends JudgedCheck {
+public final class ReadAvailabilityCheck extends DescribedCheck {
 
   /** Time for consumers to turn to another replica. */
   public static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -52,8 +51,8 @@ public final class ReadAvailabilityCheck extends JudgedCheck {
   }
 
   @Override
-  public CheckResult check(History history, CheckBudget budget, AnomalyJudge judge) {
-    ReadPass pass = new ReadPass(new AnomalyCollector(history), judge);
+  public CheckResult judge(History history, CheckBudget budget) {
+    ReadPass pass = new ReadPass(new AnomalyCollector(history), FaultTimeline.of(history));
     history.all(Op.class).forEach(pass::take);
     return pass.result(name(), truncation(history).orElse(null));
   }
@@ -97,19 +96,16 @@ public final class ReadAvailabilityCheck extends JudgedCheck {
   private static final class ReadPass {
     private final AnomalyCollector anomalies;
     private final Map<String, BrokerGroup> groups = new TreeMap<>();
-    private final AnomalyJudge judge;
-
-    /** Queues and starts of the gaps that were reported: each is looked at again at every event. */
-    private final Set<String> reported = new HashSet<>();
+    private final FaultTimeline faults;
 
     private long lastNanos;
     private long reads;
     private long readsWithoutMaster;
     private long nanosWithoutMaster;
 
-    ReadPass(AnomalyCollector anomalies, AnomalyJudge judge) {
+    ReadPass(AnomalyCollector anomalies, FaultTimeline faults) {
       this.anomalies = anomalies;
-      this.judge = judge;
+      this.faults = faults;
     }
 
     void take(Op op) {
@@ -182,15 +178,12 @@ public final class ReadAvailabilityCheck extends JudgedCheck {
     private void gap(BrokerGroup group, String queue, long nanos) {
       long from = Math.max(group.masterlessNanos, group.served.getOrDefault(queue, 0L));
       // A fault that begins at this very moment explains nothing before it.
-      Optional<RiskInterval> everyReplica =
-          group.survivors.stream()
-              .map(Risk.REPLICA_READ.during(nanos - 1 - TIMEOUT.toNanos(), nanos - 1)::of)
-              .reduce(RiskInterval::and);
-      if (from < nanos - TIMEOUT.toNanos()
-          && everyReplica.isPresent()
-          && everyReplica
-              .filter(reported.add(queue + " " + from) ? judge::waives : judge::wouldWaive)
-              .isEmpty()) {
+      Predicate<String> available =
+          node ->
+              !faults
+                  .during(Set.of(Disruption.UNREACHABLE, Disruption.REFILLING), node)
+                  .overlaps(nanos - 1 - TIMEOUT.toNanos(), nanos - 1);
+      if (from < nanos - TIMEOUT.toNanos() && group.survivors.stream().anyMatch(available)) {
         group.served.put(queue, nanos); // So that no time is reported twice.
         anomalies.add(
             AnomalyKind.UNSERVED_READS,

@@ -29,7 +29,7 @@ public final class TagCheck extends DescribedCheck {
   }
 
   @Override
-  protected CheckResult judge(History history, CheckBudget budget) {
+  public CheckResult judge(History history, CheckBudget budget) {
     AnomalyCollector anomalies = new AnomalyCollector(history);
     Set<IndexedMessage> skipped = new HashSet<>();
     for (Sighting seen : history.ok(ScanOp.class).flatMap(ScanOp::skippedByTag).toList()) {

@@ -4,24 +4,25 @@ import static org.ordeal.history.Obligations.ObligationState.SATISFIED;
 import static org.ordeal.history.typed.Op.TransactionDecision.COMMIT;
 import static org.ordeal.history.typed.Op.TransactionDecision.ROLLBACK;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.CheckBudget;
-import org.ordeal.checks.JudgedCheck;
+import org.ordeal.checks.DescribedCheck;
 import org.ordeal.checks.explanation.AnomalyCollector;
-import org.ordeal.checks.explanation.AnomalyJudge;
-import org.ordeal.checks.explanation.Risk;
-import org.ordeal.checks.explanation.RiskInterval;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.ObligationLog.ObligationStatus;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.anomaly.AnomalyDetails;
+import org.ordeal.history.anomaly.AnomalyDetails.DeliveryStage;
 import org.ordeal.history.messaging.DeliveryOperations;
 import org.ordeal.history.messaging.MessageType;
+import org.ordeal.history.text.Plurals;
 import org.ordeal.history.typed.History;
 import org.ordeal.history.typed.IndexedMessage;
 import org.ordeal.history.typed.Op;
@@ -29,6 +30,7 @@ import org.ordeal.history.typed.Op.DecisionOp;
 import org.ordeal.history.typed.Op.SendOp;
 import org.ordeal.history.typed.Op.SettleOp;
 import org.ordeal.history.typed.Op.TransactionDecision;
+import org.ordeal.history.typed.QueueOffset;
 import org.ordeal.history.typed.Sighting;
 
 /**
@@ -46,23 +48,17 @@ import org.ordeal.history.typed.Sighting;
  *   <li>{@code committed-missing}: the half message was acknowledged or asked about, the decision
  *       to commit was told, every queue was read to its end, the clients had waited for the broker,
  *       and the message is not there;
- *   <li>{@code late-delivery}: commits had no effect until the broker asked and was told again, or
- *       the message was first seen, by anyone, {@link DelayCheck#LATE_TIMEOUT} after its last
- *       commit;
- *   <li>{@code never-asked}: the same of a half message on which no decision was told.
+ *   <li>{@code duplicate}: a message has more copies than commits were sent;
+ *   <li>{@code never-asked}: a half message on which no decision was told is missing.
  * </ul>
  *
  * <p>A decision is told one way and may be lost; then the broker asks. So what is missing counts
- * only after the group has settled. {@link Duplicates} says when a message that is stored twice is
- * a {@code duplicate}.
+ * only after the group has settled.
  */
-public final class TransactionCheck extends JudgedCheck {
+public final class TransactionCheck extends DescribedCheck {
 
   /** Topic, broker and number. A queue with another name does not tell its topic. */
   private static final Pattern QUEUE = Pattern.compile(".+-.+-\\d+");
-
-  /** A question may cross a commit on its way; the broker asks 3 s after the half message. */
-  private static final long CROSSING_NANOS = 2 * GroupModel.SECOND;
 
   public TransactionCheck() {
     super(
@@ -71,7 +67,7 @@ public final class TransactionCheck extends JudgedCheck {
   }
 
   @Override
-  public CheckResult check(History all, CheckBudget budget, AnomalyJudge judge) {
+  public CheckResult judge(History all, CheckBudget budget) {
     History history = all.topics(MessageType.TRANSACTION);
     AnomalyCollector anomalies = new AnomalyCollector(history);
     DeliveryHistory queues = new DeliveryHistory(history, anomalies);
@@ -80,13 +76,11 @@ public final class TransactionCheck extends JudgedCheck {
     history.sightings().filter(Sighting::isDirect).forEach(one -> seen(history, one, anomalies));
     boolean settled = history.ok(SettleOp.class).findAny().isPresent();
     if (settled) {
-      askedAbout(history, queues, judge);
+      askedAbout(history, queues);
     }
 
-    String reason =
-        queues.endHeldMessages(judge, half -> absent(queues, half, settled)).orElse(null);
-    long ignored = ignoredCommits(history, anomalies, judge);
-    history.ok(SendOp.class).forEach(half -> checkDelay(all, half, anomalies, judge));
+    String reason = queues.endHeldMessages(half -> absent(queues, half, settled)).orElse(null);
+    history.messages().forEach(message -> countCopies(history, message, anomalies));
     long asked = history.all(DecisionOp.class).filter(DecisionOp::asked).count();
     var decisions = history.all(DecisionOp.class).map(DecisionOp::decision).distinct().toList();
     if (!settled) {
@@ -101,66 +95,38 @@ public final class TransactionCheck extends JudgedCheck {
     return queues.result(
         name(),
         reason,
-        "%d transactions were acknowledged; %d messages were seen, all of them committed; no committed one is missing; the broker asked %d times; %d commits had no effect until it asked."
-            .formatted(acknowledged, seen, asked, ignored),
+        "%d transactions were acknowledged; %d messages were seen, all of them committed; no committed one is missing; the broker asked %d times."
+            .formatted(acknowledged, seen, asked),
         acknowledged,
-        Map.of("asked", asked, "commits-without-effect", ignored));
+        Map.of("asked", asked));
   }
 
-  /** Counts the commits whose only copy came after a question, and reports the unexplained ones. */
-  private static long ignoredCommits(
-      History history, AnomalyCollector anomalies, AnomalyJudge judge) {
-    long ignored = 0;
-
-    for (SendOp half : history.ok(SendOp.class).toList()) {
-      List<DecisionOp> commits = half.message().decided(COMMIT).toList();
-      Sighting seen = history.firstSighting(half.message());
-      if (commits.size() > 1
-          && !commits.get(0).asked()
-          && seen != null
-          && !seen.isFinal()
-          && seen.completedAt() > commits.get(1).invokedAt()
-          && commits.get(1).startNanos() - commits.get(0).endNanos() > CROSSING_NANOS
-          && history.finalPlaces(half.message()).size() < commits.size()) {
-        ignored++;
-        RiskInterval lost = Risk.TRANSACTION_COMMIT.during(half.startNanos(), seen.endNanos());
-        if (!judge.waives(
-            lost.changedAt(commits.get(0).endNanos()), Risk.STRAGGLER.at(seen.endNanos()))) {
-          String what = "had no effect: the message came only after the broker had asked about it";
-          late(anomalies, half, commits.get(0), what, commits.get(1).invocation());
-        }
+  private static void countCopies(
+      History history, IndexedMessage message, AnomalyCollector anomalies) {
+    Set<QueueOffset> places = new HashSet<>(history.finalPlaces(message));
+    List<Sighting> copies =
+        history
+            .sightings(message)
+            .filter(seen -> seen.isDirect() && places.remove(seen.place()))
+            .toList();
+    for (int i = 1; i < copies.size(); i++) {
+      Sighting seen = copies.get(i);
+      long commits =
+          message.decided(COMMIT).filter(commit -> commit.invokedAt() < seen.completedAt()).count();
+      if (commits <= i) {
+        String summary =
+            "Message %s came to its queue again, as copy %d after %s."
+                .formatted(message, i + 1, Plurals.counted(commits, "commit"));
+        anomalies.add(
+            AnomalyKind.DUPLICATE,
+            seen.key(),
+            summary,
+            AnomalyDetails.of(message.value()),
+            copies.get(i - 1).witness(),
+            seen.witness());
+        return;
       }
     }
-    return ignored;
-  }
-
-  private static void checkDelay(
-      History all, SendOp half, AnomalyCollector anomalies, AnomalyJudge judge) {
-    Sighting seen = all.sightings(half.message()).findFirst().orElse(null);
-    if (seen == null || seen.isFinal()) {
-      return;
-    }
-    long due = seen.endNanos() - DelayCheck.LATE_TIMEOUT.toNanos();
-    half.message()
-        .decided(COMMIT)
-        .filter(commit -> commit.invokedAt() < seen.completedAt())
-        .reduce((a, b) -> b)
-        .filter(last -> last.endNanos() < due)
-        .filter(last -> !judge.waives(Risk.FIRST_DELIVERY.during(due, seen.endNanos())))
-        .ifPresent(last -> late(anomalies, half, last, "took effect late", seen.witness()));
-  }
-
-  private static void late(
-      AnomalyCollector anomalies, SendOp half, DecisionOp commit, String what, Operation shown) {
-    AnomalyKind kind = AnomalyKind.LATE_DELIVERY;
-    anomalies.end(half.completion(), ObligationStatus.violated(kind));
-    anomalies.add(
-        kind,
-        commit.key(),
-        "The commit of message %s %s.".formatted(half.message(), what),
-        AnomalyDetails.of(half.message().value()),
-        commit.invocation(),
-        shown);
   }
 
   /** Returns the first invocation that told a decision before a position; null for none. */
@@ -219,33 +185,38 @@ public final class TransactionCheck extends JudgedCheck {
    * Judges half messages whose send got no answer. A question shows that the broker has the
    * message, as an acknowledgement would.
    */
-  private static void askedAbout(History history, DeliveryHistory queues, AnomalyJudge judge) {
+  private static void askedAbout(History history, DeliveryHistory queues) {
     long settledNanos = history.all(SettleOp.class).mapToLong(Op::endNanos).max().orElse(0);
     for (SendOp half :
         history.all(SendOp.class).filter(op -> op.outcome() == OperationType.INFO).toList()) {
       DecisionOp commit =
           half.message().decided(COMMIT).filter(DecisionOp::asked).reduce((a, b) -> b).orElse(null);
       if (commit != null
+          && commit.endNanos() < settledNanos
           && history.firstSighting(half.message()) == null
           && queues.unread(half.key()).isEmpty()) {
-        long storedBy = commit.startNanos() + DeliveryRules.MAX_REQUEST_TIME;
-        if (storedBy < settledNanos
-            && !judge.waives(
-                Risk.TRANSACTION_COMMIT
-                    .during(commit.startNanos(), settledNanos)
-                    .changedAt(commit.startNanos()))) {
-          missing(
-              queues,
-              half,
-              commit.invocation(),
-              "committed when the broker asked, and is in no queue");
-        }
+        String summary =
+            "Message %s was committed when the broker asked, and is in no queue."
+                .formatted(half.message());
+        AnomalyDetails details =
+            AnomalyDetails.of(half.message().value())
+                .stage(DeliveryStage.UNACKNOWLEDGED_HALF)
+                .since(commit.startNanos())
+                .until(settledNanos);
+        queues.undelivered(
+            AnomalyKind.COMMITTED_MISSING,
+            half.key(),
+            summary,
+            details,
+            half.completion(),
+            commit.invocation());
       }
     }
   }
 
   private static void missing(
       DeliveryHistory queues, SendOp half, @Nullable Operation commit, String what) {
+
     queues.undelivered(
         commit == null ? AnomalyKind.NEVER_ASKED : AnomalyKind.COMMITTED_MISSING,
         half.key(),

@@ -23,21 +23,18 @@ import org.ordeal.history.typed.Op;
 import org.ordeal.history.typed.Sighting;
 
 /**
- * Collects the anomalies of one check: counts all of them, and keeps the first of each kind with
- * their witnesses. Not thread-safe.
+ * Collects the anomalies of one check: the judge gets all of them, and results store the first of
+ * each kind. Not thread-safe.
  */
 public final class AnomalyCollector {
 
   /** Number of anomalies of one kind that are stored as examples. */
   public static final int KEPT = 10;
 
-  /** Number of one kind that the judge gets. A failure with more is never a known defect. */
-  private static final int MAX_FOUND = 200_000;
-
   private final Map<String, Long> counts = new TreeMap<>();
   private final Map<AnomalyKind, List<Anomaly>> kept = new LinkedHashMap<>();
   private final Explanations explanations = new Explanations();
-  private final OccurrenceTimes times = new OccurrenceTimes();
+
   private final ObligationLog statuses = new ObligationLog();
   private final long startNanos = System.nanoTime();
   private final History history;
@@ -91,10 +88,8 @@ public final class AnomalyCollector {
 
   /** Notes an anomaly. */
   public void add(Anomaly anomaly) {
-    times.add(anomaly);
-    if (counts.merge(anomaly.kind().id(), 1L, Long::sum) <= MAX_FOUND) {
-      kept.computeIfAbsent(anomaly.kind(), kind -> new ArrayList<>()).add(anomaly);
-    }
+    count(anomaly.kind().id(), 1);
+    kept.computeIfAbsent(anomaly.kind(), kind -> new ArrayList<>()).add(anomaly);
   }
 
   /** Returns an anomaly with the witnesses at some positions, and does not note it. */
@@ -128,7 +123,7 @@ public final class AnomalyCollector {
     List<Operation> acknowledgements = Arrays.stream(violated).filter(Objects::nonNull).toList();
     acknowledgements.forEach(one -> end(one, ObligationStatus.violated(kind)));
     List<Anomaly> ofKind = kept.getOrDefault(kind, List.of());
-    int last = count(kind.id()) > MAX_FOUND ? -1 : ofKind.size() - 1;
+    int last = ofKind.size() - 1;
     explanations.add(
         kind,
         faults,
@@ -203,7 +198,6 @@ public final class AnomalyCollector {
         examples(),
         details,
         explanations.list(() -> FaultTimeline.of(history)),
-        times.list(),
         null,
         Map.of(),
         statuses,

@@ -22,10 +22,7 @@ public enum Disruption {
   ELECTION,
   /** An election that no fault explains, until the cluster served again. */
   UNPROVOKED_ELECTION,
-  /** A delayed message was more than three seconds overdue, from its due time until it came. */
-  TIMERS_BEHIND,
-  /** Such a time without a break that a {@link #BROKER_FAULT} overlaps. */
-  TIMER_CATCH_UP,
+
   /** A send failed after more than a second. */
   SEND_TIMEOUT,
   /** A send succeeded after more than a second. */
@@ -35,8 +32,7 @@ public enum Disruption {
    * this explains, until the cluster served again.
    */
   STARVED,
-  /** A member of the group joined, left, or changed its queues; or the offsets were reset. */
-  REBALANCE,
+
   /** A clock fault, and the time after it in which the clock comes to where it had been. */
   CLOCK_SKEW,
   /** A fault that has not declared its effects. */

@@ -33,8 +33,8 @@ public final class Explanations {
   }
 
   /** Counts one occurrence that takes a fault of each set, such as a register set back twice. */
-  public void addJoint(AnomalyKind anomaly, List<Suspects> needed) {
-    occurrences.add(new Occurrence(anomaly, needed, why -> {}));
+  public void addJoint(AnomalyKind anomaly, List<Suspects> needed, Consumer<Explanation> then) {
+    occurrences.add(new Occurrence(anomaly, needed, then));
   }
 
   /** Returns the explanations of a result. Without an occurrence, it needs no timeline. */

@@ -9,8 +9,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.EnumMap;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -50,12 +50,8 @@ import org.ordeal.history.messaging.Subscription;
 import org.ordeal.history.typed.History;
 import org.ordeal.history.typed.Op;
 import org.ordeal.history.typed.Op.ConsumeOp;
-import org.ordeal.history.typed.Op.JoinOp;
-import org.ordeal.history.typed.Op.LeaveOp;
 import org.ordeal.history.typed.Op.PollOp;
 import org.ordeal.history.typed.Op.PopOp;
-import org.ordeal.history.typed.Op.RebalanceOp;
-import org.ordeal.history.typed.Op.ResetOp;
 import org.ordeal.history.typed.Op.SendOp;
 import org.ordeal.history.typed.Sighting;
 
@@ -88,16 +84,11 @@ public final class FaultTimeline {
   private static final Set<String> WRITES = Set.of(LogOperations.SEND, "write", "enqueue");
   private static final long SLOW_SEND_NANOS = 1_000_000_000;
 
-  /** Apache's timers have a precision of one second, and our readers pause between polls. */
-  private static final long TIMERS_BEHIND_NANOS = 3_000_000_000L;
-
   private static final List<LossCause> CAUSES = List.of(LossCause.values());
 
   private final List<FaultWindow> windows = new ArrayList<>();
   private final Map<String, FaultWindow> open = new HashMap<>();
-
-  /** The nodes that any fault names. */
-  private final Set<String> targets = new HashSet<>();
+  private final Map<Integer, Long> healings = new HashMap<>();
 
   private final Map<String, Replicas> groups = new TreeMap<>();
   private final Map<String, Replicas> byNode = new HashMap<>();
@@ -114,11 +105,14 @@ public final class FaultTimeline {
 
   private record Track(Set<Disruption> kinds, @Nullable String subject) {}
 
-  /** The disruptions that are no faults, one kind in each track. */
-  private final Map<Track, TimeSpans> recorded = new HashMap<>();
+  /** The disruptions that are no faults. */
+  private final Map<Disruption, TimeSpans> recorded = new EnumMap<>(Disruption.class);
+
+  /** The times of {@link Disruption#STARVED}, by process. */
+  private final Map<String, TimeSpans> starved = new TreeMap<>();
 
   private final Map<Track, TimeSpans> unions = new ConcurrentHashMap<>();
-  private final Map<String, String> scopes = new ConcurrentHashMap<>();
+
   private final RoleTimeline roles = new RoleTimeline();
   private final RecoveryTracker recovery = new RecoveryTracker(groups.values());
 
@@ -173,10 +167,13 @@ public final class FaultTimeline {
       // If the cluster never served again, nothing shows that the election was all that it lacked.
       long served = election.endNanos(Disruption.OUT_OF_SERVICE);
       long end = served == Long.MAX_VALUE ? election.healedNanos : served;
-      record(Disruption.UNPROVOKED_ELECTION, null, election.beganNanos, end);
-      if (recorded(Disruption.STARVED, null).overlaps(election.beganNanos, election.healedNanos)) {
-        record(Disruption.STARVED, null, election.beganNanos, end);
-      }
+      record(Disruption.UNPROVOKED_ELECTION, election.beganNanos, end);
+      starved.forEach(
+          (process, times) -> {
+            if (times.overlaps(election.beganNanos, election.healedNanos)) {
+              starve(process, election.beganNanos, end);
+            }
+          });
     }
   }
 
@@ -186,8 +183,7 @@ public final class FaultTimeline {
   }
 
   /**
-   * Returns those times for the {@linkplain RiskInterval#subject subject} of a risk; see {@link
-   * #rebalances} for those.
+   * Returns those times for a subject: a node, a queue as {@code @QUEUE}, or null for the cluster.
    */
   public TimeSpans during(Set<Disruption> kinds, @Nullable String subject) {
     return unions.computeIfAbsent(new Track(kinds, subject), track -> union(track, any -> true));
@@ -209,38 +205,13 @@ public final class FaultTimeline {
                     .isPresent());
   }
 
-  /**
-   * Returns one subject that stands for all which the same faults hit: any queue of its broker
-   * group, or any consumer group or node that no fault names.
-   */
-  public @Nullable String scope(@Nullable String subject) {
-    if (subject == null || !subject.contains("@")) {
-      return subject == null || targets.contains(subject) ? subject : "any";
-    }
-    return scopes.computeIfAbsent(
-        Subscription.placeOf(subject),
-        queue -> "@any-%s-0".formatted(LogOperations.groupOf(queue, groups.keySet()).orElse("")));
-  }
-
-  /**
-   * Returns the times of {@link Disruption#REBALANCE} for a consumer group, or for a key that names
-   * one.
-   */
-  public TimeSpans rebalances(@Nullable String subject) {
-    boolean ofQueue = subject != null && subject.contains("@");
-    return recorded(Disruption.REBALANCE, ofQueue ? Subscription.groupOf(subject) : subject);
-  }
-
   private TimeSpans union(Track track, Predicate<FaultWindow> counts) {
     TimeSpans union = new TimeSpans();
     boolean ofQueue = track.subject != null && track.subject.contains("@");
     String node = ofQueue ? null : track.subject;
     for (Disruption kind : track.kinds) {
-      if (kind == Disruption.TIMER_CATCH_UP) {
-        TimeSpans faults = union(new Track(Set.of(Disruption.BROKER_FAULT), track.subject), counts);
-        union.addOverlapping(recorded(Disruption.TIMERS_BEHIND, null), faults);
-      }
-      union.addAll(recorded(kind, null));
+
+      union.addAll(recorded.getOrDefault(kind, new TimeSpans()));
       List<FaultWindow> all =
           new ArrayList<>(kind.lastsUntilRecovery() ? masterChanges : List.of());
       windows.stream().filter(one -> one.is(kind, node, roles)).forEach(all::add);
@@ -254,12 +225,37 @@ public final class FaultTimeline {
     return union;
   }
 
-  private TimeSpans recorded(Disruption kind, @Nullable String group) {
-    return recorded.getOrDefault(new Track(Set.of(kind), group), new TimeSpans());
+  private void record(Disruption kind, long from, long to) {
+    recorded.computeIfAbsent(kind, any -> new TimeSpans()).add(from, to);
   }
 
-  private void record(Disruption kind, @Nullable String group, long from, long to) {
-    recorded.computeIfAbsent(new Track(Set.of(kind), group), any -> new TimeSpans()).add(from, to);
+  private void starve(String process, long from, long to) {
+    record(Disruption.STARVED, from, to);
+    starved.computeIfAbsent(process, any -> new TimeSpans()).add(from, to);
+  }
+
+  /**
+   * Returns those of some processes that were starved in a time, if together for over a quarter of
+   * it.
+   */
+  public List<String> starved(Predicate<String> processes, long from, long to) {
+    var some =
+        starved.entrySet().stream()
+            .filter(one -> processes.test(one.getKey()) && one.getValue().overlaps(from, to))
+            .toList();
+    TimeSpans together = new TimeSpans();
+    some.forEach(one -> together.addAll(one.getValue()));
+    return together.coversQuarter(from, to)
+        ? some.stream().map(Map.Entry::getKey).toList()
+        : List.of();
+  }
+
+  /** Returns whether a write at a time is assumed to be unsynced when a fault begins. */
+  public boolean mayBeUnsynced(long writtenNanos, FaultRecord fault) {
+    long began = injectedNanos(fault);
+    return windows.stream()
+        .filter(window -> window.beganNanos == began)
+        .anyMatch(window -> unsyncedSince(window.fault, began) <= writtenNanos);
   }
 
   /** Returns the roles of the brokers over time. */
@@ -282,6 +278,11 @@ public final class FaultTimeline {
         .orElse(fault.startNanos());
   }
 
+  /** Returns when the healing of a fault began; its end is later by the start of its nodes. */
+  public Optional<Long> healingNanos(int number) {
+    return Optional.ofNullable(healings.get(number));
+  }
+
   private void completed(History history, Op op) {
     boolean ofGroup = op instanceof ConsumeOp || op instanceof PopOp;
     if (ofGroup || (op instanceof PollOp && MessageType.of(op.key()).isHeld())) {
@@ -299,22 +300,10 @@ public final class FaultTimeline {
     if (group != null && op.ok()) {
       group.answered(op);
     }
-    if (op instanceof SendOp send && send.delayMillis() >= 0 && send.ok()) {
-      long due = send.endNanos() + send.delayMillis() * 1_000_000;
-      history
-          .sightings(send.message())
-          .findFirst()
-          .filter(seen -> !seen.isFinal() && seen.endNanos() - due > TIMERS_BEHIND_NANOS)
-          .ifPresent(seen -> record(Disruption.TIMERS_BEHIND, null, due, seen.endNanos()));
-    }
+
     if (op instanceof SendOp && op.endNanos() - op.startNanos() > SLOW_SEND_NANOS) {
       Disruption kind = op.ok() ? Disruption.SLOW_SEND : Disruption.SEND_TIMEOUT;
-      record(kind, null, op.startNanos(), op.endNanos());
-    } else if (op instanceof JoinOp
-        || op instanceof LeaveOp
-        || op instanceof RebalanceOp
-        || op instanceof ResetOp) {
-      record(Disruption.REBALANCE, op.key(), op.startNanos(), op.endNanos());
+      record(kind, op.startNanos(), op.endNanos());
     }
   }
 
@@ -378,8 +367,8 @@ public final class FaultTimeline {
       byNode.getOrDefault(reading.node(), new Replicas()).take(reading, position);
     } else if (event instanceof NodeStarted start) {
       started.put(position, start.node());
-    } else if (event instanceof ProcessorsUsed used && !used.starved().isEmpty()) {
-      record(Disruption.STARVED, null, nanos - used.millis() * 1_000_000, nanos);
+    } else if (event instanceof ProcessorsUsed used) {
+      used.starved().forEach(one -> starve(one, nanos - used.millis() * 1_000_000, nanos));
     } else if (event instanceof LogsUnread unread) {
       assumed = unread.window();
     } else if (event instanceof BrokersRestarted restart && !restart.complete()) {
@@ -390,7 +379,7 @@ public final class FaultTimeline {
   }
 
   private void take(FaultInfo fault, Stage stage, long nanos, long position) {
-    targets.addAll(fault.nodes());
+
     if (stage == Stage.BEGINNING) {
       windows.stream()
           .filter(window -> window.settledAt < position)
@@ -408,6 +397,8 @@ public final class FaultTimeline {
     FaultWindow window = open.get(fault.id());
     if (window != null && stage == Stage.ACTIVE) {
       window.active(fault.nodes(), position);
+    } else if (stage == Stage.HEALING) {
+      healings.putIfAbsent(fault.number(), nanos);
     } else if (window != null && stage.over()) {
       open.remove(fault.id());
       window.healedAt = position;
@@ -418,6 +409,12 @@ public final class FaultTimeline {
 
   /** Returns the first position whose acknowledgement may be unsynced when a fault begins. */
   private long reach(FaultInfo fault, long nanos, long now) {
+    long from = unsyncedSince(fault, nanos) - RESOLUTION_NANOS;
+    int first = Math.abs(Arrays.binarySearch(sampleNanos.buffer, 0, sampleNanos.size(), from) + 1);
+    return first == sampleNanos.size() ? now : samplePositions.get(first);
+  }
+
+  private long unsyncedSince(FaultInfo fault, long nanos) {
     Duration usual = Objects.requireNonNullElse(assumed, Duration.ofMillis(FLUSH_MILLIS));
     long flush = Objects.requireNonNullElse(fault.flushInterval(), usual).toMillis();
     long writeBack =
@@ -430,11 +427,7 @@ public final class FaultTimeline {
         from = Math.min(from, earlier.beganNanos - age);
       }
     }
-    int first =
-        Math.abs(
-            Arrays.binarySearch(sampleNanos.buffer, 0, sampleNanos.size(), from - RESOLUTION_NANOS)
-                + 1);
-    return first == sampleNanos.size() ? now : samplePositions.get(first);
+    return from;
   }
 
   /** Returns an age of write-back in milliseconds; a negative attribute means never. */
@@ -450,7 +443,8 @@ public final class FaultTimeline {
    * @param anomaly the anomaly; only the causes that may waive it count
    * @param key its queue or its group; faults that hit only other groups explain nothing
    */
-  public Suspects explain(AnomalyKind anomaly, @Nullable String key, Disappearance gone) {
+  public Suspects explain(AnomalyKind anomaly, @Nullable String key, Disappearance seen) {
+    Disappearance gone = decoded == null ? seen : RoundReads.of(decoded).date(seen);
     BitSet faults = new BitSet();
     for (int bit = 0; bit < windows.size() * CAUSES.size(); bit++) {
       faults.set(
@@ -469,16 +463,30 @@ public final class FaultTimeline {
    */
   public boolean forgot(String node, long since, long until) {
     NavigableMap<Long, Optional<String>> leads = byNode.getOrDefault(node, new Replicas()).leads;
-    return started.subMap(since, until).containsValue(node)
-        || windows.stream()
-            .anyMatch(
-                window -> window.beganAt < until && window.healedAt > since && window.ends(node))
+    return ended(node, since, until)
         || leads
             .subMap(Objects.requireNonNullElse(leads.floorKey(since), since), until)
             .values()
             .stream()
             .flatMap(Optional::stream)
             .anyMatch(leader -> !leader.equals(node));
+  }
+
+  /** Returns whether the process of a node may have ended between two positions. */
+  public boolean ended(String node, long since, long until) {
+    return started.subMap(since, until).containsValue(node)
+        || windows.stream()
+            .anyMatch(
+                window -> window.beganAt < until && window.healedAt > since && window.ends(node));
+  }
+
+  /**
+   * Returns whether a fault that ends the process of a node began and was healed between two
+   * positions.
+   */
+  public boolean restarted(String node, long since, long until) {
+    return windows.stream()
+        .anyMatch(window -> since < window.beganAt && window.healedAt < until && window.ends(node));
   }
 
   private boolean reaches(int bit, @Nullable String key, Disappearance gone) {

@@ -15,6 +15,8 @@ import static org.ordeal.history.FaultTraits.Trait.STALLS_SYNCS;
 import static org.ordeal.history.FaultTraits.Trait.UNKNOWN;
 
 import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.ClusterEvent.FaultInfo;
 import org.ordeal.history.FaultProof.NodeRole;
@@ -121,36 +123,38 @@ final class FaultWindow {
     boolean hit = node == null || nodes.contains(node);
     return switch (kind) {
       case OUT_OF_SERVICE, UNRECOVERED -> true;
-      case BROKER_FAULT -> nodes.isEmpty() || !nodes.stream().allMatch(NodeKind::isNoBroker);
+      case BROKER_FAULT -> hitsBrokers();
       case MASTER_LOSS ->
-          nodes.isEmpty()
-              ? ends("")
-              : nodes.stream()
-                  .filter(this::ends)
-                  .map(one -> roles.hit(one, beganNanos).role())
-                  .anyMatch(role -> role == NodeRole.LEADER || role == NodeRole.UNKNOWN);
-      case BROKER_LOSS ->
-          is(Disruption.BROKER_FAULT, node, roles)
-              && (nodes.isEmpty() ? ends("") : hit && ends(nodes.get(0)));
+          endsAny(
+              one ->
+                  Set.of(NodeRole.LEADER, NodeRole.UNKNOWN)
+                      .contains(roles.hit(one, beganNanos).role()));
+      case BROKER_LOSS -> endsAny(one -> hit && !NodeKind.isNoBroker(one));
       case CLOCK_SKEW -> traits.has(SHIFTS_CLOCK);
       case UNDECLARED_FAULT -> traits.has(UNKNOWN);
       case UNREACHABLE ->
           hit
               || traits.has(SLOWS_NETWORK, CUTS_NETWORK)
               || !roles.groups().keySet().containsAll(nodes);
-      case DATA_LOSS, REFILLING -> hit && traits.destroys();
-      case FILE_DAMAGE -> hit && traits.has(DAMAGES_FILES, ROLLS_BACK_FILES, UNKNOWN);
-      case DISK_LOSS -> hit && traits.has(LOSES_DISK);
-      case DISK_FAILURE -> hit && traits.has(FAILS_SYNCS, STALLS_SYNCS, FILLS_DISK, FAILS_READS);
-      case ELECTION,
-          UNPROVOKED_ELECTION,
-          TIMERS_BEHIND,
-          TIMER_CATCH_UP,
-          SEND_TIMEOUT,
-          SLOW_SEND,
-          STARVED,
-          REBALANCE ->
-          false;
+      case DATA_LOSS, REFILLING, FILE_DAMAGE, DISK_LOSS, DISK_FAILURE -> hit && doesToDisk(kind);
+      case ELECTION, UNPROVOKED_ELECTION, SEND_TIMEOUT, SLOW_SEND, STARVED -> false;
+    };
+  }
+
+  private boolean hitsBrokers() {
+    return nodes.isEmpty() || !nodes.stream().allMatch(NodeKind::isNoBroker);
+  }
+
+  private boolean endsAny(Predicate<String> wanted) {
+    return nodes.isEmpty() ? ends("") : nodes.stream().filter(this::ends).anyMatch(wanted);
+  }
+
+  private boolean doesToDisk(Disruption kind) {
+    return switch (kind) {
+      case FILE_DAMAGE -> traits.has(DAMAGES_FILES, ROLLS_BACK_FILES, UNKNOWN);
+      case DISK_LOSS -> traits.has(LOSES_DISK);
+      case DISK_FAILURE -> traits.has(FAILS_SYNCS, STALLS_SYNCS, FILLS_DISK, FAILS_READS);
+      default -> traits.destroys();
     };
   }
 

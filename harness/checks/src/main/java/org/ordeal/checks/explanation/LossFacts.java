@@ -53,23 +53,10 @@ record LossFacts(
                 addAt(position, leader.orElse(null), all);
               }
             });
-    for (FaultWindow other : forgets ? faults : List.<FaultWindow>of()) {
-      // A follower's copy counts when a second fault takes that of the leader.
-      boolean adds = other.beganAt > fault.beganAt && other.beganAt < fault.followedAt;
-      if (other == fault || (adds && other.traits.destroys())) {
-        other.nodes.stream()
-            .filter(group.members()::contains)
-            .filter(
-                node ->
-                    OF_ONE_REPLICA.contains(anomaly)
-                        || group.leaderAt(other.beganAt).equals(Optional.of(node)))
-            .forEach(node -> addAt(after(other, node).orElse(Long.MAX_VALUE), node, all));
-      }
+    if (forgets) {
+      faults.forEach(other -> addAfter(other, anomaly, all));
     }
-    if (fault.traits.takes(LossCause.UNREPLICATED)
-        && (group.leaderAt(fault.beganAt).isEmpty()
-            || (fault.followedAt == Long.MAX_VALUE && group.leaderless())
-            || (forgets && hitsStrangers()))) {
+    if (leaderIsUnknown(forgets)) {
       all.add(at(fault.beganAt, null));
     }
     return all.stream()
@@ -134,6 +121,27 @@ record LossFacts(
                 reading ->
                     gone.storedAt() < group.lastSurvivor(history, fault.beganAt, leader, reading))
             .isPresent();
+  }
+
+  /** A follower's copy counts when a second fault takes that of the leader. */
+  private void addAfter(FaultWindow other, AnomalyKind anomaly, List<Copies> all) {
+    boolean adds = other.beganAt > fault.beganAt && other.beganAt < fault.followedAt;
+    if (other == fault || (adds && other.traits.destroys())) {
+      other.nodes.stream()
+          .filter(group.members()::contains)
+          .filter(
+              node ->
+                  OF_ONE_REPLICA.contains(anomaly)
+                      || group.leaderAt(other.beganAt).equals(Optional.of(node)))
+          .forEach(node -> addAt(after(other, node).orElse(Long.MAX_VALUE), node, all));
+    }
+  }
+
+  private boolean leaderIsUnknown(boolean forgets) {
+    return fault.traits.takes(LossCause.UNREPLICATED)
+        && (group.leaderAt(fault.beganAt).isEmpty()
+            || (fault.followedAt == Long.MAX_VALUE && group.leaderless())
+            || (forgets && hitsStrangers()));
   }
 
   private void addAt(long position, @Nullable String leader, List<Copies> all) {

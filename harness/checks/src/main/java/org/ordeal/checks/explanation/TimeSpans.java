@@ -2,21 +2,17 @@ package org.ordeal.checks.explanation;
 
 import com.carrotsearch.hppc.LongArrayList;
 import java.util.Arrays;
-import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /** A union of closed intervals, in nanoseconds. Not thread-safe. */
 public final class TimeSpans {
-  /** The disjoint intervals, in order. Every delivery asks several times, so nothing is boxed. */
+  /** The disjoint intervals, in order. */
   private final LongArrayList starts = new LongArrayList();
 
   private final LongArrayList ends = new LongArrayList();
 
-  /** The ends of the intervals as they were added, by their starts. */
-  private final TreeMap<Long, Long> parts = new TreeMap<>();
-
   void add(long from, long to) {
-    parts.merge(from, to, Math::max);
+
     long start = overlaps(from, from) ? starts.get(floor(from)) : from;
     long end = endOf(to);
     int first = firstLasting(from);
@@ -28,12 +24,7 @@ public final class TimeSpans {
   }
 
   void addAll(TimeSpans others) {
-    others.parts.forEach(this::add);
-  }
-
-  void addOverlapping(TimeSpans others, TimeSpans with) {
     IntStream.range(0, others.starts.size())
-        .filter(i -> with.overlaps(others.starts.get(i), others.ends.get(i)))
         .forEach(i -> add(others.starts.get(i), others.ends.get(i)));
   }
 
@@ -54,22 +45,6 @@ public final class TimeSpans {
     return last >= 0 && ends.get(last) >= from;
   }
 
-  /** Counts the added intervals that overlap a time, up to {@code max}, which is at least 1. */
-  public long count(long from, long to, long max) {
-    if (!overlaps(from, to)) {
-      return 0;
-    }
-    return max == 1
-        ? 1
-        : parts
-            .subMap(starts.get(firstLasting(Math.min(from, to))), true, to, true)
-            .values()
-            .stream()
-            .filter(end -> end >= from)
-            .limit(max)
-            .count();
-  }
-
   /** Returns the end of the interval around a time; that time if it lies in none. */
   public long endOf(long nanos) {
     return overlaps(nanos, nanos) ? ends.get(floor(nanos)) : nanos;
@@ -79,7 +54,7 @@ public final class TimeSpans {
    * Returns the moment by which so much time has passed outside the intervals; {@link
    * Long#MAX_VALUE} for never.
    */
-  public long afterFreeTime(long from, long nanos) {
+  private long afterFreeTime(long from, long nanos) {
     long until = from + nanos;
     for (int i = firstLasting(from); i < starts.size() && starts.get(i) <= until; i++) {
       if (ends.get(i) == Long.MAX_VALUE) {

@@ -112,12 +112,15 @@ public final class HoldCheck {
     } else if (op instanceof TrialOp
         && waited(op, active)
         && active.stream().allMatch(HoldInterval::outlastsTimeouts)) {
-      Set<Awaited> awaited = lacking(op, active);
-      // Where an early OK would not be reported, a wait shows nothing either.
-      boolean blind = awaited.contains(Awaited.REPLICA_MEMORY) && mayShrink(active);
-      if (awaited.size() == 1 && !blind) {
-        held.merge(List.of(kind, awaited.iterator().next()), 1L, Long::sum);
-      }
+      countWait(kind, lacking(op, active), active);
+    }
+  }
+
+  /** Where an early OK would not be reported, a wait shows nothing either. */
+  private void countWait(RequestKind kind, Set<Awaited> awaited, List<HoldInterval> active) {
+    boolean blind = awaited.contains(Awaited.REPLICA_MEMORY) && mayShrink(active);
+    if (awaited.size() == 1 && !blind) {
+      held.merge(List.of(kind, awaited.iterator().next()), 1L, Long::sum);
     }
   }
 

@@ -1,5 +1,7 @@
 package org.ordeal.checks.linearizability;
 
+import static java.util.stream.Collectors.toSet;
+
 import java.io.IOException;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -11,11 +13,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.HistoryCheck;
-import org.ordeal.checks.explanation.OccurrenceTimes;
 import org.ordeal.checks.linearizability.BarPicture.Bar;
 import org.ordeal.checks.linearizability.BarPicture.Constraint;
 import org.ordeal.checks.linearizability.search.Counterexample;
@@ -26,16 +28,21 @@ import org.ordeal.checks.linearizability.search.ObjectModel;
 import org.ordeal.checks.linearizability.search.Partition;
 import org.ordeal.checks.linearizability.search.RemainingBudget;
 import org.ordeal.checks.linearizability.search.Values;
+import org.ordeal.checks.log.StaleReads;
 import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
+import org.ordeal.history.Explanation;
 import org.ordeal.history.ObligationLog;
 import org.ordeal.history.ObligationLog.ObligationStatus;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationStream;
+import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.anomaly.AnomalyDetails;
+import org.ordeal.history.anomaly.AnomalyDetails.ObservedState;
 import org.ordeal.history.format.HistorySource;
+import org.ordeal.history.text.Plurals;
 import org.ordeal.history.typed.History;
 
 /**
@@ -48,7 +55,7 @@ public class LinearizabilityCheck implements HistoryCheck {
   private static final int ROWS_WORTH_A_THREAD = 4000;
   private static final int MAX_ANOMALIES = 10;
 
-  /** Failures beyond these have no time, so that nothing waives them. */
+  /** Failures beyond these have no witnesses. */
   private static final int MAX_TIMED = 100;
 
   private final ObjectModel model;
@@ -179,11 +186,43 @@ public class LinearizabilityCheck implements HistoryCheck {
       verdict = Verdict.UNKNOWN;
       unknown = "nothing is wrong as far as the history goes, but it was cut short";
     }
+    return result(
+        compiled,
+        verdict,
+        unknown,
+        algorithms,
+        describe(history, compiled, failures, limits),
+        start);
+  }
+
+  /**
+   * The anomalies of the objects that failed, in order of time, and the faults that explain them.
+   */
+  private record FailedObjects(List<Anomaly> anomalies, List<Explanation> explanations) {}
+
+  private FailedObjects describe(
+      HistorySource history,
+      CompiledHistory compiled,
+      Map<Partition, Decision> failures,
+      RemainingBudget limits)
+      throws IOException {
+    if (failures.isEmpty()) {
+      return new FailedObjects(List.of(), List.of());
+    }
     Witnesses witnesses = new Witnesses(compiled);
     Map<Partition, Counterexample> examples = new LinkedHashMap<>();
     Map<Partition, Integer> invented = new LinkedHashMap<>();
+    Map<Partition, Anomaly> failed = new LinkedHashMap<>();
     failures.forEach(
         (partition, decision) -> {
+          failed.put(
+              partition,
+              new Anomaly(
+                  AnomalyKind.NOT_LINEARIZABLE,
+                  partition.key,
+                  decision.reason(),
+                  List.of(),
+                  AnomalyDetails.NONE));
           if (examples.size() < MAX_TIMED) {
             Counterexample example = Counterexample.find(partition, decision, limits);
             examples.put(partition, example);
@@ -195,25 +234,30 @@ public class LinearizabilityCheck implements HistoryCheck {
             witnesses.want(partition, row);
           }
         });
-    if (!failures.isEmpty()) {
-      witnesses.read(history);
-    }
-    List<Anomaly> timed = new ArrayList<>();
-    examples.forEach((partition, example) -> timed.add(anomaly(partition, example, witnesses)));
-    timed.sort(Comparator.comparingLong(LinearizabilityCheck::failingIndex));
-    OccurrenceTimes times = new OccurrenceTimes();
-    timed.forEach(times::add);
-    List<Anomaly> anomalies =
-        new ArrayList<>(timed.subList(0, Math.min(timed.size(), MAX_ANOMALIES)));
+    witnesses.read(history);
+    examples.forEach(
+        (partition, example) -> failed.put(partition, anomaly(partition, example, witnesses)));
+    List<Explanation> explanations = new LossesOfObjects(history, compiled).explain(failed, limits);
+    List<Anomaly> anomalies = new ArrayList<>(failed.values());
+    anomalies.sort(Comparator.comparingLong(LinearizabilityCheck::failingIndex));
+    invented.forEach((partition, row) -> anomalies.add(invented(partition, row, witnesses)));
+    return new FailedObjects(anomalies, explanations);
+  }
+
+  private CheckResult result(
+      CompiledHistory compiled,
+      Verdict verdict,
+      String unknown,
+      Map<String, Integer> algorithms,
+      FailedObjects failed,
+      long start) {
     Map<String, Long> counts = new TreeMap<>();
-    List<Partition> failed = List.copyOf(failures.keySet());
-    failed.forEach(any -> counts.merge(AnomalyKind.NOT_LINEARIZABLE.id(), 1L, Long::sum));
-    invented.forEach(
-        (partition, row) -> {
-          if (counts.merge(AnomalyKind.UNEXPECTED.id(), 1L, Long::sum) <= MAX_ANOMALIES) {
-            anomalies.add(invented(partition, row, witnesses));
-          }
-        });
+    List<Anomaly> anomalies = new ArrayList<>();
+    for (Anomaly one : failed.anomalies) {
+      if (counts.merge(one.kind().id(), 1L, Long::sum) <= MAX_ANOMALIES) {
+        anomalies.add(one.explainedBy(null));
+      }
+    }
     Map<String, Object> details = new LinkedHashMap<>();
     details.put("model", model.name());
     details.put("objects", compiled.partitions().size());
@@ -237,20 +281,17 @@ public class LinearizabilityCheck implements HistoryCheck {
         counts,
         anomalies,
         details,
-        failed.isEmpty()
-            ? List.of()
-            : new LossesOfObjects(history, compiled).explain(failed, limits),
-        times.list(),
+        failed.explanations,
         verdict == Verdict.FAIL && !unknown.isEmpty() ? "unknown: " + unknown : null,
         Map.of(),
-        unknown.isEmpty() ? writes(timed) : null,
-        anomalies);
+        unknown.isEmpty() ? writes(failed.anomalies) : null,
+        failed.anomalies);
   }
 
   /** Ends the obligations of writes: those in front of the counterexample of their object held. */
   private static ObligationLog writes(List<Anomaly> failures) {
     Map<@Nullable String, List<Operation>> witnesses = new HashMap<>();
-    failures.forEach(failure -> witnesses.put(failure.key(), failure.operations()));
+    failures.forEach(failure -> witnesses.putIfAbsent(failure.key(), failure.operations()));
     return new ObligationLog(
         write -> {
           List<Operation> against = witnesses.getOrDefault(write.key(), List.of());
@@ -380,10 +421,52 @@ public class LinearizabilityCheck implements HistoryCheck {
     }
   }
 
-  /** A log with offsets. */
+  /**
+   * A log with offsets. In a run, a queue that is linearizable but for its {@link StaleReads} says
+   * so.
+   */
   public static final class Log extends LinearizabilityCheck {
     public Log() {
       super("log");
+    }
+
+    @Override
+    public CheckResult check(HistorySource source, CheckBudget budget) throws IOException {
+      CheckResult all = super.check(source, budget);
+      if (all.verdict() != Verdict.FAIL
+          || !(source instanceof History history)
+          || StaleReads.of(history).count() == 0) {
+        return all;
+      }
+      StaleReads stale = StaleReads.of(history);
+      CheckResult rest = super.check(history.only(op -> !stale.isOnlyStale(op)), budget);
+      Set<@Nullable String> worse = rest.found().stream().map(Anomaly::key).collect(toSet());
+      List<Anomaly> found = new ArrayList<>(rest.found());
+      all.found().stream()
+          .filter(one -> !worse.contains(one.key()))
+          .forEach(one -> found.add(one.observed(ObservedState.STALE)));
+      Map<String, Long> counts =
+          Map.of(
+              AnomalyKind.NOT_LINEARIZABLE.id(),
+              (long) found.size(),
+              Results.STALE_READS,
+              stale.count());
+      String reason = "not linearizable: " + Plurals.counted(stale.count(), "stale read");
+      String open = rest.verdict() == Verdict.UNKNOWN ? rest.reason() : rest.inconclusive();
+      return new CheckResult(
+          name(),
+          Verdict.FAIL,
+          reason,
+          all.operations(),
+          all.seconds() + rest.seconds(),
+          counts,
+          all.anomalies(),
+          all.details(),
+          all.explanations(),
+          open,
+          Map.of(),
+          all.statuses(),
+          found);
     }
   }
 }

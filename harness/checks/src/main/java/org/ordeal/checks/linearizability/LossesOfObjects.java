@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import org.ordeal.checks.explanation.Explanations;
 import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.checks.explanation.FaultTimeline.LossWindow;
@@ -15,6 +16,7 @@ import org.ordeal.checks.linearizability.search.Cells;
 import org.ordeal.checks.linearizability.search.FrontierEngine;
 import org.ordeal.checks.linearizability.search.Partition;
 import org.ordeal.checks.linearizability.search.RemainingBudget;
+import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Explanation;
 import org.ordeal.history.Verdict;
@@ -44,14 +46,17 @@ final class LossesOfObjects {
     faults = FaultTimeline.ofLines(history);
   }
 
-  /** Returns the explanations of the objects that failed. */
-  List<Explanation> explain(List<Partition> failed, RemainingBudget limits) {
+  /** Returns the explanations of the objects that failed, and adds each to its anomaly. */
+  List<Explanation> explain(Map<Partition, Anomaly> failed, RemainingBudget limits) {
     Explanations explanations = new Explanations();
 
-    for (Partition partition : failed) {
+    for (Partition partition : failed.keySet()) {
       List<LossWindow> windows = faults.lossWindows(partition.key);
       if (!windows.isEmpty()) {
-        explanations.addJoint(AnomalyKind.NOT_LINEARIZABLE, explaining(partition, windows, limits));
+        explanations.addJoint(
+            AnomalyKind.NOT_LINEARIZABLE,
+            explaining(partition, windows, limits),
+            why -> failed.computeIfPresent(partition, (any, anomaly) -> anomaly.explainedBy(why)));
       }
     }
     return explanations.list(() -> faults);

@@ -2,10 +2,8 @@ package org.ordeal.checks.log;
 
 import java.util.Map;
 import org.ordeal.checks.CheckBudget;
-import org.ordeal.checks.JudgedCheck;
+import org.ordeal.checks.DescribedCheck;
 import org.ordeal.checks.explanation.AnomalyCollector;
-import org.ordeal.checks.explanation.AnomalyJudge;
-import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.anomaly.AnomalyDetails;
@@ -32,7 +30,7 @@ import org.ordeal.history.typed.Sighting;
  * <p>A poll asks for offsets of its own choice, so a consumer that starts afresh where the group
  * had committed is no skip.
  */
-public final class ConsumptionCheck extends JudgedCheck {
+public final class ConsumptionCheck extends DescribedCheck {
 
   public ConsumptionCheck() {
     super(
@@ -42,10 +40,10 @@ public final class ConsumptionCheck extends JudgedCheck {
   }
 
   @Override
-  public CheckResult check(History history, CheckBudget budget, AnomalyJudge judge) {
+  public CheckResult judge(History history, CheckBudget budget) {
 
     AnomalyCollector anomalies = new AnomalyCollector(history);
-    GroupOffsets offsets = new GroupOffsets(anomalies, FaultTimeline.of(history), judge);
+    GroupOffsets offsets = new GroupOffsets(anomalies, history);
     history.positions().forEach(at -> take(history, at, offsets));
     String undecided = truncation(history).or(offsets::whyInconclusive).orElse(null);
     history.ok(PollOp.class).forEach(poll -> polled(anomalies, poll));

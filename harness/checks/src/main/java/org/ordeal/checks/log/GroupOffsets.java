@@ -1,7 +1,6 @@
 package org.ordeal.checks.log;
 
 import static org.ordeal.history.Obligations.ObligationState.EXPIRED;
-import static org.ordeal.history.Obligations.ObligationState.WAIVED;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -10,31 +9,30 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.explanation.AnomalyCollector;
-import org.ordeal.checks.explanation.AnomalyJudge;
 import org.ordeal.checks.explanation.Disappearance;
 import org.ordeal.checks.explanation.FaultTimeline;
-import org.ordeal.checks.explanation.Risk;
-import org.ordeal.checks.explanation.RiskInterval;
 import org.ordeal.history.AnomalyKind;
+import org.ordeal.history.LogOperations;
 import org.ordeal.history.ObligationLog.ObligationStatus;
 import org.ordeal.history.Operation;
 import org.ordeal.history.anomaly.AnomalyDetails;
+import org.ordeal.history.anomaly.AnomalyDetails.ObservedState;
+import org.ordeal.history.typed.History;
 import org.ordeal.history.typed.Op.CommitOp;
 import org.ordeal.history.typed.Op.CommittedOp;
+import org.ordeal.history.typed.Op.IdleStateOp;
 
 /**
  * Committed offsets of one consumer group, by queue. A commit is satisfied when a broker names its
  * offset or a later one.
  *
- * <p>A broker keeps offsets in memory and writes and copies them every few seconds, so the newest
- * may go when its process ends or another broker leads. Without a fault no offset goes back at all.
- * Not thread-safe.
+ * <p>An offset that goes back is an anomaly. It is {@link ObservedState#UNSTORED} if its master
+ * ended or was replaced, unless that master had shown the offset after an earlier restart. Not
+ * thread-safe.
  */
 final class GroupOffsets {
-
-  private static final ObligationStatus NOT_STORED_YET =
-      ObligationStatus.of(WAIVED, "the master ended or was replaced before they had to be stored");
 
   private static final class Committed {
     final Set<Long> tried = new HashSet<>();
@@ -50,6 +48,9 @@ final class GroupOffsets {
 
     /** Position of the last answer that undid nothing, or of the last acknowledgement. */
     long presentAt = -1;
+
+    /** The last answer that a restarted master can only have had from its disk. */
+    @Nullable CommittedOp stored;
 
     /**
      * Removes and returns the commits beyond an offset that were acknowledged before a position.
@@ -73,24 +74,27 @@ final class GroupOffsets {
   private final AnomalyCollector anomalies;
   private final Map<String, Committed> queues = new HashMap<>();
   private final FaultTimeline faults;
-  private final AnomalyJudge judge;
+  private final History history;
 
   /** Queues whose offset a fault took when it may have been in a broker's memory only. */
   private final Set<String> goneEarly = new HashSet<>();
 
-  GroupOffsets(AnomalyCollector anomalies, FaultTimeline faults, AnomalyJudge judge) {
-    this.faults = faults;
-    this.judge = judge;
+  GroupOffsets(AnomalyCollector anomalies, History history) {
+    this.faults = FaultTimeline.of(history);
+    this.history = history;
     this.anomalies = anomalies;
   }
 
-  /** Returns a sentence where offsets are gone that were too young to prove anything. */
+  /**
+   * Returns a sentence if all offsets of a queue are gone, and nothing tested that any are stored.
+   */
   Optional<String> whyInconclusive() {
-    return goneEarly.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            "A fault took the group's offsets of %d queues before brokers had to write and copy them: let the first fault come later (--time 30s or more)."
-                .formatted(goneEarly.size()));
+    boolean tested =
+        history.ok(IdleStateOp.class).anyMatch(op -> op.key().equals(LogOperations.PROGRESS));
+    return Optional.of(
+            "A fault took the group's offsets of %d queues, and the brokers were never seen to store them: let the first fault come later (--time 30s or more)."
+                .formatted(goneEarly.size()))
+        .filter(why -> !tested && !goneEarly.isEmpty());
   }
 
   private Committed queue(String key) {
@@ -111,6 +115,9 @@ final class GroupOffsets {
         .beyond(offset, position)
         .forEach(later -> end(later, ObligationStatus.of(EXPIRED, "the group itself went back")));
     committed.standing.add(commit);
+    if (committed.stored != null && offset < committed.stored.offset()) {
+      committed.stored = null;
+    }
     committed.presentAt = position;
   }
 
@@ -147,20 +154,29 @@ final class GroupOffsets {
     } else {
       wentBack(key, told, undone);
     }
+    if (!committed.standing.isEmpty()) {
+      CommitOp last = committed.standing.get(committed.standing.size() - 1);
+      if (last.offset() == offset && faults.restarted(told.node(), last.completedAt(), invokedAt)) {
+        committed.stored = told;
+      }
+    }
   }
 
-  /** Reports undone commits to the judge. */
-  private boolean isWaived(CommittedOp told, List<CommitOp> undone) {
-    CommitOp last = undone.get(undone.size() - 1);
-    Risk risk = told.node().equals(last.node()) ? Risk.OFFSET_FLUSH : Risk.OFFSET_REPLICATION;
-    if (risk == Risk.OFFSET_FLUSH
-        && !faults.forgot(told.node(), last.completedAt(), told.completedAt())) {
-      return false;
-    }
-    // The oldest had the most time to be stored; the newest may be from after the recovery.
-    long oldest = undone.get(0).endNanos();
-    RiskInterval newest = risk.during(last.startNanos(), told.endNanos());
-    return judge.waives(risk.during(oldest, told.endNanos()).changedAt(oldest).and(newest));
+  /** Returns whether undone commits may have been only in the memory of a former master. */
+  private boolean mayBeUnstored(CommittedOp told, CommitOp last) {
+    CommittedOp stored = queue(told.key()).stored;
+    // A slave overwrites its file with the offsets of its master.
+    boolean wasOnDisk =
+        stored != null
+            && told.offset() < stored.offset()
+            && stored.node().equals(told.node())
+            && faults.roles().takeOvers().stream()
+                .noneMatch(
+                    change ->
+                        stored.endNanos() < change.nanos() && change.nanos() < told.endNanos());
+    return !wasOnDisk
+        && (!told.node().equals(last.node())
+            || faults.forgot(told.node(), last.completedAt(), told.completedAt()));
   }
 
   private void wentBack(String key, CommittedOp told, List<CommitOp> undone) {
@@ -174,24 +190,22 @@ final class GroupOffsets {
             key,
             new Disappearance(
                 first.invokedAt(), first.completedAt(), queue(key).presentAt, position));
-    // An election needs no fault: a starved leader misses its heartbeats.
-    String master = undone.get(undone.size() - 1).node();
-    boolean elected = faults.forgot(master, queue(key).presentAt, position);
-    if ((elected || !explaining.isEmpty()) && isWaived(told, undone)) {
-      undone.forEach(commit -> end(commit, NOT_STORED_YET));
+    CommitOp last = undone.get(undone.size() - 1);
+    AnomalyDetails details = AnomalyDetails.NONE.offset(offset).since(last.startNanos());
+    if (mayBeUnstored(told, last)) {
+      details = details.observed(ObservedState.UNSTORED);
       if (offset == 0) {
         goneEarly.add(key);
       }
-      return;
     }
     anomalies.add(
         kind,
         key,
-        AnomalyDetails.NONE.offset(offset),
+        details,
         offset == 0
             ? "The group has no offset any more, though one had been committed."
             : "The group's offset in %s went back to %d, though %d had been committed."
-                .formatted(key, offset, undone.get(undone.size() - 1).offset()),
+                .formatted(key, offset, last.offset()),
         first.invokedAt(),
         first.completedAt(),
         told.invokedAt(),

@@ -24,6 +24,7 @@ import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.anomaly.AnomalyDetails;
+import org.ordeal.history.anomaly.AnomalyDetails.ObservedState;
 import org.ordeal.history.typed.History;
 import org.ordeal.history.typed.Op;
 import org.ordeal.history.typed.Op.FileSearchOp;
@@ -353,6 +354,12 @@ final class LogPass {
     Anomaly anomaly =
         anomalies.describe(
             kind, read.key(), details.with("provenEnd", proof.end()), summary, shown);
+    StaleReads answers = StaleReads.of(history);
+    if (answers.breaksRule(read)) {
+      anomalies.add(anomaly);
+      return;
+    }
+    anomaly = answers.isOnlyStale(read) ? anomaly.observed(ObservedState.STALE) : anomaly;
     consequences.add(
         new Consequence(anomaly, first == null ? null : message(first), null, explaining, at));
   }

@@ -111,11 +111,16 @@ final class MessageAccounts {
       return MessageClass.UNREADABLE;
     } else if (anywhere) {
       return everywhere && queue.decided() ? MessageClass.SERVED : MessageClass.PARTLY_SERVED;
-    } else if (!queue.decided() && !isOverwritten(queue, offset)) {
+    }
+    return classOfUnserved(queue, send, offset);
+  }
+
+  private MessageClass classOfUnserved(QueueLog queue, SendOp send, long offset) {
+    if (!queue.decided() && !isOverwritten(queue, offset)) {
       return MessageClass.UNDECIDED;
     }
     // Nothing guarantees that the bytes of an unacknowledged message are kept.
-    return send.ok() && message.id.inFiles() ? MessageClass.UNREADABLE : MessageClass.LOST;
+    return send.ok() && send.message().inFiles() ? MessageClass.UNREADABLE : MessageClass.LOST;
   }
 
   /**

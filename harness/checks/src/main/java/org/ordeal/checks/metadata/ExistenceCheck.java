@@ -103,6 +103,11 @@ public final class ExistenceCheck extends DescribedCheck {
       }
       listedAt.merge(listing.key(), listing.invokedAt(), Math::max);
     }
+    return result(history, anomalies, listedAt);
+  }
+
+  private CheckResult result(
+      History history, AnomalyCollector anomalies, Map<String, Integer> listedAt) {
     for (NameChangeOp change : history.ok(NameChangeOp.class).toList()) {
       if (change.completedAt() > listedAt.getOrDefault(change.key(), -1)) {
         String why = "no leader of %s told what exists after them".formatted(change.key());

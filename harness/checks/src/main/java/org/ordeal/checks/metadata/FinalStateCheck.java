@@ -10,10 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.explanation.AnomalyCollector;
-import org.ordeal.checks.explanation.AnomalyJudge;
 import org.ordeal.checks.explanation.FaultTimeline;
-import org.ordeal.checks.explanation.Risk;
-import org.ordeal.checks.explanation.RiskInterval;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.ClusterEvent.BrokersRestarted;
@@ -46,7 +43,7 @@ import org.ordeal.history.typed.Sighting;
  * Checks the state of a cluster at the end of every workload: NameServers have every route, a
  * message that a broker serves is found by every lookup too, and it is still served after all
  * brokers were killed and started again. A broker has the idle state that it had before the first
- * fault, and a follower moves no consumer back. For one thread.
+ * fault, {@link IdleProgress} is stored, and a follower moves no consumer back. For one thread.
  *
  * <p>That kill waives nothing. It comes when all replicas agree and nothing is sent, and it takes
  * nothing from the page cache.
@@ -62,8 +59,9 @@ public final class FinalStateCheck {
   private record QueueReplica(String node, String queue) {}
 
   private final History history;
-  private final AnomalyJudge judge;
+
   private final AnomalyCollector anomalies;
+  private final IdleProgress progress;
   private final Map<String, Long> counts = new TreeMap<>();
   private final Map<String, String> unrouted = new TreeMap<>();
 
@@ -78,11 +76,6 @@ public final class FinalStateCheck {
   /** Nodes whose idle state was compared with that. */
   private final Set<String> compared = new HashSet<>();
 
-  /** False if any change of the idle state would be waived, so that a comparison tests nothing. */
-  private final boolean testsIdleState;
-
-  private final RiskInterval idleRisk;
-
   /** By node: the end and the start of the send of each message that it found by a key. */
   private final Map<String, TreeMap<Long, Long>> indexed = new HashMap<>();
 
@@ -93,13 +86,10 @@ public final class FinalStateCheck {
   private boolean restarted;
 
   /** Checks a history. */
-  public FinalStateCheck(History history, AnomalyJudge judge) {
+  public FinalStateCheck(History history) {
     this.history = history;
     this.anomalies = new AnomalyCollector(history);
-    this.judge = judge;
-    long known = history.ok(IdleStateOp.class).mapToLong(Op::endNanos).min().orElse(0);
-    idleRisk = Risk.IDLE_STATE.during(0, Long.MAX_VALUE).changedAt(known);
-    testsIdleState = !judge.wouldWaive(idleRisk);
+    progress = new IdleProgress(history, anomalies);
     for (NemesisOp op : history.events()) {
       if (op.event() instanceof MessagesExpired old) {
         expiredUntilNanos = Math.max(expiredUntilNanos, old.beforeNanos() + SECOND);
@@ -107,6 +97,7 @@ public final class FinalStateCheck {
     }
     history.ok(LookupOp.class).filter(FinalStateCheck::isByKey).forEach(this::takeKey);
     history.all(Op.class).forEach(this::take);
+    progress.compareReplicas();
   }
 
   private static boolean isByKey(LookupOp lookup) {
@@ -134,14 +125,9 @@ public final class FinalStateCheck {
     } else if (op instanceof RoutesOp) {
       answered(op);
     } else if (op instanceof LookupOp lookup && answered(op)) {
-      if (!lookup.found().contains(lookup.wanted()) && !(isByKey(lookup) && isWaived(lookup))) {
-        notFound(op, Objects.requireNonNull(lookup.path()), lookup.wanted(), lookup.found());
-      }
+      lookedUp(lookup);
     } else if (op instanceof TimeLookupOp lookup && answered(op)) {
-      if (!borders(lookup.found(), lookup.wanted())
-          && !judge.waives(Risk.TIME_INDEX.during(0, op.endNanos()))) {
-        notFound(op, Lookup.TIME, String.valueOf(lookup.wanted()), lookup.found());
-      }
+      lookedUp(lookup);
     } else if (op instanceof IdleStateOp state) {
       idleState(state);
     } else if (op instanceof PullAheadOp pull && pull.asked() != pull.next()) {
@@ -160,24 +146,45 @@ public final class FinalStateCheck {
     anomalies.add(kind, op.completion().key(), summary, details.node(op.node()), op.completion());
   }
 
-  /** An index that has passed its former end, and taken a message, skips no later message. */
-  private boolean isWaived(LookupOp lookup) {
-    long sent =
-        history.sends(history.message(lookup.wanted())).mapToLong(Op::startNanos).min().orElse(0);
-    RiskInterval entry = Risk.KEY_ENTRY.during(sent, lookup.endNanos());
-    var older = indexed.getOrDefault(lookup.node(), new TreeMap<>()).lowerEntry(sent);
-    return judge.waives(
-        entry.in(lookup.key()).and(entry.of(lookup.node())),
-        Risk.KEY_INDEX_END.during(older == null ? 0 : older.getValue(), sent).in(lookup.key()));
+  /** Since its last entry, an index may have waited for a truncated log to reach its former end. */
+  private void lookedUp(LookupOp lookup) {
+    if (!lookup.found().contains(lookup.wanted())) {
+      long sent =
+          history.sends(history.message(lookup.wanted())).mapToLong(Op::startNanos).min().orElse(0);
+      var older = indexed.getOrDefault(lookup.node(), new TreeMap<>()).lowerEntry(sent);
+      AnomalyDetails details =
+          AnomalyDetails.of(lookup.wanted())
+              .with("found", lookup.found())
+              .since(older == null ? 0 : older.getValue())
+              .until(sent);
+      notFound(
+          lookup, Objects.requireNonNull(lookup.path()), "the message " + lookup.wanted(), details);
+    }
+  }
+
+  private void lookedUp(TimeLookupOp lookup) {
+    if (!borders(lookup.found(), lookup.wanted())) {
+      notFound(
+          lookup,
+          Lookup.TIME,
+          "a message of the time " + lookup.wanted(),
+          AnomalyDetails.NONE.with("found", lookup.found()));
+    }
   }
 
   private void idleState(IdleStateOp answer) {
+    if (answer.key().equals(LogOperations.PROGRESS)) {
+      if (answered(answer)) {
+        progress.take(answer, restarted);
+      }
+      return;
+    }
     Map<String, String> before = idle.get(answer.node());
     boolean initial =
         before == null && answer.endNanos() <= FaultTimeline.of(history).firstFaultNanos();
     if (initial && answer.ok()) {
       idle.put(answer.node(), new TreeMap<>(answer.state()));
-    } else if (testsIdleState && (initial || before != null)) {
+    } else if (initial || before != null) {
       answered(answer);
     }
     if (before == null || !answer.ok()) {
@@ -185,22 +192,9 @@ public final class FinalStateCheck {
     }
     compared.add(answer.node());
     for (String what : List.copyOf(before.keySet())) {
-      MetadataKind kind = MetadataKind.of(what);
-      RiskInterval own =
-          kind == MetadataKind.QUEUE_END
-              ? Risk.EXPIRED_QUEUE.during(0, answer.endNanos())
-              : kind == MetadataKind.GROUP_OFFSET
-                  ? Risk.CONSUMER_OFFSET.at(answer.endNanos())
-                  : idleRisk;
-      RiskInterval[] risks = {idleRisk.of(answer.node()), own.of(answer.node())};
-      if (!judge.wouldWaive(risks)) {
-        counts.merge(IDLE_VALUES, 1L, Long::sum);
-      }
+      counts.merge(IDLE_VALUES, 1L, Long::sum);
       if (!Objects.equals(before.get(what), answer.state().get(what))) {
-        String was = String.valueOf(before.remove(what));
-        if (!judge.waives(risks)) {
-          forgotten(answer, what, was);
-        }
+        forgotten(answer, what, String.valueOf(before.remove(what)));
       }
     }
   }
@@ -213,7 +207,13 @@ public final class FinalStateCheck {
         "On %s, %s was %s and is %s, though nobody changed it."
             .formatted(answer.node(), what, was, now == null ? "gone" : now);
     report(
-        AnomalyKind.FORGOTTEN, answer, summary, AnomalyDetails.NONE.metadata(kind).observed(state));
+        AnomalyKind.FORGOTTEN,
+        answer,
+        summary,
+        AnomalyDetails.NONE
+            .metadata(kind)
+            .observed(state)
+            .since(history.ok(IdleStateOp.class).mapToLong(Op::endNanos).min().orElse(0)));
   }
 
   private void readBehind(ReadBehindOp read) {
@@ -239,14 +239,12 @@ public final class FinalStateCheck {
     return op.ok();
   }
 
-  private void notFound(Op lookup, Lookup path, String wanted, List<?> found) {
+  private void notFound(Op lookup, Lookup path, String wanted, AnomalyDetails details) {
     AnomalyKind kind = path.usesKeyIndex() ? AnomalyKind.NOT_FOUND_BY_KEY : AnomalyKind.NOT_FOUND;
-    String which = path == Lookup.TIME ? "a message of the time" : "the message";
     String summary =
-        "%s serves %s %s of %s, but does not find it by its %s."
-            .formatted(lookup.node(), which, wanted, lookup.key(), path.describe());
-    AnomalyDetails details = path == Lookup.TIME ? AnomalyDetails.NONE : AnomalyDetails.of(wanted);
-    report(kind, lookup, summary, details.with("found", found));
+        "%s serves %s of %s, but does not find it by its %s."
+            .formatted(lookup.node(), wanted, lookup.key(), path.describe());
+    report(kind, lookup, summary, details);
   }
 
   /**
@@ -299,6 +297,8 @@ public final class FinalStateCheck {
         && history.survived(message)
         && !history.finalPlaces(message).contains(seen.place())) {
       appeared(seen, AnomalyKind.DUPLICATE, "has another offset too");
+    } else if (send.delayMillis() >= 0) {
+      progress.appeared(seen);
     }
   }
 
@@ -366,9 +366,8 @@ public final class FinalStateCheck {
     if (!finalReads.isEmpty()) {
       return "Not every queue was read again after the restart of all brokers.";
     }
-    return count(LogOperations.ROUTES) == 0
-            || !testsIdleState
-            || compared.containsAll(idle.keySet())
+    return progress.wasReadAgain()
+            && (count(LogOperations.ROUTES) == 0 || compared.containsAll(idle.keySet()))
         ? null
         : "Not every broker was asked for its topics, groups and offsets after the faults.";
   }
@@ -377,10 +376,7 @@ public final class FinalStateCheck {
     return count(IDLE_VALUES) > 0
         ? "Unused settings and offsets were unchanged in %d comparisons."
             .formatted(count(IDLE_VALUES))
-        : "Unused settings and offsets were not compared: "
-            + (testsIdleState
-                ? "none were recorded before the first fault."
-                : "these faults may take them.");
+        : "Unused settings and offsets were not compared: none were recorded before the first fault.";
   }
 
   private long count(String name) {

@@ -11,10 +11,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.ordeal.checks.explanation.AnomalyJudge;
+import org.ordeal.checks.Gap;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultTarget;
-import org.ordeal.history.InconclusiveReason;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.SampleFaults;
 import org.ordeal.history.typed.History;
@@ -225,12 +224,10 @@ class LivenessCheckTest {
     }
     LivenessCheck service =
         new LivenessCheck(
-            History.of(history.add(until, f, 0L, last, answer(f, 0)).in(directory)),
-            List.of(),
-            AnomalyJudge.STRICT);
+            History.of(history.add(until, f, 0L, last, answer(f, 0)).in(directory)), List.of());
 
-    assertThat(service.failure(List.of(), false, false).isPresent()).isEqualTo(fails);
-    assertThat(service.failure(List.of(), true, false)).isEmpty();
+    assertThat(service.result(List.of(), false).found()).hasSize(fails ? 1 : 0);
+    assertThat(service.result(List.of(), true).found()).isEmpty();
   }
 
   private static Object answer(String f, long offset) {
@@ -256,10 +253,10 @@ class LivenessCheckTest {
 
   private List<String> inconclusive(HistorySketch history, boolean consumes, FaultRecord... faults)
       throws IOException {
-    List<InconclusiveReason> inconclusive =
-        new LivenessCheck(History.of(history.in(directory)), List.of(faults), AnomalyJudge.STRICT)
+    List<Gap> inconclusive =
+        new LivenessCheck(History.of(history.in(directory)), List.of(faults))
             .inconclusiveReasons(1, consumes);
-    return inconclusive.stream().map(InconclusiveReason::message).toList();
+    return inconclusive.stream().map(Gap::message).toList();
   }
 
   private static FaultRecord fault(String name, long from, long to) {

@@ -18,6 +18,7 @@ import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.Explanation;
 import org.ordeal.history.Verdict;
+import org.ordeal.history.anomaly.AnomalyDetails.ObservedState;
 import org.ordeal.history.format.HistorySource;
 import org.ordeal.history.typed.History;
 import org.ordeal.history.typed.Sighting;
@@ -193,9 +194,8 @@ class DeliveryHistoryTest {
     String unsettled = LINES.replaceAll(".*settle.*\n", "");
     CheckResult result =
         check(new TransactionCheck(), directory, unsettled + readToEnd("n0", "[]", 0) + search);
-    assertThat(result.counts())
-        .containsEntry("consumed-then-lost", 1L)
-        .doesNotContainKey("consumed-then-lost-in-log");
+    assertThat(result.counts()).containsEntry("consumed-then-lost", 1L);
+    assertThat(result.found()).allMatch(one -> one.details().observed() == null);
     assertThat(result.inconclusive()).contains("open transactions");
   }
 
@@ -221,8 +221,8 @@ class DeliveryHistoryTest {
         CheckResult result =
             check(check, directory, unconsumed + polls + fault + readToEnd("n0", "[]", 0) + search);
         assertThat(result.anomalies()).hasSize(1);
-        assertThat(result.counts().getOrDefault(result.anomalies().get(0).kind().inLog(), 0L))
-            .isEqualTo(inLog);
+        assertThat(result.anomalies().get(0).details().observed())
+            .isEqualTo(inLog == 0 ? null : ObservedState.ONLY_IN_LOG);
         assertThat(result.explanations()).hasSize(inLog == 0 ? 1 : 0);
       }
     }

@@ -112,7 +112,7 @@ class OrderedDeliveryCheckTest {
     Script script = new Script().sent("1.0", 0).sent("2.0", 1);
     consumed(script, 1, 1, "2.0");
 
-    assertThat(script.check(check).counts()).containsEntry("never-delivered", 1L);
+    assertThat(script.check(check).counts()).containsEntry("skipped", 1L);
   }
 
   @Test

@@ -9,7 +9,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.checks.availability.AvailabilityCheck;
 import org.ordeal.checks.availability.ClientImpact;
-import org.ordeal.checks.explanation.AnomalyJudge;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.Results;
 
@@ -23,8 +22,7 @@ class ClientImpactTest {
   }
 
   private ClientImpact between(long fromSeconds, long untilSeconds) throws IOException {
-    return ClientImpact.of(
-        history.source(), AnomalyJudge.STRICT, fromSeconds * SECOND, untilSeconds * SECOND);
+    return ClientImpact.of(history.source(), fromSeconds * SECOND, untilSeconds * SECOND);
   }
 
   @Test

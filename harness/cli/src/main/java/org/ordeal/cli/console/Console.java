@@ -16,7 +16,6 @@ import org.ordeal.history.MessageCounts;
 import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.settings.NodeNames;
-import org.ordeal.history.text.Caveat;
 import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.failure.OrdealException;
@@ -150,6 +149,7 @@ public final class Console implements Output {
     results.failedSends().stream()
         .limit(progress.brief ? BRIEF_REASONS : Long.MAX_VALUE)
         .forEach(why -> paragraph("%7d %s".formatted(why.getValue(), why.getKey())));
+    Figures.deliveries(results.deliveries()).ifPresent(this::paragraph);
     if (!progress.brief) {
       evidence(results, run.info());
     }
@@ -230,9 +230,7 @@ public final class Console implements Output {
         || (results.verdict() == Verdict.UNKNOWN && results.inconclusive().isEmpty())) {
       paragraph(results.reason());
     } else {
-      for (Caveat caveat : Caveat.values()) {
-        caveat.in(results.reason()).forEach(this::paragraph);
-      }
+      results.loggedDefects().forEach(this::paragraph);
     }
     if (results.verdict() == Verdict.FAIL
         || (progress.brief && results.verdict() == Verdict.UNKNOWN)) {

@@ -17,7 +17,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.history.InconclusiveReason;
 import org.ordeal.history.Results;
-import org.ordeal.history.text.Caveat;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.store.Documents;
 import org.ordeal.model.store.RunDirectory;
@@ -30,15 +29,16 @@ import picocli.CommandLine.Model.CommandSpec;
 final class ConsoleTest {
 
   @Test
-  void shouldKeepTheCaveatsInAShortAnswer() {
+  void shouldKeepRepeatsAndLoggedDefectsInAShortAnswer() {
     RunDirectory run = new RunDirectory(Path.of("../verdict/src/test/runs/application"));
     Results passed = Judge.of(run).judge(CheckBudget.standard());
     assertThat(outcome(run, passed, false))
-        .contains("were waived or not tested")
+        .contains("were repeats")
         .doesNotContain("unknown: ", "System under test");
 
-    String logged = Caveat.LOGGED_DEFECT.with("n0", "it (5.1) hangs", "hang");
-    ObjectNode tree = ((ObjectNode) Documents.tree(passed)).put("reason", "A. " + logged + " B.");
+    String logged = "The log of n0 shows a known defect.";
+    ObjectNode tree = (ObjectNode) Documents.tree(passed);
+    tree.putArray("loggedDefects").add(logged);
     assertThat(outcome(run, Documents.strict("results", tree, Results.class), false).lines())
         .contains(logged);
 

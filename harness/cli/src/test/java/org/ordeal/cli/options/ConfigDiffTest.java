@@ -122,7 +122,6 @@ class ConfigDiffTest {
   @ParameterizedTest
   @CsvSource({
     "transactions, transactionCheckMax, 5, 1000",
-    "pop, flushConsumerOffsetInterval, 9000, 5000",
     "durability, enableSlaveActingMaster, true, false"
   })
   void shouldLeaveItToTheUserToReplaceWhatCannotBeTested(

@@ -15,8 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.ordeal.checks.explanation.AnomalyJudge;
-import org.ordeal.checks.explanation.Risk;
 import org.ordeal.explore.check.Deliveries.Served;
 import org.ordeal.explore.check.Ledger.LedgerEntry;
 import org.ordeal.explore.check.Ledger.LoadRequest;
@@ -36,7 +34,7 @@ import org.ordeal.workloads.client.WholeMessage;
 
 /**
  * Finds the anomalies of a recovered store, given the obligations that were open at the crash. Like
- * every check, it leaves waivers to the {@link AnomalyJudge}. Thread-safe.
+ * every check, it leaves waivers to the {@link CrashGuarantee}. Thread-safe.
  *
  * <p>It first stores a new message in both busy queues and waits until they are served. Then the
  * broker has caught up with its log, and a new message in a wrong place shows as a loss.
@@ -65,16 +63,16 @@ public final class ImageCheck {
   private static final int MAX_PULLS = 2000;
 
   private final Ledger ledger;
-  private final AnomalyJudge judge;
+  private final CrashGuarantee guarantee;
   private final Deliveries deliveries;
   private final Map<String, LedgerEntry> messages = new HashMap<>();
   private final Map<String, LedgerEntry> decisions = new HashMap<>();
   private final Map<String, String> tags = new HashMap<>();
 
   /** The judge is only asked what it would waive, which changes nothing in it. */
-  public ImageCheck(Ledger ledger, AnomalyJudge judge) {
+  public ImageCheck(Ledger ledger, CrashGuarantee guarantee) {
     this.ledger = ledger;
-    this.judge = judge;
+    this.guarantee = guarantee;
     for (LedgerEntry entry : ledger.entries()) {
       LoadRequest request = entry.request();
       if (request.bytes() > 0) {
@@ -430,14 +428,10 @@ public final class ImageCheck {
       }
     }
 
-    /** Tells the judge which state the crash put at risk, and for how long. */
     private boolean isLossWaived(LedgerEntry entry) {
-      long from = entry.millis() * 1_000_000;
-      long to = crashMillis * 1_000_000;
-      Risk write = crash.lacksWriteOf(entry) ? Risk.UNSYNCED_WRITE : Risk.BUFFERED_WRITE;
-      return judge.wouldWaive(write.during(from, to))
+      return guarantee.mayLose(crashMillis - entry.millis(), crash.lacksWriteOf(entry))
           || (entry.request().action() == RequestType.OFFSET
-              && judge.wouldWaive(Risk.CONSUMER_OFFSET.during(from, to)));
+              && guarantee.mayLoseOffset(crashMillis));
     }
 
     private void breach(LedgerEntry entry, AnomalyKind kind, boolean waived) {

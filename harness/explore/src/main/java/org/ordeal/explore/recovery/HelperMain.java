@@ -19,6 +19,7 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import org.ordeal.explore.check.CrashGuarantee;
 import org.ordeal.explore.check.ImageCheck;
 import org.ordeal.explore.check.ImageResult;
 import org.ordeal.explore.check.Ledger;
@@ -30,7 +31,6 @@ import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.configuration.SystemTraits.Lineage;
 import org.ordeal.model.store.Documents;
-import org.ordeal.verdict.guarantee.WaiverTally;
 
 /**
  * The program of the {@link HelperJvm}: one question on each line of standard input, one answer on
@@ -86,8 +86,7 @@ public final class HelperMain {
   private HelperMain(HelperSetup setup) throws IOException {
     this.setup = setup;
     this.check =
-        new ImageCheck(
-            setup.ledger, WaiverTally.ofCrash(setup.member, setup.system, setup.require));
+        new ImageCheck(setup.ledger, new CrashGuarantee(setup.member, setup.system, setup.require));
     int lanes = setup.lanes().orElseThrow();
     this.loaders = new ArrayBlockingQueue<>(lanes);
     ClassLoader shared = loader();

@@ -8,8 +8,8 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
+import org.ordeal.checks.Gap;
 import org.ordeal.explore.check.ImageAnomaly;
 import org.ordeal.explore.check.ImageCheck;
 import org.ordeal.explore.results.FailureGroup.Confirmation;
@@ -20,7 +20,7 @@ import org.ordeal.history.Obligations.Category;
 import org.ordeal.history.Obligations.ObligationState;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.store.Documents;
-import org.ordeal.verdict.Judgement;
+import org.ordeal.verdict.Assessment;
 
 /**
  * The document {@value #FILE}. Images resemble each other, so their number gives no confidence
@@ -144,10 +144,15 @@ public record ExplorationResults(
     String kept =
         "The broker kept its guarantees in %d different stores that a power loss could leave%s."
             .formatted(effort.images, lost ? "; it lost only what it may lose" : "");
-    Judgement judged =
-        Judgement.weigh(Map.of(), failures, gaps, unlikeReality, failures.isEmpty() ? kept : "");
+    Assessment judged = Assessment.of(failures, Gap.of(gaps), Gap.of(unlikeReality));
     return new ExplorationResults(
-        judged.verdict(), judged.reason(), subject, effort, groups, judged.inconclusive(), notes);
+        judged.verdict(),
+        judged.reason(kept),
+        subject,
+        effort,
+        groups,
+        judged.inconclusive(),
+        notes);
   }
 
   /**

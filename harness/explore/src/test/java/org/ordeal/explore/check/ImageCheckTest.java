@@ -18,8 +18,6 @@ import org.apache.rocketmq.common.message.MessageAccessor;
 import org.apache.rocketmq.common.message.MessageDecoder;
 import org.apache.rocketmq.common.message.MessageExt;
 import org.junit.jupiter.api.Test;
-import org.ordeal.checks.explanation.AnomalyJudge;
-import org.ordeal.checks.explanation.Risk;
 import org.ordeal.explore.check.Ledger.LedgerEntry;
 import org.ordeal.explore.check.Ledger.LoadRequest;
 import org.ordeal.explore.check.Ledger.RequestType;
@@ -33,13 +31,12 @@ import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.configuration.Topology;
-import org.ordeal.verdict.guarantee.WaiverTally;
 
 class ImageCheckTest {
 
   private static final SystemTraits REFERENCE = SystemTraits.reference("reference");
-  private static final AnomalyJudge SYNC = judge(Flush.SYNC, REFERENCE, Requirement.DOCUMENTED);
-  private static final AnomalyJudge ASYNC = judge(Flush.ASYNC, REFERENCE, Requirement.DOCUMENTED);
+  private static final CrashGuarantee SYNC = judge(Flush.SYNC, REFERENCE, Requirement.DOCUMENTED);
+  private static final CrashGuarantee ASYNC = judge(Flush.ASYNC, REFERENCE, Requirement.DOCUMENTED);
   private static final Moment KILL = new Moment(100, Ledger.NEVER, Ledger.NEVER);
 
   private final long now = System.currentTimeMillis();
@@ -66,9 +63,8 @@ class ImageCheckTest {
     return new LedgerEntry(request, new SendReceipt(offset, 0), point - 3, point, point * 350L);
   }
 
-  private static AnomalyJudge judge(Flush flush, SystemTraits system, Requirement require) {
-    return WaiverTally.ofCrash(
-        new Configuration(Topology.SINGLE, flush, Map.of()), system, require);
+  private static CrashGuarantee judge(Flush flush, SystemTraits system, Requirement require) {
+    return new CrashGuarantee(new Configuration(Topology.SINGLE, flush, Map.of()), system, require);
   }
 
   /** A broker that has recovered everything up to point 100, until a test spoils it. */
@@ -175,7 +171,7 @@ class ImageCheckTest {
   }
 
   private ImageResult inspect(
-      AnomalyJudge judge, Moment crash, Set<AnomalyKind> untested, Consumer<FakeBroker> spoil)
+      CrashGuarantee judge, Moment crash, Set<AnomalyKind> untested, Consumer<FakeBroker> spoil)
       throws Exception {
     FakeBroker broker = new FakeBroker();
     spoil.accept(broker);
@@ -254,7 +250,7 @@ class ImageCheckTest {
 
   @Test
   void shouldAskForNoMoreThanIsGuaranteed() throws Exception {
-    AnomalyJudge apache =
+    CrashGuarantee apache =
         judge(Flush.SYNC, SystemTraits.apache("Apache", "5.5.1"), Requirement.DOCUMENTED);
     assertThat(inspect(apache, KILL, Set.of(), broker -> broker.offset = 0).passed()).isTrue();
     assertThat(inspect(apache, KILL, Set.of(), broker -> broker.offset = 8).passed()).isFalse();
@@ -320,7 +316,7 @@ class ImageCheckTest {
   @Test
   void shouldBlameAnotherBrokerForAnOffsetOnlyOnceItHadTimeToSaveIt() throws Exception {
     SystemTraits other = SystemTraits.undeclared("other");
-    AnomalyJudge judge = judge(Flush.SYNC, other, Requirement.DOCUMENTED);
+    CrashGuarantee judge = judge(Flush.SYNC, other, Requirement.DOCUMENTED);
     FakeBroker broker = new FakeBroker();
     broker.offset = 0;
 
@@ -332,8 +328,7 @@ class ImageCheckTest {
         .extracting(ImageAnomaly::describe)
         .asString()
         .contains("violated", "is 0, though 7 was committed at least 0 ms before");
-    assertThat(judge.wouldWaive(Risk.CONSUMER_OFFSET.during(0, 5_000_000_000L))).isTrue();
-    assertThat(judge(Flush.SYNC, other, Requirement.KEEPS).wouldWaive(Risk.CONSUMER_OFFSET.at(0)))
-        .isFalse();
+    assertThat(judge.mayLoseOffset(5_000)).isTrue();
+    assertThat(judge(Flush.SYNC, other, Requirement.KEEPS).mayLoseOffset(0)).isFalse();
   }
 }

@@ -40,7 +40,13 @@ public record AnomalyDetails(@JsonValue Map<String, Object> data) {
     /** The message is in its queue, and the group has not received it yet. */
     FIRST_DELIVERY,
     /** The group received the message and has not finished it. */
-    RETRY
+    RETRY,
+    /** The broker moves the message to the dead-letter queue. */
+    DEAD_LETTER,
+    /** A reset of the group's offsets went back before the message. */
+    REPLAY,
+    /** A producer has committed a half message whose send got no answer. */
+    UNACKNOWLEDGED_HALF
   }
 
   /** The state that the check found, where one kind of anomaly has several. */
@@ -56,7 +62,15 @@ public record AnomalyDetails(@JsonValue Map<String, Object> data) {
     /** The node's syncs were failing. */
     SYNC_FAILED,
     /** The node's process ended, and no fault had ended it. */
-    PROCESS_ENDED
+    PROCESS_ENDED,
+    /** An answer was out of date, and lacked nothing that its node had to serve as a master. */
+    STALE,
+    /** An offset went with the process or the role of its master, and was never seen on a disk. */
+    UNSTORED,
+    /** The progress of an idle cluster did not reach a replica, or did not survive a restart. */
+    IDLE_PROGRESS,
+    /** The previous message was delivered, but not finished yet. */
+    UNFINISHED
   }
 
   /** The kind of broker metadata that the anomaly concerns. */
@@ -198,6 +212,24 @@ public record AnomalyDetails(@JsonValue Map<String, Object> data) {
 
   public AnomalyDetails earlyMillis(long millis) {
     return with("earlyMillis", millis);
+  }
+
+  /** Returns since when the affected state existed, in nanoseconds since the start of the run. */
+  public @Nullable Long sinceNanos() {
+    return number("sinceNanos");
+  }
+
+  public AnomalyDetails since(long nanos) {
+    return with("sinceNanos", nanos);
+  }
+
+  /** Returns by when the harm was done, if that is not the time of the last witness. */
+  public @Nullable Long untilNanos() {
+    return number("untilNanos");
+  }
+
+  public AnomalyDetails until(long nanos) {
+    return with("untilNanos", nanos);
   }
 
   /** Returns the copy without which a request was acknowledged. */

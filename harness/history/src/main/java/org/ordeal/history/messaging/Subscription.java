@@ -44,6 +44,13 @@ public record Subscription(
     /** The application pops, and acknowledges each message. */
     POP;
 
+    /**
+     * Returns whether the broker hands messages out, so that a lost response counts as an attempt.
+     */
+    public boolean pops() {
+      return this == POP || this == PUSH_POP || this == ORDERLY_POP;
+    }
+
     /** Returns whether the messages of a queue must come in order. */
     public boolean isOrderly() {
       return this == ORDERLY || this == ORDERLY_POP;

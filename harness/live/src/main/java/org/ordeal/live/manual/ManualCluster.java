@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 import org.apache.rocketmq.common.topic.TopicValidator;
 import org.jspecify.annotations.Nullable;
-import org.ordeal.checks.delivery.GroupsCheck;
 import org.ordeal.cluster.RunningCluster;
 import org.ordeal.faults.Fault;
 import org.ordeal.history.FaultTarget;
@@ -127,7 +126,7 @@ public final class ManualCluster implements LiveView, AutoCloseable {
                   found -> found.size() >= cluster.groups().size());
       ReadBack read = traffic.read(leaders);
       sent.lastRead = read;
-      ProgramResult own = check(FlowScope.ALL, GroupsCheck.MAX_DELAY);
+      ProgramResult own = check(FlowScope.ALL, ProgramTraffic.SHORT_WAIT);
       if (own.flows().isEmpty() && !own.lasts()) {
         return read.describe();
       }

@@ -134,6 +134,20 @@ public record SystemTraits(
         .toList();
   }
 
+  /**
+   * Returns the time in which an idle broker with these properties stores the offsets of groups and
+   * the progress of delayed messages. Apache's broker first does so 10 s after its start.
+   */
+  public Duration timeToStoreProgress(Map<String, String> properties) {
+    long longest =
+        Stream.of("flushConsumerOffsetInterval", "flushDelayOffsetInterval", "timerFlushIntervalMs")
+            .map(key -> properties.getOrDefault(key, ""))
+            .filter(value -> value.matches("\\d{1,15}"))
+            .mapToLong(Long::parseLong)
+            .reduce(10_000, Math::max);
+    return Duration.ofMillis(lineage == Lineage.REFERENCE ? 0 : longest).plusSeconds(2);
+  }
+
   /** Returns whether the system declares a behaviour. */
   public boolean has(Behaviour behaviour) {
     return behaviours.contains(behaviour);

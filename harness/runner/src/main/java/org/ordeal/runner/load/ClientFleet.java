@@ -223,10 +223,10 @@ public final class ClientFleet implements Fleet {
   }
 
   @Override
-  public void awaitHeld(Layout layout, Iterable<Operation> events)
+  public void awaitHeld(Layout layout, Iterable<Operation> events, Duration timeout)
       throws IOException, InterruptedException {
     any().ask(new Request.Follow(layout), Reply.Done.class, ANSWER);
-    HeldMessages.await(directories(), events);
+    HeldMessages.await(directories(), events, timeout);
   }
 
   @Override

@@ -51,7 +51,7 @@ public interface Fleet extends AutoCloseable {
       throws IOException, InterruptedException;
 
   /** Waits for the messages that brokers hold back, and for the consumer groups. */
-  void awaitHeld(Layout layout, Iterable<Operation> events)
+  void awaitHeld(Layout layout, Iterable<Operation> events, Duration timeout)
       throws IOException, InterruptedException;
 
   /** Reads every queue to its end from each node, into the history. */

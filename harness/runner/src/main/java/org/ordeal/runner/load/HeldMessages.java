@@ -8,16 +8,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import org.ordeal.checks.delivery.GroupsCheck;
+import org.ordeal.checks.explanation.Disruption;
 import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.history.Operation;
 import org.ordeal.history.typed.History;
 import org.ordeal.history.typed.IndexedMessage;
+import org.ordeal.history.typed.Op;
 import org.ordeal.history.typed.Op.PollOp;
 import org.ordeal.history.typed.Op.SendOp;
 import org.ordeal.history.typed.Op.TransactionDecision;
 import org.ordeal.history.typed.ReadPath;
 import org.ordeal.history.typed.Sighting;
-import org.ordeal.verdict.guarantee.WaiverTally;
+import org.ordeal.workloads.control.Request.FinalRead;
 import org.ordeal.workloads.recorder.HistoryMerge;
 
 /**
@@ -26,11 +28,8 @@ import org.ordeal.workloads.recorder.HistoryMerge;
  */
 final class HeldMessages {
 
-  /** More than the longest delay of a workload and the bound on lateness together. */
-  private static final Duration MIN_WAIT = Duration.ofSeconds(30);
-
-  /** Time without any arrival after which a broker has no backlog: ten of its rounds of asking. */
-  private static final Duration TIMEOUT = Duration.ofSeconds(20);
+  /** Twice the longest delay of a workload, for a run whose own timeout is shorter. */
+  private static final Duration MIN_TIMEOUT = Duration.ofSeconds(20);
 
   private static final Duration PAUSE = Duration.ofMillis(700);
 
@@ -39,9 +38,10 @@ final class HeldMessages {
   /**
    * Waits until no message is awaited, or none has come for long. Clients follow meanwhile.
    *
-   * @param events of the nemesis. Nobody waits for a replay that a fault may have undone
+   * @param events of the nemesis
+   * @param timeout the run's time for a recovery. It does not pass while a clock is wrong
    */
-  static void await(List<Path> clients, Iterable<Operation> events)
+  static void await(List<Path> clients, Iterable<Operation> events, Duration timeout)
       throws IOException, InterruptedException {
     long start = System.nanoTime();
     long changed = start;
@@ -51,14 +51,17 @@ final class HeldMessages {
       Thread.sleep(PAUSE.plusNanos(3 * took));
       long begun = System.nanoTime();
       History history = History.of(HistoryMerge.open(clients, events.iterator()));
-      long ofGroups = GroupsCheck.awaited(history, new WaiverTally(FaultTimeline.of(history)));
+      long ofGroups = GroupsCheck.awaited(history);
       long left = ofGroups + awaited(history).size();
       long now = System.nanoTime();
       took = now - begun;
-      changed = left == before ? changed : now;
+      long limit =
+          Math.max(
+              timeout.toNanos(), (ofGroups > 0 ? Stalls.GROUP_TIMEOUT : MIN_TIMEOUT).toNanos());
+      boolean skewed = now - start < FinalRead.MAX_TIMEOUTS * limit && hasWrongClock(history);
+      changed = left == before && !skewed ? changed : now;
       before = left;
-      if (now - changed > (ofGroups > 0 ? Stalls.GROUP_TIMEOUT : TIMEOUT).toNanos()
-          && now - start > MIN_WAIT.toNanos()) {
+      if (now - changed > limit) {
         return;
       }
     }
@@ -87,5 +90,10 @@ final class HeldMessages {
         .filter(message -> history.sightings(message).noneMatch(counts))
         .map(IndexedMessage::value)
         .toList();
+  }
+
+  private static boolean hasWrongClock(History history) {
+    long now = history.all(Op.class).mapToLong(Op::endNanos).max().orElse(0);
+    return FaultTimeline.of(history).during(Disruption.CLOCK_SKEW).overlaps(now, now);
   }
 }

@@ -2,15 +2,12 @@ package org.ordeal.runner.load;
 
 import java.time.Duration;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import org.ordeal.checks.delivery.GroupsCheck;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.Operation;
 import org.ordeal.history.messaging.DeliveryOperations;
@@ -31,8 +28,8 @@ import org.ordeal.history.typed.ReadPath;
 import org.ordeal.history.typed.Sighting;
 
 /**
- * The work that clients have given the brokers since a recovery, and of whose kind none was done on
- * time. The cluster has caught up when no such work is left. Each feature, queue and consumer group
+ * The work that clients have given the brokers since a recovery, and of whose kind none was done.
+ * The cluster has caught up when no such work is left. Each feature, queue and consumer group
  * counts by itself. The next restart would cure a broker that takes sends but whose timers stand
  * still, so the next fault waits. For one thread.
  */
@@ -54,9 +51,6 @@ public final class Stalls {
   private final Set<String> done = new HashSet<>();
   private final Set<IndexedMessage> unacknowledged = new HashSet<>();
   private final Set<List<?>> backlog = new HashSet<>();
-
-  /** By kind of work: the least lateness of a new message, in seconds. */
-  private final Map<String, Long> lateness = new HashMap<>();
 
   /** Reads the operations since the recovery. */
   public Stalls(Iterator<Operation> since, Collection<Subscription> groups) {
@@ -80,9 +74,7 @@ public final class Stalls {
     return ofGroups;
   }
 
-  /**
-   * Returns a number that grows while the cluster delivers older messages, or new ones less late.
-   */
+  /** Returns a number that grows while the cluster delivers older messages. */
   public int progress() {
     return backlog.size();
   }
@@ -154,14 +146,6 @@ public final class Stalls {
       }
       return;
     }
-    long due = send.endNanos() + DeliveryOperations.delayMillis(seen.message().value()) * 1_000_000;
-    long late = seen.endNanos() - due;
-    for (String work : List.of(kind(send), group + "@" + send.key())) {
-      if (late <= GroupsCheck.MAX_DELAY.toNanos()) {
-        done.add(work);
-      } else if (!done.contains(work)) {
-        backlog.add(List.of(work, lateness.merge(work, late / 1_000_000_000, Math::min)));
-      }
-    }
+    done.addAll(List.of(kind(send), group + "@" + send.key()));
   }
 }

@@ -133,11 +133,7 @@ public final class GivenProperties {
           value.equals("false") || (value.equals("true") && topology == Topology.CONTROLLER)
               ? Optional.empty()
               : Optional.of("write false, or true with --topology controller.");
-      case "flushConsumerOffsetInterval" ->
-          value.matches("\\d{1,4}") && Integer.parseInt(value) <= 5_000
-              ? Optional.empty()
-              : Optional.of(
-                  "the checks take a group's offset for written after 10 s; give at most 5000.");
+
       case "inSyncReplicas", "minInSyncReplicas" ->
           value.matches("[1-9]\\d?")
               ? Optional.empty()

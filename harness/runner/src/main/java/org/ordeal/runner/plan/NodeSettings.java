@@ -64,15 +64,12 @@ public record NodeSettings(Servers servers, SystemTraits system, Map<String, Str
    * Refuses files on which no verdict could rest. Another value would test another cluster, so only
    * the user may choose it.
    *
-   * @param consumes whether the run checks consumer groups
    * @throws ImpossibleException naming the first such line
    */
-  void check(Duration time, boolean consumes) {
+  void check(Duration time) {
     for (Map.Entry<String, NodeFile> file : servers.files().entrySet()) {
       Map<String, String> told = told(file.getKey());
-      told.keySet()
-          .removeIf(
-              key -> key.equals(FLUSH) || (!consumes && key.equals("flushConsumerOffsetInterval")));
+      told.remove(FLUSH);
       for (Map.Entry<String, String> line : told.entrySet()) {
         Optional<String> why =
             GivenProperties.refusal(

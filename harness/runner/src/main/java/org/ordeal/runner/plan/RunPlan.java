@@ -128,9 +128,7 @@ public record RunPlan(
     }
     new NodeSettings(
             request.cluster(), Systems.traits(request.system()), workload.brokerProperties())
-        .check(
-            request.load().time(),
-            workload.holdsMessages() || workload.checks().contains(Feature.OFFSETS.check()));
+        .check(request.load().time());
     if (request.load().rate() != null && request.load().rate() < 1) {
       throw new UsageException(
           "--rate %d would send nothing; give at least 1.".formatted(request.load().rate()));

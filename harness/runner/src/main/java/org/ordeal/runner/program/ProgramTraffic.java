@@ -11,7 +11,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.ordeal.checks.delivery.GroupsCheck;
 import org.ordeal.cluster.ClusterNode;
 import org.ordeal.cluster.RunningCluster;
 import org.ordeal.cluster.process.OutsideClient;
@@ -36,6 +35,9 @@ import org.ordeal.workloads.control.Request.FinalRead;
  * clients are recorded between the proxies and the brokers. Thread-safe.
  */
 public final class ProgramTraffic implements Closeable {
+  /** Time for a working consumer to finish the messages that it has fetched. */
+  public static final Duration SHORT_WAIT = Duration.ofSeconds(8);
+
   private static final String DELAY_LEVELS =
       "1s 5s 10s 30s 1m 2m 3m 4m 5m 6m 7m 8m 9m 10m 20m 30m 1h 2h";
 
@@ -140,7 +142,7 @@ public final class ProgramTraffic implements Closeable {
               .toArray();
       long wanted = result.missing() + open.length;
       Duration longest =
-          (round.awaits() || open.length > 0) && !result.lasts() ? timeout : GroupsCheck.MAX_DELAY;
+          (round.awaits() || open.length > 0) && !result.lasts() ? timeout : SHORT_WAIT;
       if (wanted == 0
           || !reading.problems().isEmpty()
           || (wanted >= fewest && still.compareTo(longest) >= 0)

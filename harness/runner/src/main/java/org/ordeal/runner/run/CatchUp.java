@@ -20,8 +20,8 @@ import org.ordeal.workloads.control.Request.FinalRead;
 import org.ordeal.workloads.recorder.HistoryMerge;
 
 /**
- * Sees a cluster that takes messages again catch up, and records {@link CaughtUp}. From then on no
- * fault explains that a message is late. For one thread.
+ * Sees a cluster that takes messages again catch up, and records {@link CaughtUp}. No fault
+ * explains what happens to later messages. For one thread.
  */
 final class CatchUp {
   /** The longest time for which a workload asks a broker to hold a message back. */
@@ -64,7 +64,7 @@ final class CatchUp {
   /**
    * Waits until no {@link Stalls} are left and each group has one leader. The timeout counts from
    * the last progress. A stall makes the run unknown, unless a check fails it. A cluster that still
-   * gains when the run gives up has not recovered, so no check calls its messages late.
+   * gains when the run gives up has not recovered.
    *
    * @param look shows the progress of the load, and takes a moment
    * @return why the cluster is unfit for another fault; null if it is fit
@@ -113,7 +113,7 @@ final class CatchUp {
       }
       if (stalled.isEmpty() && stalls.ofGroups().isEmpty()) {
         if (SettingChanges.registersFollowers(plan.spec(), plan.traits())) {
-          recovery.cluster().registerFollowers(); // waivers count the time to copy from now on
+          recovery.cluster().registerFollowers();
         }
         recovery.journal().write(new CaughtUp());
         return null;

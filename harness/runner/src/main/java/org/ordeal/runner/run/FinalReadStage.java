@@ -19,23 +19,25 @@ import org.ordeal.cluster.RunningCluster;
 import org.ordeal.faults.NodeState;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
+import org.ordeal.history.InconclusiveReason;
+import org.ordeal.history.NodeKind;
 import org.ordeal.history.Operation;
-import org.ordeal.history.Results;
-import org.ordeal.history.Verdict;
 import org.ordeal.history.messaging.MessageType;
 import org.ordeal.history.messaging.Subscription;
 import org.ordeal.history.typed.History;
 import org.ordeal.model.store.RunDirectory;
+import org.ordeal.runner.clock.RunClock;
 import org.ordeal.runner.clock.RunClock.ClusterQuery;
 import org.ordeal.runner.load.Fleet;
 import org.ordeal.runner.load.StoreSearch;
 import org.ordeal.runner.plan.FaultRound;
 import org.ordeal.runner.plan.RunPlan;
 import org.ordeal.runner.run.Recovery.RecoveryResult;
-import org.ordeal.verdict.Rounds;
+import org.ordeal.verdict.Judge;
 import org.ordeal.verdict.WorkloadChecks;
 import org.ordeal.verdict.evidence.MissingMessages;
 import org.ordeal.verdict.findings.KnownDefects;
+import org.ordeal.verdict.guarantee.RuledCheck;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Reply.ReadResult;
 import org.ordeal.workloads.control.Request;
@@ -48,15 +50,13 @@ import org.ordeal.workloads.recorder.HistoryMerge;
 /**
  * Reads every queue from every broker: what is new after each round of a series, and everything in
  * the last stage of a run, which also looks for what is missing.
- *
- * @param startMillis wall-clock time of the start of the run
  */
 record FinalReadStage(
     RunPlan plan,
     RunContext context,
     Progress progress,
     RunFacts facts,
-    long startMillis,
+    RunClock clock,
     RunDirectory run,
     RunningCluster cluster,
     Fleet fleet,
@@ -67,9 +67,6 @@ record FinalReadStage(
    * already.
    */
   private static final Duration SECOND_WAIT = Duration.ofSeconds(10);
-
-  /** Time within which a broker writes the offsets of groups. */
-  private static final Duration WRITTEN = Duration.ofSeconds(12);
 
   /**
    * Reads what is new, and returns whether all replicas of each group ended alike.
@@ -106,22 +103,22 @@ record FinalReadStage(
 
   /** Returns whether every NameServer has every route within the time of a recovery. */
   boolean routes() throws IOException, InterruptedException {
-    ReadResult routes = inspect(Part.ROUTES);
+    ReadResult routes = inspect(Set.of(Part.ROUTES));
     facts.roundReadEnded(routes);
     return routes.complete();
   }
 
   /** Records the state that every fault must leave, if the brokers get the time to write it. */
   void beforeFaults() throws IOException, InterruptedException {
-    if (new FaultRound(plan.schedule().faults()).startMillis() > WRITTEN.toMillis()) {
-      inspect(Part.IDLE_STATE);
+    if (new FaultRound(plan.schedule().faults()).startMillis() > timeToStore().toMillis()) {
+      inspect(Set.of(Part.IDLE_STATE));
     }
   }
 
-  private ReadResult inspect(Part... parts) throws IOException, InterruptedException {
+  private ReadResult inspect(Set<Part> parts) throws IOException, InterruptedException {
     long millis = timeout(facts.timedOut()).toMillis();
     FinalRead everything = new FinalRead(plan.program(), layout, brokers(), millis);
-    return fleet.inspect(new Request.Inspect(everything, Set.of(parts)));
+    return fleet.inspect(new Request.Inspect(everything, parts));
   }
 
   /**
@@ -138,28 +135,26 @@ record FinalReadStage(
   }
 
   /**
-   * Returns the results of the round that was read last, if the workload has any yet. A round that
-   * is flawless by the records of the last two rounds needs no older ones. The final verdict uses
-   * all.
+   * Returns what the last read has shown, if the workload has a check of logs. A round that is
+   * flawless by the records of the last two rounds needs no older ones. The final verdict uses all.
    */
-  Optional<Results> judgeLastRound() throws IOException {
+  Optional<RuledCheck> judgeLastRound() throws IOException {
     Queue<HistoryMerge.Tail> roundEnds = facts.recentRoundEnds;
-    HistoryFile all = facts.history(startMillis);
+    HistoryFile all = facts.history(clock.startMillis());
     // No check of a round reads the operations of consumer groups, which are most of a history.
     Predicate<Operation> wanted = line -> Subscription.groupOf(line.key()).isEmpty();
     roundEnds.add(HistoryMerge.fromNow(all.clients()));
     if (roundEnds.size() > 2) {
-      Optional<Results> recent = judgeLastRound(all.only(roundEnds.remove(), wanted));
-      if (recent.stream()
-          .allMatch(round -> round.verdict() == Verdict.PASS && round.messages().lost() == 0)) {
+      Optional<RuledCheck> recent = judgeLastRound(all.only(roundEnds.remove(), wanted));
+      if (recent.stream().allMatch(round -> round.rulings().isEmpty())) {
         return recent;
       }
     }
     return judgeLastRound(all.only(wanted));
   }
 
-  private Optional<Results> judgeLastRound(History history) throws IOException {
-    return new Rounds(run.info(), facts.evidence(), history, context.checks()).last();
+  private Optional<RuledCheck> judgeLastRound(History history) throws IOException {
+    return Judge.lastRead(run.info(), facts.evidence(), history);
   }
 
   /** Reads and inspects the cluster, restarts all brokers, and reads once more. */
@@ -175,11 +170,12 @@ record FinalReadStage(
             && first.complete()
             && facts.unrecovered().isEmpty();
     if (inspects) {
-      onEveryReplica(() -> inspect(Part.values()));
+      onEveryReplica(() -> inspect(Set.of(Part.ROUTES, Part.MESSAGES, Part.IDLE_STATE)));
     }
     WorkloadChecks checks = new WorkloadChecks(plan.workload().checks(), context.checks());
-    History history = facts.history(startMillis).only(_ -> true);
+    History history = facts.history(clock.startMillis()).only(_ -> true);
     Set<String> missing = MissingMessages.in(history).values();
+
     Collection<CheckResult> results =
         missing.isEmpty() ? List.of() : checks.judge(history, CheckBudget.standard()).values();
     if (results.stream().anyMatch(WorkloadChecks::missesMessages)) {
@@ -210,6 +206,7 @@ record FinalReadStage(
       throws IOException, InterruptedException {
     progress.phase("read again");
     fleet.end();
+    boolean idled = plan.workload().hasConsumers() && idle(timeout);
     recovery.restartBrokers(!plan.configuration().forgetsWhenKilled());
     facts.recovered(recovery.await(timeout));
     if (facts.unrecovered().isEmpty()) {
@@ -217,7 +214,7 @@ record FinalReadStage(
       searchFiles(goneAfterRestart());
     }
     if (facts.unrecovered().isEmpty()) {
-      inspect(Part.IDLE_STATE);
+      inspect(idled ? Set.of(Part.IDLE_STATE, Part.PROGRESS) : Set.of(Part.IDLE_STATE));
     }
     facts.unrecoveredSince("This showed when all brokers were restarted after the final read.");
   }
@@ -229,8 +226,37 @@ record FinalReadStage(
             .flatMap(defect -> defect.signatures().runs().stream())
             .anyMatch(signature -> signature.anomalies().contains(AnomalyKind.GONE_AFTER_RESTART));
     return mayHide
-        ? MissingMessages.afterRestart(facts.history(startMillis).only(_ -> true)).values()
+        ? MissingMessages.afterRestart(facts.history(clock.startMillis()).only(_ -> true)).values()
         : Set.of();
+  }
+
+  /**
+   * Lets the brokers store and copy their progress, and records it. Returns false if that takes too
+   * long.
+   */
+  private boolean idle(Duration timeout) throws IOException, InterruptedException {
+    Duration longest =
+        Collections.max(List.of(timeout, SECOND_WAIT)).multipliedBy(FinalRead.MAX_TIMEOUTS);
+    if (timeToStore().compareTo(longest) > 0) {
+      facts.addInconclusive(
+          InconclusiveReason.Kind.TOO_SHORT,
+          "The brokers need %d s to store their progress. To test that, give a longer --recovery."
+              .formatted(timeToStore().toSeconds()));
+      return false;
+    }
+    progress.detail("waiting for the brokers to store their progress");
+    inspect(Set.of(Part.LAST_COMMIT));
+    clock.sleep(timeToStore());
+    // A slave that can never take over copies offsets only once a minute, and is not waited for.
+    inspect(Set.of(plan.spec().topology().elects() ? Part.COPIED_PROGRESS : Part.MASTER_PROGRESS));
+    return true;
+  }
+
+  private Duration timeToStore() {
+    return plan.spec().members(NodeKind.BROKER).stream()
+        .map(broker -> plan.traits().timeToStoreProgress(plan.spec().properties(broker)))
+        .max(Duration::compareTo)
+        .orElseThrow();
   }
 
   /** Searches the brokers' files for missing messages, as evidence beside the final read. */
@@ -277,7 +303,10 @@ record FinalReadStage(
     try {
       facts.toRead(nodes.stream().map(ServingNode::node).toList());
       if (!dead && plan.workload().hasConsumers()) {
-        fleet.awaitHeld(layout, facts.history(startMillis).events());
+        fleet.awaitHeld(
+            layout,
+            facts.history(clock.startMillis()).events(),
+            plan.request().faults().recovery());
       }
       return onEveryReplica(() -> fleet.finalRead(plan.program(), layout, nodes, timeout));
     } catch (IOException ours) {

@@ -1,6 +1,7 @@
 package org.ordeal.runner.run;
 
 import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toSet;
 import static org.ordeal.history.FaultTraits.Trait.CUTS_NETWORK;
 import static org.ordeal.history.FaultTraits.Trait.ENDS_PROCESS;
@@ -9,18 +10,21 @@ import static org.ordeal.history.FaultTraits.Trait.SILENCES;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.faults.PlannedNode;
+import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
+import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultTraits;
 import org.ordeal.history.LossCause;
 import org.ordeal.history.NodeKind;
 import org.ordeal.history.Note.NoteKind;
-import org.ordeal.history.Results;
 import org.ordeal.history.Schedule;
+import org.ordeal.history.Verdict;
 import org.ordeal.model.configuration.SystemTraits.Behaviour;
 import org.ordeal.model.configuration.SystemTraits.Lineage;
 import org.ordeal.model.configuration.Topology;
@@ -37,7 +41,8 @@ import org.ordeal.runner.plan.RunPlan;
 import org.ordeal.runner.plan.Timetable;
 import org.ordeal.runner.program.RunningProgram;
 import org.ordeal.runner.run.Recovery.RecoveryResult;
-import org.ordeal.verdict.Rounds;
+import org.ordeal.verdict.evidence.FaultText;
+import org.ordeal.verdict.guarantee.RuledCheck;
 import org.ordeal.workloads.control.Reply.LoadProgress;
 import org.ordeal.workloads.recorder.HistoryMerge;
 
@@ -84,7 +89,6 @@ record RoundLoop(
           AnomalyKind.OFFSET_GAP,
           AnomalyKind.DIVERGENCE,
           AnomalyKind.UNEXPECTED,
-          AnomalyKind.SKIPPED_BY_TAG,
           AnomalyKind.DUPLICATE);
 
   /** Runs rounds until all are done, or the cluster is unfit for another. */
@@ -312,30 +316,40 @@ record RoundLoop(
 
   /** Says the verdict of a round, and returns why the cluster is unfit for another, if it is. */
   private @Nullable String judge(int round, FinalReadStage reader) throws IOException {
-    Optional<Results> judged = reader.judgeLastRound();
+    Optional<RuledCheck> judged = reader.judgeLastRound();
     boolean damaged = judged.filter(RoundLoop::leavesDamage).isPresent();
     progress.proved(
         "%d/%d %s"
             .formatted(
                 round + 1,
                 rounds(),
-                judged.map(RoundLoop::describe).orElse("recovered; its verdict comes at the end")));
+                judged
+                    .map(read -> describe(round, read))
+                    .orElse("recovered; its verdict comes at the end")));
     return damaged ? "the brokers' stores are damaged" : null;
   }
 
-  private static String describe(Results round) {
-    long missing = round.messages().lost() + round.messages().unreadable();
-    return "%s%s: %s"
+  private String describe(int round, RuledCheck read) {
+    long missing =
+        read.found().count(AnomalyKind.LOST) + read.found().count(AnomalyKind.UNREADABLE);
+    List<FaultRecord> faults = facts.evidence().rounds().get(round).of(nemesis.records());
+    Verdict verdict =
+        Verdict.of(
+            read.fails(),
+            !read.undecided().isEmpty() || !faults.stream().allMatch(FaultRecord::tookEffect));
+    return "%s%s: %s %s"
         .formatted(
-            round.verdict().label(),
+            verdict.label(),
             missing == 0 ? "" : " (%d missing, not yet confirmed)".formatted(missing),
-            Rounds.message(round));
+            faults.stream().map(FaultText::message).collect(joining(" ")),
+            read.found().found().stream()
+                .map(Anomaly::summary)
+                .findFirst()
+                .orElse("Every replica serves what was acknowledged."));
   }
 
-  private static boolean leavesDamage(Results round) {
-    return round.messages().partlyServed() + round.messages().undecided() > 0
-        || round.checks().values().stream()
-            .anyMatch(check -> LASTING.stream().anyMatch(kind -> check.count(kind) > 0));
+  private static boolean leavesDamage(RuledCheck read) {
+    return !Collections.disjoint(LASTING, read.found().violations());
   }
 
   /**

@@ -372,8 +372,7 @@ public final class Run {
     nemesis.prepare();
     Recovery recovery = new Recovery(cluster, fleet, journal, progress);
     FinalReadStage reader =
-        new FinalReadStage(
-            plan, context, progress, facts, clock.startMillis(), run, cluster, fleet, layout);
+        new FinalReadStage(plan, context, progress, facts, clock, run, cluster, fleet, layout);
 
     try (LogWatch logs = nemesis.logs(cluster);
         var _ = new LagWatch(cluster, journal, logs).start(clock, plan.workload().holdsMessages());

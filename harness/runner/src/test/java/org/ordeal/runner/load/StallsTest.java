@@ -85,17 +85,11 @@ class StallsTest {
     assertThat(ok("poll", DELAYED + "-g0-" + queue, List.of(List.of(1L, delivered)))).isEmpty();
   }
 
-  @ParameterizedTest
-  @CsvSource({"20, 1", "30, 1", "12, 2"})
-  void shouldSeeProgressOnlyWhileLatenessShrinks(int secondsLate, int steps) {
-    for (int late : List.of(20, secondsLate)) {
-      String value = "1234ms-" + seconds;
-      ok("send", DELAYED, value);
-      seconds += late;
-      got("poll", value);
-    }
-    // Each step counts for the feature and for its reader.
-    assertThat(new Stalls(history.iterator(), List.of()).progress()).isEqualTo(2 * steps);
+  @Test
+  void shouldNotWaitForPunctuality() {
+    ok("send", DELAYED, "1234ms-a");
+    seconds += 40;
+    assertThat(got("poll", "1234ms-a")).isEmpty();
   }
 
   @Test

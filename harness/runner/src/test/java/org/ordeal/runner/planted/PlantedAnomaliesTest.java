@@ -17,12 +17,15 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.HistoryCheck;
 import org.ordeal.checks.HistoryChecks;
+import org.ordeal.checks.explanation.FaultTimeline;
+import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.SampleFaults;
 import org.ordeal.history.Verdict;
+import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.run.AuditInfo;
 import org.ordeal.model.run.Guarantee;
@@ -31,9 +34,8 @@ import org.ordeal.model.run.RunInfo.Criteria;
 import org.ordeal.model.run.RunInfo.Origin;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.runner.planted.Plants.Plant;
-import org.ordeal.verdict.Judgement;
-import org.ordeal.verdict.WorkloadChecks;
-import org.ordeal.verdict.evidence.Causes;
+import org.ordeal.verdict.guarantee.RuledCheck;
+import org.ordeal.verdict.guarantee.Ruling.RulingKind;
 import org.ordeal.verdict.guarantee.Waivers;
 import org.ordeal.workloads.Workload;
 import org.ordeal.workloads.Workloads;
@@ -97,8 +99,8 @@ class PlantedAnomaliesTest {
   }
 
   private static CheckResult check(String name, SimulatedCluster cluster) throws IOException {
-    return WorkloadChecks.run(
-        Objects.requireNonNull(CHECKS.get(name), name), cluster.history(), CheckBudget.standard());
+    return Objects.requireNonNull(CHECKS.get(name), name)
+        .check(cluster.history(), CheckBudget.standard());
   }
 
   @ParameterizedTest
@@ -110,9 +112,10 @@ class PlantedAnomaliesTest {
       SimulatedCluster cluster = SimulatedLoad.of(workload, seed, _ -> {});
       for (String name : checks) {
         CheckResult result = check(name, cluster);
-        assertThat(result.verdict())
+        // The simulation loses its newest offsets as Apache does, which only the judge may waive.
+        assertThat(result.verdict() == Verdict.FAIL ? result.found() : List.<Anomaly>of())
             .as("%s, seed %d: %s", name, seed, result.reason())
-            .isNotEqualTo(Verdict.FAIL);
+            .allMatch(one -> one.details().observed() == AnomalyDetails.ObservedState.UNSTORED);
         undecided += result.verdict() == Verdict.UNKNOWN ? 1 : 0;
       }
     }
@@ -140,10 +143,9 @@ class PlantedAnomaliesTest {
     for (long seed = 0; seed < HISTORIES_PER_PLANT; seed++) {
       CheckResult result =
           check(plant.check(), SimulatedLoad.of(plant.workload(), seed, plant.anomaly()));
-      Judgement judgement = judge(result.only(Set.of(plant.kind())));
-      assertThat(judgement.verdict())
-          .as("seed %d: %s", seed, judgement.reason())
-          .isEqualTo(Verdict.FAIL);
+      assertThat(judge(result).only(RulingKind.VIOLATED).violations())
+          .as("seed %d", seed)
+          .contains(plant.kind());
     }
   }
 
@@ -158,7 +160,7 @@ class PlantedAnomaliesTest {
           Criteria.of(new Guarantee(false, "It may lose messages."), List.of()),
           new AuditInfo("c", List.of(), "t", "g", Map.of(), null, null));
 
-  private static Judgement judge(CheckResult result) {
+  private static RuledCheck judge(CheckResult result) {
     FaultRecord powerLoss =
         new FaultRecord(
             "power-loss",
@@ -170,12 +172,8 @@ class PlantedAnomaliesTest {
             1L,
             true,
             List.of());
-    return Judgement.of(
-        Waivers.of(MAY_LOSE, List.of(powerLoss)),
-        Map.of(result.check(), result),
-        List.of(),
-        Causes.withoutHistory(MAY_LOSE),
-        List.of());
+    return RuledCheck.of(
+        result, new Waivers(MAY_LOSE, List.of(powerLoss), new FaultTimeline())::rule);
   }
 
   @Test

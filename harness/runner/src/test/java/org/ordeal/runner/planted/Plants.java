@@ -274,8 +274,20 @@ final class Plants {
               cluster.sent(QUEUE, end, "x.0");
               log.add("x.0");
             }),
-        pops(AnomalyKind.REDELIVERED, QUEUE, true, 2),
-        pops(AnomalyKind.REDELIVERED, QUEUE, false, 2),
+        inQueue(
+            "orderly",
+            "ordered-delivery",
+            AnomalyKind.SKIPPED,
+            (cluster, log, end) -> {
+              cluster.sent(QUEUE, end, "x.0");
+              cluster.sent(QUEUE, end + 1, "x.1");
+              log.addAll(List.of("x.0", "x.1"));
+              cluster.done(
+                  DeliveryOperations.CONSUME,
+                  QUEUE,
+                  List.of(end + 1, "x.1"),
+                  List.of(end + 1, "x.1"));
+            }),
         pops(AnomalyKind.NEVER_DELIVERED, UNPOPPED, false, 1),
         pops(AnomalyKind.NEVER_DELIVERED, UNPOPPED, false, 0),
         inQueue(
@@ -392,7 +404,6 @@ final class Plants {
                     SimulatedPops.HIDDEN_MILLIS,
                     List.of(List.of(end, "x.0")))),
         delay(AnomalyKind.EARLY_DELIVERY, 500),
-        delay(AnomalyKind.LATE_DELIVERY, 20_000),
         inQueue(
             "delay",
             "delay",

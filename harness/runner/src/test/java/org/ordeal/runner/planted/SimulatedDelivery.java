@@ -251,6 +251,9 @@ final class SimulatedDelivery {
               _ -> then.run());
         });
     load.follow(15, 4_000);
-    return () -> cluster.pass(30_000);
+    return () -> {
+      cluster.pass(30_000);
+      settle();
+    };
   }
 }

@@ -69,7 +69,6 @@ final class FakeCheck implements HistoryCheck {
     }
     List<Anomaly> anomalies =
         missing.values().stream()
-            .limit(3)
             .map(
                 o ->
                     new Anomaly(
@@ -101,14 +100,13 @@ final class FakeCheck implements HistoryCheck {
                 acknowledged,
                 "lost",
                 (long) missing.size()),
-            anomalies,
+            anomalies.stream().limit(3).toList(),
             Map.of(),
             missing.isEmpty() ? List.of() : List.of(why),
-            List.of(),
             null,
             Map.of(),
             null,
-            anomalies)
+            anomalies.stream().map(one -> one.explainedBy(why)).toList())
         .withStatuses(
             new ObligationLog(
                 send ->

@@ -223,5 +223,5 @@ final class FakeFleet implements Fleet {
   }
 
   @Override
-  public void awaitHeld(Layout layout, Iterable<Operation> events) {}
+  public void awaitHeld(Layout layout, Iterable<Operation> events, Duration timeout) {}
 }

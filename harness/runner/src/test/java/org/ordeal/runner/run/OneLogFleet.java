@@ -215,5 +215,5 @@ final class OneLogFleet implements Fleet {
   }
 
   @Override
-  public void awaitHeld(Layout layout, Iterable<Operation> events) {}
+  public void awaitHeld(Layout layout, Iterable<Operation> events, Duration timeout) {}
 }

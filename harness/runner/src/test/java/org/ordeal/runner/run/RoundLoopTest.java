@@ -268,7 +268,7 @@ class RoundLoopTest {
     harm.put(1, log -> log.comesBack = false);
     RunOutcome run = run("kill", "kill", "kill");
 
-    assertThat(verdicts(run)).containsExactly(PASS, FAIL);
+    assertThat(verdicts(run)).as(rounds(run).getFirst().reason()).containsExactly(PASS, FAIL);
     assertThat(run.results().faults()).hasSize(2);
     assertThat(run.results().notes()).anyMatch(note -> note.kind() == NoteKind.SERIES_ENDED);
   }

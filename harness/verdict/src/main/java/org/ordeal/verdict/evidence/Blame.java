@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.delivery.BatchCheck;
 import org.ordeal.checks.explanation.Disruption;
 import org.ordeal.checks.explanation.FaultTimeline;
+import org.ordeal.checks.explanation.RoundReads;
 import org.ordeal.checks.explanation.TimeSpans;
 import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
@@ -59,6 +60,10 @@ final class Blame {
   /** Anomalies of a message that is in no queue. */
   static final Set<AnomalyKind> MISSING = EnumSet.of(AnomalyKind.LOST, AnomalyKind.UNREADABLE);
 
+  /** Anomalies that the reads after the rounds date. */
+  private static final Set<AnomalyKind> OF_LOGS =
+      EnumSet.of(AnomalyKind.LOST, AnomalyKind.UNREADABLE, AnomalyKind.DIVERGENCE);
+
   /** Anomalies that only a final read shows, whichever operations prove them. */
   private static final Set<AnomalyKind> SHOWN_BY_FINAL_READ =
       EnumSet.of(
@@ -70,6 +75,7 @@ final class Blame {
           AnomalyKind.DIVERGENCE,
           AnomalyKind.SKIPPED_BY_TAG,
           AnomalyKind.NEVER_DELIVERED,
+          AnomalyKind.SKIPPED,
           AnomalyKind.COMMITTED_MISSING,
           AnomalyKind.NEVER_ASKED);
 
@@ -78,7 +84,6 @@ final class Blame {
       EnumSet.of(
           AnomalyKind.NOT_SERVING,
           AnomalyKind.UNSERVED_READS,
-          AnomalyKind.LATE_DELIVERY,
           AnomalyKind.ORDER_VIOLATION,
           AnomalyKind.DOUBLE_OWNERSHIP,
           AnomalyKind.OTHER);
@@ -88,6 +93,7 @@ final class Blame {
   private final List<FaultProof> proofs;
   private final Map<String, String> groups;
   private final TimeSpans unrecovered;
+  private final int finalReadAt;
 
   /** By the value with which a message was sent: a damaged copy that was read. */
   private final Map<String, IndexedMessage> damaged = new HashMap<>();
@@ -109,6 +115,7 @@ final class Blame {
     this.history = history;
     this.faults = faults;
     this.proofs = proofs;
+    finalReadAt = history.finalReads().mapToInt(Op::completedAt).max().orElse(-1);
     unrecovered = FaultTimeline.of(history).during(Disruption.UNRECOVERED);
     groups = FaultTimeline.of(history).roles().groups();
     history.messages().stream()
@@ -142,48 +149,79 @@ final class Blame {
     if (send != null) {
       boolean ofStored = kind == AnomalyKind.UNEXPECTED || kind == AnomalyKind.NOT_FOUND_BY_KEY;
       from = undated || ofStored ? storedNanos(send) : from;
-      MessageType type = MessageType.of(send.key());
-      facts.put(
-          Aspect.MESSAGE_KIND,
-          BatchCheck.isBatched(send.message()) ? "batch" : Labeled.spelling(type.name()));
-      facts.put(Aspect.QUEUE, send.key());
-      facts.computeIfAbsent(Aspect.NODE, _ -> send.completion().node());
-      IndexedMessage copy = damaged.get(send.message().value());
-      if (copy != null) {
-        to = history.sightings(copy).mapToLong(Sighting::endNanos).reduce(to, Math::min);
-        // The digest of a body, in parentheses, differs from message to message.
-        facts.put(
-            Aspect.DAMAGE,
-            String.join(" and ", AnomalyDetails.of(copy.value()).damagedParts())
-                .replaceAll(" \\(.*?\\)", ""));
+      to = Math.min(to, describe(send, facts));
+      // Such a message was out of reach when it was acknowledged, whichever faults came later.
+      if (kind == AnomalyKind.UNREADABLE && isShadowed(send)) {
+        to = from;
+        facts.put(Aspect.LOG_PART, LogPart.SHADOWED.label());
       }
     }
-    // Such a message was out of reach when it was acknowledged, whichever faults came later.
-    if (kind == AnomalyKind.UNREADABLE && send != null && isShadowed(send)) {
-      to = from;
-      facts.put(Aspect.LOG_PART, LogPart.SHADOWED.label());
-    }
-    // These messages were served after all faults, and went with the closing restart.
-    boolean atRestart =
-        kind == AnomalyKind.GONE_AFTER_RESTART
-            || (anomaly.details().observed() == ObservedState.SHORT_QUEUE
-                && anomaly.operations().stream()
-                    .anyMatch(read -> read.f().equals(LogOperations.ROUND_READ_END)));
-    FaultRecord fault = atRestart ? null : fault(anomaly, from, to);
-    if (anomaly.details().stage() == DeliveryStage.RETRY && fault != null) {
-      // A retry exists from the last delivery on, and is due soon: the next faults come first.
-      long delivered = anomaly.shownNanos();
-      FaultRecord next =
-          fault(anomaly, delivered, unrecovered.endOf(unrecovered.first(delivered, to)));
-      fault = next != null && next.lastNanos() >= delivered ? next : fault;
-    }
-    if (send != null && send.ok() && !send.held() && (atRestart || MISSING.contains(kind))) {
-      String replica = atRestart ? facts.get(Aspect.NODE) : null;
-      facts.putIfAbsent(
-          Aspect.LOG_PART,
-          part(send, replica, fault == null ? Long.MAX_VALUE : fault.startNanos()).label());
+    FaultRecord fault = isOfRestart(anomaly) ? null : cause(anomaly, from, to);
+    if (send != null && send.ok() && !send.held()) {
+      to = Math.min(to, place(anomaly, send, fault, facts));
     }
     return new Incident(check, anomaly, from, to, Collections.unmodifiableMap(facts), fault);
+  }
+
+  /** Adds the facts of a message, and returns when a damaged copy of it was first read. */
+  private long describe(SendOp send, Map<Aspect, String> facts) {
+    MessageType type = MessageType.of(send.key());
+    facts.put(
+        Aspect.MESSAGE_KIND,
+        BatchCheck.isBatched(send.message()) ? "batch" : Labeled.spelling(type.name()));
+    facts.put(Aspect.QUEUE, send.key());
+    facts.computeIfAbsent(Aspect.NODE, _ -> send.completion().node());
+    IndexedMessage copy = damaged.get(send.message().value());
+    if (copy == null) {
+      return Long.MAX_VALUE;
+    }
+    // The digest of a body, in parentheses, differs from message to message.
+    String parts = String.join(" and ", AnomalyDetails.of(copy.value()).damagedParts());
+    facts.put(Aspect.DAMAGE, parts.replaceAll(" \\(.*?\\)", ""));
+    return history.sightings(copy).mapToLong(Sighting::endNanos).min().orElse(Long.MAX_VALUE);
+  }
+
+  /** Adds the place of a missing message in its log, and returns when a round's read missed it. */
+  private long place(
+      Anomaly anomaly, SendOp send, @Nullable FaultRecord fault, Map<Aspect, String> facts) {
+    if (!isOfRestart(anomaly) && !MISSING.contains(anomaly.kind())) {
+      return Long.MAX_VALUE;
+    }
+    String replica = isOfRestart(anomaly) ? facts.get(Aspect.NODE) : null;
+    long before = fault == null ? Long.MAX_VALUE : fault.startNanos();
+    facts.putIfAbsent(Aspect.LOG_PART, part(send, replica, before).label());
+    return RoundReads.of(history).missedNanos(send.message());
+  }
+
+  /** Returns whether a message was served after all faults, and went with the closing restart. */
+  private static boolean isOfRestart(Anomaly anomaly) {
+    return anomaly.kind() == AnomalyKind.GONE_AFTER_RESTART
+        || anomaly.details().observed() == ObservedState.IDLE_PROGRESS
+        || (anomaly.details().observed() == ObservedState.SHORT_QUEUE
+            && anomaly.operations().stream()
+                .anyMatch(read -> read.f().equals(LogOperations.ROUND_READ_END)));
+  }
+
+  /** A retry exists from the last delivery on, and is due soon: the next faults come first. */
+  private @Nullable FaultRecord cause(Anomaly anomaly, long from, long to) {
+    FaultRecord fault = fault(anomaly, from, to);
+    if (anomaly.details().stage() != DeliveryStage.RETRY || fault == null) {
+      return fault;
+    }
+    long delivered = anomaly.shownNanos();
+    FaultRecord next =
+        fault(anomaly, delivered, unrecovered.endOf(unrecovered.first(delivered, to)));
+    return next != null && next.lastNanos() >= delivered ? next : fault;
+  }
+
+  /** Returns whether the reads after the rounds leave it possible that a fault harmed a log. */
+  private boolean isInTime(FaultRecord fault, Anomaly anomaly) {
+    SendOp send = OF_LOGS.contains(anomaly.kind()) ? send(anomaly) : null;
+    RoundReads reads = RoundReads.of(history);
+    return send == null
+        || send.held()
+        || (reads.presentNanos(send) <= fault.startNanos()
+            && fault.startNanos() <= reads.missedNanos(send.message()));
   }
 
   /** Returns whether a message was never read, and an older one has its offset in the end. */
@@ -227,7 +265,7 @@ final class Blame {
     Predicate<Sighting> keeps =
         replica == null
             ? Sighting::isFinal
-            : seen -> seen.path() == ReadPath.ROUND_READ && seen.node().equals(replica);
+            : seen -> seen.invokedAt() > finalReadAt && seen.node().equals(replica);
     IntSummaryStatistics left =
         kept.computeIfAbsent(
             Arrays.asList(group, replica, beforeNanos),
@@ -262,6 +300,7 @@ final class Blame {
                     record(proof).acted()
                         && record(proof).startNanos() <= to
                         && reaches(proof, anomaly))
+            .filter(proof -> isInTime(record(proof), anomaly))
             .toList();
     List<FaultRecord> records = possible.stream().map(this::record).toList();
     List<FaultRecord> explaining =

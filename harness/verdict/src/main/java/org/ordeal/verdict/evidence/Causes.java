@@ -9,7 +9,6 @@ import static java.util.stream.Collectors.toSet;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashSet;
@@ -23,11 +22,9 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
-import org.ordeal.history.Explanation;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.Incident;
 import org.ordeal.history.Incident.Aspect;
@@ -38,8 +35,6 @@ import org.ordeal.history.Results.Failure;
 import org.ordeal.history.Results.FailureEvidence;
 import org.ordeal.history.text.Plurals;
 import org.ordeal.history.typed.History;
-import org.ordeal.model.run.RunEvidence;
-import org.ordeal.model.run.RunInfo;
 import org.ordeal.verdict.evidence.Accounts.Violation;
 import org.ordeal.verdict.findings.Recognizer;
 
@@ -68,20 +63,6 @@ public final class Causes {
     this.run = run;
     this.blame = new Blame(history, run.faults(), run.proofs());
     this.violations = violations;
-  }
-
-  /** Prepares the analysis of a run whose history is not at hand. It names no fault. */
-  public static Causes withoutHistory(RunInfo info) {
-    var nodes = new RunEvidence.Nodes(List.of(), List.of(), List.of());
-    return new Causes(
-        History.of(Collections.emptyIterator()),
-        new Recognizer(info, List.of(), List.of(), List.of(), nodes, new FaultTimeline()),
-        List.of());
-  }
-
-  /** Returns the obligations that did not hold. */
-  public List<Violation> violations() {
-    return violations;
   }
 
   /**
@@ -116,26 +97,25 @@ public final class Causes {
     return List.of(new Failure(message, Map.of(), unrecovered, null, null, null, evidence));
   }
 
-  /**
-   * Returns a failure for each cause; empty where nothing failed.
-   *
-   * @param waived accepts the explanations whose anomalies are to be left out
-   */
-  public List<Failure> of(Collection<CheckResult> failed, Predicate<Explanation> waived) {
+  /** Returns a failure without anomalies, for which some faults answer together. */
+  public static Failure ofFaults(String message, List<FaultRecord> faults) {
+    var starts = faults.stream().filter(FaultRecord::acted).map(FaultRecord::startNanos).toList();
+    var evidence = new FailureEvidence(starts, List.of(), null, List.of(), null);
+    return new Failure(message, Map.of(), List.of(), null, null, null, evidence);
+  }
+
+  /** Returns a failure for each cause; empty where nothing failed. */
+  public List<Failure> of(Collection<CheckResult> failed) {
     Map<AnomalyKind, List<Incident>> found = new EnumMap<>(AnomalyKind.class);
     Map<AnomalyKind, Long> unlisted = new EnumMap<>(AnomalyKind.class);
     List<Failure> unnamed = new ArrayList<>();
     for (CheckResult check : failed) {
-      Set<Explanation> harmless =
-          check.explanations().stream().filter(waived).collect(toCollection(HashSet::new));
+
       for (AnomalyKind kind : check.violations()) {
         List<Anomaly> all = check.found().stream().filter(one -> one.kind() == kind).toList();
-        List<Anomaly> wrong =
-            all.stream().filter(one -> !harmless.contains(one.explanation())).toList();
+
         List<Incident> ofKind = found.computeIfAbsent(kind, _ -> new ArrayList<>());
-        // A kind that fails its check must have a failure, whatever was said of each occurrence.
-        (wrong.isEmpty() ? all : wrong)
-            .forEach(one -> ofKind.add(blame.incident(check.check(), one)));
+        all.forEach(one -> ofKind.add(blame.incident(check.check(), one)));
         unlisted.merge(kind, Math.max(0, check.count(kind) - all.size()), Math::max);
       }
       if (check.violations().isEmpty()) {
@@ -280,6 +260,7 @@ public final class Causes {
             incidents,
             null);
     Map<AnomalyKind, Long> counts = new EnumMap<>(Map.of(kind, count));
+    takeSkips(alike, found, counts);
     Failure.Span acknowledged = null;
     String message;
     if (Blame.MISSING.contains(kind) && blame.send(example.anomaly()) != null) {
@@ -320,6 +301,22 @@ public final class Causes {
         evidence);
   }
 
+  /** Moves the skips at the former offsets of some messages into the counts of their failure. */
+  private static void takeSkips(
+      List<Incident> gone, Map<AnomalyKind, List<Incident>> found, Map<AnomalyKind, Long> counts) {
+    Set<String> messages =
+        gone.stream()
+            .flatMap(one -> Stream.ofNullable(one.anomaly().details().message()))
+            .collect(toSet());
+    Predicate<Incident> follows = one -> messages.contains(one.anomaly().details().otherMessage());
+    List<Incident> skips = found.getOrDefault(AnomalyKind.SKIPPED, List.of());
+    if (gone.getFirst().kind().compareTo(AnomalyKind.SKIPPED) < 0
+        && skips.stream().anyMatch(follows)) {
+      counts.put(AnomalyKind.SKIPPED, count(skips.stream().filter(follows).toList()));
+      skips.removeIf(follows);
+    }
+  }
+
   /** Moves what follows from a loss out of the incidents that were found, and into its counts. */
   private static void takeConsequences(
       List<Incident> loss, Map<AnomalyKind, List<Incident>> found, Map<AnomalyKind, Long> counts) {
@@ -346,7 +343,7 @@ public final class Causes {
           if (!Blame.MISSING.contains(kind)
               && !kind.causes().isEmpty()
               && others.stream().anyMatch(follows)) {
-            counts.put(kind, count(others.stream().filter(follows).toList()));
+            counts.merge(kind, count(others.stream().filter(follows).toList()), Long::sum);
             others.removeIf(follows);
           }
         });

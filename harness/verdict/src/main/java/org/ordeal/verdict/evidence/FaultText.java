@@ -14,7 +14,7 @@ import org.ordeal.history.FaultRecord.Evidence;
 import org.ordeal.verdict.guarantee.Guarantees;
 
 /** Sentences about faults, for people who read a verdict. Times are seconds since the start. */
-final class FaultText {
+public final class FaultText {
 
   private static final String GENERAL = "The fault {fault} hit {nodes} {during}.";
   private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\w+)}");
@@ -22,7 +22,7 @@ final class FaultText {
   private FaultText() {}
 
   /** Returns a sentence that says what a fault did to which nodes, and when. */
-  static String message(FaultRecord fault) {
+  public static String message(FaultRecord fault) {
     return message(fault, fault.nodes());
   }
 

@@ -22,8 +22,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
+import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.checks.Gap;
 import org.ordeal.checks.explanation.Disruption;
 import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.checks.explanation.RoleTimeline;
@@ -35,7 +37,6 @@ import org.ordeal.history.FaultProof.NodeRole;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultTraits.Trait;
 import org.ordeal.history.Incident;
-import org.ordeal.history.InconclusiveReason;
 import org.ordeal.history.LossCause;
 import org.ordeal.history.NodeKind;
 import org.ordeal.history.Obligations;
@@ -112,16 +113,21 @@ public final class Proofs {
   /**
    * Takes the next obligation in order of time. One that is attributed to a fault counts for that
    * fault alone, and a violated one for none until {@link #proven} knows its failure.
+   *
+   * @param heldNanos for the other faults that began before this time, it has held
    */
-  void take(Operation acknowledgement, Count one, @Nullable FaultRecord blamed) {
+  void take(Operation acknowledgement, Count one, @Nullable FaultRecord blamed, long heldNanos) {
     String group = roles.groups().get(String.valueOf(acknowledgement.node()));
     long nanos = acknowledgement.time();
     while (!coming.isEmpty() && coming.element().firstNanos() <= nanos) {
       current.add(coming.remove());
     }
     current.removeIf(exposure -> exposure.fault.lastNanos() < nanos);
-    (blamed == null ? current : exposures)
-        .forEach(exposure -> exposure.take(nanos, group, one, blamed));
+    for (Exposure exposure : blamed == null ? current : exposures) {
+      boolean held =
+          exposure.start < heldNanos && (one.state() != WAIVED || !exposure.fault.equals(blamed));
+      exposure.take(nanos, group, held ? one.satisfied() : one, held ? null : blamed);
+    }
   }
 
   /**
@@ -403,48 +409,51 @@ public final class Proofs {
   }
 
   /**
-   * Returns an inconclusive reason for each fault that proves nothing. A fault that came while the
-   * cluster was still down from another gives no such reason, unless no fault that drops unsynced
-   * data proves anything.
+   * Returns a gap for each fault of a round that proves nothing. A fault that came while the
+   * cluster was still down from another gives no gap, unless no fault that drops unsynced data
+   * proves anything.
    */
-  public List<InconclusiveReason> inconclusiveReasons() {
-    List<Exposure> all = exposures.stream().filter(one -> one.fault.tookEffect()).toList();
+  public List<Gap> gaps(int firstFault, int faults) {
+    List<Exposure> all =
+        exposures.stream()
+            .skip(firstFault)
+            .limit(faults)
+            .filter(one -> one.fault.tookEffect())
+            .toList();
     boolean dropped =
         all.stream().anyMatch(one -> one.fault.traits().dropsUnsynced() && one.lack().isEmpty());
     return all.stream()
         .filter(
             one ->
-                one.faultFreeSince < 0
+                one.start == all.getFirst().start
                     || !one.fault.preconditions(false).isEmpty()
                     || one.satisfiedSince >= minSamples
                     || (one.fault.traits().dropsUnsynced() && !dropped))
         .flatMap(one -> one.lack().map(why -> one.happened() + " " + why).stream())
-        .map(why -> new InconclusiveReason(MISTIMED_FAULT, why))
+        .map(why -> new Gap(MISTIMED_FAULT, why))
         .toList();
   }
 
   /** Returns the faults as they happened, each with the verdict unknown. */
   public List<FaultProof> unjudged() {
-    return proven(List.of(), List.of(), false);
+    return proven(List.of(), List.of(), _ -> false);
   }
 
   /**
-   * Returns what each fault proved. A fault fails only if a failure names it. Beside a failure that
-   * no check has explained, the others prove nothing. Call it once.
+   * Returns what each fault proved. A fault fails only if a failure names it. Call it once.
    *
-   * @param conclusive whether nothing makes the whole run inconclusive
+   * @param conclusive tells whether a fault that began at a time can prove anything
    */
   public List<FaultProof> proven(
-      List<Failure> failures, List<Violation> violations, boolean conclusive) {
-    boolean valid = conclusive && violations.stream().allMatch(Violation::attributed);
+      List<Failure> failures, List<Violation> violations, LongPredicate conclusive) {
     Set<Long> named = new HashSet<>();
     // By the value of a message, or by the index of a witness.
     Map<Object, FaultRecord> blamed = new HashMap<>();
     for (Failure failure : failures) {
       named.addAll(failure.evidence().faultNanos());
-      valid &= !failure.evidence().incidents().isEmpty();
+
       for (Incident one : failure.evidence().incidents()) {
-        valid &= one.fault() != null && one.anomaly().explanation() != null;
+
         blamed.putIfAbsent(one.anomaly().details().message(), one.fault());
         one.anomaly()
             .operations()
@@ -460,12 +469,9 @@ public final class Proofs {
     }
     List<FaultProof> proofs = new ArrayList<>();
     for (Exposure one : exposures) {
-      Verdict verdict =
-          valid && one.fault.tookEffect() && one.lack().isEmpty() ? Verdict.PASS : Verdict.UNKNOWN;
-      if (one.fault.acted() && named.contains(one.start)) {
-        verdict = Verdict.FAIL;
-      }
-      proofs.add(one.proof(proofs.size(), verdict));
+      boolean proves = conclusive.test(one.start) && one.fault.tookEffect() && one.lack().isEmpty();
+      boolean fails = one.fault.acted() && named.contains(one.start);
+      proofs.add(one.proof(proofs.size(), Verdict.of(fails, !proves)));
     }
     return proofs;
   }

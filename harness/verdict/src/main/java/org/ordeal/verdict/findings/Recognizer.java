@@ -10,7 +10,6 @@ import org.ordeal.history.FaultRecord;
 import org.ordeal.history.Incident;
 import org.ordeal.history.Results;
 import org.ordeal.history.Results.Failure;
-import org.ordeal.history.text.Caveat;
 import org.ordeal.model.run.RunEvidence;
 import org.ordeal.model.run.RunInfo;
 import org.ordeal.verdict.findings.Signatures.RunFailure;
@@ -101,7 +100,10 @@ public record Recognizer(
                 signatures(defect)
                     .filter(RunFailure::traceSuffices)
                     .flatMap(one -> one.tracedNodes(this))
-                    .map(node -> Caveat.LOGGED_DEFECT.with(node, defect.title(), defect.id())))
+                    .map(
+                        node ->
+                            "The log of %s shows a known defect: %s (%s)."
+                                .formatted(node, defect.title(), defect.id())))
         .toList();
   }
 

@@ -18,7 +18,6 @@ import java.util.function.LongUnaryOperator;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.explanation.Disruption;
 import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.checks.explanation.TimeSpans;
@@ -78,13 +77,12 @@ public final class Guarantees {
             .toList());
   }
 
-  /** Counts faults as one only if the cluster did not recover between them; null is no history. */
-  static Guarantees under(RunInfo run, List<FaultRecord> faults, @Nullable FaultTimeline history) {
+  /** Counts faults as one only if the cluster did not recover between them. */
+  static Guarantees under(RunInfo run, List<FaultRecord> faults, FaultTimeline history) {
     Guarantees table = under(run, faults);
-    if (history != null) {
-      TimeSpans unrecovered = history.during(Disruption.UNRECOVERED);
-      table.recovery = end -> Math.max(end, unrecovered.endOf(end * 1_000_000) / 1_000_000);
-    }
+
+    TimeSpans unrecovered = history.during(Disruption.UNRECOVERED);
+    table.recovery = end -> Math.max(end, unrecovered.endOf(end * 1_000_000) / 1_000_000);
     return table;
   }
 
@@ -197,11 +195,6 @@ public final class Guarantees {
     return cause == LossCause.UNREPLICATED
         ? guarantee.election() == AckQuorum.Election.ANY
         : !guarantee.outlasts(impact(fault), forgetting(fault));
-  }
-
-  /** Returns whether a fault hits a broker, or a controller that elects the masters. */
-  boolean disturbsBrokers() {
-    return faults.stream().anyMatch(fault -> impact(fault) != FaultImpact.NONE);
   }
 
   /** Returns the effect of a fault on the worst-hit group. */

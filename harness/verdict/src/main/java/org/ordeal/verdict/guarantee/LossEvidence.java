@@ -57,6 +57,10 @@ record LossEvidence(
     if (known.filter(fault -> costly.test(faults.indexOf(fault), candidate.cause())).isEmpty()) {
       return new Ruling(VIOLATED, "");
     }
+    return byCopies(candidate, known.orElseThrow());
+  }
+
+  private Ruling byCopies(Suspect candidate, FaultRecord fault) {
     Copies copies = candidate.copies();
     String successor = candidate.cause() == LossCause.UNREPLICATED ? copies.leader() : null;
     String when =
@@ -77,8 +81,8 @@ record LossEvidence(
     if (copies.assumed()
         && !audit
         && candidate.cause() == LossCause.UNSYNCED
-        && known.orElseThrow().traits().dropsUnsynced()) {
-      return byDisk(known.orElseThrow(), String.valueOf(copies.leader()), when);
+        && fault.traits().dropsUnsynced()) {
+      return byDisk(fault, String.valueOf(copies.leader()), when);
     }
     return new Ruling(
         WAIVED,

@@ -7,8 +7,7 @@
  * more. Such a cell serves as a positive control: a harness that never sees a loss there proves
  * nothing elsewhere.
  *
- * <p>{@link org.ordeal.verdict.Judgement} turns what the checks found, the guarantee and the
- * strength of the run into the one verdict.
+ * <p>{@link org.ordeal.verdict.Assessment} turns the violations and the gaps into the one verdict.
  */
 @NullMarked
 package org.ordeal.verdict.guarantee;

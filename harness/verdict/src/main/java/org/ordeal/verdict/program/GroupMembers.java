@@ -79,6 +79,10 @@ final class GroupMembers {
         }
       }
     }
+    findReaders(sinceNanos);
+  }
+
+  private void findReaders(long sinceNanos) {
     for (Presence one : present.values()) {
       for (String topic : one.said.filters().keySet()) {
         TopicReader reader =

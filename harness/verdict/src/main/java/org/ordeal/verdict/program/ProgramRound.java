@@ -28,7 +28,7 @@ import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.delivery.GroupsCheck;
 import org.ordeal.checks.delivery.GroupsCheck.GroupCounts;
 import org.ordeal.checks.delivery.LedgerCheck;
-import org.ordeal.checks.explanation.AnomalyJudge;
+import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.LogOperations;
@@ -61,12 +61,6 @@ import org.ordeal.verdict.program.WireMessages.WireDelivery;
 public final class ProgramRound {
   /** A send is exposed to a fault that begins within this time. */
   private static final long EXPOSED_NANOS = 2 * SECOND;
-
-  /**
-   * Delivery is at least once and has no deadline: a program's repeats are counted, and fail
-   * nothing.
-   */
-  private static final AnomalyJudge AT_LEAST_ONCE = _ -> true;
 
   /**
    * A fault. The program must have sent while it lasted, and been acknowledged after {@code
@@ -293,25 +287,22 @@ public final class ProgramRound {
     }
   }
 
-  /**
-   * Rules on one kind of missing message. Nothing is missing for certain if something went unseen.
-   */
-  private Verdict rule(CheckResult check, AnomalyKind kind) {
-    if (check.count(kind) == 0) {
+  /** Rules on missing messages. Nothing is missing for certain if something went unseen. */
+  private Verdict rule(CheckResult check) {
+    if (check.found().isEmpty()) {
       return Verdict.PASS;
     }
     return complete && (reading.settled() || !awaits)
-        ? judge.apply(check.only(Set.of(kind)).withInconclusive(null))
+        ? judge.apply(check.withInconclusive(null))
         : Verdict.UNKNOWN;
   }
 
-  private static String describe(Verdict ruled, CheckResult check, AnomalyKind kind) {
+  private static String describe(Verdict ruled, CheckResult check) {
     return switch (ruled) {
       case PASS -> ", as these settings permit";
       case UNKNOWN -> ", as far as is known";
       case FAIL ->
           check.anomalies().stream()
-              .filter(one -> one.kind() == kind)
               .limit(1)
               .map(one -> ", such as " + one.details().message())
               .collect(joining());
@@ -325,12 +316,12 @@ public final class ProgramRound {
       CheckResult ledger,
       List<FaultSpan> faults) {
     long lost = ledger.count(AnomalyKind.LOST);
-    Verdict verdict = rule(ledger, AnomalyKind.LOST);
+    Verdict verdict = rule(ledger);
     List<String> lines = new ArrayList<>();
     lines.add(
         lost > 0
             ? "%d of %d acknowledged messages lost%s"
-                .formatted(lost, ledger.operations(), describe(verdict, ledger, AnomalyKind.LOST))
+                .formatted(lost, ledger.operations(), describe(verdict, ledger))
             : ledger.operations() == 0
                 ? "not tested: no message was acknowledged and due"
                 : "none of %d acknowledged messages lost".formatted(ledger.operations()));
@@ -339,56 +330,20 @@ public final class ProgramRound {
     }
     GroupCounts counts = new GroupCounts(0, 0, 0);
     String name = reader == null ? "" : reader.name();
-    boolean endToEnd = messages.opened.endToEnd();
     if (reader != null) {
       History history = deliveries(reader, sent);
       counts =
           new GroupCounts(
               0, count(history, 0).missed(), count(history, previous.cutoffNanos()).repeated());
-      CheckResult check = new GroupsCheck().check(history, CheckBudget.standard(), AT_LEAST_ONCE);
-      Verdict ruled = rule(check, AnomalyKind.NEVER_DELIVERED);
-      // A loss of data can take a retry. It cannot explain a stored message that never came at all.
-      Set<String> came =
-          sent.stream()
-              .filter(one -> !one.to(name).isEmpty())
-              .map(one -> one.value)
-              .collect(toSet());
-      if (ruled == Verdict.PASS
-          && check.found().stream()
-              .anyMatch(
-                  one ->
-                      one.kind() == AnomalyKind.NEVER_DELIVERED
-                          && !came.contains(one.details().message()))) {
-        ruled = Verdict.FAIL;
-      }
-      if (counts.missed() > check.count(AnomalyKind.NEVER_DELIVERED)
-          && sent.stream()
-              .allMatch(
-                  one ->
-                      !one.acknowledged()
-                          || one.dueNanos > reading.cutoffNanos()
-                          || stored.containsKey(one))) {
-        unknown.add(
-            "%s skipped reused offsets of %s, and no judged loss explains them."
-                .formatted(name, topic));
-        ruled = ruled.and(Verdict.UNKNOWN);
-      }
-      if (ruled == Verdict.PASS && behind.contains(name)) {
-        unknown.add(
-            "%s was not seen to consume every queue of %s again after the loss."
-                .formatted(name, topic));
-        ruled = Verdict.UNKNOWN;
-      }
-      boolean ownFault =
-          mistakes.values().stream()
-              .anyMatch(
-                  one ->
-                      one.kind().fails() && List.of(name, reader.group()).contains(one.subject()));
+      CheckResult check = new GroupsCheck().judge(history, CheckBudget.standard());
+      check = check.withFound(check.found().stream().filter(ProgramRound::isMiss).toList());
+      Verdict ruled = ruleOnMisses(reader, sent, check, counts.missed());
       // What a group skips at reused offsets follows from a loss, and has no ruling of its own.
       String why =
-          ruled == Verdict.PASS && (ownFault || verdict != Verdict.PASS)
+          ruled == Verdict.PASS && (isAtFault(reader) || verdict != Verdict.PASS)
               ? ""
-              : describe(ruled, check, AnomalyKind.NEVER_DELIVERED);
+              : describe(ruled, check);
+      boolean endToEnd = messages.opened.endToEnd();
       add(
           lines,
           counts.missed(),
@@ -409,6 +364,54 @@ public final class ProgramRound {
       verdict = verdict.and(ruled);
     }
 
+    describeRest(topic, name, sent, lines);
+    return new MessageFlow(
+        title(topic, reader, sent),
+        name,
+        verdict,
+        ledger.operations(),
+        lost,
+        counts.missed(),
+        counts.repeated(),
+        lines);
+  }
+
+  private static boolean isMiss(Anomaly one) {
+    return one.kind() == AnomalyKind.NEVER_DELIVERED
+        || (one.kind() == AnomalyKind.SKIPPED && one.details().otherMessage() == null);
+  }
+
+  private boolean isAtFault(TopicReader reader) {
+    return mistakes.values().stream()
+        .anyMatch(
+            one ->
+                one.kind().fails()
+                    && List.of(reader.name(), reader.group()).contains(one.subject()));
+  }
+
+  private Verdict ruleOnMisses(
+      TopicReader reader, List<ProgramMessage> sent, CheckResult check, long missed) {
+    Verdict ruled = rule(check);
+    if (missed > check.found().size()
+        && sent.stream()
+            .filter(one -> one.acknowledged() && one.dueNanos <= reading.cutoffNanos())
+            .allMatch(stored::containsKey)) {
+      unknown.add(
+          "%s skipped reused offsets of %s, and no judged loss explains them."
+              .formatted(reader.name(), reader.topic()));
+      return ruled.and(Verdict.UNKNOWN);
+    }
+    if (ruled == Verdict.PASS && behind.contains(reader.name())) {
+      unknown.add(
+          "%s was not seen to consume every queue of %s again after the loss."
+              .formatted(reader.name(), reader.topic()));
+      return Verdict.UNKNOWN;
+    }
+    return ruled;
+  }
+
+  private void describeRest(
+      String topic, String name, List<ProgramMessage> sent, List<String> lines) {
     Predicate<ProgramMessage> dead = one -> one.dueNanos != NEVER && one.dueFor(name) == NEVER;
     add(
         lines,
@@ -430,15 +433,6 @@ public final class ProgramRound {
             .count(),
         n -> n + " not acknowledged, not stored and not sent again");
     add(lines, outageSeconds(sent), n -> "no send was acknowledged for " + n + " s");
-    return new MessageFlow(
-        title(topic, reader, sent),
-        name,
-        verdict,
-        ledger.operations(),
-        lost,
-        counts.missed(),
-        counts.repeated(),
-        lines);
   }
 
   /** A message that a broker still holds back may be lost, and no later round may come to tell. */
@@ -465,8 +459,7 @@ public final class ProgramRound {
 
   private static GroupCounts count(History history, long afterNanos) {
     return Objects.requireNonNull(
-        GroupsCheck.count(history, AT_LEAST_ONCE, nanos -> nanos > afterNanos)
-            .get(WireHistory.READER));
+        GroupsCheck.count(history, nanos -> nanos > afterNanos).get(WireHistory.READER));
   }
 
   private static void add(List<String> lines, long count, LongFunction<String> text) {
@@ -530,23 +523,8 @@ public final class ProgramRound {
           "Members of the broadcast group %s cannot be told apart: give each its own instance name."
               .formatted(reader.group()));
     }
-    // The filter in a pull replaces that of the heartbeat.
-    boolean inPulls = said.stream().anyMatch(one -> one.clientId().isEmpty());
-    Set<String> filters =
-        said.stream()
-            .filter(one -> one.clientId().isEmpty() == inPulls)
-            .map(one -> one.filters().getOrDefault(reader.topic(), "*"))
-            .collect(toSet());
-    List<WireDelivery> got = sent.stream().flatMap(one -> one.to(name).stream()).toList();
-    long finished = got.stream().filter(one -> one.finished).count();
-    if (finished == 0 && !got.isEmpty() && messages.opened.endToEnd()) {
-      complete = false;
-      unknown.add(
-          "No line that --processed matches names the key, the id or the body of a message of %s."
-              .formatted(name));
-    } else if (2 * got.stream().filter(one -> one.committedEarly).count() > finished) {
-      name(Mistake.EARLY_COMMIT.of(name));
-    }
+    Set<String> filters = filters(said, reader.topic());
+    checkProcessing(name, sent);
     WireHistory history = new WireHistory(nemesis);
     Map<String, LongSummaryStatistics> reached =
         new HashMap<>(); // by queue: offsets that came, of stored messages
@@ -558,7 +536,7 @@ public final class ProgramRound {
                         reached
                             .computeIfAbsent(copy.queue(), _ -> new LongSummaryStatistics())
                             .accept(copy.offset())));
-    boolean tested = false;
+
     Set<String> repeatedKeys =
         sent.stream()
             .filter(
@@ -590,20 +568,22 @@ public final class ProgramRound {
         history.consume(one, name);
         history.read(LogOperations.FINAL_READ, one, copy, reading.endNanos());
       }
-      tested |= done && one.send.nanos() > lastFaultNanos;
     }
-    if (!tested
-        && sent.stream()
-            .anyMatch(
-                one ->
-                    one.acknowledged()
-                        && one.send.nanos() > lastFaultNanos
-                        && isInRound(one.dueNanos))) {
+    if (!wasTested(name, sent)) {
       unknown.add(
           "%s finished no message that was sent to %s after the fault. Its filter is %s."
               .formatted(name, reader.topic(), filters));
     }
     return history.end(reader.topic(), reading.endNanos());
+  }
+
+  /** The filter in a pull replaces that of the heartbeat. */
+  private static Set<String> filters(List<MemberSeen> said, String topic) {
+    boolean inPulls = said.stream().anyMatch(one -> one.clientId().isEmpty());
+    return said.stream()
+        .filter(one -> one.clientId().isEmpty() == inPulls)
+        .map(one -> one.filters().getOrDefault(topic, "*"))
+        .collect(toSet());
   }
 
   /** Returns false, and says why, if a reader may have finished a message unseen. */
@@ -683,10 +663,7 @@ public final class ProgramRound {
     } else if (!fromFirst
         && (pops
             ? overtaken && reached.getMin() > copy.offset() && previous.copies().isEmpty()
-            : !asked.isEmpty()
-                && asked.getFirst().nanos() > message.send.nanos()
-                && asked.getFirst().scanned() instanceof OffsetRange(long first, _)
-                && first > copy.offset())) {
+            : startsBehind(asked, message, copy))) {
       cause = Optional.of(Mistake.STARTS_AT_END.of(reader));
     } else {
       if (!overtaken) {
@@ -704,5 +681,32 @@ public final class ProgramRound {
                 complete
                     && members.mistakes.stream().noneMatch(one -> one.subject().equals(reader)))
         .ifPresent(this::name);
+  }
+
+  private void checkProcessing(String name, List<ProgramMessage> sent) {
+    List<WireDelivery> got = sent.stream().flatMap(one -> one.to(name).stream()).toList();
+    long finished = got.stream().filter(one -> one.finished).count();
+    if (finished == 0 && !got.isEmpty() && messages.opened.endToEnd()) {
+      complete = false;
+      unknown.add(
+          "No line that --processed matches names the key, the id or the body of a message of %s."
+              .formatted(name));
+    } else if (2 * got.stream().filter(one -> one.committedEarly).count() > finished) {
+      name(Mistake.EARLY_COMMIT.of(name));
+    }
+  }
+
+  private boolean wasTested(String reader, List<ProgramMessage> sent) {
+    var fresh = sent.stream().filter(one -> one.send.nanos() > lastFaultNanos).toList();
+    return fresh.stream().anyMatch(one -> one.finishedBy(reader))
+        || fresh.stream().noneMatch(one -> one.acknowledged() && isInRound(one.dueNanos));
+  }
+
+  private static boolean startsBehind(
+      List<FetchSeen> asked, ProgramMessage message, WireCopy copy) {
+    return !asked.isEmpty()
+        && asked.getFirst().nanos() > message.send.nanos()
+        && asked.getFirst().scanned() instanceof OffsetRange(long first, _)
+        && first > copy.offset();
   }
 }

@@ -200,20 +200,7 @@ final class WireMessages {
       // A program may repeat a send as a new message. Without keys, only a unique body shows that.
       List<?> content =
           List.of(wire.topic(), wire.keys(), wire.tag(), wire.digest(), send.source().client());
-      ProgramMessage message = wire.id().isEmpty() ? null : known.get(attemptsOf(wire));
-      if (message == null && !half && !(wire.keys().isEmpty() && acknowledged.contains(content))) {
-        message = known.get(content);
-      }
-      // A program that sends one object again and again sends many messages with one id. A library
-      // repeats only a send that has failed, or for which it has waited in vain.
-      if (message == null
-          || send.mode() == SendMode.ONE_WAY
-          || (message.acknowledged()
-              && (message.answeredNanos() < send.nanos()
-                  || send.nanos() - message.send.nanos() < SECOND))) {
-        message = new ProgramMessage(all.size() + 1, wire, send);
-        all.add(message);
-      }
+      ProgramMessage message = messageOf(send, wire, content, half);
       if (!message.acknowledged() && (answer != null || message.answer == null)) {
         message.send = send;
         message.answer = answer;
@@ -342,5 +329,24 @@ final class WireMessages {
       delivery.finished = true;
       delivery.committedEarly = delivery.committedNanos < line.absentNanos();
     }
+  }
+
+  /** Returns the message of which a send is an attempt; a new message if it repeats none. */
+  private ProgramMessage messageOf(SendSeen send, WireMessage wire, List<?> content, boolean half) {
+    ProgramMessage message = wire.id().isEmpty() ? null : known.get(attemptsOf(wire));
+    if (message == null && !half && !(wire.keys().isEmpty() && acknowledged.contains(content))) {
+      message = known.get(content);
+    }
+    // A program that sends one object again and again sends many messages with one id. A library
+    // repeats only a send that has failed, or for which it has waited in vain.
+    if (message == null
+        || send.mode() == SendMode.ONE_WAY
+        || (message.acknowledged()
+            && (message.answeredNanos() < send.nanos()
+                || send.nanos() - message.send.nanos() < SECOND))) {
+      message = new ProgramMessage(all.size() + 1, wire, send);
+      all.add(message);
+    }
+    return message;
   }
 }

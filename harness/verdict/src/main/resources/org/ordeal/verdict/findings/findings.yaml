@@ -616,7 +616,7 @@
         match: [{observed: absent}]
         trace: AdminBrokerThread_\d+ - Failed to persist
         fault: {effects: [fails-syncs], hits: LEADER, lasts: true}
-      - anomalies: [never-delivered]
+      - anomalies: [never-delivered, skipped]
         beside: vanished
         trace: the topic ordeal0 not exist, consumer
         fault: {effects: [fails-syncs], hits: LEADER, lasts: true}
@@ -910,11 +910,7 @@
     status: UNREPORTED
   releases: {since: 5.5.1, orEarlier: true, seen: [5.5.1]}
   configuration: {}
-  signatures:
-    runs:
-      - anomalies: [late-delivery]
-        trace: '^(?<time>.{19})\S* INFO \S+ - new consumer connected, group: (?!ordeal-push-pop )(?<group>\S+) .*? ! R:' # Netty writes ! for a closed channel
-        traceSeconds: 150 # It expires after 120 s, is found within 10 s, and a client rebalances within 20 s.
+  signatures: {} # It delays messages, which is a figure and no failure.
   remedy:
     text: No remedy is known. The broker drops the connection after channelExpiredTimeout.
   analysis:
@@ -1133,7 +1129,7 @@
         mostPercent: 35
         trace: dledger maxPhyOffsetOfConsumeQueue
         fault: {effects: [ends-process], hits: BROKER, lasts: true}
-      - anomalies: [never-delivered] # only what the queues had before the kill
+      - anomalies: [never-delivered, skipped] # only what the queues had before the kill
         check: deliveries
         beside: offset-gap
         trace: dledger maxPhyOffsetOfConsumeQueue

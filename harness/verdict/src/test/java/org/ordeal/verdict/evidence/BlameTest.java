@@ -54,7 +54,7 @@ class BlameTest {
   private List<Failure> failures(HistorySketch sketch, FaultRecord... faults) throws IOException {
     History history = History.of(sketch.in(directory));
     CheckResult found = new DurabilityCheck().check(history, CheckBudget.standard());
-    return CausesTest.causes(history, List.of(faults)).of(List.of(found), _ -> false);
+    return CausesTest.causes(history, List.of(faults)).of(List.of(found));
   }
 
   @Test

@@ -253,7 +253,7 @@ class CausesTest {
     var all =
         new CheckResult(
             "durability", Verdict.FAIL, "Found.", 10, 0, check.counts(), found, Map.of());
-    return causes(history, faults).of(List.of(all), _ -> false);
+    return causes(history, faults).of(List.of(all));
   }
 
   static Causes causes(History history, List<FaultRecord> faults) {
@@ -308,7 +308,6 @@ class CausesTest {
             .toList(),
         Map.of(),
         explanations,
-        List.of(),
         null,
         Map.of(),
         null,
@@ -376,9 +375,7 @@ class CausesTest {
   @Test
   void shouldNameAnAnomalyOfWhichNoExampleWasKept() throws Exception {
     CheckResult check = check(Map.of("duplicate", 2L), List.of());
-    assertThat(
-            causes(History.of(Collections.emptyIterator()), List.of())
-                .of(List.of(check), _ -> false))
+    assertThat(causes(History.of(Collections.emptyIterator()), List.of()).of(List.of(check)))
         .singleElement()
         .satisfies(
             failure -> {

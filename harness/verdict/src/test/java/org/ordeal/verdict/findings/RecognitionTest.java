@@ -184,12 +184,6 @@ class RecognitionTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"silences", "slows-network"})
-  void shouldKnowAClosedConsumerWhateverHeldUpItsHeartbeat(String effect) throws IOException {
-    assertThat(ids("closed-consumer", "stalls-syncs", effect)).containsExactly("closed-consumer");
-  }
-
-  @ParameterizedTest
   @MethodSource("runs")
   void shouldNameARealRunAndLeaveItFailed(String run) throws IOException {
     Results known = recognise(RUNS.resolve(run), results(run));
@@ -255,10 +249,6 @@ class RecognitionTest {
           early-timers     | RocksDBEnable":"true | RocksDBEnable":"false
           separated-master.delivers | Set:\\[3] | Set:[1, 3]
           separated-master.delivers | "leaderChanged":true | "leaderChanged":false
-          closed-consumer  | ! R: | - R:
-          closed-consumer  | group: ordeal-push | group: ordeal-lite-pull
-          closed-consumer  | 00:55:38 | 00:45:38
-          closed-consumer  | 00:55:38 | 00:58:38
           moved-offset     | newOffset=127 | newOffset=129
           moved-offset     | groupId=ordeal-push | groupId=ordeal-resets
           moved-offset     | 19:26:43 | 19:27:43

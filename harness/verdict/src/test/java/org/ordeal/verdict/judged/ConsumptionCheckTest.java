@@ -12,16 +12,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.NullSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.checks.CheckBudget;
-import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.checks.log.ConsumptionCheck;
 import org.ordeal.checks.log.LogHistory;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.typed.History;
-import org.ordeal.model.configuration.Requirement;
-import org.ordeal.model.configuration.SystemTraits;
-import org.ordeal.verdict.guarantee.WaiverTally;
 
 class ConsumptionCheckTest {
 
@@ -30,7 +26,7 @@ class ConsumptionCheckTest {
   }
 
   private static CheckResult check(LogHistory history) {
-    return history.check(new WithWaivers(new ConsumptionCheck()));
+    return history.check(new WithWaivers(new ConsumptionCheck(), WithWaivers.APACHE));
   }
 
   @Test
@@ -44,9 +40,8 @@ class ConsumptionCheckTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"false, 5000, FAIL", "true, 5000, PASS", "true, 30000, FAIL"})
-  void shouldLetAnOffsetGoBackOnlyAcrossAFaultAndWhileItIsYoung(
-      boolean fault, long millis, Verdict verdict) {
+  @CsvSource({"false, 5000, FAIL", "true, 5000, PASS", "true, 30000, PASS"})
+  void shouldLetAnOffsetGoBackOnlyAcrossAFault(boolean fault, long millis, Verdict verdict) {
     LogHistory history = commit(commit(new LogHistory().poll(0, "1.0", "1.1"), 1), 2).at(millis);
 
     assertThat(check(asked(fault ? killed(history) : history, 1L)).verdict()).isEqualTo(verdict);
@@ -72,22 +67,11 @@ class ConsumptionCheckTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"n0, 11500, FAIL", "n1, 11500, PASS", "n1, 13500, FAIL"})
-  void shouldGiveASlaveMoreTimeToCopyThanAMasterToWrite(
-      String master, long millis, Verdict verdict) {
-    LogHistory history = commit(commit(new LogHistory().poll(0, "1.0", "1.1"), 1), 2).at(millis);
-
-    assertThat(check(killed(history).invoke(9, "committed", null, master).ok(9, 1L)).verdict())
-        .isEqualTo(verdict);
-  }
-
-  @Test
-  void shouldNotCountOverloadAsTimeToCopyAnOffset() {
-    LogHistory history = commit(commit(new LogHistory().poll(0, "1.0", "1.1"), 1), 2);
-    history.invoke(7, "send", "1.2", "n0").at(4_000).info(7, "timeout").at(13_500);
-
-    assertThat(check(killed(history).invoke(9, "committed", null, "n1").ok(9, 1L)).verdict())
-        .isNotEqualTo(Verdict.FAIL);
+  @CsvSource({"2, PASS", "1, FAIL"})
+  void shouldWantAnOffsetAgainThatHasSurvivedARestart(long second, Verdict verdict) {
+    LogHistory history = commit(commit(new LogHistory().poll(0, "1.0", "1.1", "1.2"), 1), 2);
+    commit(asked(killed(history), 2L), 3);
+    assertThat(check(asked(killed(history), second)).verdict()).isEqualTo(verdict);
   }
 
   @Test
@@ -157,7 +141,8 @@ class ConsumptionCheckTest {
   void shouldFindGroupOffsetsThatAFaultTook(@Nullable Long none) {
     LogHistory history = commit(new LogHistory().poll(0, "1.0", "1.1"), 2).at(11_000);
 
-    CheckResult result = check(asked(killed(history), none));
+    CheckResult result =
+        asked(killed(history), none).check(new WithWaivers(new ConsumptionCheck()));
 
     assertThat(result.counts()).containsOnlyKeys("group-offset-regression");
     assertThat(result.explanations()).hasSize(1);
@@ -247,15 +232,10 @@ class ConsumptionCheckTest {
         OperationType.INFO, "role", Map.of("node", "n1", "group", "g0", "role", "leader"));
     history.at(3_000).nemesis(OperationType.INFO, "caught-up", Map.of());
     History decoded = history.invoke(9, "committed", null, "n1").ok(9, 1L).source();
-    WaiverTally judge =
-        new WaiverTally(
-            FaultTimeline.of(decoded),
-            List.of(),
-            SystemTraits.reference(""),
-            Requirement.DOCUMENTED);
-
-    CheckResult result = new ConsumptionCheck().check(decoded, CheckBudget.standard(), judge);
-
-    assertThat(judge.applyTo(result).verdict()).isEqualTo(verdict);
+    assertThat(
+            new WithWaivers(new ConsumptionCheck(), WithWaivers.APACHE)
+                .check(decoded, CheckBudget.standard())
+                .verdict())
+        .isEqualTo(verdict);
   }
 }

@@ -2,6 +2,7 @@ package org.ordeal.verdict.judged;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -10,24 +11,22 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.checks.HistoryCheck;
 import org.ordeal.checks.delivery.DelayCheck;
+import org.ordeal.checks.delivery.DeliveryMeter;
 import org.ordeal.checks.delivery.Script;
 import org.ordeal.history.Anomaly;
 import org.ordeal.history.CheckResult;
-import org.ordeal.history.ClusterEvent;
-import org.ordeal.history.ClusterEvent.MessagesExpired;
-import org.ordeal.history.ClusterEvent.ThreadsDumped;
-import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.history.anomaly.AnomalyDetails.DeliveryStage;
 import org.ordeal.history.anomaly.AnomalyDetails.ObservedState;
 import org.ordeal.history.messaging.DeliveryOperations;
+import org.ordeal.history.typed.History;
 
 class DelayCheckTest {
 
   private static final String VALUE = "1000ms-1.0";
-  private static final long LATE = DelayCheck.LATE_TIMEOUT.toMillis();
+  private static final long LATE = 15_000;
 
   private final HistoryCheck check = new WithWaivers(new DelayCheck());
 
@@ -39,28 +38,24 @@ class DelayCheckTest {
     return script.at(millis).done("poll", 0L, List.of(List.of(0L, VALUE)));
   }
 
-  private static Script killed(Script script) {
-    return script
-        .nemesis(OperationType.INVOKE, "kill", Map.of("stage", "inject"))
-        .nemesis(OperationType.INFO, "kill", Map.of("stage", "healed"))
-        .nemesis(OperationType.INFO, "caught-up");
-  }
-
   private CheckResult readToEnd(Script script, String... values) {
-    return script.at(100_000).readToEnd(values).check(check);
+    return script.at(100_000).done("settle", null, null).readToEnd(values).check(check);
   }
 
   @Test
   void shouldGiveTheFieldsThatKnownDefectsMatch() {
     AnomalyDetails timer = AnomalyDetails.of(VALUE).stage(DeliveryStage.TIMER);
-    Script inLog = sent().at(100_000).readToEnd().done("found-in-files", null, List.of(VALUE));
+    Script inLog =
+        sent()
+            .at(100_000)
+            .done("settle", null, null)
+            .readToEnd()
+            .done("found-in-files", null, List.of(VALUE));
 
     assertThat(readToEnd(seen(sent(), 900), VALUE).anomalies())
         .map(Anomaly::details)
         .containsExactly(timer.earlyMillis(99));
-    assertThat(readToEnd(seen(sent(), 90_000), VALUE).anomalies())
-        .map(Anomaly::details)
-        .containsExactly(timer);
+
     assertThat(readToEnd(sent()).anomalies()).map(Anomaly::details).containsExactly(timer);
     assertThat(inLog.check(check).anomalies())
         .map(Anomaly::details)
@@ -86,66 +81,16 @@ class DelayCheckTest {
   }
 
   @Test
-  void shouldFindWhatComesLateInQuietTimes() {
-    assertThat(readToEnd(seen(sent(), 1_100 + LATE), VALUE).counts())
-        .containsOnlyKeys("late-delivery");
-  }
-
-  @Test
-  void shouldNotAskPunctualityOfADisturbedSystem() {
-    Script script = killed(sent().at(LATE));
-
-    assertThat(readToEnd(seen(script, 1_100 + LATE), VALUE).verdict()).isEqualTo(Verdict.PASS);
-  }
-
-  @Test
-  void shouldLetNoNoteOfTheHarnessWaiveLateness() {
-    for (ClusterEvent note : List.of(new ThreadsDumped("n0"), new MessagesExpired(0, "old"))) {
-      Operation written = note.at(0, 0);
-      Script script = sent().at(LATE).nemesis(written.type(), written.f(), written.value());
-
-      assertThat(readToEnd(seen(script, 1_100 + LATE), VALUE).counts())
-          .containsOnlyKeys("late-delivery");
-    }
-  }
-
-  @Test
-  void shouldNotAskPunctualityWhileAFaultLasts() {
-    Script script =
-        sent().at(500).nemesis(OperationType.INVOKE, "restart", Map.of("stage", "inject"));
-    seen(script, 2 * LATE).nemesis(OperationType.INFO, "restart", Map.of("stage", "healed"));
-    assertThat(readToEnd(script, VALUE).verdict()).isEqualTo(Verdict.PASS);
-  }
-
-  @ParameterizedTest
-  @CsvSource({"500, true, PASS", "500, false, FAIL", "5000, true, FAIL"})
-  void shouldLetAMessageWaitOnlyBehindOlderOnesAfterAFault(
-      long otherDelay, boolean fault, Verdict verdict) {
-    String other = otherDelay + "ms-2.0";
-    Script script = sent().done("send", other, other);
-    if (fault) {
-      script
-          .nemesis(OperationType.INVOKE, "kill", Map.of("stage", "inject"))
-          .at(2_000)
-          .nemesis(OperationType.INFO, "kill", Map.of("stage", "healed"))
-          .nemesis(OperationType.INFO, "caught-up");
-    }
-    script
-        .at(10_000)
-        .done("poll", 0L, List.of(List.of(0L, other)))
-        .at(20_000)
-        .done("poll", 1L, List.of(List.of(1L, VALUE)));
-    assertThat(readToEnd(script, other, VALUE).verdict()).isEqualTo(verdict);
+  void shouldOnlyMeasureWhatComesLateOrTwice() throws IOException {
+    Script script = seen(sent(), 1_000 + LATE);
+    assertThat(readToEnd(script, VALUE, VALUE).verdict()).isEqualTo(Verdict.PASS);
+    var figures = DeliveryMeter.measure(History.of(script.source()), List.of()).all();
+    assertThat(figures.repeats()).isOne();
+    assertThat(Math.round(figures.waits().getMaxValue() / 1e9)).isEqualTo(15);
   }
 
   private static Script nothingAt(Script script, long millis, long offset) {
     return script.at(millis).done("poll", offset, List.of());
-  }
-
-  @Test
-  void shouldFindWhatOnlyTheDrainReturnedLongAfterAConsumerHadAskedForIt() {
-    assertThat(readToEnd(nothingAt(sent(), 1_100 + LATE, 0), VALUE).counts())
-        .containsOnlyKeys("late-delivery");
   }
 
   @Test
@@ -154,14 +99,6 @@ class DelayCheckTest {
     // One that had read on would not have seen it.
     assertThat(readToEnd(nothingAt(sent(), 1_100 + LATE, 1), VALUE).verdict())
         .isEqualTo(Verdict.UNKNOWN);
-  }
-
-  @Test
-  void shouldNotAskPunctualityOfADisturbedSystemThatAnswersNothing() {
-    Script script = killed(sent().at(LATE));
-
-    assertThat(readToEnd(nothingAt(script, 1_100 + LATE, 0), VALUE).counts())
-        .doesNotContainKey("late-delivery");
   }
 
   /** A broker whose clock is set right lets messages come too early, or a minute too late. */
@@ -176,7 +113,7 @@ class DelayCheckTest {
             .nemesis(OperationType.INFO, "clock", Map.of("stage", "healed"));
     CheckResult result =
         seenMillis < 0
-            ? wrong.at(70_000).readToEnd().check(check)
+            ? wrong.at(60_000).done("settle", null, null).readToEnd().check(check)
             : readToEnd(seen(wrong, seenMillis), VALUE);
     assertThat(result.verdict()).as(result.reason()).isEqualTo(Verdict.UNKNOWN);
   }
@@ -194,8 +131,7 @@ class DelayCheckTest {
             .nemesis(OperationType.INFO, "clock", Map.of("stage", "healed"));
     CheckResult result = readToEnd(wrong, VALUE, other);
     assertThat(result.verdict()).as(result.reason()).isEqualTo(Verdict.PASS);
-    assertThat(result.reason()).contains("1 came while a clock was wrong");
-    assertThat(readToEnd(seen(sent(), 1_100), VALUE).reason()).doesNotContain("clock");
+    assertThat(result.reason()).contains("early-delivery=1", "Waived: ", "wall clock");
   }
 
   /** A clock that was two seconds ahead comes to where it had been two seconds later. */
@@ -221,12 +157,14 @@ class DelayCheckTest {
   }
 
   @Test
-  void shouldLetOnlyARestartBeforeTheDrainExplainAMissingMessage() {
-    Script before = sent().at(99_000).nemesis(OperationType.INVOKE, "restart-brokers", Map.of());
-    assertThat(readToEnd(before).verdict()).isEqualTo(Verdict.UNKNOWN);
+  void shouldLetTheClosingRestartExplainNoMissingMessage() {
 
     Script after =
-        sent().at(100_000).readToEnd().nemesis(OperationType.INFO, "restart-brokers", Map.of());
+        sent()
+            .at(100_000)
+            .done("settle", null, null)
+            .readToEnd()
+            .nemesis(OperationType.INFO, "restart-brokers", Map.of());
     assertThat(after.check(check).counts()).containsOnlyKeys("never-delivered");
   }
 
@@ -269,15 +207,7 @@ class DelayCheckTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"10000, PASS", "20000, FAIL"})
-  void shouldLetNoLaterFaultWaiveWhatWasLateAlready(long askedMillis, Verdict verdict) {
-    Script script = killed(nothingAt(sent(), askedMillis, 0).at(21_000));
-    assertThat(readToEnd(seen(nothingAt(script, 22_000, 0), 23_000), VALUE).verdict())
-        .isEqualTo(verdict);
-  }
-
-  @ParameterizedTest
-  @CsvSource({"5000, FAIL", "90000, UNKNOWN"})
+  @CsvSource({"5000, FAIL", "120000, UNKNOWN"})
   void shouldMissAMessageOnceTheClockHasCaughtUp(long offsetMillis, Verdict verdict) {
     Script script =
         sent()
@@ -291,37 +221,12 @@ class DelayCheckTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"2000, PASS", "20000, FAIL"})
+  @CsvSource({"2000, PASS", "200, FAIL"})
   void shouldTimeAMessageByItsFirstSightingByAnyone(long consumedMillis, Verdict verdict) {
     String queue = "t0__delay-b-0";
     List<Object> held = List.of(0L, VALUE);
     Script script = new Script().on(queue).done("send", VALUE, VALUE);
     script.at(consumedMillis).on("push@" + queue).done("consume", held, held).on(queue);
     assertThat(readToEnd(seen(script, 30_000), VALUE).verdict()).isEqualTo(verdict);
-  }
-
-  @ParameterizedTest
-  @CsvSource({"1, PASS", "0, FAIL"})
-  void shouldCountAReplayOfOlderTimersAsProgressButNotASecondRead(long offset, Verdict verdict) {
-    String fresh = "1000ms-2.0";
-    Script script = killed(seen(sent(), 1_100).at(2_000)).at(3_000).done("send", fresh, fresh);
-    script.at(14_000).done("poll", offset, List.of(List.of(offset, VALUE)));
-    script.at(25_000).done("poll", offset + 1, List.of(List.of(offset + 1, fresh)));
-    assertThat(script.check(check).counts().containsKey("late-delivery"))
-        .isEqualTo(verdict == Verdict.FAIL);
-  }
-
-  /** The copy is read late in each case; only its place in the queue tells when it was made. */
-  @ParameterizedTest
-  @CsvSource({"1000, true, FAIL", "1000, false, PASS", "5000, true, PASS"})
-  void shouldEndAReplayOnceItsLevelHasGoneOn(long delay, boolean overtaken, Verdict verdict) {
-    String fresh = delay + "ms-2.0";
-    String[] queue = {VALUE, overtaken ? fresh : VALUE, overtaken ? VALUE : fresh};
-    Script script = killed(seen(sent(), 1_100).at(2_000)).at(60_000).done("send", fresh, fresh);
-    script
-        .at(60_100 + delay)
-        .done("poll", 1L, List.of(List.of(1L, queue[1]), List.of(2L, queue[2])));
-    CheckResult result = readToEnd(script, queue);
-    assertThat(result.verdict()).as(result.reason()).isEqualTo(verdict);
   }
 }

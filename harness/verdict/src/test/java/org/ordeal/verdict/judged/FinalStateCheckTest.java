@@ -7,12 +7,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.ordeal.checks.explanation.FaultTimeline;
+import org.ordeal.checks.delivery.Script;
 import org.ordeal.checks.metadata.FinalStateCheck;
 import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
@@ -25,7 +27,6 @@ import org.ordeal.history.ClusterEvent.FaultChanged;
 import org.ordeal.history.ClusterEvent.FaultInfo;
 import org.ordeal.history.ClusterEvent.MessagesExpired;
 import org.ordeal.history.ClusterEvent.RoleChanged;
-import org.ordeal.history.FaultRecord;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.FaultTraits;
 import org.ordeal.history.FaultTraits.Trait;
@@ -39,21 +40,16 @@ import org.ordeal.history.anomaly.AnomalyDetails.ObservedState;
 import org.ordeal.history.format.HistorySource;
 import org.ordeal.history.typed.History;
 import org.ordeal.model.configuration.Flush;
-import org.ordeal.model.configuration.Requirement;
-import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.configuration.Topology;
-import org.ordeal.model.run.Guarantee;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.run.RunSpec.Servers;
-import org.ordeal.model.run.SampleRuns;
-import org.ordeal.verdict.guarantee.Waivers;
 
 class FinalStateCheckTest {
 
   private final List<Operation> history = new ArrayList<>();
   private boolean keeps = true;
   private Map<String, String> settings = Map.of();
-  private SystemTraits system = SystemTraits.reference("");
+  private RunSpec system = WithWaivers.REFERENCE;
 
   @Test
   void shouldGiveTheFieldsThatKnownDefectsMatch() throws IOException {
@@ -70,8 +66,8 @@ class FinalStateCheckTest {
     assertThat(result().anomalies())
         .map(Anomaly::details)
         .containsExactly(
-            different.metadata(MetadataKind.GROUP),
-            absent.metadata(MetadataKind.GROUP_OFFSET),
+            different.metadata(MetadataKind.GROUP).since(1),
+            absent.metadata(MetadataKind.GROUP_OFFSET).since(1),
             different.offset(1).with("value", "b"),
             absent.offset(2).with("value", "c"));
   }
@@ -102,13 +98,6 @@ class FinalStateCheckTest {
     }
 
     assertThat(result().count(AnomalyKind.FORGOTTEN)).isEqualTo(forgotten);
-    if (forgotten == 0) {
-      assertThat(result().reason())
-          .contains(
-              guaranteed && trait != Trait.LOSES_DISK && settings.isEmpty()
-                  ? "unchanged in 2 comparisons"
-                  : "were not compared");
-    }
   }
 
   @ParameterizedTest
@@ -272,42 +261,18 @@ class FinalStateCheckTest {
   }
 
   private FinalStateCheck inspection() throws IOException {
-    History decoded = History.of(HistorySource.of("test", history));
-    List<FaultRecord> faults = new ArrayList<>();
-    for (var op : decoded.events()) {
-      if (op.event() instanceof FaultChanged(FaultInfo one, _, _)) {
-        faults.add(
-            new FaultRecord(
-                one.name(),
-                one.traits(),
-                one.target(),
-                one.nodes(),
-                one.attributes(),
-                op.startNanos(),
-                null,
-                true,
-                List.of()));
-      }
-    }
-    RunSpec spec =
-        RunSpec.of("log")
-            .withCluster(
-                keeps
-                    ? Servers.of(Topology.DLEDGER, Flush.SYNC).withProperties(settings)
-                    : Servers.of(Topology.SINGLE, Flush.ASYNC));
-    Waivers waivers =
-        new Waivers(
-            SampleRuns.info(spec, new Guarantee(keeps, "")),
-            system,
-            Requirement.DOCUMENTED,
-            faults,
-            null);
-    return new FinalStateCheck(
-        decoded, waivers.tally(FaultTimeline.of(decoded)).withIdleState(waivers));
+    return new FinalStateCheck(History.of(HistorySource.of("test", history)));
   }
 
   private CheckResult result() throws IOException {
-    return inspection().result().orElseThrow();
+    RunSpec spec =
+        system.withCluster(
+            keeps
+                ? Servers.of(Topology.DLEDGER, Flush.SYNC).withProperties(settings)
+                : Servers.of(Topology.SINGLE, Flush.ASYNC));
+    return WithWaivers.ruled(
+        inspection().result().orElseThrow(),
+        WithWaivers.waivers(spec, History.of(history.iterator()), true));
   }
 
   @ParameterizedTest
@@ -370,7 +335,7 @@ class FinalStateCheckTest {
   })
   void shouldLetOnlyACrashTakeKeysOfApache(Trait trait, String wanted, long missed)
       throws IOException {
-    system = SystemTraits.apache("", "");
+    system = WithWaivers.APACHE;
     fault(trait, "new", 0);
     add(new ClusterEvent.CaughtUp());
     history.add(new Operation(3, 3, 2, OperationType.INVOKE, "send", "new", "q0", "n0", null));
@@ -401,7 +366,8 @@ class FinalStateCheckTest {
   @CsvSource({"a, FAIL", "c, PASS", "none, UNKNOWN"})
   void shouldLetATruncationHideKeysOnlyUntilTheIndexTakesOneAgain(String found, Verdict verdict)
       throws IOException {
-    system = SystemTraits.apache("Apache", "5.5.1");
+    system = WithWaivers.APACHE;
+    fault(Trait.SLOWS_NETWORK, "new", 0);
     for (String node : List.of("n1", "n0")) {
       add(new RoleChanged(node, "g0", BrokerRole.LEADER, OptionalLong.empty()));
     }
@@ -417,6 +383,49 @@ class FinalStateCheckTest {
     if (!found.equals("none")) {
       add(LogOperations.LOOKUP, List.of("KEY", found, List.of(found)), null);
     }
+    assertThat(result().verdict()).isEqualTo(verdict);
+  }
+
+  /** The master n0 has the offset 7 once the cluster is idle; -1 is an answer that is missing. */
+  @ParameterizedTest
+  @CsvSource({
+    "7, 7, 1, PASS",
+    "6, 7, 1, FAIL",
+    "7, 0, 1, FAIL",
+    "7, 7, 2, FAIL",
+    "7, -1, 1, UNKNOWN"
+  })
+  void shouldWantIdleProgressCopiedAndStored(int copied, int stored, int copies, Verdict verdict)
+      throws IOException {
+    Script script =
+        new Script().on("t__delay-g0-0").done("send", "1000ms-a", "1000ms-a").readToEnd("1000ms-a");
+    script
+        .event(new RoleChanged("n0", "g0", BrokerRole.LEADER, OptionalLong.empty()))
+        .event(new RoleChanged("n1", "g0", BrokerRole.FOLLOWER, OptionalLong.empty()));
+    BiConsumer<String, Integer> progress =
+        (node, offset) ->
+            script
+                .by(node)
+                .on(LogOperations.PROGRESS)
+                .done(
+                    LogOperations.IDLE_STATE,
+                    null,
+                    offset == 0 ? Map.of() : Map.of("t@g/0", offset.toString()));
+    progress.accept("n1", copied);
+    progress.accept("n0", 7);
+    script.event(new BrokersRestarted(false)).event(new BrokersRestarted(true)).on("t__delay-g0-0");
+    script
+        .done(
+            LogOperations.ROUND_READ,
+            0L,
+            LongStream.range(0, copies).mapToObj(at -> List.of(at, "1000ms-a")).toList())
+        .done(LogOperations.ROUND_READ_END, null, List.of(0L, (long) copies));
+    progress.accept("n1", 7);
+    if (stored >= 0) {
+      progress.accept("n0", stored);
+    }
+    History.of(script.source()).forEach((line, _) -> history.add(line));
+    system = WithWaivers.APACHE;
     assertThat(result().verdict()).isEqualTo(verdict);
   }
 }

@@ -28,20 +28,18 @@ class PopCheckTest {
   private static final List<Object> MESSAGE = List.of(0L, "0.0");
 
   private final List<Operation> operations = new ArrayList<>();
-  private String queue = QUEUE;
-  private long seconds;
 
   private void event(int process, OperationType type, String f, @Nullable Object value) {
     int index = operations.size();
     operations.add(
         new Operation(
             index,
-            (seconds * 1_000 + index) * 1_000_000L,
+            index * 1_000_000L,
             process,
             type,
             f,
             SampleFaults.withTraits(f, value),
-            queue,
+            QUEUE,
             "n0",
             null));
   }
@@ -54,10 +52,6 @@ class PopCheckTest {
   private void popAndAcknowledge() {
     done(1, DeliveryOperations.POP, 3_000L, List.of(MESSAGE));
     done(1, DeliveryOperations.ACKNOWLEDGE, "0.0", "0.0");
-  }
-
-  private void kill() {
-    event(Operation.NEMESIS, OperationType.INVOKE, "kill", Map.of("stage", "inject"));
   }
 
   private CheckResult settled() throws IOException {
@@ -107,7 +101,7 @@ class PopCheckTest {
   @CsvSource({
     "clock, true, PASS",
     "clock, false, UNKNOWN",
-    "latency, true, FAIL",
+    "latency, true, PASS",
     "latency, false, FAIL"
   })
   void shouldConcludeNothingFromAWrongClock(String fault, boolean again, Verdict verdict)
@@ -134,68 +128,17 @@ class PopCheckTest {
     assertThat(settled().verdict()).isEqualTo(Verdict.FAIL);
   }
 
-  /** A fault may waive the second delivery, and nobody knows of the rest. */
   @ParameterizedTest
   @CsvSource({"OK, false", "FAIL, true"})
   void shouldTellThatAFailureIsNotAllThereMayBe(OperationType settled, boolean doubted)
       throws IOException {
     done(0, LogOperations.SEND, "0.0", MESSAGE);
     popAndAcknowledge();
-    popAndAcknowledge();
+    done(1, DeliveryOperations.POP, 3_000L, List.of(List.of(1L, "unsent")));
 
     CheckResult result = ended(settled, MESSAGE);
     assertThat(result.verdict()).isEqualTo(Verdict.FAIL);
     assertThat(result.inconclusive() != null).as(result.inconclusive()).isEqualTo(doubted);
-  }
-
-  @Test
-  void shouldNotPassABrokerThatAlwaysLeavesAPopUnanswered() throws IOException {
-    kill();
-    event(4, OperationType.INVOKE, DeliveryOperations.POP, 3_000L);
-    done(0, LogOperations.SEND, "0.0", MESSAGE);
-    popAndAcknowledge();
-    popAndAcknowledge();
-    event(4, OperationType.INFO, DeliveryOperations.POP, 3_000L);
-
-    assertThat(settled().verdict()).isEqualTo(Verdict.UNKNOWN);
-  }
-
-  @ParameterizedTest
-  @CsvSource({"false, FAIL", "true, PASS"})
-  void shouldLetAPopOfAnotherQueueWaiveOnlyRetriedMessages(boolean retried, Verdict verdict)
-      throws IOException {
-    done(0, LogOperations.SEND, "0.0", MESSAGE);
-    if (retried) {
-      done(1, DeliveryOperations.POP, 0L, List.of(MESSAGE));
-    }
-    kill();
-    queue = "t0-g0-1";
-    event(4, OperationType.INVOKE, DeliveryOperations.POP, 3_000L);
-    event(4, OperationType.INFO, DeliveryOperations.POP, 3_000L);
-    queue = QUEUE;
-    popAndAcknowledge();
-    popAndAcknowledge();
-
-    assertThat(settled().verdict()).isEqualTo(verdict);
-  }
-
-  @ParameterizedTest
-  @CsvSource({"false, FAIL", "true, PASS"})
-  void shouldLetAFailedPopWaiveNothingWithoutAFault(boolean fault, Verdict verdict)
-      throws IOException {
-    done(0, LogOperations.SEND, "0.1", List.of(1L, "0.1"));
-    done(1, DeliveryOperations.POP, 3_000L, List.of(List.of(1L, "0.1")));
-    done(1, DeliveryOperations.ACKNOWLEDGE, "0.1", "0.1");
-    done(0, LogOperations.SEND, "0.0", MESSAGE);
-    event(4, OperationType.INVOKE, DeliveryOperations.POP, 3_000L);
-    event(4, OperationType.INFO, DeliveryOperations.POP, 3_000L);
-    if (fault) {
-      kill();
-    }
-    popAndAcknowledge();
-    popAndAcknowledge();
-
-    assertThat(settled(MESSAGE, List.of(1L, "0.1")).verdict()).isEqualTo(verdict);
   }
 
   @Test
@@ -205,30 +148,5 @@ class PopCheckTest {
     done(1, DeliveryOperations.POP, 3_000L, List.of(List.of(0L, "corrupt:1f")));
 
     assertThat(settled().counts()).containsKey("unexpected");
-  }
-
-  @ParameterizedTest
-  @CsvSource({"60, false, PASS", "600, false, FAIL", "600, true, PASS"})
-  void shouldEndAReplayOnceTheGroupHasGoneOn(long again, boolean hiddenAgain, Verdict verdict)
-      throws IOException {
-    done(0, LogOperations.SEND, "0.0", MESSAGE);
-    kill();
-    event(4, OperationType.INVOKE, DeliveryOperations.POP, 3_000L);
-    event(4, OperationType.INFO, DeliveryOperations.POP, 3_000L);
-    popAndAcknowledge();
-    event(Operation.NEMESIS, OperationType.INFO, "kill", Map.of("stage", "healed"));
-    event(Operation.NEMESIS, OperationType.INFO, "caught-up", null);
-    seconds = 30;
-    List<Object> fresh = List.of(1L, "0.1");
-    done(0, LogOperations.SEND, "0.1", fresh);
-    done(1, DeliveryOperations.POP, 3_000L, List.of(fresh));
-    done(1, DeliveryOperations.ACKNOWLEDGE, "0.1", "0.1");
-    seconds = again;
-    if (hiddenAgain) {
-      kill();
-    }
-    popAndAcknowledge();
-
-    assertThat(settled(MESSAGE, fresh).verdict()).isEqualTo(verdict);
   }
 }

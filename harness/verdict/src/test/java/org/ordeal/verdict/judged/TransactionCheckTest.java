@@ -3,7 +3,6 @@ package org.ordeal.verdict.judged;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -14,7 +13,6 @@ import org.ordeal.checks.delivery.Script;
 import org.ordeal.checks.delivery.TransactionCheck;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
-import org.ordeal.history.ClusterEvent.CaughtUp;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.Verdict;
 
@@ -55,26 +53,6 @@ class TransactionCheckTest {
   void shouldFindASecondCopyWithoutAFault() {
     assertThat(settled(three()).readToEnd("a", "c", "a").check(check).counts())
         .containsEntry("duplicate", 1L);
-  }
-
-  @ParameterizedTest
-  @CsvSource({"3, 0", "20, 1"})
-  void shouldLetAFaultExplainOnlyCopiesOfRecentDeliveries(int seconds, long duplicates) {
-    Script script = three().done("poll", 0L, List.of(List.of(0L, "a"), List.of(1L, "c")));
-    List<String> queue = new ArrayList<>(List.of("a", "c"));
-    for (long offset = 2; offset < 2 + seconds; offset++) {
-      String value = "m" + offset;
-      told(half(script.at(offset * 1_000), value), "end", value, "commit")
-          .done("poll", offset, List.of(List.of(offset, value)));
-      queue.add(value);
-    }
-    told(killed(script), "answer", "a", "commit")
-        .done("poll", 2L + seconds, List.of(List.of(2L + seconds, "a")));
-    queue.add("a");
-
-    CheckResult result = settled(script).readToEnd(queue.toArray(String[]::new)).check(check);
-
-    assertThat(result.count(AnomalyKind.DUPLICATE)).isEqualTo(duplicates);
   }
 
   private static Script killed(Script script) {
@@ -170,11 +148,11 @@ class TransactionCheckTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"answer, 20, 1", "answer, 2, 0", "end, 20, 0"})
-  void shouldMissAnUnansweredHalfThatTheBrokerAskedAbout(String f, int killedAt, long missing) {
+  @CsvSource({"answer, false, 1", "answer, true, 0", "end, false, 0"})
+  void shouldMissAnUnansweredHalfThatTheBrokerAskedAbout(String f, boolean fault, long missing) {
     Script script = told(three().invoke(7, "send", "d").info(7, "d", "timeout"), f, "d", "commit");
     CheckResult result =
-        settled(killed(script.at(killedAt * 1_000L)).at(60_000)).readToEnd("a", "c").check(check);
+        settled((fault ? killed(script) : script).at(60_000)).readToEnd("a", "c").check(check);
     assertThat(result.count(AnomalyKind.COMMITTED_MISSING)).isEqualTo(missing);
   }
 
@@ -188,46 +166,6 @@ class TransactionCheckTest {
     }
     settled(script).readToEnd(("c" + "a".repeat(copies)).split(""));
 
-    assertThat(WithWaivers.ofApache(new TransactionCheck(), script).count(AnomalyKind.DUPLICATE))
-        .isEqualTo(duplicates);
-  }
-
-  /** The broker asks after each commit, and only then does the message come. */
-  @ParameterizedTest
-  @CsvSource({
-    "3, 3000, false, 3, 1",
-    "3, 3000, true, 3, 0",
-    "1, 3000, false, 1, 0",
-    "3, 10, false, 0, 0"
-  })
-  void shouldFindCommitsWithoutEffect(
-      int commits, int asksAfter, boolean fault, long counted, long failed) {
-    Script script = new Script();
-    List<String> values = List.of("x", "y", "z").subList(0, commits);
-    values.forEach(value -> told(half(script, value), "end", value, "commit"));
-    (fault ? killed(script) : script).at(asksAfter);
-    for (String value : values) {
-      long offset = values.indexOf(value);
-      told(script, "answer", value, "commit").done("poll", offset, List.of(List.of(offset, value)));
-    }
-
-    CheckResult result = settled(script).readToEnd(values.toArray(String[]::new)).check(check);
-
-    assertThat(result.counts()).containsEntry("commits-without-effect", counted);
-    assertThat(result.count(AnomalyKind.LATE_DELIVERY)).isEqualTo(failed);
-    assertThat(result.waived().values().stream().mapToLong(n -> n).sum())
-        .isEqualTo(counted - failed);
-  }
-
-  @ParameterizedTest
-  @CsvSource({"10, 0, 0", "120, 0, 1", "120, 110, 0", "120, 20, 1"})
-  void shouldWantACommittedMessageSoonAfterTheRecovery(int seen, int recovered, long late) {
-    Script script = three();
-    if (recovered > 0) {
-      killed(script).at(recovered * 1_000L).event(new CaughtUp());
-    }
-    script.at(seen * 1_000L).done("poll", 0L, List.of(List.of(0L, "a")));
-    CheckResult result = settled(script).readToEnd("a", "c").check(check);
-    assertThat(result.count(AnomalyKind.LATE_DELIVERY)).isEqualTo(late);
+    assertThat(script.check(check).count(AnomalyKind.DUPLICATE)).isEqualTo(duplicates);
   }
 }

@@ -332,7 +332,7 @@ final class Oracle {
     }
   }
 
-  /** A message is popped until it is acknowledged, and not while it is hidden or after that. */
+  /** A message is popped until it is acknowledged. */
   private void pops() {
     Map<String, List<Call>> pops = new HashMap<>();
     for (Call pop : ok("pop")) {
@@ -348,28 +348,13 @@ final class Oracle {
         .filter(c -> c.is("acknowledge") && !c.failed())
         .forEach(c -> acknowledged.putIfAbsent(c.argument(), c));
     boolean named = !ok("join").isEmpty();
-    List<Call> unanswered =
-        calls.stream().filter(call -> call.completion().is("pop", "info")).toList();
+
     for (Call send : ok("send")) {
       Call ack = acknowledged.get(send.argument());
       object(
           ack == null && !named && served.contains(send.argument()),
           "never consumed",
           send.argument());
-      List<Call> all = pops.getOrDefault(send.argument(), List.of());
-      if (all.size() < 2) {
-        continue;
-      }
-      Call first = all.get(0);
-      Call second = all.get(1);
-      long hidden = first.start() + first.invocation().number() * 1_000_000 - SECOND / 10;
-      boolean done =
-          ack != null && ack.ok("acknowledge") && ack.end() < Math.min(hidden, second.start());
-      // A pop without an answer may have taken the message as well.
-      boolean certain =
-          unanswered.stream()
-              .noneMatch(p -> p.start() < second.end() && p.end() + 10 * SECOND > send.start());
-      object(certain && (done || second.end() < hidden), "popped again", send.argument());
     }
   }
 

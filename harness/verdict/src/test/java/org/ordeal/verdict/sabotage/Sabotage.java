@@ -87,7 +87,7 @@ enum Sabotage {
   RETURN_NO_VALUE(v -> v.answer(v.any(registerReads(v)), null)),
 
   // Pops.
-  POP_AGAIN(Sabotage::popAgain),
+
   NEVER_POP(v -> neverPop(v, v.any(v.ok("acknowledge")).argument())),
   NEVER_POP_AGAIN(Sabotage::neverPopAgain),
 
@@ -371,17 +371,6 @@ enum Sabotage {
     Stream<Call> writes = Stream.concat(v.ok("commit"), v.ok("write"));
     Call write = v.any(writes.filter(w -> w.key().equals(read.key()) && w.end() < read.start()));
     v.answer(read, write.invocation().value());
-  }
-
-  /** Adds a popped message to one of the next pops of its queue. */
-  private static void popAgain(Victim v) {
-    Call pop = v.any(v.ok("pop").filter(call -> !call.completion().entries().isEmpty()));
-    Call later =
-        v.any(
-            v.ok("pop").filter(c -> c.key().equals(pop.key()) && c.start() > pop.end()).limit(20));
-    List<Entry> entries = new ArrayList<>(later.completion().entries());
-    entries.addFirst(pop.completion().entries().getFirst());
-    v.answer(later, entries.stream().map(Entry::json).toList());
   }
 
   private static void neverPop(Victim v, String value) {

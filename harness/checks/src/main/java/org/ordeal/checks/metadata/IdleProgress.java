@@ -1,0 +1,103 @@
+package org.ordeal.checks.metadata;
+
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import org.ordeal.checks.explanation.AnomalyCollector;
+import org.ordeal.checks.explanation.FaultTimeline;
+import org.ordeal.checks.explanation.RoleTimeline;
+import org.ordeal.history.AnomalyKind;
+import org.ordeal.history.FaultProof.Hit;
+import org.ordeal.history.FaultProof.NodeRole;
+import org.ordeal.history.anomaly.AnomalyDetails;
+import org.ordeal.history.anomaly.AnomalyDetails.ObservedState;
+import org.ordeal.history.typed.History;
+import org.ordeal.history.typed.Op.IdleStateOp;
+import org.ordeal.history.typed.QueueOffset;
+import org.ordeal.history.typed.Sighting;
+
+/**
+ * Checks progress where no timer matters. The run lets the cluster idle for as long as its settings
+ * need, and records {@link LogOperations#PROGRESS}. By then followers must have their master's
+ * offsets. After the closing restart no offset may be lower, and no delayed message may come to its
+ * queue again. For one thread.
+ */
+final class IdleProgress {
+  private static final AnomalyDetails DETAILS =
+      AnomalyDetails.NONE.observed(ObservedState.IDLE_PROGRESS);
+
+  private final History history;
+  private final AnomalyCollector anomalies;
+  private final Map<String, IdleStateOp> before = new TreeMap<>();
+  private final Map<String, IdleStateOp> after = new TreeMap<>();
+
+  IdleProgress(History history, AnomalyCollector anomalies) {
+    this.history = history;
+    this.anomalies = anomalies;
+  }
+
+  void take(IdleStateOp answer, boolean restarted) {
+    (restarted ? after : before).put(answer.node(), answer);
+  }
+
+  /** Takes a delayed message that the closing restart has added to a queue. */
+  void appeared(Sighting seen) {
+    IdleStateOp idle = before.get(seen.node());
+    List<QueueOffset> places = history.finalPlaces(seen.message());
+    if (idle != null && !places.isEmpty() && !places.contains(seen.place())) {
+      String summary =
+          "After a restart of the idle cluster, %s delivered the delayed message %s again."
+              .formatted(seen.node(), seen.message());
+      anomalies.add(
+          AnomalyKind.DUPLICATE,
+          seen.key(),
+          summary,
+          DETAILS.with("value", seen.message().value()),
+          idle.completion().withValue(null),
+          seen.witness());
+    }
+  }
+
+  /** Compares all answers of each broker group with that of its master before the restart. */
+  void compareReplicas() {
+    RoleTimeline roles = FaultTimeline.of(history).roles();
+    for (IdleStateOp master : before.values()) {
+      Hit own = roles.hit(master.node(), master.endNanos());
+      Predicate<IdleStateOp> member = one -> roles.hit(one.node(), 0).group().equals(own.group());
+      if (own.role() != NodeRole.FOLLOWER) {
+        before.values().stream()
+            .filter(member)
+            .forEach(one -> compare(master, one, "On the idle cluster"));
+        after.values().stream()
+            .filter(member)
+            .filter(one -> before.containsKey(one.node()))
+            .forEach(one -> compare(master, one, "After a restart of the idle cluster"));
+      }
+    }
+  }
+
+  private void compare(IdleStateOp master, IdleStateOp other, String when) {
+    new TreeMap<>(master.state())
+        .forEach(
+            (what, offset) -> {
+              String found = other.state().getOrDefault(what, "0");
+              if (Long.parseLong(found) < Long.parseLong(offset)) {
+                String summary =
+                    "%s, %s has the offset %s of %s, though %s had %s."
+                        .formatted(when, other.node(), found, what, master.node(), offset);
+                anomalies.add(
+                    AnomalyKind.GROUP_OFFSET_REGRESSION,
+                    null,
+                    summary,
+                    DETAILS.node(other.node()),
+                    master.completion().withValue(Map.of(what, offset)),
+                    other.completion().withValue(Map.of(what, found)));
+              }
+            });
+  }
+
+  boolean wasReadAgain() {
+    return after.keySet().containsAll(before.keySet());
+  }
+}

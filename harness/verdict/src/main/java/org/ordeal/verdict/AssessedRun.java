@@ -1,0 +1,286 @@
+package org.ordeal.verdict;
+
+import static java.util.stream.Collectors.joining;
+import static org.ordeal.history.InconclusiveReason.Kind.FAULT_WITHOUT_EVIDENCE;
+import static org.ordeal.history.InconclusiveReason.Kind.HARNESS;
+import static org.ordeal.history.InconclusiveReason.Kind.MISTIMED_FAULT;
+import static org.ordeal.history.InconclusiveReason.Kind.UNDECIDED_CHECK;
+import static org.ordeal.verdict.guarantee.Ruling.RulingKind.VIOLATED;
+import static org.ordeal.verdict.guarantee.Ruling.RulingKind.WAIVED;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.ordeal.checks.Gap;
+import org.ordeal.checks.availability.Availability;
+import org.ordeal.checks.delivery.DeliveryMeter;
+import org.ordeal.checks.explanation.FaultTimeline;
+import org.ordeal.history.CheckResult;
+import org.ordeal.history.FaultProof;
+import org.ordeal.history.Incident;
+import org.ordeal.history.MessageCounts;
+import org.ordeal.history.Obligations;
+import org.ordeal.history.Obligations.ObligationState;
+import org.ordeal.history.Results;
+import org.ordeal.history.Results.Failure;
+import org.ordeal.history.Verdict;
+import org.ordeal.history.messages.DeliveryFigures;
+import org.ordeal.history.messaging.Feature;
+import org.ordeal.history.typed.History;
+import org.ordeal.model.configuration.Flush;
+import org.ordeal.model.configuration.Requirement;
+import org.ordeal.model.run.RunEvidence;
+import org.ordeal.model.run.RunInfo;
+import org.ordeal.model.run.RunSpec;
+import org.ordeal.verdict.evidence.Causes;
+import org.ordeal.verdict.evidence.DiskFacts;
+import org.ordeal.verdict.findings.Recognizer;
+import org.ordeal.verdict.guarantee.RuledCheck;
+import org.ordeal.verdict.guarantee.Ruling.RulingKind;
+import org.ordeal.verdict.guarantee.Waivers;
+
+/**
+ * A run with its one {@link Assessment}. Describes the whole run, or a round, as results. For one
+ * thread.
+ */
+final class AssessedRun {
+
+  private static final String USE_SYNC =
+      "ASYNC_FLUSH allows this loss, and --require keeps forbids it. What to do: use SYNC_FLUSH.";
+  private static final String USE_OTHERS =
+      "These settings allow this, and --require keeps forbids it. What to do: look for safer settings with 'ordeal lint', or leave out --require keeps.";
+
+  private final RunInfo info;
+  private final RunEvidence evidence;
+  private final History history;
+  private final ExposureCheck exposure;
+  private final Observations seen;
+  private final Recognizer recognizer;
+  private final Causes causes;
+  private final DeliveryFigures figures;
+  private final List<RoundSpan> rounds;
+
+  /** The results of the user's program, by round; none without a program. */
+  private final List<CheckResult> program;
+
+  private final Assessment assessment;
+  private final List<FaultProof> proven;
+
+  AssessedRun(
+      ExposureCheck exposure, History history, List<CheckResult> found, List<CheckResult> program) {
+    this.exposure = exposure;
+    this.history = history;
+    this.program = program;
+    info = exposure.info();
+    evidence = exposure.evidence();
+    rounds = RoundSpan.of(evidence);
+    seen = new Observations(info, evidence, history, found);
+    figures = DeliveryMeter.measure(history, evidence.faults());
+    recognizer =
+        Recognizer.of(
+            info,
+            evidence.faults(),
+            seen.proofs.unjudged(),
+            evidence.nodes(),
+            FaultTimeline.of(history));
+    causes = new Causes(history, recognizer, seen.accounts.violations());
+    assessment = assess();
+    // Some systems acknowledge early in every run, which says nothing about a fault.
+    var harmful =
+        assessment.failures().stream()
+            .filter(one -> one.known() == null || !one.isEarlyAcknowledgement());
+    proven = seen.proofs.proven(harmful.toList(), seen.accounts.violations(), this::canProve);
+  }
+
+  private Assessment assess() {
+    var failed =
+        seen.checks.values().stream().filter(RuledCheck::fails).map(check -> check.only(VIOLATED));
+    List<Failure> failures = new ArrayList<>(causes.of(failed.toList()));
+    failures.addAll(causes.ofUnrecovered(seen.unrecovered));
+    List<Gap> gaps = new ArrayList<>(seen.gaps);
+    for (int i = 0; i < program.size(); i++) {
+      if (program.get(i).verdict() == Verdict.FAIL) {
+        failures.add(Causes.ofFaults(program.get(i).reason(), rounds.get(i).faults()));
+      } else if (program.get(i).verdict() == Verdict.UNKNOWN) {
+        gaps.add(rounds.get(i).own(new Gap(UNDECIDED_CHECK, program.get(i).reason())));
+      }
+    }
+    if (failures.isEmpty()
+        && gaps.isEmpty()
+        && seen.accounts.obligations(_ -> true).count(ObligationState.VIOLATED) > 0) {
+      gaps.add(new Gap(UNDECIDED_CHECK, "An obligation is violated, and no check failed."));
+    }
+    // Signatures read the counts of the run.
+    List<Failure> labelled =
+        failures.isEmpty()
+            ? failures
+            : recognizer
+                .label(
+                    describe(
+                        new Assessment(failures, gaps),
+                        RoundSpan.whole(evidence),
+                        recognizer.proofs()))
+                .failures();
+    var untrusted =
+        evidence.proofs().stream()
+            .filter(proof -> proof.verdict() != Verdict.PASS)
+            .map(proof -> new Gap(HARNESS, proof.reason()));
+    var unreal =
+        Stream.concat(Gap.of(DiskFacts.inconclusiveReasons(evidence.faults())).stream(), untrusted);
+    return Assessment.of(labelled.stream().map(this::advise).toList(), gaps, unreal.toList());
+  }
+
+  /** Marks a failure that the run would not have without {@code --require keeps}. */
+  private Failure advise(Failure failure) {
+    RunSpec usual = info.spec().withRequirement(Requirement.DOCUMENTED);
+    List<Incident> all = failure.evidence().incidents();
+    Waivers documented = waivers(usual);
+    if (info.spec().requirement() != Requirement.KEEPS
+        || all.isEmpty()
+        || all.stream()
+            .anyMatch(one -> documented.rule(one.check(), one.anomaly()).state() != WAIVED)) {
+      return failure;
+    }
+    RunSpec synced = usual.withCluster(usual.cluster().withMode(info.topology(), Flush.SYNC));
+    boolean syncHelps = info.flush() == Flush.ASYNC && waivers(synced).guarantee().keeps();
+    return failure.allowed(syncHelps && failure.acknowledged() != null ? USE_SYNC : USE_OTHERS);
+  }
+
+  private Waivers waivers(RunSpec spec) {
+    return new Waivers(
+        info.with(spec, info.criteria()), evidence.faults(), FaultTimeline.of(history));
+  }
+
+  /** A fault proves nothing beside a gap of its round, or harm that no other fault accounts for. */
+  private boolean canProve(long faultNanos) {
+    Assessment own =
+        assessment.during(
+            rounds.stream().filter(one -> one.contains(faultNanos)).findFirst().orElseThrow());
+    return own.gaps().stream()
+            .allMatch(gap -> gap.kind() == MISTIMED_FAULT || gap.kind() == FAULT_WITHOUT_EVIDENCE)
+        && own.failures().stream()
+            .filter(one -> !one.isEarlyAcknowledgement())
+            .map(one -> one.evidence().incidents())
+            .allMatch(
+                all ->
+                    !all.isEmpty()
+                        && all.stream()
+                            .allMatch(
+                                one -> one.fault() != null && one.anomaly().explanation() != null));
+  }
+
+  Results whole() {
+    return describe(assessment, RoundSpan.whole(evidence), proven);
+  }
+
+  /** Returns the results of each round of a series; their faults are numbered from 0. */
+  List<Results> rounds() {
+    return rounds.stream()
+        .limit(evidence.rounds().size())
+        .map(round -> describe(assessment.during(round), round, proven))
+        .toList();
+  }
+
+  private Results describe(Assessment part, RoundSpan span, List<FaultProof> all) {
+    int first = span.firstFault();
+    List<FaultProof> proofs =
+        all.stream()
+            .skip(first)
+            .limit(span.faults().size())
+            .map(one -> one.at(one.number() - first))
+            .toList();
+    Obligations obligations = seen.accounts.obligations(span::contains);
+    MessageCounts messages = seen.accounts.messages(span::contains);
+    boolean whole = span.equals(RoundSpan.whole(evidence));
+    Map<String, CheckResult> checks = new HashMap<>();
+    seen.checks.forEach((name, check) -> checks.put(name, check.stored()));
+    (whole
+            ? program.stream().max(Comparator.comparing(CheckResult::verdict))
+            : program.stream().skip(rounds.indexOf(span)).findFirst())
+        .ifPresent(check -> checks.put(check.check(), check));
+    return new Results(
+        part.verdict(),
+        part.verdict().exitCode(),
+        reason(part, proofs, obligations, whole),
+        messages,
+        part.failures().isEmpty() ? obligations.withoutVerdict() : obligations,
+        proofs,
+        part.failures().stream().flatMap(failure -> failure.unrecovered().stream()).toList(),
+        messages.acknowledged() == 0
+            ? List.of()
+            : Availability.of(whole ? history : history.range(span.fromNanos(), span.toNanos()))
+                .unavailability(),
+        checks,
+        span.faults(),
+        part.failures(),
+        part.inconclusive(),
+        evidence.notes(),
+        seen.acknowledgements,
+        exposure.during(span),
+        whole ? figures : figures.ofFaults(first, proofs.size()),
+        recognizer.logged());
+  }
+
+  private String reason(
+      Assessment part, List<FaultProof> proofs, Obligations obligations, boolean whole) {
+    List<String> sentences = new ArrayList<>(List.of(part.reason("")));
+    if (part.verdict() == Verdict.PASS) {
+      sentences.add(whole ? waived() : "");
+      // A waived loss is the news.
+      boolean unseen = info.audit() != null && info.audit().throughEndpoint();
+      sentences.add(
+          obligations.count(ObligationState.WAIVED) > 0 ? 2 : 0,
+          seen.proofs.summary(proofs, obligations, unseen));
+    } else if (part.verdict() == Verdict.FAIL) {
+      sentences.add(facts(VIOLATED));
+      sentences.addAll(seen.unrouted.values());
+    }
+    if (info.spec().cluster().proxies() > 0) {
+      sentences.add("The load used Apache's gRPC client, through Apache's proxy.");
+    }
+    sentences.addAll(recognizer.logged());
+    sentences.add(features());
+    sentences.add("System under test: %s.".formatted(info.traits().title()));
+    if (part.failures().stream().anyMatch(one -> !one.unrecovered().isEmpty())) {
+      sentences.addAll(evidence.nodes().reasons());
+    }
+    return sentences.stream().filter(one -> !one.isEmpty()).collect(joining(" "));
+  }
+
+  /** Says what the guarantee is, and what was waived. */
+  private String waived() {
+    String guarantee = seen.waivers.guarantee().message();
+    var waived =
+        seen.checks.values().stream()
+            .filter(one -> !one.rulings().isEmpty())
+            .map(one -> one.only(WAIVED));
+    String what = causes.of(waived.toList()).stream().map(Failure::message).collect(joining(" "));
+    String why = (seen.waivers.guarantee().keeps() ? "" : guarantee + " ") + facts(WAIVED);
+    return what.isEmpty() ? guarantee : what + " This is waived: " + why;
+  }
+
+  private String facts(RulingKind state) {
+    return seen.checks.values().stream()
+        .flatMap(check -> check.facts(state))
+        .distinct()
+        .collect(joining(" "));
+  }
+
+  /** Says which features were on, if the workload has a choice. */
+  private String features() {
+    List<String> on = info.criteria().features();
+    List<String> off =
+        Stream.of(Feature.values())
+            .map(Feature::label)
+            .filter(label -> !on.contains(label))
+            .toList();
+    return on.isEmpty()
+        ? ""
+        : off.isEmpty()
+            ? "All %d features were on.".formatted(on.size())
+            : "Features on: %s; off: %s.".formatted(String.join(", ", on), String.join(", ", off));
+  }
+}
