@@ -6,8 +6,10 @@ import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -47,6 +49,9 @@ public record CheckResult(
     @JsonIgnore @Nullable ObligationLog statuses,
     @JsonIgnore List<Anomaly> found) {
 
+  /** Number of anomalies of one kind that are stored as examples. */
+  public static final int KEPT = 10;
+
   public CheckResult {
     counts = Map.copyOf(counts);
     anomalies = List.copyOf(anomalies);
@@ -55,16 +60,6 @@ public record CheckResult(
     explanations = List.copyOf(explanations);
 
     waived = waived == null ? Map.of() : Map.copyOf(waived);
-    assert explainsNoMore(counts, explanations) : check + ": " + counts + ", " + explanations;
-  }
-
-  /** An occurrence that was explained twice would waive another one that has no explanation. */
-  private static boolean explainsNoMore(Map<String, Long> counts, List<Explanation> explanations) {
-    Map<String, Long> explained = new HashMap<>();
-    explanations.forEach(
-        explanation -> explained.merge(explanation.anomaly().id(), explanation.count(), Long::sum));
-    return explained.entrySet().stream()
-        .allMatch(entry -> entry.getValue() <= counts.getOrDefault(entry.getKey(), 0L));
   }
 
   /** Makes a result of a check that judged everything, and in which no fault explains anything. */
@@ -169,7 +164,32 @@ public record CheckResult(
         one ->
             numbers.computeIfPresent(one.kind().id(), (id, count) -> count > 1 ? count - 1 : null));
     others.forEach(one -> numbers.merge(one.kind().id(), 1L, Long::sum));
-    List<Anomaly> examples = others.stream().limit(Math.max(1, anomalies.size())).toList();
+    return listing(others, numbers);
+  }
+
+  /**
+   * Returns the same result with all the anomalies that it has counted; the examples and the
+   * explanations follow from them.
+   */
+  public CheckResult listing(List<Anomaly> all) {
+    return listing(all, counts);
+  }
+
+  private CheckResult listing(List<Anomaly> all, Map<String, Long> numbers) {
+    Map<AnomalyKind, Integer> listed = new HashMap<>();
+    Map<Explanation, Long> explained = new LinkedHashMap<>();
+    List<Anomaly> examples = new ArrayList<>();
+    for (Anomaly one : all) {
+      if (listed.merge(one.kind(), 1, Integer::sum) <= KEPT) {
+        examples.add(one.explainedBy(null));
+      }
+      if (one.explanation() != null) {
+        explained.merge(one.explanation(), 1L, Long::sum);
+      }
+    }
+    List<Explanation> sums = new ArrayList<>();
+    explained.forEach(
+        (why, n) -> sums.add(new Explanation(why.anomaly(), n, why.faults(), why.alsoNeeded())));
     return new CheckResult(
         check,
         verdict,
@@ -179,10 +199,10 @@ public record CheckResult(
         numbers,
         examples,
         details,
-        List.of(),
+        sums,
         inconclusive,
         waived,
         statuses,
-        others);
+        all);
   }
 }

@@ -57,11 +57,6 @@ public record Operation(
     return new Operation(index, time, process, other, f, value, key, node, error);
   }
 
-  /** Returns the same event of an operation with another name. */
-  public Operation withName(String other) {
-    return new Operation(index, time, process, type, other, value, key, node, error);
-  }
-
   /** Returns the same event by another process, at another time. */
   public Operation by(int other, long nanos) {
     return new Operation(index, nanos, other, type, f, value, key, node, error);

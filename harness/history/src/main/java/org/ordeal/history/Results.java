@@ -193,7 +193,7 @@ public record Results(
   }
 
   /** Returns the stored messages that some consumer group has skipped, or has never finished. */
-  private Obligations undelivered() {
+  public Obligations undelivered() {
     return obligations.only(
         count -> count.areMessages(AnomalyKind.SKIPPED, AnomalyKind.NEVER_DELIVERED));
   }

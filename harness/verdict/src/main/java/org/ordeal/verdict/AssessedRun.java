@@ -13,6 +13,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.ordeal.checks.Gap;
 import org.ordeal.checks.availability.Availability;
@@ -114,23 +115,18 @@ final class AssessedRun {
       gaps.add(new Gap(UNDECIDED_CHECK, "An obligation is violated, and no check failed."));
     }
     // Signatures read the counts of the run.
-    List<Failure> labelled =
-        failures.isEmpty()
-            ? failures
-            : recognizer
-                .label(
-                    describe(
-                        new Assessment(failures, gaps),
-                        RoundSpan.whole(evidence),
-                        recognizer.proofs()))
-                .failures();
+    if (!failures.isEmpty()) {
+      var unlabelled = new Assessment(failures, gaps);
+      Results counted = describe(unlabelled, RoundSpan.whole(evidence), recognizer.proofs());
+      failures = recognizer.label(counted).failures();
+    }
     var untrusted =
         evidence.proofs().stream()
             .filter(proof -> proof.verdict() != Verdict.PASS)
             .map(proof -> new Gap(HARNESS, proof.reason()));
     var unreal =
         Stream.concat(Gap.of(DiskFacts.inconclusiveReasons(evidence.faults())).stream(), untrusted);
-    return Assessment.of(labelled.stream().map(this::advise).toList(), gaps, unreal.toList());
+    return Assessment.of(failures.stream().map(this::advise).toList(), gaps, unreal.toList());
   }
 
   /** Marks a failure that the run would not have without {@code --require keeps}. */
@@ -159,17 +155,14 @@ final class AssessedRun {
     Assessment own =
         assessment.during(
             rounds.stream().filter(one -> one.contains(faultNanos)).findFirst().orElseThrow());
+    Predicate<Incident> explained =
+        one -> one.fault() != null && one.anomaly().explanation() != null;
     return own.gaps().stream()
             .allMatch(gap -> gap.kind() == MISTIMED_FAULT || gap.kind() == FAULT_WITHOUT_EVIDENCE)
         && own.failures().stream()
             .filter(one -> !one.isEarlyAcknowledgement())
             .map(one -> one.evidence().incidents())
-            .allMatch(
-                all ->
-                    !all.isEmpty()
-                        && all.stream()
-                            .allMatch(
-                                one -> one.fault() != null && one.anomaly().explanation() != null));
+            .allMatch(all -> !all.isEmpty() && all.stream().allMatch(explained));
   }
 
   Results whole() {

@@ -2,7 +2,6 @@ package org.ordeal.verdict;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -32,8 +31,10 @@ import org.ordeal.history.typed.Op.NemesisOp;
 import org.ordeal.history.typed.Op.SendOp;
 import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.configuration.Topology;
+import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.RunEvidence;
 import org.ordeal.model.run.RunInfo;
+import org.ordeal.model.store.RunDirectory;
 import org.ordeal.verdict.evidence.DiskFacts;
 
 /**
@@ -52,17 +53,29 @@ record ExposureCheck(
     @Nullable String problem) {
   static final String NAME = "exposure";
 
-  /** Reads the durability logs of a run, given by broker. */
+  /** Reads the durability logs of a run, if it has a directory. */
   static ExposureCheck of(
-      RunInfo info, RunEvidence evidence, History history, Map<String, Path> logs) {
+      RunInfo info, RunEvidence evidence, History history, @Nullable RunDirectory run) {
+    DurableCopies copies = null;
     try {
-      boolean recorded =
-          logs.values().stream().anyMatch(Files::exists)
-              && DiskFacts.inconclusiveReasons(evidence.faults()).isEmpty();
-      return new ExposureCheck(
-          info, evidence, history, recorded ? DurableCopies.read(history, logs) : null, null);
+      if (run != null
+          && hadLogs(run)
+          && DiskFacts.inconclusiveReasons(evidence.faults()).isEmpty()) {
+        copies = DurableCopies.read(history, run.durabilityLogs());
+      }
+      return new ExposureCheck(info, evidence, history, copies, null);
     } catch (IOException unreadable) {
       return new ExposureCheck(info, evidence, history, null, unreadable.getMessage());
+    }
+  }
+
+  /** Stored results excuse nothing, but they can tell that logs were deleted. */
+  private static boolean hadLogs(RunDirectory run) {
+    try {
+      return run.durabilityLogs().values().stream().anyMatch(Files::exists)
+          || run.readResults().checks().containsKey(NAME);
+    } catch (UsageException noResults) {
+      return false;
     }
   }
 
@@ -117,15 +130,13 @@ record ExposureCheck(
 
   /** Returns the result; empty if nothing is guaranteed, or nothing was recorded. */
   Optional<CheckResult> result() {
-    String unreadable = "It is not known when the messages became durable: %s.".formatted(problem);
-    return Optional.ofNullable(copies)
-        .filter(_ -> required() > 0)
+    if (required() > 0 && problem != null) {
+      String why = "It is not known when the messages became durable: %s.".formatted(problem);
+      return Optional.of(WorkloadChecks.unknown(NAME, why));
+    }
+    return Optional.ofNullable(required() > 0 ? copies : null)
         .map(read -> check(read, sends(read)))
-        .filter(check -> check.operations() > 0)
-        .or(
-            () ->
-                Optional.of(WorkloadChecks.unknown(NAME, unreadable))
-                    .filter(_ -> problem != null && required() > 0));
+        .filter(check -> check.operations() > 0);
   }
 
   private TimeToDurable measure(DurableCopies copies, List<SendOp> sends, int disks) {
@@ -179,18 +190,16 @@ record ExposureCheck(
     for (SendOp send : sends) {
       long durable = own ? copies.nanosOnMaster(send) : copies.nanos(send.message(), required);
       if (durable > send.endNanos()) {
+        double millis = (durable - send.endNanos()) / 1e6;
+        String before = String.format(Locale.ROOT, " %.3f ms before it was on", millis);
+        String when = durable == DurableCopies.NEVER ? ", and never reached" : before;
+        String summary = "%s was acknowledged%s %s.".formatted(send.message(), when, disks);
+        var details = AnomalyDetails.of(send.message().value()).node(send.completion().node());
         anomalies.add(
             AnomalyKind.NOT_DURABLE,
             send.key(),
-            AnomalyDetails.of(send.message().value()).node(send.completion().node()),
-            durable == DurableCopies.NEVER
-                ? "%s was acknowledged, and never reached %s.".formatted(send.message(), disks)
-                : String.format(
-                    Locale.ROOT,
-                    "%s was acknowledged %.3f ms before it was on %s.",
-                    send.message(),
-                    (durable - send.endNanos()) / 1e6,
-                    disks),
+            details,
+            summary,
             send.invokedAt(),
             send.completedAt());
       }

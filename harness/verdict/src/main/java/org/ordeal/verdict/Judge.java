@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.HistoryCheck;
 import org.ordeal.checks.HistoryChecks;
@@ -45,14 +46,11 @@ public final class Judge {
   private final HistorySource source;
   private final WorkloadChecks checks;
 
-  /** By broker; the files need not exist. */
-  private final Map<String, Path> durabilityLogs;
-
-  /** The directory of the run's program; it need not exist. */
-  private final Path program;
+  /** Has the durability logs and the files of a program; null for a history without a directory. */
+  private final @Nullable RunDirectory run;
 
   Judge(RunInfo info, RunEvidence evidence, HistorySource source, WorkloadChecks checks) {
-    this(info, evidence, source, checks, Map.of(), Path.of(QueueReading.DIRECTORY));
+    this(info, evidence, source, checks, null);
   }
 
   private Judge(
@@ -60,10 +58,8 @@ public final class Judge {
       RunEvidence evidence,
       HistorySource source,
       WorkloadChecks checks,
-      Map<String, Path> durabilityLogs,
-      Path program) {
-    this.program = program;
-    this.durabilityLogs = durabilityLogs;
+      @Nullable RunDirectory run) {
+    this.run = run;
     this.info = info;
     this.evidence = evidence;
     this.source = source;
@@ -87,14 +83,8 @@ public final class Judge {
   /** Returns the same judge for a run whose history may be decoded already. */
   public static Judge of(RunDirectory run, Map<String, HistoryCheck> known, HistorySource history) {
     RunInfo info = run.info();
-    Map<String, Path> logs = run.durabilityLogs();
-    return new Judge(
-        info,
-        run.evidence().orElseGet(Judge::unfinished),
-        history,
-        new WorkloadChecks(info.criteria().checks(), known),
-        logs,
-        run.file(QueueReading.DIRECTORY));
+    WorkloadChecks checks = new WorkloadChecks(info.criteria().checks(), known);
+    return new Judge(info, run.evidence().orElseGet(Judge::unfinished), history, checks, run);
   }
 
   private static RunEvidence unfinished() {
@@ -127,13 +117,8 @@ public final class Judge {
 
   /** Returns the judge of Ordeal's own load, which leaves a user's program out. */
   public Judge withoutProgram() {
-    return new Judge(
-        info.with(info.spec().withProgram(null), info.criteria()),
-        evidence,
-        source,
-        checks,
-        durabilityLogs,
-        program);
+    RunInfo own = info.with(info.spec().withProgram(null), info.criteria());
+    return new Judge(own, evidence, source, checks, run);
   }
 
   /**
@@ -162,14 +147,13 @@ public final class Judge {
           evidence.with(new InconclusiveReason(HARNESS, "The history cannot be read: " + why));
       History none = History.of(Collections.emptyIterator());
       return view.apply(
-          new AssessedRun(
-              ExposureCheck.of(info, known, none, Map.of()), none, List.of(), List.of()));
+          new AssessedRun(ExposureCheck.of(info, known, none, null), none, List.of(), List.of()));
     }
   }
 
   /** Reads the history once, and runs the checks that the run names or has files for. */
   private AssessedRun read(CheckBudget budget, boolean refuses) throws IOException {
-    ExposureCheck exposure = ExposureCheck.of(info, evidence, History.of(source), durabilityLogs);
+    ExposureCheck exposure = ExposureCheck.of(info, evidence, History.of(source), run);
     History history = exposure.whole().with(exposure.copies());
     List<CheckResult> found = new ArrayList<>();
     for (String name : checks.names()) {
@@ -180,6 +164,7 @@ public final class Judge {
     }
     exposure.result().ifPresent(found::add);
     int rounds = info.spec().load().program() == null ? 0 : RoundSpan.of(evidence).size();
+    Path program = run == null ? Path.of("") : run.file(QueueReading.DIRECTORY);
     var ofProgram =
         IntStream.range(0, rounds)
             .mapToObj(new ProgramRounds(info, evidence, history, program)::check);

@@ -13,10 +13,10 @@ import static org.ordeal.history.InconclusiveReason.Kind.UNDECIDED_CHECK;
 import static org.ordeal.verdict.guarantee.Ruling.RulingKind.VIOLATED;
 
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -48,6 +48,7 @@ import org.ordeal.model.run.RunEvidence;
 import org.ordeal.model.run.RunInfo;
 import org.ordeal.verdict.evidence.Accounts;
 import org.ordeal.verdict.evidence.Causes;
+import org.ordeal.verdict.evidence.MissingMessages;
 import org.ordeal.verdict.evidence.Proofs;
 import org.ordeal.verdict.guarantee.AckQuorum;
 import org.ordeal.verdict.guarantee.RuledCheck;
@@ -61,19 +62,6 @@ import org.ordeal.verdict.guarantee.Waivers;
 final class Observations {
   /** The checks for which the read after a round stands in. */
   static final Set<String> OF_LOGS = Set.of("durability", "log");
-
-  /** Anomalies that an incomplete final read causes although the messages exist. */
-  private static final Set<AnomalyKind> OF_INCOMPLETE_READS =
-      EnumSet.of(
-          AnomalyKind.LOST,
-          AnomalyKind.UNREADABLE,
-          AnomalyKind.TRUNCATED,
-          AnomalyKind.OFFSET_GAP,
-          AnomalyKind.CONSUMED_THEN_LOST,
-          AnomalyKind.NEVER_DELIVERED,
-          AnomalyKind.SKIPPED,
-          AnomalyKind.COMMITTED_MISSING,
-          AnomalyKind.NEVER_ASKED);
 
   final Map<String, RuledCheck> checks = new TreeMap<>();
   final List<Gap> gaps = new ArrayList<>();
@@ -209,10 +197,8 @@ final class Observations {
     // Another violation beside the missing messages shows that they are no gap of the read.
     boolean onlyMissing =
         check.found().stream()
-            .allMatch(
-                one ->
-                    OF_INCOMPLETE_READS.contains(one.kind())
-                        || waivers.rule(check.check(), one).state() != VIOLATED);
+            .filter(one -> !MissingMessages.ANOMALIES.contains(one.kind()))
+            .allMatch(one -> waivers.rule(check.check(), one).state() != VIOLATED);
     RuledCheck ruled = RuledCheck.of(check, (name, one) -> rule(name, one, onlyMissing));
     checks.put(check.check(), ruled);
     gaps.addAll(ruled.undecided());
@@ -281,14 +267,11 @@ final class Observations {
       int brokers =
           info.spec().cluster().groups()
               * Objects.requireNonNullElse(info.spec().cluster().nodes(), 1);
+      Optional<Gap> unread = liveness.unread(evidence.queues(), brokers, needNoFinalRead);
       accounts
           .gap(minSamples)
           .map(gap -> needNoFinalRead.isEmpty() ? gap : dated(gap))
-          .or(
-              () ->
-                  liveness
-                      .unread(evidence.queues(), brokers, needNoFinalRead)
-                      .filter(_ -> info.audit() == null))
+          .or(() -> unread.filter(_ -> info.audit() == null))
           .ifPresent(gaps::add);
       addUnexercised();
     }
@@ -318,10 +301,6 @@ final class Observations {
         proofs
             .gaps(round.firstFault(), round.faults().size())
             .forEach(gap -> gaps.add(round.own(gap)));
-        if (round.toNanos() < Long.MAX_VALUE && !round.servedAgain(history)) {
-          gaps.add(
-              round.own(new Gap(NOT_SERVING, "Nothing was acknowledged after a round's faults.")));
-        }
       }
     }
     evidence.faults().stream()

@@ -7,12 +7,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.ClusterEvent.LogRead;
 import org.ordeal.history.ClusterEvent.LogsUnread;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.Operation;
+import org.ordeal.history.Verdict;
 import org.ordeal.history.typed.History;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.RunEvidence;
@@ -47,12 +49,8 @@ record ProgramRounds(RunInfo info, RunEvidence evidence, History history, Path d
     try {
       result = judge(round);
     } catch (IOException | UsageException unread) {
-      result =
-          new ProgramResult(
-              List.of(),
-              List.of(),
-              List.of("The program's messages were not read: " + unread.getMessage()),
-              false);
+      String why = "The program's messages were not read: " + unread.getMessage();
+      result = new ProgramResult(List.of(), List.of(), List.of(why), false);
     }
     String reason = String.join(" ", result.lines());
     long acknowledged = result.flows().stream().mapToLong(MessageFlow::acknowledged).sum();
@@ -88,23 +86,16 @@ record ProgramRounds(RunInfo info, RunEvidence evidence, History history, Path d
             .takeWhile(fault -> fault.startNanos() <= reading.endNanos())
             .toList();
     Waivers waivers = new Waivers(info, faults, timeline);
-    List<FaultSpan> own =
-        faults.stream()
-            .filter(fault -> fault.startNanos() > previous.endNanos())
-            .map(
-                fault ->
-                    new FaultSpan(
-                        fault.fault(),
-                        timeline.injectedNanos(fault),
-                        fault.lastNanos(),
-                        fault.lastNanos()))
-            .toList();
-    return new ProgramRound(
-            WireEvent.read(directory, reading.events()),
-            previous,
-            reading,
-            nemesis,
-            check -> RuledCheck.of(check, waivers::rule).stored().verdict())
-        .result(own, FlowScope.ALL);
+    List<FaultSpan> own = new ArrayList<>();
+    for (FaultRecord fault : faults) {
+      if (fault.startNanos() > previous.endNanos()) {
+        long end = fault.lastNanos();
+        own.add(new FaultSpan(fault.fault(), timeline.injectedNanos(fault), end, end));
+      }
+    }
+    List<WireEvent> events = WireEvent.read(directory, reading.events());
+    Function<CheckResult, Verdict> rule =
+        check -> RuledCheck.of(check, waivers::rule).stored().verdict();
+    return new ProgramRound(events, previous, reading, nemesis, rule).result(own, FlowScope.ALL);
   }
 }

@@ -8,8 +8,6 @@ import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.Incident;
 import org.ordeal.history.Results.Failure;
-import org.ordeal.history.typed.History;
-import org.ordeal.history.typed.Op;
 import org.ordeal.model.run.RunEvidence;
 
 /**
@@ -81,13 +79,6 @@ record RoundSpan(long fromNanos, long toNanos, int firstFault, List<FaultRecord>
     return fault == null
         ? loss.fromNanos() <= toNanos
         : loss.facts().containsKey(Incident.Aspect.LOG_PART) && fault.startNanos() <= toNanos;
-  }
-
-  boolean servedAgain(History history) {
-    long healed = faults.stream().mapToLong(FaultRecord::lastNanos).max().orElse(fromNanos);
-    return history
-        .ok(Op.class)
-        .anyMatch(op -> op.isWrite() && healed < op.endNanos() && op.endNanos() <= toNanos);
   }
 
   Gap own(Gap gap) {

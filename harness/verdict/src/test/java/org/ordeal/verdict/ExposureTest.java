@@ -32,6 +32,7 @@ import org.ordeal.model.run.RunEvidence;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.run.RunSpec.Servers;
 import org.ordeal.model.run.SampleRuns;
+import org.ordeal.model.store.Documents;
 import org.ordeal.model.store.RunDirectory;
 
 /** Judges runs of 30 messages. Message i is sent at i ms, and acknowledged 0.5 ms later. */
@@ -183,6 +184,16 @@ class ExposureTest {
     write(run.durabilityLog("n1"), List.of("linked 0 1"));
     judge(run, Verdict.UNKNOWN);
     Files.delete(run.durabilityLog("n1"));
+    judge(run, Verdict.UNKNOWN);
+  }
+
+  @Test
+  void shouldNotPassOnceAllLogsAreDeleted() throws IOException {
+    RunDirectory run = run(Topology.DLEDGER, Flush.SYNC, IN_TIME, IN_TIME, IN_TIME);
+    Files.writeString(run.results(), Documents.text(judge(run, Verdict.PASS)));
+    for (Path log : run.durabilityLogs().values()) {
+      Files.delete(log);
+    }
     judge(run, Verdict.UNKNOWN);
   }
 

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.ordeal.explore.results.FailureGroup;
 import org.ordeal.history.AnomalyKind;
+import org.ordeal.history.Obligations;
 import org.ordeal.history.Results.DefectMatch;
 import org.ordeal.history.Results.Failure;
 import org.ordeal.verdict.findings.KnownDefects;
@@ -68,6 +69,12 @@ record AcceptedDefect(int line, String defectId, long messages, long anomalies, 
     // The repetition of a spoiled run decides what this run could not read.
     long others =
         run.results().waivedMissing() + (run.spoiled() ? run.results().messages().undecided() : 0);
+    // Skips count for the loss that they follow from. Any other undelivered message is an anomaly.
+    if (run.results().failures().stream()
+        .filter(failure -> id(failure).equals(id) && count(failure, LOST, UNREADABLE) > 0)
+        .allMatch(failure -> count(failure, AnomalyKind.SKIPPED) == 0)) {
+      others += run.results().undelivered().count(Obligations.ObligationState.VIOLATED);
+    }
     for (Failure failure : run.results().failures()) {
       long missing = count(failure, LOST, UNREADABLE, GONE_AFTER_RESTART);
       own += id(failure).equals(id) ? missing : 0;

@@ -3,7 +3,6 @@ package org.ordeal.campaigns.gate;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,10 +15,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.campaigns.gate.Gate.GateResult;
-import org.ordeal.checks.CheckBudget;
-import org.ordeal.model.store.Documents;
-import org.ordeal.model.store.RunDirectory;
-import org.ordeal.verdict.Judge;
 
 /** The gate with the real judge. */
 class StoredRunsTest {
@@ -148,19 +143,27 @@ class StoredRunsTest {
   @CsvSource({"8, 0", "12, 1"})
   void shouldMissAFailOverThatOnlyFollowedTheHealingOfALongFault(long seconds, int missed)
       throws IOException {
-    RunDirectory run = new RunDirectory(CASES.resolve("no-fail-over-is-no-failure/runs/stuck-1"));
-    JsonNode results = Documents.tree(Judge.of(run).judge(CheckBudget.standard()));
-    results.withObject("/proven/0").put("leaderChanged", true);
-    results.withObject("/faults/0").put("startNanos", (32 - seconds) * 1_000_000_000L);
-    Documents.save(scratch.resolve("results.json"), results);
-    Gate gate =
-        new Gate(
-            FakeRun.believing(_ -> new RunDirectory(scratch).readResults()),
-            FakeRun.TODAY,
-            new Gate.Named(null, null, _ -> ""));
+    Path run = CASES.resolve("no-fail-over-is-no-failure/runs/stuck-1");
+    Files.copy(run.resolve("run.json"), scratch.resolve("run.json"));
+    String start = Long.toString((32 - seconds) * 1_000_000_000L);
+    Files.writeString(
+        scratch.resolve("evidence.json"),
+        Files.readString(run.resolve("evidence.json")).replace("26451970741", start));
+    try (var in = new GZIPInputStream(Files.newInputStream(run.resolve("history.jsonl.gz")))) {
+      // The first roles come earlier, and n1 wins the election after the healing.
+      String history =
+          new String(in.readAllBytes(), UTF_8)
+              .replaceAll("(\"index\":[012],\"time\":)2", "$11")
+              .replace(
+                  "n0\",\"role\":\"leader\",\"term\":3", "n0\",\"role\":\"follower\",\"term\":3")
+              .replace(
+                  "n1\",\"role\":\"follower\",\"term\":3", "n1\",\"role\":\"leader\",\"term\":3");
+      Files.writeString(scratch.resolve("history.jsonl"), history);
+    }
+    Gate gate = new Gate(new Gate.Named(null, null, _ -> ""));
 
     assertThat(
-            gate.decide(policy("faults: kill"), List.of(run.path()), List.of(), List.of())
+            gate.decide(policy("faults: kill"), List.of(scratch), List.of(), List.of())
                 .ruleResults())
         .filteredOn(one -> one.message().startsWith("A fail-over"))
         .hasSize(missed);
@@ -183,11 +186,8 @@ class StoredRunsTest {
 """
             .formatted(waitedMillis));
     Files.write(scratch.resolve("history.jsonl"), lines);
-    Gate gate =
-        new Gate(
-            FakeRun.believing(_ -> Judge.of(new RunDirectory(run)).judge(CheckBudget.standard())),
-            FakeRun.TODAY,
-            new Gate.Named(null, null, _ -> ""));
+    Files.copy(run.resolve("evidence.json"), scratch.resolve("evidence.json"));
+    Gate gate = new Gate(new Gate.Named(null, null, _ -> ""));
 
     GateResult decision =
         gate.decide(policy("faults: kill"), List.of(scratch), List.of(), List.of());

@@ -262,6 +262,7 @@ public final class LivenessCheck {
   private void sent(FaultFreeInterval now, Operation send) {
     if (send.type() == OperationType.OK
         && now.sends.succeeded == 0
+        && send.time() - now.startNanos < 3 * REFUSING_NANOS
         && FaultTimeline.of(history)
             .during(Disruption.UNRECOVERED)
             .overlaps(send.time(), send.time())) {
@@ -360,11 +361,12 @@ public final class LivenessCheck {
    *     symptom
    */
   public CheckResult result(List<String> behind, boolean explained) {
-    List<Anomaly> found = new ArrayList<>(anomalies);
+    AnomalyCollector all = new AnomalyCollector(history);
+    anomalies.forEach(all::add);
     if (!explained && behind.isEmpty() && intervals.stream().noneMatch(one -> one.reported)) {
       outages.values().stream()
           .filter(Unserved::isOutage)
-          .forEach(one -> found.add(notServing(one.message(), one.first())));
+          .forEach(one -> all.add(notServing(one.message(), one.first())));
     }
     for (String node : behind) {
       ScanEndOp end =
@@ -373,17 +375,12 @@ public final class LivenessCheck {
               .findFirst()
               .orElseThrow();
       String how = end.error().substring(LogOperations.ENDS_SHORT.length());
-      found.add(
-          new Anomaly(
-              AnomalyKind.DIVERGENCE,
-              end.key(),
-              "%s is up, and serves other messages than the rest of its group: %s"
-                  .formatted(node, how),
-              List.of(end.completion()),
-              AnomalyDetails.NONE.node(node).observed(ObservedState.SHORT_QUEUE)));
+      String summary =
+          node + " is up, and serves other messages than the rest of its group: " + how;
+      var details = AnomalyDetails.NONE.node(node).observed(ObservedState.SHORT_QUEUE);
+      all.add(AnomalyKind.DIVERGENCE, end.key(), summary, details, end.completion());
     }
-    AnomalyCollector all = new AnomalyCollector(history);
-    found.forEach(all::add);
+
     return all.result("serving", null, "The cluster kept serving.", writes.begun, Map.of());
   }
 
@@ -480,11 +477,8 @@ public final class LivenessCheck {
       unserved.values().stream()
           .filter(Unserved::lasts)
           .limit(1)
-          .forEach(
-              requests ->
-                  gaps.add(
-                      new Gap(
-                          NOT_SERVING, requests.message(), requests.first.time(), Long.MAX_VALUE)));
+          .map(one -> new Gap(NOT_SERVING, one.message(), one.first.time(), Long.MAX_VALUE))
+          .forEach(gaps::add);
     }
     return gaps;
   }

@@ -1,5 +1,6 @@
 package org.ordeal.checks.delivery;
 
+import static org.ordeal.history.AnomalyKind.UNEXPECTED;
 import static org.ordeal.history.Obligations.ObligationState.EXPIRED;
 
 import java.util.ArrayList;
@@ -13,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.DescribedCheck;
@@ -144,20 +146,15 @@ final class DeliveryHistory {
    */
   void addMisdelivered(BiPredicate<String, String> fits) {
     for (SendOp send : history.all(SendOp.class).filter(one -> !one.key().isEmpty()).toList()) {
-      history
-          .sightings(send.message())
-          .filter(seen -> seen.isDirect() && !fits.test(send.key(), seen.key()))
-          .findFirst()
-          .ifPresent(
-              seen ->
-                  anomalies.add(
-                      AnomalyKind.UNEXPECTED,
-                      seen.key(),
-                      "Message %s was sent to %s and delivered to %s."
-                          .formatted(send.message(), send.key(), seen.key()),
-                      AnomalyDetails.of(send.message().value()),
-                      send.invocation(),
-                      seen.witness()));
+      IndexedMessage message = send.message();
+      Predicate<Sighting> astray = seen -> seen.isDirect() && !fits.test(send.key(), seen.key());
+      for (Sighting seen : history.sightings(message).filter(astray).limit(1).toList()) {
+        String summary =
+            "Message %s was sent to %s and delivered to %s."
+                .formatted(message, send.key(), seen.key());
+        var details = AnomalyDetails.of(message.value());
+        anomalies.add(UNEXPECTED, seen.key(), summary, details, send.invocation(), seen.witness());
+      }
     }
   }
 
@@ -241,10 +238,6 @@ final class DeliveryHistory {
     return new Disappearance(sentAt, storedAt, seenAt, Long.MAX_VALUE, message.value());
   }
 
-  private IndexedMessage subject(AnomalyDetails details) {
-    return history.message(Objects.requireNonNull(details.message()));
-  }
-
   /** Returns whether the history was read to its end. */
   boolean isComplete() {
     return cut == null;
@@ -302,25 +295,6 @@ final class DeliveryHistory {
     return anomalies.untested().or(this::notReadToEnd);
   }
 
-  /** Adds a missing message, with the faults that explain it. */
-  void missing(
-      AnomalyKind kind,
-      @Nullable String key,
-      String summary,
-      AnomalyDetails details,
-      @Nullable Operation... witnesses) {
-    IndexedMessage message = subject(details);
-    Disappearance gone = gone(message);
-    if (!history.survived(message) && replicas.mayHaveExpired(gone.sentAt())) {
-      end(message, ObligationStatus.of(EXPIRED, "older than the retention time"));
-      return;
-    }
-    if (!history.survived(message) && unread(key).isEmpty()) {
-      end(message, ObligationStatus.violated(kind, AnomalyKind.LOST.id()));
-    }
-    undone(kind, key, summary, details, gone, history.acknowledgement(message), witnesses);
-  }
-
   /** Adds a message that is in no queue. No fault explains one that a live log still holds. */
   void undelivered(
       AnomalyKind kind,
@@ -328,18 +302,19 @@ final class DeliveryHistory {
       String summary,
       AnomalyDetails details,
       @Nullable Operation... witnesses) {
-    IndexedMessage message = subject(details);
+    IndexedMessage message = history.message(Objects.requireNonNull(details.message()));
+    Disappearance gone = gone(message);
     if (message.inFiles() && !pending) {
-
       end(message, ObligationStatus.violated(kind, AnomalyKind.UNREADABLE.id()));
-      anomalies.add(
-          kind,
-          key,
-          summary + " It is still in a broker's log.",
-          details.observed(ObservedState.ONLY_IN_LOG),
-          witnesses);
+      AnomalyDetails inLog = details.observed(ObservedState.ONLY_IN_LOG);
+      anomalies.add(kind, key, summary + " It is still in a broker's log.", inLog, witnesses);
+    } else if (!history.survived(message) && replicas.mayHaveExpired(gone.sentAt())) {
+      end(message, ObligationStatus.of(EXPIRED, "older than the retention time"));
     } else {
-      missing(kind, key, summary, details, witnesses);
+      if (!history.survived(message) && unread(key).isEmpty()) {
+        end(message, ObligationStatus.violated(kind, AnomalyKind.LOST.id()));
+      }
+      undone(kind, key, summary, details, gone, history.acknowledgement(message), witnesses);
     }
   }
 

@@ -108,19 +108,13 @@ public final class LedgerCheck extends DescribedCheck {
                 .formatted(holes);
       }
     }
-    return anomalies.result(
-        NAME,
-        reason,
+    long kept = acknowledged - expired;
+    long open = missing.size() + holes;
+    String passed =
         "All %d acknowledged messages were read back; %d older ones have expired."
-            .formatted(acknowledged - expired, expired),
-        acknowledged,
-        Map.of(
-            "acknowledged",
-            acknowledged - expired,
-            EXPIRED,
-            expired,
-            MessageCounts.UNDECIDED,
-            missing.size() + holes));
+            .formatted(kept, expired);
+    var counts = Map.of("acknowledged", kept, EXPIRED, expired, MessageCounts.UNDECIDED, open);
+    return anomalies.result(NAME, reason, passed, acknowledged, counts);
   }
 
   /** Returns whether no message that was sent to its queue before a missing one was returned. */

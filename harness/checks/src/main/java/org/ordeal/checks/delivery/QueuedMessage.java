@@ -58,7 +58,12 @@ final class QueuedMessage {
   private int placedAt;
 
   /** A message at an offset, and the first operation that showed it there. */
-  record QueueOccupant(QueuedMessage message, long offset, Op shown) {}
+  record QueueOccupant(QueuedMessage message, long offset, Op shown) {
+    boolean isInFinalRead(History history) {
+      QueueOffset place = new QueueOffset(message.queue, offset);
+      return history.finalPlaces(message.send.message()).contains(place);
+    }
+  }
 
   private QueuedMessage(History history, SendOp send) {
     this.value = send.message().value();
@@ -100,19 +105,14 @@ final class QueuedMessage {
     }
     boolean read = history.finalReads().anyMatch(Op::ok);
     Predicate<QueueOccupant> stays =
-        read
-            ? one ->
-                history
-                    .finalPlaces(one.message.send.message())
-                    .contains(new QueueOffset(one.message.queue, one.offset))
-            : one ->
-                one.equals(queues.getOrDefault(one.message.queue, new TreeMap<>()).get(one.offset));
-    all.values()
-        .forEach(
-            message ->
-                message.close(
-                    read ? history.survived(message.send.message()) : message.isLastIn(queues),
-                    stays));
+        one ->
+            read
+                ? one.isInFinalRead(history)
+                : one.equals(
+                    queues.getOrDefault(one.message.queue, new TreeMap<>()).get(one.offset));
+    for (QueuedMessage one : all.values()) {
+      one.close(read ? history.survived(one.send.message()) : one.isLastIn(queues), stays);
+    }
     return all;
   }
 

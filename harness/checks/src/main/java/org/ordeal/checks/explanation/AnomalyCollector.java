@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
+import org.ordeal.history.Explanation;
 import org.ordeal.history.ObligationLog;
 import org.ordeal.history.ObligationLog.ObligationStatus;
 import org.ordeal.history.Operation;
@@ -28,12 +29,8 @@ import org.ordeal.history.typed.Sighting;
  */
 public final class AnomalyCollector {
 
-  /** Number of anomalies of one kind that are stored as examples. */
-  public static final int KEPT = 10;
-
   private final Map<String, Long> counts = new TreeMap<>();
   private final Map<AnomalyKind, List<Anomaly>> kept = new LinkedHashMap<>();
-  private final Explanations explanations = new Explanations();
 
   private final ObligationLog statuses = new ObligationLog();
   private final long startNanos = System.nanoTime();
@@ -122,17 +119,12 @@ public final class AnomalyCollector {
   public void explain(AnomalyKind kind, Suspects faults, @Nullable Operation... violated) {
     List<Operation> acknowledgements = Arrays.stream(violated).filter(Objects::nonNull).toList();
     acknowledgements.forEach(one -> end(one, ObligationStatus.violated(kind)));
-    List<Anomaly> ofKind = kept.getOrDefault(kind, List.of());
-    int last = ofKind.size() - 1;
-    explanations.add(
-        kind,
-        faults,
-        why -> {
-          acknowledgements.forEach(one -> statuses.explain(one.index(), why));
-          if (last >= 0) {
-            ofKind.set(last, ofKind.get(last).explainedBy(why));
-          }
-        });
+    Explanation why = FaultTimeline.of(history).explanation(kind, List.of(faults));
+    if (why != null) {
+      acknowledgements.forEach(one -> statuses.explain(one.index(), why));
+      List<Anomaly> ofKind = Objects.requireNonNull(kept.get(kind));
+      ofKind.add(ofKind.remove(ofKind.size() - 1).explainedBy(why));
+    }
   }
 
   /** Returns whether nothing was found that fails the check. */
@@ -174,11 +166,10 @@ public final class AnomalyCollector {
       long operations,
       Map<String, Long> extra) {
     extra.forEach(counts::putIfAbsent);
-    Verdict verdict =
-        !none() ? Verdict.FAIL : inconclusive != null ? Verdict.UNKNOWN : Verdict.PASS;
+    Verdict verdict = Verdict.of(!none(), inconclusive != null);
     String reason =
         switch (verdict) {
-          case FAIL -> examples().get(0).summary() + " In all: " + failures() + ".";
+          case FAIL -> all().get(0).summary() + " In all: " + failures() + ".";
           case UNKNOWN -> String.valueOf(inconclusive);
           case PASS -> passed;
         };
@@ -188,23 +179,13 @@ public final class AnomalyCollector {
   /** Returns the result of a check that decides its verdict itself; see {@link CheckResult}. */
   public CheckResult resultWith(
       String check, Verdict verdict, String reason, long operations, Map<String, Object> details) {
-    return new CheckResult(
-        check,
-        verdict,
-        reason,
-        operations,
-        (System.nanoTime() - startNanos) / 1e9,
-        counts,
-        examples(),
-        details,
-        explanations.list(() -> FaultTimeline.of(history)),
-        null,
-        Map.of(),
-        statuses,
-        kept.values().stream().flatMap(List::stream).toList());
+    double seconds = (System.nanoTime() - startNanos) / 1e9;
+    return new CheckResult(check, verdict, reason, operations, seconds, counts, List.of(), details)
+        .withStatuses(statuses)
+        .listing(all());
   }
 
-  private List<Anomaly> examples() {
-    return kept.values().stream().flatMap(ofKind -> ofKind.stream().limit(KEPT)).toList();
+  private List<Anomaly> all() {
+    return kept.values().stream().flatMap(List::stream).toList();
   }
 }

@@ -34,6 +34,7 @@ import org.ordeal.history.ClusterEvent.ProcessorsUsed;
 import org.ordeal.history.ClusterEvent.RoleChanged;
 import org.ordeal.history.ClusterEvent.RolesUnknown;
 import org.ordeal.history.ClusterEvent.Stage;
+import org.ordeal.history.Explanation;
 import org.ordeal.history.Explanation.Copies;
 import org.ordeal.history.Explanation.Suspect;
 import org.ordeal.history.FaultRecord;
@@ -487,6 +488,17 @@ public final class FaultTimeline {
   public boolean restarted(String node, long since, long until) {
     return windows.stream()
         .anyMatch(window -> since < window.beganAt && window.healedAt < until && window.ends(node));
+  }
+
+  /**
+   * Returns the explanation of an occurrence that takes one fault of each set; null if a set has
+   * none.
+   */
+  public @Nullable Explanation explanation(AnomalyKind anomaly, List<Suspects> needed) {
+    var all = needed.stream().map(some -> candidates(anomaly, some)).toList();
+    return all.isEmpty() || all.contains(List.of())
+        ? null
+        : new Explanation(anomaly, 1, all.get(0), all.subList(1, all.size()));
   }
 
   private boolean reaches(int bit, @Nullable String key, Disappearance gone) {

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The faults that came at the right time to explain an occurrence of an anomaly. What they really
- * took is known at the end of the history: see {@link Explanations}. Not thread-safe.
+ * took is for {@link FaultTimeline#explanation}. Not thread-safe.
  */
 public final class Suspects {
 

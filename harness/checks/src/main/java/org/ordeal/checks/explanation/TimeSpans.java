@@ -50,24 +50,13 @@ public final class TimeSpans {
     return overlaps(nanos, nanos) ? ends.get(floor(nanos)) : nanos;
   }
 
-  /**
-   * Returns the moment by which so much time has passed outside the intervals; {@link
-   * Long#MAX_VALUE} for never.
-   */
-  private long afterFreeTime(long from, long nanos) {
-    long until = from + nanos;
-    for (int i = firstLasting(from); i < starts.size() && starts.get(i) <= until; i++) {
-      if (ends.get(i) == Long.MAX_VALUE) {
-        return Long.MAX_VALUE;
-      }
-      until += ends.get(i) - Math.max(from, starts.get(i));
-    }
-    return until;
-  }
-
-  /** Returns whether the intervals, which must end, cover more than a quarter of a time. */
+  /** Returns whether the intervals cover more than a quarter of a time. */
   public boolean coversQuarter(long from, long to) {
-    return from < to && afterFreeTime(from, (to - from) / 4 * 3) > to;
+    long covered = 0;
+    for (int i = firstLasting(from); i <= floor(to); i++) {
+      covered += Math.min(to, ends.get(i)) - Math.max(from, starts.get(i));
+    }
+    return from < to && covered > (to - from) / 4;
   }
 
   /** Returns the last moment in an interval up to a time; 0 if there is none. */

@@ -10,7 +10,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -32,7 +31,6 @@ import org.ordeal.checks.log.StaleReads;
 import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
-import org.ordeal.history.Explanation;
 import org.ordeal.history.ObligationLog;
 import org.ordeal.history.ObligationLog.ObligationStatus;
 import org.ordeal.history.Operation;
@@ -53,7 +51,6 @@ import org.ordeal.history.typed.History;
 public class LinearizabilityCheck implements HistoryCheck {
 
   private static final int ROWS_WORTH_A_THREAD = 4000;
-  private static final int MAX_ANOMALIES = 10;
 
   /** Failures beyond these have no witnesses. */
   private static final int MAX_TIMED = 100;
@@ -198,16 +195,14 @@ public class LinearizabilityCheck implements HistoryCheck {
   /**
    * The anomalies of the objects that failed, in order of time, and the faults that explain them.
    */
-  private record FailedObjects(List<Anomaly> anomalies, List<Explanation> explanations) {}
-
-  private FailedObjects describe(
+  private List<Anomaly> describe(
       HistorySource history,
       CompiledHistory compiled,
       Map<Partition, Decision> failures,
       RemainingBudget limits)
       throws IOException {
     if (failures.isEmpty()) {
-      return new FailedObjects(List.of(), List.of());
+      return List.of();
     }
     Witnesses witnesses = new Witnesses(compiled);
     Map<Partition, Counterexample> examples = new LinkedHashMap<>();
@@ -215,14 +210,10 @@ public class LinearizabilityCheck implements HistoryCheck {
     Map<Partition, Anomaly> failed = new LinkedHashMap<>();
     failures.forEach(
         (partition, decision) -> {
-          failed.put(
-              partition,
-              new Anomaly(
-                  AnomalyKind.NOT_LINEARIZABLE,
-                  partition.key,
-                  decision.reason(),
-                  List.of(),
-                  AnomalyDetails.NONE));
+          AnomalyKind kind = AnomalyKind.NOT_LINEARIZABLE;
+          var bare =
+              new Anomaly(kind, partition.key, decision.reason(), List.of(), AnomalyDetails.NONE);
+          failed.put(partition, bare);
           if (examples.size() < MAX_TIMED) {
             Counterexample example = Counterexample.find(partition, decision, limits);
             examples.put(partition, example);
@@ -237,11 +228,12 @@ public class LinearizabilityCheck implements HistoryCheck {
     witnesses.read(history);
     examples.forEach(
         (partition, example) -> failed.put(partition, anomaly(partition, example, witnesses)));
-    List<Explanation> explanations = new LossesOfObjects(history, compiled).explain(failed, limits);
+    LossesOfObjects losses = new LossesOfObjects(history, compiled);
+    failed.replaceAll((partition, one) -> one.explainedBy(losses.explain(partition, limits)));
     List<Anomaly> anomalies = new ArrayList<>(failed.values());
     anomalies.sort(Comparator.comparingLong(LinearizabilityCheck::failingIndex));
     invented.forEach((partition, row) -> anomalies.add(invented(partition, row, witnesses)));
-    return new FailedObjects(anomalies, explanations);
+    return anomalies;
   }
 
   private CheckResult result(
@@ -249,15 +241,9 @@ public class LinearizabilityCheck implements HistoryCheck {
       Verdict verdict,
       String unknown,
       Map<String, Integer> algorithms,
-      FailedObjects failed,
+      List<Anomaly> anomalies,
       long start) {
-    Map<String, Long> counts = new TreeMap<>();
-    List<Anomaly> anomalies = new ArrayList<>();
-    for (Anomaly one : failed.anomalies) {
-      if (counts.merge(one.kind().id(), 1L, Long::sum) <= MAX_ANOMALIES) {
-        anomalies.add(one.explainedBy(null));
-      }
-    }
+
     Map<String, Object> details = new LinkedHashMap<>();
     details.put("model", model.name());
     details.put("objects", compiled.partitions().size());
@@ -272,20 +258,13 @@ public class LinearizabilityCheck implements HistoryCheck {
     if (compiled.truncated().isPresent()) {
       reason += " (" + compiled.truncated().get() + ")";
     }
+    long judged = compiled.operations();
+    String open = verdict == Verdict.FAIL && !unknown.isEmpty() ? "unknown: " + unknown : null;
     return new CheckResult(
-        name(),
-        verdict,
-        reason,
-        compiled.operations(),
-        seconds(start),
-        counts,
-        anomalies,
-        details,
-        failed.explanations,
-        verdict == Verdict.FAIL && !unknown.isEmpty() ? "unknown: " + unknown : null,
-        Map.of(),
-        unknown.isEmpty() ? writes(failed.anomalies) : null,
-        failed.anomalies);
+            name(), verdict, reason, judged, seconds(start), Map.of(), List.of(), details)
+        .withInconclusive(open)
+        .withStatuses(unknown.isEmpty() ? writes(anomalies) : null)
+        .withFound(anomalies);
   }
 
   /** Ends the obligations of writes: those in front of the counterexample of their object held. */
@@ -379,12 +358,8 @@ public class LinearizabilityCheck implements HistoryCheck {
     String where =
         failing == null
             ? ""
-            : String.format(
-                Locale.ROOT,
-                " at the completion of %s (index %d, process %d)",
-                failing.f(),
-                failing.index(),
-                failing.process());
+            : " at the completion of %s (index %s, process %s)"
+                .formatted(failing.f(), failing.index(), failing.process());
     int kept = counterexample.kept().cardinality();
     String shown = kept == 1 ? "1 operation shows" : kept + " operations show";
     return "not a linearizable %s%s: %s; %s it"
@@ -445,28 +420,22 @@ public class LinearizabilityCheck implements HistoryCheck {
       all.found().stream()
           .filter(one -> !worse.contains(one.key()))
           .forEach(one -> found.add(one.observed(ObservedState.STALE)));
-      Map<String, Long> counts =
-          Map.of(
-              AnomalyKind.NOT_LINEARIZABLE.id(),
-              (long) found.size(),
-              Results.STALE_READS,
-              stale.count());
+      var counts = Map.of(Results.STALE_READS, stale.count());
+      double took = all.seconds() + rest.seconds();
       String reason = "not linearizable: " + Plurals.counted(stale.count(), "stale read");
       String open = rest.verdict() == Verdict.UNKNOWN ? rest.reason() : rest.inconclusive();
       return new CheckResult(
-          name(),
-          Verdict.FAIL,
-          reason,
-          all.operations(),
-          all.seconds() + rest.seconds(),
-          counts,
-          all.anomalies(),
-          all.details(),
-          all.explanations(),
-          open,
-          Map.of(),
-          all.statuses(),
-          found);
+              name(),
+              Verdict.FAIL,
+              reason,
+              all.operations(),
+              took,
+              counts,
+              List.of(),
+              all.details())
+          .withInconclusive(open)
+          .withStatuses(all.statuses())
+          .withFound(found);
     }
   }
 }

@@ -7,8 +7,7 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import org.ordeal.checks.explanation.Explanations;
+import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.checks.explanation.FaultTimeline.LossWindow;
 import org.ordeal.checks.explanation.Suspects;
@@ -16,7 +15,6 @@ import org.ordeal.checks.linearizability.search.Cells;
 import org.ordeal.checks.linearizability.search.FrontierEngine;
 import org.ordeal.checks.linearizability.search.Partition;
 import org.ordeal.checks.linearizability.search.RemainingBudget;
-import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Explanation;
 import org.ordeal.history.Verdict;
@@ -46,20 +44,11 @@ final class LossesOfObjects {
     faults = FaultTimeline.ofLines(history);
   }
 
-  /** Returns the explanations of the objects that failed, and adds each to its anomaly. */
-  List<Explanation> explain(Map<Partition, Anomaly> failed, RemainingBudget limits) {
-    Explanations explanations = new Explanations();
-
-    for (Partition partition : failed.keySet()) {
-      List<LossWindow> windows = faults.lossWindows(partition.key);
-      if (!windows.isEmpty()) {
-        explanations.addJoint(
-            AnomalyKind.NOT_LINEARIZABLE,
-            explaining(partition, windows, limits),
-            why -> failed.computeIfPresent(partition, (any, anomaly) -> anomaly.explainedBy(why)));
-      }
-    }
-    return explanations.list(() -> faults);
+  /** Returns the explanation of an object that failed; null for none. */
+  @Nullable Explanation explain(Partition partition, RemainingBudget limits) {
+    List<LossWindow> windows = faults.lossWindows(partition.key);
+    List<Suspects> needed = windows.isEmpty() ? List.of() : explaining(partition, windows, limits);
+    return faults.explanation(AnomalyKind.NOT_LINEARIZABLE, needed);
   }
 
   /** Returns sets of faults: one fault of each explains the failure; empty where nothing does. */

@@ -198,18 +198,13 @@ final class GroupOffsets {
         goneEarly.add(key);
       }
     }
-    anomalies.add(
-        kind,
-        key,
-        details,
+    String summary =
         offset == 0
             ? "The group has no offset any more, though one had been committed."
             : "The group's offset in %s went back to %d, though %d had been committed."
-                .formatted(key, offset, last.offset()),
-        first.invokedAt(),
-        first.completedAt(),
-        told.invokedAt(),
-        position);
+                .formatted(key, offset, last.offset());
+    int[] shown = {first.invokedAt(), first.completedAt(), told.invokedAt(), position};
+    anomalies.add(kind, key, details, summary, shown);
     anomalies.explain(
         kind, explaining, undone.stream().map(CommitOp::completion).toArray(Operation[]::new));
   }

@@ -69,11 +69,8 @@ public final class RoundReadCheck {
             .tailMap(next)
             .entrySet()) {
       if (copies.getKey() > next) {
-        add(
-            AnomalyKind.OFFSET_GAP,
-            AnomalyDetails.NONE.offset(next).node(end.node()),
-            "no replica served offset " + next,
-            end);
+        var details = AnomalyDetails.NONE.offset(next).node(end.node());
+        add(AnomalyKind.OFFSET_GAP, details, "no replica served offset " + next, end);
       }
       next = copies.getKey() + 1;
       compare(read, copies.getValue());
@@ -86,12 +83,9 @@ public final class RoundReadCheck {
         message.inFiles()
             || history.sightings(message).anyMatch(seen -> seen.invokedAt() > end.completedAt());
     AnomalyKind kind = stored ? AnomalyKind.UNREADABLE : AnomalyKind.LOST;
-    if (add(
-        kind,
-        AnomalyDetails.of(message.value()).offset(send.offset()),
-        "no replica served the acknowledged message " + message,
-        end,
-        send.completedAt())) {
+    var details = AnomalyDetails.of(message.value()).offset(send.offset());
+    String what = "no replica served the acknowledged message " + message;
+    if (add(kind, details, what, end, send.completedAt())) {
       var gone = Disappearance.of(send, end.completedAt()).of(message);
       anomalies.explain(
           kind, FaultTimeline.of(history).explain(kind, send.key(), gone), send.completion());
@@ -105,12 +99,8 @@ public final class RoundReadCheck {
     for (ScanEndOp end : read.ends()) {
       if (copies.stream()
           .noneMatch(one -> one.node().equals(end.node()) && one.message().equals(message))) {
-        add(
-            AnomalyKind.DIVERGENCE,
-            details.node(end.node()),
-            "%s served %s and %s did not".formatted(seen.node(), message, end.node()),
-            end,
-            seen.completedAt());
+        String what = "%s served %s and %s did not".formatted(seen.node(), message, end.node());
+        add(AnomalyKind.DIVERGENCE, details.node(end.node()), what, end, seen.completedAt());
       }
     }
     if (history.send(message) == null) {

@@ -206,14 +206,9 @@ public final class FinalStateCheck {
     String summary =
         "On %s, %s was %s and is %s, though nobody changed it."
             .formatted(answer.node(), what, was, now == null ? "gone" : now);
-    report(
-        AnomalyKind.FORGOTTEN,
-        answer,
-        summary,
-        AnomalyDetails.NONE
-            .metadata(kind)
-            .observed(state)
-            .since(history.ok(IdleStateOp.class).mapToLong(Op::endNanos).min().orElse(0)));
+    long since = history.ok(IdleStateOp.class).mapToLong(Op::endNanos).min().orElse(0);
+    var details = AnomalyDetails.NONE.metadata(kind).observed(state).since(since);
+    report(AnomalyKind.FORGOTTEN, answer, summary, details);
   }
 
   private void readBehind(ReadBehindOp read) {

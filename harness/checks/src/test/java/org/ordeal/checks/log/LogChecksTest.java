@@ -14,7 +14,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.HistoryChecks;
-import org.ordeal.checks.explanation.AnomalyCollector;
 import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
@@ -496,7 +495,7 @@ class LogChecksTest {
 
     assertThat(result.counts()).containsEntry("lost", 100L).containsEntry("truncated", 1L);
     assertThat(result.anomalies().stream().filter(a -> a.kind().id().equals("lost")))
-        .hasSize(AnomalyCollector.KEPT);
+        .hasSize(CheckResult.KEPT);
   }
 
   @Test

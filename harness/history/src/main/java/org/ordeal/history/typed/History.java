@@ -112,11 +112,6 @@ public final class History implements HistorySource {
     return decode("the operation logs of the clients", lines, Optional::empty);
   }
 
-  /** Returns a history of other lines, with this name, and truncated if this history is. */
-  public History rewritten(Stream<Operation> lines) {
-    return decode(name, lines.iterator(), this::truncated).with(durableTimes);
-  }
-
   private static History decode(
       String name, Iterator<Operation> lines, Supplier<Optional<String>> truncated) {
     List<OpSpan> spans = new ArrayList<>();

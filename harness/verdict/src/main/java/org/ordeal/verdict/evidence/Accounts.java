@@ -97,12 +97,10 @@ public final class Accounts {
   private void index(RuledCheck check, RuledAnomaly one) {
     Anomaly anomaly = one.anomaly();
     var witnesses = anomaly.operations().stream().map(Operation::index);
+    BinaryOperator<Ruling> strictest = BinaryOperator.maxBy(Comparator.comparing(Ruling::state));
     Stream.concat(Stream.of("", String.valueOf(anomaly.details().message())), witnesses)
         .map(subject -> List.of(check.found().check(), anomaly.kind(), subject))
-        .forEach(
-            key ->
-                rulings.merge(
-                    key, one.ruling(), BinaryOperator.maxBy(Comparator.comparing(Ruling::state))));
+        .forEach(key -> rulings.merge(key, one.ruling(), strictest));
   }
 
   /** Returns the obligation that a success opens. A new kind needs a line here, and a check. */
@@ -274,28 +272,17 @@ public final class Accounts {
    */
   public Optional<Gap> gap(long minSamples) {
     Obligations all = obligations(_ -> true).only(count -> count.kind() != Category.SYNCED_SEND);
+    for (Count one : all.counts()) {
+      if ((one.kind().isMessage() && one.state() == ObligationState.UNTESTED)
+          || all.only(other -> other.kind() == one.kind()).count(ObligationState.SATISFIED) == 0) {
+        String what = one.kind().describe(one.count()) + ": " + one.state().describe();
+        return Optional.of(new Gap(NOTHING_AT_STAKE, "%s (%s).".formatted(what, one.reason())));
+      }
+    }
     long satisfied = all.count(ObligationState.SATISFIED);
-    return all.counts().stream()
-        .filter(
-            count ->
-                (count.kind().isMessage() && count.state() == ObligationState.UNTESTED)
-                    || all.only(other -> other.kind() == count.kind())
-                            .count(ObligationState.SATISFIED)
-                        == 0)
-        .findFirst()
-        .map(
-            count ->
-                "%s: %s (%s)."
-                    .formatted(
-                        count.kind().describe(count.count()),
-                        count.state().describe(),
-                        count.reason()))
-        .or(
-            () ->
-                Optional.of(
-                        "Only %d acknowledgements were seen to hold, fewer than the minimum of %d."
-                            .formatted(satisfied, minSamples))
-                    .filter(_ -> satisfied < minSamples))
-        .map(why -> new Gap(NOTHING_AT_STAKE, why));
+    String why =
+        "Only %d acknowledgements were seen to hold, fewer than the minimum of %d."
+            .formatted(satisfied, minSamples);
+    return satisfied < minSamples ? Optional.of(new Gap(NOTHING_AT_STAKE, why)) : Optional.empty();
   }
 }

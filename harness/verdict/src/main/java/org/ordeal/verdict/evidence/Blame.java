@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.delivery.BatchCheck;
@@ -64,20 +65,9 @@ final class Blame {
   private static final Set<AnomalyKind> OF_LOGS =
       EnumSet.of(AnomalyKind.LOST, AnomalyKind.UNREADABLE, AnomalyKind.DIVERGENCE);
 
-  /** Anomalies that only a final read shows, whichever operations prove them. */
+  /** Anomalies that only a final read shows, beside those of missing messages. */
   private static final Set<AnomalyKind> SHOWN_BY_FINAL_READ =
-      EnumSet.of(
-          AnomalyKind.LOST,
-          AnomalyKind.UNREADABLE,
-          AnomalyKind.TRUNCATED,
-          AnomalyKind.CONSUMED_THEN_LOST,
-          AnomalyKind.OFFSET_GAP,
-          AnomalyKind.DIVERGENCE,
-          AnomalyKind.SKIPPED_BY_TAG,
-          AnomalyKind.NEVER_DELIVERED,
-          AnomalyKind.SKIPPED,
-          AnomalyKind.COMMITTED_MISSING,
-          AnomalyKind.NEVER_ASKED);
+      EnumSet.of(AnomalyKind.DIVERGENCE, AnomalyKind.SKIPPED_BY_TAG);
 
   /** Anomalies that any node can cause, also one that stores nothing. */
   private static final Set<AnomalyKind> OF_SERVICE =
@@ -139,7 +129,8 @@ final class Blame {
   /** Returns an anomaly with its circumstances. */
   Incident incident(String check, Anomaly anomaly) {
     AnomalyKind kind = anomaly.kind();
-    boolean undated = SHOWN_BY_FINAL_READ.contains(kind);
+    boolean undated =
+        MissingMessages.ANOMALIES.contains(kind) || SHOWN_BY_FINAL_READ.contains(kind);
     long from = anomaly.operations().stream().mapToLong(Operation::time).min().orElse(0);
     long to = undated ? Long.MAX_VALUE : anomaly.shownNanos();
     Map<Aspect, String> facts = new EnumMap<>(Aspect.class);
@@ -245,11 +236,8 @@ final class Blame {
   private long storedNanos(SendOp send) {
     return history
         .sightings(send.message())
-        .filter(
-            seen ->
-                (send.held() || !send.ok())
-                    && !seen.isFinal()
-                    && seen.path() != ReadPath.ROUND_READ)
+        .filter(seen -> send.held() || !send.ok())
+        .filter(seen -> !seen.isFinal() && seen.path() != ReadPath.ROUND_READ)
         .mapToLong(Sighting::endNanos)
         .findFirst()
         .orElse(send.ok() ? send.endNanos() : send.startNanos());
@@ -266,20 +254,15 @@ final class Blame {
         replica == null
             ? Sighting::isFinal
             : seen -> seen.invokedAt() > finalReadAt && seen.node().equals(replica);
-    IntSummaryStatistics left =
-        kept.computeIfAbsent(
-            Arrays.asList(group, replica, beforeNanos),
-            _ ->
-                history
-                    .ok(SendOp.class)
-                    .filter(
-                        other ->
-                            !other.held()
-                                && other.endNanos() < beforeNanos
-                                && group(other.key()).equals(group))
-                    .filter(other -> history.sightings(other.message()).anyMatch(keeps))
-                    .mapToInt(Op::invokedAt)
-                    .summaryStatistics());
+    IntStream positions =
+        history
+            .ok(SendOp.class)
+            .filter(other -> !other.held() && other.endNanos() < beforeNanos)
+            .filter(other -> group(other.key()).equals(group))
+            .filter(other -> history.sightings(other.message()).anyMatch(keeps))
+            .mapToInt(Op::invokedAt);
+    List<?> log = Arrays.asList(group, replica, beforeNanos);
+    IntSummaryStatistics left = kept.computeIfAbsent(log, _ -> positions.summaryStatistics());
     if (left.getMax() < send.completedAt()) {
       return left.getCount() == 0 ? LogPart.ALL : LogPart.NEWEST;
     }
@@ -295,12 +278,8 @@ final class Blame {
   private @Nullable FaultRecord fault(Anomaly anomaly, long from, long to) {
     List<FaultProof> possible =
         proofs.stream()
-            .filter(
-                proof ->
-                    record(proof).acted()
-                        && record(proof).startNanos() <= to
-                        && reaches(proof, anomaly))
-            .filter(proof -> isInTime(record(proof), anomaly))
+            .filter(proof -> record(proof).acted() && record(proof).startNanos() <= to)
+            .filter(proof -> reaches(proof, anomaly) && isInTime(record(proof), anomaly))
             .toList();
     List<FaultRecord> records = possible.stream().map(this::record).toList();
     List<FaultRecord> explaining =
@@ -320,22 +299,18 @@ final class Blame {
             .map(this::record)
             .toList();
     boolean missing = MISSING.contains(anomaly.kind());
+    Optional<FaultRecord> earlier =
+        possible.reversed().stream()
+            .filter(proof -> missing ? proof.traits().destroys() : disrupts(proof))
+            .filter(proof -> lasts(proof) || from <= unrecovered.endOf(record(proof).lastNanos()))
+            .min(Comparator.comparing(Blame::sparesBrokers))
+            .map(this::record);
     return likeliest(to == Long.MAX_VALUE ? active : active.reversed(), from)
-        .or(
-            () ->
-                possible.reversed().stream()
-                    .filter(proof -> missing ? proof.traits().destroys() : disrupts(proof))
-                    .filter(
-                        proof ->
-                            lasts(proof) || from <= unrecovered.endOf(record(proof).lastNanos()))
-                    .sorted(
-                        Comparator.comparing(
-                            proof ->
-                                proof.nodes().stream()
-                                    .allMatch(hit -> hit.role() == NodeRole.NO_BROKER)))
-                    .map(this::record)
-                    .findFirst())
-        .orElse(null);
+        .orElse(earlier.orElse(null));
+  }
+
+  private static boolean sparesBrokers(FaultProof proof) {
+    return proof.nodes().stream().allMatch(hit -> hit.role() == NodeRole.NO_BROKER);
   }
 
   /**
@@ -343,9 +318,7 @@ final class Blame {
    * master, or other files.
    */
   private static boolean lasts(FaultProof proof) {
-    boolean broker =
-        proof.nodes().isEmpty()
-            || proof.nodes().stream().anyMatch(hit -> hit.role() != NodeRole.NO_BROKER);
+    boolean broker = proof.nodes().isEmpty() || !sparesBrokers(proof);
     return proof.leaderChanged()
         || proof.traits().destroys()
         || (broker
@@ -429,12 +402,10 @@ final class Blame {
             .filter(op -> op.event() instanceof CaughtUp)
             .mapToLong(Op::endNanos)
             .reduce(-1, Math::max);
+    Predicate<FaultProof.Hit> named =
+        hit -> names.contains(hit.node()) || names.contains(hit.group());
     return proofs.stream()
-        .filter(
-            proof ->
-                proof.nodes().stream()
-                    .anyMatch(hit -> names.contains(hit.node()) || names.contains(hit.group())))
-        .filter(proof -> record(proof).acted())
+        .filter(proof -> record(proof).acted() && proof.nodes().stream().anyMatch(named))
         .filter(proof -> lasts(proof) || record(proof).lastNanos() > caughtUp)
         .max(
             Comparator.comparing(Blame::disrupts)

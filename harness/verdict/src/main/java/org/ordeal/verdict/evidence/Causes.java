@@ -1,7 +1,5 @@
 package org.ordeal.verdict.evidence;
 
-import static java.util.stream.Collectors.counting;
-import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toCollection;
 import static java.util.stream.Collectors.toSet;
@@ -11,6 +9,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,6 +21,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
@@ -33,7 +33,7 @@ import org.ordeal.history.Obligations.ObligationState;
 import org.ordeal.history.Operation;
 import org.ordeal.history.Results.Failure;
 import org.ordeal.history.Results.FailureEvidence;
-import org.ordeal.history.text.Plurals;
+import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.history.typed.History;
 import org.ordeal.verdict.evidence.Accounts.Violation;
 import org.ordeal.verdict.findings.Recognizer;
@@ -78,18 +78,13 @@ public final class Causes {
     Optional<FaultRecord> fault = blame.lastOf(unrecovered);
     String message =
         "%s%s did not recover after all faults were healed."
-            .formatted(
-                fault.map(one -> FaultText.message(one) + " ").orElse(""),
-                FaultText.names(unrecovered));
+            .formatted(opening(fault.orElse(null)), FaultText.names(unrecovered));
+    String name = fault.map(FaultRecord::fault).orElse("no fault");
     List<String> patterns =
         unrecovered.stream()
-            .flatMap(
-                node -> EXCEPTION.matcher(run.nodes().lastLogs().getOrDefault(node, "")).results())
-            .map(
-                logged ->
-                    "unrecovered, %s, %s"
-                        .formatted(
-                            fault.map(FaultRecord::fault).orElse("no fault"), logged.group()))
+            .map(node -> run.nodes().lastLogs().getOrDefault(node, ""))
+            .flatMap(log -> EXCEPTION.matcher(log).results())
+            .map(logged -> "unrecovered, %s, %s".formatted(name, logged.group()))
             .toList();
     var evidence =
         new FailureEvidence(
@@ -128,21 +123,13 @@ public final class Causes {
     found.forEach(
         (kind, incidents) -> {
           long more = unlisted.getOrDefault(kind, 0L);
-          Collection<List<Incident>> parts = byCause(kind, incidents);
-          String note =
-              parts.stream().anyMatch(part -> onObligations(kind, count(part)).isEmpty())
-                  ? ""
-                  : onObligations(kind, count(incidents) + more);
-          for (List<Incident> alike : parts) {
-            failures.add(failure(alike, more, note, found));
+          for (List<Incident> alike : byCause(kind, incidents)) {
+            failures.add(failure(alike, more, found));
             more = 0;
-            note = "";
           }
           if (more > 0) {
-            failures.add(
-                new Failure(
-                    "%s was found %d times: %s".formatted(kind.id(), more, kind.meaning()),
-                    Map.of(kind, more)));
+            String message = "%s was found %d times: %s".formatted(kind.id(), more, kind.meaning());
+            failures.add(new Failure(message, Map.of(kind, more)));
           }
         });
     failures.addAll(unnamed);
@@ -154,11 +141,8 @@ public final class Causes {
     for (AnomalyKind kind : Blame.MISSING) {
       Set<String> held =
           violations.stream()
-              .filter(
-                  one ->
-                      one.count().state() == ObligationState.VIOLATED
-                          && one.anomaly() != kind
-                          && one.count().reason().equals(kind.id()))
+              .filter(one -> one.count().state() == ObligationState.VIOLATED)
+              .filter(one -> one.anomaly() != kind && one.count().reason().equals(kind.id()))
               .map(Violation::message)
               .collect(toCollection(HashSet::new));
       List<Incident> missing = found.get(kind);
@@ -167,16 +151,9 @@ public final class Causes {
         if (missing != null
             && one.toNanos() == Long.MAX_VALUE
             && held.remove(seen.details().message())) {
-          missing.add(
-              blame.incident(
-                  one.check(),
-                  new Anomaly(
-                      kind,
-                      seen.key(),
-                      seen.summary(),
-                      seen.operations(),
-                      seen.details(),
-                      seen.explanation())));
+          var gone =
+              new Anomaly(kind, seen.key(), seen.summary(), seen.operations(), seen.details());
+          missing.add(blame.incident(one.check(), gone.explainedBy(seen.explanation())));
         }
       }
     }
@@ -206,32 +183,17 @@ public final class Causes {
 
   /** Counts what was affected: several checks and replicas may show the same message. */
   private static long count(List<Incident> incidents) {
-    Predicate<Incident> ofMessage = one -> one.anomaly().details().message() != null;
-    return incidents.stream()
-            .filter(ofMessage)
-            .map(one -> one.anomaly().details())
-            .map(details -> Arrays.asList(details.sentMessage(), details.group()))
-            .distinct()
-            .count()
-        + incidents.stream()
-            .filter(ofMessage.negate())
-            .collect(groupingBy(Incident::check, counting()))
-            .values()
-            .stream()
-            .reduce(0L, Math::max);
-  }
-
-  /** Says why the obligations have another number than a failure; empty if they have not. */
-  private String onObligations(AnomalyKind kind, long count) {
-    long violated =
-        violations.stream()
-            .filter(one -> one.count().state() == ObligationState.VIOLATED)
-            .filter(one -> one.anomaly() == kind || one.count().reason().equals(kind.id()))
-            .count();
-    return violated == 0 || violated == count
-        ? ""
-        : " In all, %s violates %s: each acknowledgement counts once, and nothing else counts."
-            .formatted(kind.id(), Plurals.counted(violated, "obligation"));
+    Set<List<?>> messages = new HashSet<>();
+    Map<String, Long> others = new HashMap<>();
+    for (Incident one : incidents) {
+      AnomalyDetails details = one.anomaly().details();
+      if (details.message() == null) {
+        others.merge(one.check(), 1L, Long::sum);
+      } else {
+        messages.add(Arrays.asList(details.sentMessage(), details.group()));
+      }
+    }
+    return messages.size() + others.values().stream().reduce(0L, Math::max);
   }
 
   /**
@@ -241,7 +203,7 @@ public final class Causes {
    * @param found all incidents; the consequences of a loss are taken out
    */
   private Failure failure(
-      List<Incident> alike, long unlisted, String note, Map<AnomalyKind, List<Incident>> found) {
+      List<Incident> alike, long unlisted, Map<AnomalyKind, List<Incident>> found) {
     // What also occurs with no fault is no evidence against the faults that happened to be near.
     Incident example =
         alike.stream().filter(one -> one.fault() == null).findFirst().orElse(alike.getFirst());
@@ -273,41 +235,22 @@ public final class Causes {
               + new Losses(run.faults(), incidents, acknowledged).describe(count, consumed);
     } else if (Blame.MISSING.contains(kind)) {
       message =
-          Stream.ofNullable(example.fault())
-                  .map(fault -> FaultText.message(fault) + " ")
-                  .collect(joining())
-              + "%d acknowledged messages are %s.".formatted(count, kind.id());
+          opening(example.fault()) + "%d acknowledged messages are %s.".formatted(count, kind.id());
     } else {
       int faults = evidence.faultNanos().size();
-      message =
-          circumstances(example)
-              + asSentence(
-                  MISPLACED
-                      .matcher(example.anomaly().summary())
-                      .replaceAll("$2 of another queue ($1)"))
-              + (count > 1
-                  ? " (%s: %d times%s.)"
-                      .formatted(
-                          kind.id(), count, faults > 1 ? ", under %d faults".formatted(faults) : "")
-                  : "");
+      String under = faults > 1 ? ", under %d faults".formatted(faults) : "";
+      var summary = MISPLACED.matcher(example.anomaly().summary());
+      message = circumstances(example) + asSentence(summary.replaceAll("$2 of another queue ($1)"));
+      message += count > 1 ? " (%s: %d times%s.)".formatted(kind.id(), count, under) : "";
     }
-    return new Failure(
-        message + (count > 1 && unlisted == 0 ? inCommon(alike) : "") + note,
-        counts,
-        List.of(),
-        acknowledged,
-        null,
-        null,
-        evidence);
+    message += count > 1 && unlisted == 0 ? inCommon(alike) : "";
+    return new Failure(message, counts, List.of(), acknowledged, null, null, evidence);
   }
 
   /** Moves the skips at the former offsets of some messages into the counts of their failure. */
   private static void takeSkips(
       List<Incident> gone, Map<AnomalyKind, List<Incident>> found, Map<AnomalyKind, Long> counts) {
-    Set<String> messages =
-        gone.stream()
-            .flatMap(one -> Stream.ofNullable(one.anomaly().details().message()))
-            .collect(toSet());
+    Set<String> messages = messages(gone.stream());
     Predicate<Incident> follows = one -> messages.contains(one.anomaly().details().otherMessage());
     List<Incident> skips = found.getOrDefault(AnomalyKind.SKIPPED, List.of());
     if (gone.getFirst().kind().compareTo(AnomalyKind.SKIPPED) < 0
@@ -320,13 +263,9 @@ public final class Causes {
   /** Moves what follows from a loss out of the incidents that were found, and into its counts. */
   private static void takeConsequences(
       List<Incident> loss, Map<AnomalyKind, List<Incident>> found, Map<AnomalyKind, Long> counts) {
-    Set<String> messages =
-        loss.stream().map(one -> one.anomaly().details().message()).collect(toSet());
+    Set<String> messages = messages(loss.stream());
     Set<String> shadowed =
-        loss.stream()
-            .filter(one -> one.isIn(Incident.LogPart.SHADOWED))
-            .map(one -> one.anomaly().details().message())
-            .collect(toSet());
+        messages(loss.stream().filter(one -> one.isIn(Incident.LogPart.SHADOWED)));
     Set<String> queues = loss.stream().map(one -> one.anomaly().key()).collect(toSet());
     FaultRecord fault = loss.getFirst().fault();
     Predicate<Incident> follows =
@@ -347,6 +286,11 @@ public final class Causes {
             others.removeIf(follows);
           }
         });
+  }
+
+  private static Set<String> messages(Stream<Incident> all) {
+    return all.flatMap(one -> Stream.ofNullable(one.anomaly().details().message()))
+        .collect(toSet());
   }
 
   /** Says what all of some incidents have in common; empty if nothing. */
@@ -381,6 +325,10 @@ public final class Causes {
     return fault == null
         ? "%s, with %s%s: ".formatted(when, noFault(), underFault ? " that explains it" : "")
         : "%s %s: ".formatted(FaultText.message(fault), when);
+  }
+
+  private static String opening(@Nullable FaultRecord fault) {
+    return fault == null ? "" : FaultText.message(fault) + " ";
   }
 
   /** An audit knows only the faults of which it was told. */

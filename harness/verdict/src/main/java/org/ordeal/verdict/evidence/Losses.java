@@ -120,16 +120,11 @@ record Losses(List<FaultRecord> faults, List<Incident> messages, Failure.Span ac
         FaultText.number(first).equals(FaultText.number(last))
             ? "at " + FaultText.seconds(first)
             : "between %s and %s".formatted(FaultText.number(first), FaultText.seconds(last));
+    String read =
+        one ? "; a consumer had read it" : "; consumers had read %d of them".formatted(consumed);
+    String who = same ? "it" : FaultText.names(nodes);
     return "%s that %s had acknowledged %s %s%s."
         .formatted(
-            Plurals.counted(count, "message"),
-            same ? "it" : FaultText.names(nodes),
-            when,
-            outcome,
-            consumed == 0
-                ? ""
-                : one
-                    ? "; a consumer had read it"
-                    : "; consumers had read %d of them".formatted(consumed));
+            Plurals.counted(count, "message"), who, when, outcome, consumed == 0 ? "" : read);
   }
 }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.format.HistorySource;
 import org.ordeal.history.typed.History;
 import org.ordeal.history.typed.IndexedMessage;
@@ -15,6 +16,19 @@ import org.ordeal.history.typed.Op.TransactionDecision;
 
 /** The messages that a history acknowledges and no final read returned. */
 public record MissingMessages(Set<String> values) {
+
+  /** The anomalies of an absence, which only a complete final read proves. */
+  public static final Set<AnomalyKind> ANOMALIES =
+      Set.of(
+          AnomalyKind.LOST,
+          AnomalyKind.UNREADABLE,
+          AnomalyKind.TRUNCATED,
+          AnomalyKind.OFFSET_GAP,
+          AnomalyKind.CONSUMED_THEN_LOST,
+          AnomalyKind.NEVER_DELIVERED,
+          AnomalyKind.SKIPPED,
+          AnomalyKind.COMMITTED_MISSING,
+          AnomalyKind.NEVER_ASKED);
 
   /** Looks them up in the message index. A message that was rolled back is not missing. */
   public static MissingMessages in(HistorySource source) throws IOException {

@@ -333,17 +333,13 @@ public final class Proofs {
     }
 
     String happened() {
+      var nodes =
+          hits.stream()
+              .map(hit -> hit.node() + (hit.role() == NodeRole.LEADER ? " (the master)" : ""));
+      String met = " Precondition met: %s.".formatted(preconditions(true));
       String message =
-          FaultText.message(
-                  fault,
-                  hits.stream()
-                      .map(
-                          hit ->
-                              hit.node() + (hit.role() == NodeRole.LEADER ? " (the master)" : ""))
-                      .toList())
-              + (fault.preconditions(true).isEmpty()
-                  ? ""
-                  : " Precondition met: %s.".formatted(preconditions(true)));
+          FaultText.message(fault, nodes.toList())
+              + (fault.preconditions(true).isEmpty() ? "" : met);
       return takeOver
           .map(change -> "%s %s took over.".formatted(message, change.next()))
           .orElse(
@@ -391,13 +387,9 @@ public final class Proofs {
     boolean summed = others.counts().size() > 2;
     for (Count count : obligations.only(one -> !summed || !other.test(one)).counts()) {
       String some = count.kind().describe(count.count()) + (count.count() == 1 ? " is " : " are ");
+      String kept = count.kind().isMessage() ? stored : "kept";
       switch (count.state()) {
-        case SATISFIED ->
-            parts.add(
-                some
-                    + (!count.reason().isEmpty()
-                        ? count.reason()
-                        : count.kind().isMessage() ? stored : "kept"));
+        case SATISFIED -> parts.add(some + (count.reason().isEmpty() ? kept : count.reason()));
         case WAIVED, VIOLATED -> parts.add(some + undone(count));
         case EXPIRED, UNTESTED -> {}
       }
@@ -487,16 +479,10 @@ public final class Proofs {
     }
     long idle = proven.stream().filter(proof -> proof.verdict() != Verdict.PASS).count();
     long changes = exposures.stream().flatMap(one -> one.takeOver.stream()).distinct().count();
-    String under =
-        proven.isEmpty()
-            ? (unseen ? "After a time in which sends failed" : "With no fault")
-            : "After %s%s%s"
-                .formatted(
-                    Plurals.counted(proven.size(), "fault"),
-                    idle == 0 ? "" : " (%d of which tested nothing)".formatted(idle),
-                    changes == 0
-                        ? ""
-                        : " and %s of master".formatted(Plurals.counted(changes, "change")));
+    String none = unseen ? "After a time in which sends failed" : "With no fault";
+    String under = proven.isEmpty() ? none : "After " + Plurals.counted(proven.size(), "fault");
+    under += idle == 0 ? "" : " (%d of which tested nothing)".formatted(idle);
+    under += changes == 0 ? "" : " and %s of master".formatted(Plurals.counted(changes, "change"));
     return under + ", " + outcome(all, roles.sizes(roles.groups().values()));
   }
 

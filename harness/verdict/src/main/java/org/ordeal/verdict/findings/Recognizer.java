@@ -94,17 +94,15 @@ public record Recognizer(
 
   /** Returns a sentence for each defect that a node's log proves, whether or not it did harm. */
   public List<String> logged() {
-    return possible.stream()
-        .flatMap(
-            defect ->
-                signatures(defect)
-                    .filter(RunFailure::traceSuffices)
-                    .flatMap(one -> one.tracedNodes(this))
-                    .map(
-                        node ->
-                            "The log of %s shows a known defect: %s (%s)."
-                                .formatted(node, defect.title(), defect.id())))
-        .toList();
+    return possible.stream().flatMap(this::logged).toList();
+  }
+
+  private Stream<String> logged(KnownDefect defect) {
+    String what = "%s (%s)".formatted(defect.title(), defect.id());
+    return signatures(defect)
+        .filter(RunFailure::traceSuffices)
+        .flatMap(one -> one.tracedNodes(this))
+        .map(node -> "The log of %s shows a known defect: %s.".formatted(node, what));
   }
 
   FaultRecord fault(FaultProof proof) {

@@ -22,7 +22,9 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.delivery.GroupsCheck;
@@ -272,19 +274,17 @@ public final class ProgramRound {
     List<ProgramMessage> oneWay =
         due.stream().filter(one -> one.send.mode() == SendMode.ONE_WAY).toList();
     if (!oneWay.isEmpty()) {
-      name(
-          Mistake.ONE_WAY.of(
-              topic,
-              oneWay.stream().filter(one -> !stored.containsKey(one)).count(),
-              oneWay.size()));
+      name(Mistake.ONE_WAY.of(topic, unstored(oneWay.stream()), oneWay.size()));
     }
     List<ProgramMessage> weak =
         due.stream().filter(one -> one.answer != null && !one.acknowledged()).toList();
     if (!weak.isEmpty()) {
-      name(
-          Mistake.WEAK_ANSWER.of(
-              topic, weak.size(), weak.stream().filter(one -> !stored.containsKey(one)).count()));
+      name(Mistake.WEAK_ANSWER.of(topic, weak.size(), unstored(weak.stream())));
     }
+  }
+
+  private long unstored(Stream<ProgramMessage> sent) {
+    return sent.filter(one -> !stored.containsKey(one)).count();
   }
 
   /** Rules on missing messages. Nothing is missing for certain if something went unseen. */
@@ -344,36 +344,17 @@ public final class ProgramRound {
               ? ""
               : describe(ruled, check);
       boolean endToEnd = messages.opened.endToEnd();
-      add(
-          lines,
-          counts.missed(),
-          n ->
-              "%s %s %s%s"
-                  .formatted(
-                      name,
-                      endToEnd ? "did not process" : "skipped",
-                      Plurals.counted(n, "stored message"),
-                      why));
-      add(
-          lines,
-          counts.repeated(),
-          n ->
-              n
-                  + (endToEnd ? " processed" : " delivered")
-                  + " twice: the consumer must be idempotent");
+      String missed = name + (endToEnd ? " did not process " : " skipped ");
+      add(lines, counts.missed(), n -> missed + Plurals.counted(n, "stored message") + why);
+      String verb = endToEnd ? " processed" : " delivered";
+      add(lines, counts.repeated(), n -> n + verb + " twice: the consumer must be idempotent");
       verdict = verdict.and(ruled);
     }
 
     describeRest(topic, name, sent, lines);
+    String title = title(topic, reader, sent);
     return new MessageFlow(
-        title(topic, reader, sent),
-        name,
-        verdict,
-        ledger.operations(),
-        lost,
-        counts.missed(),
-        counts.repeated(),
-        lines);
+        title, name, verdict, ledger.operations(), lost, counts.missed(), counts.repeated(), lines);
   }
 
   private static boolean isMiss(Anomaly one) {
@@ -413,25 +394,16 @@ public final class ProgramRound {
   private void describeRest(
       String topic, String name, List<ProgramMessage> sent, List<String> lines) {
     Predicate<ProgramMessage> dead = one -> one.dueNanos != NEVER && one.dueFor(name) == NEVER;
-    add(
-        lines,
-        sent.stream()
-            .filter(dead)
-            .filter(one -> one.to(name).getLast().fetch.nanos() > previous.endNanos())
-            .count(),
-        n -> n + " went to the dead-letter queue");
+    var buried = sent.stream().filter(dead).map(one -> one.to(name).getLast().fetch);
+    long letters = buried.filter(last -> last.nanos() > previous.endNanos()).count();
+    add(lines, letters, n -> n + " went to the dead-letter queue");
     requireClosed(topic, name, sent.stream().filter(dead.negate()).toList());
-    add(
-        lines,
-        sent.stream()
-            .filter(
-                one ->
-                    one.answer == null
-                        && one.send.mode() != SendMode.ONE_WAY
-                        && isInRound(one.send.nanos() + EXPOSED_NANOS)
-                        && !stored.containsKey(one))
-            .count(),
-        n -> n + " not acknowledged, not stored and not sent again");
+    long dropped =
+        unstored(
+            sent.stream()
+                .filter(one -> one.answer == null && one.send.mode() != SendMode.ONE_WAY)
+                .filter(one -> isInRound(one.send.nanos() + EXPOSED_NANOS)));
+    add(lines, dropped, n -> n + " not acknowledged, not stored and not sent again");
     add(lines, outageSeconds(sent), n -> "no send was acknowledged for " + n + " s");
   }
 
@@ -439,12 +411,9 @@ public final class ProgramRound {
   private void requireClosed(String topic, String reader, List<ProgramMessage> sent) {
     List<Long> due =
         sent.stream()
-            .filter(
-                one ->
-                    one.acknowledged()
-                        && !one.withdrawn
-                        && previous.begunNanos() < one.answeredNanos()
-                        && one.answeredNanos() <= reading.begunNanos())
+            .filter(one -> one.acknowledged() && !one.withdrawn)
+            .filter(one -> previous.begunNanos() < one.answeredNanos())
+            .filter(one -> one.answeredNanos() <= reading.begunNanos())
             .filter(one -> reader.isEmpty() ? !stored.containsKey(one) : !one.finishedBy(reader))
             .map(one -> one.dueFor(reader))
             .filter(nanos -> nanos > reading.cutoffNanos())
@@ -477,20 +446,15 @@ public final class ProgramRound {
                 .toList();
     long instances =
         sources.stream().map(WireSource::client).filter(NodeKind.CLIENT::names).distinct().count();
-    return "%s%s (%s client%s)"
-        .formatted(
-            topic,
-            reader == null ? ", no consumer judged" : " -> group " + reader.name(),
-            sources.stream()
-                .map(
-                    one ->
-                        NodeKind.PROXY.names(one.client())
-                            ? "gRPC"
-                            : languages.getOrDefault(one, "unknown"))
-                .distinct()
-                .sorted()
-                .collect(joining(" and ")),
-            instances > 1 ? ", %d instances".formatted(instances) : "");
+    String clients =
+        sources.stream().map(this::language).distinct().sorted().collect(joining(" and "));
+    String group = reader == null ? ", no consumer judged" : " -> group " + reader.name();
+    String several = instances > 1 ? ", %d instances".formatted(instances) : "";
+    return "%s%s (%s client%s)".formatted(topic, group, clients, several);
+  }
+
+  private String language(WireSource one) {
+    return NodeKind.PROXY.names(one.client()) ? "gRPC" : languages.getOrDefault(one, "unknown");
   }
 
   /**
@@ -526,23 +490,12 @@ public final class ProgramRound {
     Set<String> filters = filters(said, reader.topic());
     checkProcessing(name, sent);
     WireHistory history = new WireHistory(nemesis);
-    Map<String, LongSummaryStatistics> reached =
-        new HashMap<>(); // by queue: offsets that came, of stored messages
-    stored.forEach(
-        (one, copy) ->
-            one.to(name)
-                .forEach(
-                    _ ->
-                        reached
-                            .computeIfAbsent(copy.queue(), _ -> new LongSummaryStatistics())
-                            .accept(copy.offset())));
+    Map<String, LongSummaryStatistics> reached = reached(name);
 
     Set<String> repeatedKeys =
         sent.stream()
-            .filter(
-                one ->
-                    one.to(name).stream().anyMatch(each -> each.sharedLine)
-                        && one.to(name).size() > 1)
+            .filter(one -> one.to(name).size() > 1)
+            .filter(one -> one.to(name).stream().anyMatch(each -> each.sharedLine))
             .map(one -> one.wire.keys())
             .collect(toSet());
     for (ProgramMessage one : sent) {
@@ -556,12 +509,8 @@ public final class ProgramRound {
               && filters.stream().anyMatch(filter -> passes(filter, name, one, copy))
               && isKnownUnfinished(name, one, repeatedKeys);
       if (owed && copy != null) {
-        explainMiss(
-            name,
-            one,
-            copy,
-            reached.getOrDefault(copy.queue(), new LongSummaryStatistics()),
-            said.stream().anyMatch(MemberSeen::fromFirst));
+        var offsets = reached.getOrDefault(copy.queue(), new LongSummaryStatistics());
+        explainMiss(name, one, copy, offsets, said.stream().anyMatch(MemberSeen::fromFirst));
       }
       if (one.dueNanos <= reading.cutoffNanos() && (owed || done || copy == null)) {
         history.send(one);
@@ -575,6 +524,14 @@ public final class ProgramRound {
               .formatted(name, reader.topic(), filters));
     }
     return history.end(reader.topic(), reading.endNanos());
+  }
+
+  /** Returns by queue the offsets of the stored messages that came to a reader. */
+  private Map<String, LongSummaryStatistics> reached(String reader) {
+    return stored.entrySet().stream()
+        .filter(one -> !one.getKey().to(reader).isEmpty())
+        .map(Map.Entry::getValue)
+        .collect(groupingBy(WireCopy::queue, Collectors.summarizingLong(WireCopy::offset)));
   }
 
   /** The filter in a pull replaces that of the heartbeat. */
@@ -675,12 +632,8 @@ public final class ProgramRound {
           Optional.of(Mistake.UNCONSUMED_QUEUE.of(reader, copy.queue()))
               .filter(_ -> !pops && asked.isEmpty() && reading.settled());
     }
-    cause
-        .filter(
-            _ ->
-                complete
-                    && members.mistakes.stream().noneMatch(one -> one.subject().equals(reader)))
-        .ifPresent(this::name);
+    boolean named = members.mistakes.stream().anyMatch(one -> one.subject().equals(reader));
+    cause.filter(_ -> complete && !named).ifPresent(this::name);
   }
 
   private void checkProcessing(String name, List<ProgramMessage> sent) {
