@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.replication.Identity.Standing;
-import org.ordeal.replication.IdentityMessage.Kind;
+import org.ordeal.replication.PeerMessage.Kind;
 import org.ordeal.replication.api.Member;
 import org.ordeal.replication.api.ReplicaConfig;
 import org.slf4j.Logger;
@@ -72,6 +72,7 @@ final class Admission implements AutoCloseable {
   private volatile @Nullable String refused;
 
   private @Nullable NodeStarter starter;
+  private @Nullable Thread asking;
   private volatile boolean closed;
   private long lastLogged = System.nanoTime() - LOG_INTERVAL_NANOS / 2;
 
@@ -91,6 +92,9 @@ final class Admission implements AutoCloseable {
    * Starts JRaft at once where this store may take part, and goes on asking where it may not yet.
    */
   synchronized void begin(NodeStarter how) throws IOException {
+    if (closed) {
+      return;
+    }
     starter = how;
     switch (identity.standing()) {
       case MEMBER -> {
@@ -100,7 +104,10 @@ final class Admission implements AutoCloseable {
       case JOINING -> how.start(List.of(), false);
       case FRESH -> {}
     }
-    Thread.ofPlatform().daemon().name("admission").start(this::run);
+    if (asking == null || !asking.isAlive()) {
+      acquainted.clear();
+      asking = Thread.ofPlatform().daemon().name("admission").start(this::run);
+    }
   }
 
   private void run() {
@@ -150,7 +157,7 @@ final class Admission implements AutoCloseable {
       } else if (refused == null) {
         refused = other.id();
         LOG.warn(
-            "The store of this member ({}) is empty, but {} {}. It does not vote: it asks the"
+            "The store of this member ({}) is empty or incomplete, but {} {}. It does not vote: it asks the"
                 + " leader to take it in anew.",
             config.self(),
             other.id(),
@@ -176,7 +183,7 @@ final class Admission implements AutoCloseable {
   private void log(String reason) {
     if (System.nanoTime() - lastLogged > LOG_INTERVAL_NANOS) {
       lastLogged = System.nanoTime();
-      LOG.info("This member ({}), whose store is empty, {}", config.self(), reason);
+      LOG.info("This member ({}), whose store is empty or incomplete, {}", config.self(), reason);
     }
   }
 
@@ -204,13 +211,12 @@ final class Admission implements AutoCloseable {
     log("waits to be taken in (" + String.join("; ", reasons) + ").");
   }
 
-  private IdentityMessage message(Kind kind, String about) {
-    return new IdentityMessage(
-        kind, config.group(), config.self(), identity.incarnation(), about, "");
+  private PeerMessage message(Kind kind, String about) {
+    return new PeerMessage(kind, config.group(), config.self(), identity.incarnation(), about, "");
   }
 
   /** Answers who asks. */
-  IdentityMessage answer(IdentityMessage asked) {
+  PeerMessage answer(PeerMessage asked) {
     try {
       return message(Kind.KNOWN, identity.meet(asked.member(), asked.incarnation()));
     } catch (IOException e) {
@@ -219,7 +225,7 @@ final class Admission implements AutoCloseable {
   }
 
   /** The leader is about to add this member. */
-  synchronized IdentityMessage admit(IdentityMessage told) {
+  synchronized PeerMessage admit(PeerMessage told) {
     if (!told.about().equals(identity.incarnation())) {
       return refusal("This is not the store that is meant.");
     }
@@ -240,8 +246,8 @@ final class Admission implements AutoCloseable {
   }
 
   /** Returns a refusal with its reason. */
-  IdentityMessage refusal(String reason) {
-    return new IdentityMessage(
+  PeerMessage refusal(String reason) {
+    return new PeerMessage(
         Kind.WAIT, config.group(), config.self(), identity.incarnation(), "", reason);
   }
 

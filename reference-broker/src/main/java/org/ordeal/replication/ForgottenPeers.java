@@ -28,7 +28,7 @@ final class ForgottenPeers {
 
   private ForgottenPeers() {}
 
-  private static VarHandle field(String name, Class<?> type) {
+  static VarHandle field(String name, Class<?> type) {
     try {
       return MethodHandles.privateLookupIn(NodeImpl.class, MethodHandles.lookup())
           .findVarHandle(NodeImpl.class, name, type);

@@ -3,13 +3,16 @@ package org.ordeal.replication;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.ordeal.replication.api.ReplicaConfig;
 import org.ordeal.store.Checksums;
 import org.ordeal.store.Disk;
+import org.ordeal.store.LogFiles;
 
 /**
  * This member's persistent incarnation id, and the first id seen of each peer; forced to the disk
@@ -26,7 +29,7 @@ import org.ordeal.store.Disk;
  *                                        | standing TAB FRESH, JOINING or MEMBER
  *                                        | met TAB member TAB its incarnation        (any number)
  *                                        | crc32c TAB of the lines above, hexadecimal
- *   storePathCommitLog/incarnation       the incarnation again: the two directories go together
+ *   storePathCommitLog/incarnation       a copy, written second: it replaces a damaged file, and ties the directories together
  * </pre>
  *
  * <p>Thread-safe.
@@ -65,73 +68,42 @@ final class Identity {
   /**
    * Reads the identity, or generates one. Call before anything else of the store is opened.
    *
-   * @throws IOException with a message, where the file is damaged or half of the store is missing
+   * @throws IOException with a message, where both copies are lost or belong to different stores
    */
   static Identity open(Disk disk, ReplicaConfig config) throws IOException {
     disk.createDirectories(config.directory());
     disk.createDirectories(config.commitLogDirectory());
-    var content = disk.readAll(config.directory().resolve(FILE));
-    if (content == null) {
-      return generate(disk, config);
+    var own = read(disk, config, config.directory().resolve(FILE));
+    var copy = read(disk, config, config.commitLogDirectory().resolve(MARK));
+    var identity = own == null ? copy : own;
+    var mixed =
+        own != null
+            && copy != null
+            && own.standing != Standing.FRESH
+            && !own.incarnation.equals(copy.incarnation);
+    if (mixed || (identity == null && LogFiles.exists(disk, config.commitLogDirectory()))) {
+      throw new IOException(
+          "Member %s cannot prove that its log belongs to this group: the files %s and %s are both lost, or come from different stores. Empty %s and %s and start again: the group then takes it in anew."
+              .formatted(
+                  config.self(), FILE, MARK, config.directory(), config.commitLogDirectory()));
     }
-    var identity = decode(disk, config, new String(content, StandardCharsets.UTF_8));
-    if (identity.standing == Standing.FRESH) {
-      identity.mark();
-    } else {
-      identity.requireCompleteStore();
+    if (identity == null) {
+      identity = new Identity(disk, config, newIncarnation(), Standing.FRESH);
+    }
+    if (own == null || copy == null || !Arrays.equals(own.encode(), copy.encode())) {
+      identity.save();
     }
     return identity;
   }
 
-  private static Identity generate(Disk disk, ReplicaConfig config) throws IOException {
-    var voted = disk.exists(config.directory().resolve(VoteFile.NAME));
-    var logged =
-        disk.list(config.commitLogDirectory()).stream().anyMatch(name -> name.matches("\\d{20}"));
-    if (logged && !voted) {
-      throw halfLost(config, config.directory().resolve(VoteFile.NAME));
-    }
-    // A store from before there were identities has voted already.
-    var identity =
-        new Identity(disk, config, newIncarnation(), voted ? Standing.MEMBER : Standing.FRESH);
-    identity.mark();
-    identity.save();
-    return identity;
-  }
-
-  private Path markFile() {
-    return config.commitLogDirectory().resolve(MARK);
-  }
-
-  private void mark() throws IOException {
-    disk.replace(markFile(), incarnation.getBytes(StandardCharsets.UTF_8));
-  }
-
-  private void requireCompleteStore() throws IOException {
-    var vote = config.directory().resolve(VoteFile.NAME);
-    var slots = disk.readAll(vote);
-    if (slots == null || slots.length < VoteFile.BYTES) {
-      throw halfLost(config, vote);
-    }
-    var mark = disk.readAll(markFile());
-    if (mark == null || !new String(mark, StandardCharsets.UTF_8).equals(incarnation)) {
-      throw halfLost(config, markFile());
-    }
-  }
-
-  private static IOException halfLost(ReplicaConfig config, Path missing) {
-    return new IOException(
-        "Half of the store of member %s is lost: %s is missing or belongs to another store, and a member that has forgotten what it acknowledged must not vote. Empty %s and %s and start again: the group then takes it in anew."
-            .formatted(config.self(), missing, config.directory(), config.commitLogDirectory()));
-  }
-
-  private static Identity decode(Disk disk, ReplicaConfig config, String text) throws IOException {
-    var end = text.lastIndexOf("crc32c\t");
-    if (end < 0 || !text.substring(end).equals(checksum(text.substring(0, end)))) {
-      throw damaged(config);
-    }
-    var fields = FORMAT.matcher(text.substring(0, end));
-    if (!fields.matches()) {
-      throw damaged(config);
+  /** Returns the identity in a file; null where it is missing or damaged. */
+  private static @Nullable Identity read(Disk disk, ReplicaConfig config, Path file)
+      throws IOException {
+    var content = disk.readAll(file);
+    var text = content == null ? "" : new String(content, StandardCharsets.UTF_8);
+    var fields = FORMAT.matcher(text);
+    if (!fields.lookingAt() || !text.substring(fields.end()).equals(checksum(fields.group()))) {
+      return null;
     }
     var identity = new Identity(disk, config, fields.group(1), Standing.valueOf(fields.group(2)));
     MET.matcher(fields.group(3))
@@ -140,27 +112,24 @@ final class Identity {
     return identity;
   }
 
-  private static IOException damaged(ReplicaConfig config) {
-    return new IOException(
-        "%s is damaged, and without it this member cannot prove that it is the one that its group knows. Empty %s and %s and start again: the group then takes it in anew."
-            .formatted(
-                config.directory().resolve(FILE), config.directory(), config.commitLogDirectory()));
-  }
-
   private static String checksum(String lines) {
     var bytes = lines.getBytes(StandardCharsets.UTF_8);
     return "crc32c\t%08x\n".formatted(Checksums.crc32c(bytes, 0, bytes.length));
   }
 
   private void save() throws IOException {
+    disk.replace(config.directory().resolve(FILE), encode());
+    disk.replace(config.commitLogDirectory().resolve(MARK), encode());
+  }
+
+  private byte[] encode() {
     var lines = new StringBuilder(HEAD).append('\n');
     lines.append("incarnation\t").append(incarnation).append('\n');
     lines.append("standing\t").append(standing).append('\n');
     met.forEach(
         (member, other) ->
             lines.append("met\t").append(member).append('\t').append(other).append('\n'));
-    var text = lines + checksum(lines.toString());
-    disk.replace(config.directory().resolve(FILE), text.getBytes(StandardCharsets.UTF_8));
+    return (lines + checksum(lines.toString())).getBytes(StandardCharsets.UTF_8);
   }
 
   String incarnation() {
@@ -200,7 +169,7 @@ final class Identity {
   }
 
   /**
-   * Generates another incarnation for a store that is about to be emptied, durably. What was met
+   * Generates another incarnation for a store that has forgotten a promise, durably. What was met
    * stays: if all members did this at once, none could take the others for founders, and their old
    * logs would not be passed over in silence.
    */
@@ -208,7 +177,6 @@ final class Identity {
     incarnation = newIncarnation();
     standing = Standing.FRESH;
     save();
-    mark(); // After a crash before this, opening the identity does it.
   }
 
   private static String newIncarnation() {

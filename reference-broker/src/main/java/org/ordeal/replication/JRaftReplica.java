@@ -37,9 +37,12 @@ import org.ordeal.replication.state.Housekeeping;
 import org.ordeal.replication.state.MessageReader;
 import org.ordeal.replication.state.ReplicaStore;
 import org.ordeal.replication.state.ReplicatedTables;
+import org.ordeal.replication.state.StateImage;
 import org.ordeal.replication.state.TableChange;
 import org.ordeal.store.ConsumeQueue;
 import org.ordeal.store.Disk;
+import org.ordeal.store.LogPeer;
+import org.ordeal.store.UnrepairedException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -63,6 +66,7 @@ final class JRaftReplica implements Replica {
   private final List<ArrivalListener> arrivals;
   private final PendingAppends appends;
   private final LogRollback rollback;
+  private final Healing healing;
   private volatile boolean started;
   private volatile boolean closed;
 
@@ -76,10 +80,16 @@ final class JRaftReplica implements Replica {
     this.calls = alone ? null : new PeerCalls();
     try {
       var identity = alone ? null : Identity.open(disk, config);
+      var peers = calls == null ? List.<LogPeer>of() : PeerCopies.of(config, calls);
       this.store =
           identity == null
               ? new ReplicaStore(disk, config, arrivals, this::storeFailed)
-              : DamagedStore.openOrReplace(disk, config, identity, arrivals, this::storeFailed);
+              : DamagedStore.open(
+                  disk,
+                  config,
+                  identity,
+                  onDamage ->
+                      new ReplicaStore(disk, config, arrivals, this::storeFailed, peers, onDamage));
       this.housekeeping = new Housekeeping(config, store);
       this.machine =
           new ReplicaMachine(store, roles, housekeeping.executor(), this::leadershipResumed);
@@ -91,11 +101,12 @@ final class JRaftReplica implements Replica {
           new Membership(
               config, roles, this::readBarrier, this::raftNode, identity, calls, this::nudge);
       this.group = new RaftGroup(config, store, machine, logStorage);
+      this.healing = new Healing(store, group, roles, identity, config.clock());
       if (identity == null || calls == null) {
         group.startAlone();
       } else {
         var admission = new Admission(config, identity, calls, roles::failed);
-        group.start(admission, membership, this::contradicted);
+        group.listen(admission, membership, this::contradicted);
       }
     } catch (IOException | RuntimeException e) {
       if (calls != null) {
@@ -104,12 +115,18 @@ final class JRaftReplica implements Replica {
       lock.close();
       throw e;
     }
+    try {
+      healing.start();
+    } catch (IOException | RuntimeException e) {
+      close();
+      throw e;
+    }
     started = true;
     var early = roles.view().failure();
     if (early != null) {
       haltRaft(early);
     }
-    housekeeping.start(machine::wantCheckpoint, this::snapshot, this::transferAfterStall);
+    housekeeping.start(machine::wantCheckpoint, this::compact, this::transferAfterStall);
   }
 
   /** Returns JRaft's node; null while this member does not take part. */
@@ -138,6 +155,12 @@ final class JRaftReplica implements Replica {
       return;
     }
     var why = "The store has failed and takes no more writes: " + cause.getMessage();
+    if (cause instanceof UnrepairedException damage) {
+      if (calls == null) {
+        return; // Nobody has a copy. JRaft halts if it needs more of the entry than its term.
+      }
+      healing.suspend(damage);
+    }
     roles.failed(why);
     if (started) {
       haltRaft(why);
@@ -148,10 +171,11 @@ final class JRaftReplica implements Replica {
    * Has JRaft step down; on a thread of its own, since the caller may hold what JRaft waits for.
    */
   private void haltRaft(String why) {
+    var running = group.node();
     Thread.startVirtualThread(
         () -> {
           var error = new RaftException(ErrorType.ERROR_TYPE_LOG, RaftError.EIO, "%s", why);
-          if (group.node() instanceof NodeImpl node) {
+          if (running instanceof NodeImpl node) {
             node.onError(error);
           }
         });
@@ -161,11 +185,12 @@ final class JRaftReplica implements Replica {
     rollback.begin(group, first);
   }
 
-  private void snapshot() {
-    var node = group.node();
-    if (node != null) {
-      node.snapshot(status -> LOG.info("Snapshot for retention: {}", status));
+  private boolean compact(StateImage snapshot) {
+    if (group.node() instanceof NodeImpl node) {
+      RaftSnapshots.compact(node, snapshot);
+      return true;
     }
+    return false;
   }
 
   private void leadershipResumed() {
@@ -268,16 +293,12 @@ final class JRaftReplica implements Replica {
   @Override
   public Fetch fetch(
       String topic, int queueId, long offset, int maxMessages, int maxBytes, TagFilter filter) {
-    ensureOpen();
-    var files = store.files();
-    var deletions = store.deletions();
     try {
-      return files.reader().fetch(topic, queueId, offset, maxMessages, maxBytes, filter);
-    } catch (MessageReader.DamageException e) {
-      if (store.replaced(files) || store.deletions() != deletions) {
-        return fetch(topic, queueId, offset, maxMessages, maxBytes, filter);
+      return reading(reader -> reader.fetch(topic, queueId, offset, maxMessages, maxBytes, filter));
+    } catch (UncheckedIOException e) {
+      if (e.getCause() instanceof IOException cause && !(cause instanceof UnrepairedException)) {
+        storeFailed(cause); // The disk reports errors: another member should lead.
       }
-      storeFailed(e);
       return new Fetch(
           Fetch.Status.DAMAGED,
           new byte[0],
@@ -311,7 +332,7 @@ final class JRaftReplica implements Replica {
     return queue == null ? 0 : queue.maxOffset();
   }
 
-  /** Reads that answer a value and fail the store when the disk does not bear them out. */
+  /** A read that is repeated where its files were replaced or deleted meanwhile. */
   private interface DiskRead<T> {
     T read(MessageReader reader) throws IOException;
   }
@@ -326,9 +347,7 @@ final class JRaftReplica implements Replica {
       if (store.replaced(files) || store.deletions() != deletions) {
         return reading(read);
       }
-      if (e instanceof MessageReader.DamageException) {
-        storeFailed(e);
-      }
+
       throw new UncheckedIOException(e);
     }
   }
@@ -483,6 +502,7 @@ final class JRaftReplica implements Replica {
     closed = true;
     appends.refuse();
     logStorage.stopWaiting();
+    healing.close();
     var leading = group.node();
     if (leading != null && roles.view().leads() && config.members().size() > 1) {
       leading.transferLeadershipTo(PeerId.ANY_PEER);

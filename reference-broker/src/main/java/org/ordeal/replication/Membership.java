@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.replication.Identity.Standing;
-import org.ordeal.replication.IdentityMessage.Kind;
+import org.ordeal.replication.PeerMessage.Kind;
 import org.ordeal.replication.api.AppendOutcome.Cause;
 import org.ordeal.replication.api.CommandOutcome;
 import org.ordeal.replication.api.Member;
@@ -265,13 +265,13 @@ final class Membership {
     return answer.kind() == Kind.MEMBER ? null : answer.reason();
   }
 
-  private @Nullable IdentityMessage call(PeerId peer, Kind kind, String about)
+  private @Nullable PeerMessage call(PeerId peer, Kind kind, String about)
       throws InterruptedException {
     return calls == null ? null : calls.call(peer, message(kind, about, ""), CALL_MILLIS);
   }
 
-  private IdentityMessage message(Kind kind, String about, String reason) {
-    return new IdentityMessage(
+  private PeerMessage message(Kind kind, String about, String reason) {
+    return new PeerMessage(
         kind,
         config.group(),
         config.self(),
@@ -280,7 +280,7 @@ final class Membership {
         reason);
   }
 
-  private IdentityMessage wait(String reason) {
+  private PeerMessage wait(String reason) {
     return message(Kind.WAIT, "", reason);
   }
 
@@ -288,7 +288,7 @@ final class Membership {
    * Answers a member that has no store and asks to be taken in; waits until that is done, or has
    * failed and may be asked for again.
    */
-  IdentityMessage takeIn(IdentityMessage request) {
+  PeerMessage takeIn(PeerMessage request) {
     if (!roles.view().leads()) {
       return wait("does not lead");
     }
@@ -316,7 +316,7 @@ final class Membership {
     }
   }
 
-  private IdentityMessage takeIn(PeerId peer, IdentityMessage request) throws InterruptedException {
+  private PeerMessage takeIn(PeerId peer, PeerMessage request) throws InterruptedException {
     var running = node.get();
     // Only who leads now knows for sure whether the member still counts.
     if (running == null || !confirmed()) {

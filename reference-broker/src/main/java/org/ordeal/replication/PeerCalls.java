@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Carries {@link IdentityMessage}s between members. Thread-safe. */
+/** Carries {@link PeerMessage}s between members. Thread-safe. */
 final class PeerCalls implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PeerCalls.class);
 
@@ -26,7 +26,7 @@ final class PeerCalls implements AutoCloseable {
     }
     var known = client;
     if (known == null) { // Made late: most starts have nobody to call.
-      IdentityMessage.register();
+      PeerMessage.register();
       known = RpcFactoryHelper.rpcFactory().createRpcClient();
       known.init(new RpcOptions());
       client = known;
@@ -35,18 +35,18 @@ final class PeerCalls implements AutoCloseable {
   }
 
   /** Has a server answer the messages; on threads that may wait. */
-  static void serve(RpcServer server, UnaryOperator<IdentityMessage> answering) {
-    IdentityMessage.register();
+  static void serve(RpcServer server, UnaryOperator<PeerMessage> answering) {
+    PeerMessage.register();
     server.registerProcessor(
-        new RpcProcessor<IdentityMessage>() {
+        new RpcProcessor<PeerMessage>() {
           @Override
-          public void handleRequest(RpcContext context, IdentityMessage message) {
+          public void handleRequest(RpcContext context, PeerMessage message) {
             Thread.startVirtualThread(() -> context.sendResponse(answering.apply(message)));
           }
 
           @Override
           public String interest() {
-            return IdentityMessage.class.getName();
+            return PeerMessage.class.getName();
           }
         });
   }
@@ -56,10 +56,10 @@ final class PeerCalls implements AutoCloseable {
    *
    * @return null where there was none in time
    */
-  @Nullable IdentityMessage call(PeerId peer, IdentityMessage message, int timeoutMillis)
+  @Nullable PeerMessage call(PeerId peer, PeerMessage message, int timeoutMillis)
       throws InterruptedException {
     try {
-      return (IdentityMessage) client().invokeSync(peer.getEndpoint(), message, timeoutMillis);
+      return (PeerMessage) client().invokeSync(peer.getEndpoint(), message, timeoutMillis);
     } catch (RemotingException | RuntimeException e) { // bolt throws the latter once closed
       LOG.debug("No answer of {}: {}", peer, e.toString());
       return null;

@@ -60,7 +60,7 @@ final class PeerServer {
       Member member,
       ExecutorService threads,
       CommittedGuard guard,
-      UnaryOperator<IdentityMessage> answering)
+      UnaryOperator<PeerMessage> answering)
       throws IOException {
     // As RaftRpcServerFactory does. A request that came before JRaft had told bolt how to read its
     // messages would be read as something else.

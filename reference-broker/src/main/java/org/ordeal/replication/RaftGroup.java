@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -86,14 +87,13 @@ final class RaftGroup {
   }
 
   /**
-   * Listens for the peers, since the port may be taken, and starts the node as soon as this store
-   * may take part.
+   * Listens for the peers, since the port may be taken.
    *
    * @param contradicted told of the first entry that this member knows to be committed and its
    *     leader has another one for; must not wait
    * @throws IOException with a message
    */
-  void start(Admission admission, Membership membership, Consumer<Contradiction> contradicted)
+  void listen(Admission admission, Membership membership, Consumer<Contradiction> contradicted)
       throws IOException {
     try {
       this.admission = admission;
@@ -102,15 +102,19 @@ final class RaftGroup {
       server =
           PeerServer.listen(
               selfOf(config), rpcThreads, guard, asked -> answer(admission, membership, asked));
-      admission.begin(this::startMember);
+
     } catch (IOException | RuntimeException e) {
       close();
       throw e;
     }
   }
 
-  private IdentityMessage answer(
-      Admission admission, Membership membership, IdentityMessage asked) {
+  /** Starts the node as soon as this store may take part. */
+  void join() throws IOException {
+    Objects.requireNonNull(admission).begin(this::startMember);
+  }
+
+  private PeerMessage answer(Admission admission, Membership membership, PeerMessage asked) {
     if (!asked.group().equals(config.group())) {
       return admission.refusal("This is a member of %s.".formatted(config.group()));
     }
@@ -118,7 +122,9 @@ final class RaftGroup {
       case ASK -> admission.answer(asked);
       case TAKE_IN -> membership.takeIn(asked);
       case ADMIT -> admission.admit(asked);
-      case KNOWN, WAIT, MEMBER -> admission.refusal("That is no question.");
+      case RECORDS, BASE ->
+          PeerCopies.answer(asked, store, node instanceof Node running && running.isLeader(false));
+      case KNOWN, WAIT, MEMBER, COPY -> admission.refusal("That is no question.");
     };
   }
 
@@ -147,19 +153,27 @@ final class RaftGroup {
    * @throws IOException also where JRaft did not stop: nothing was done then, and it stays stopped
    */
   synchronized void restart(Repair repair) throws IOException {
-    if (closed || shutDown() == null) {
+    if (!stop()) {
       return;
-    }
-    NodeManager.getInstance().removeAddress(self.getEndpoint());
-    node = null;
-    if (!stopped) {
-      throw new IOException("JRaft did not stop within %d s.".formatted(CLOSE_SECONDS));
     }
     repair.run();
     startNode(firstMembers);
     if (guard != null) {
       guard.rolledBack();
     }
+  }
+
+  /** Stops JRaft, and returns whether it was running. */
+  synchronized boolean stop() throws IOException {
+    if (closed || shutDown() == null) {
+      return false;
+    }
+    NodeManager.getInstance().removeAddress(self.getEndpoint());
+    node = null;
+    if (!stopped) {
+      throw new IOException("JRaft did not stop within %d s.".formatted(CLOSE_SECONDS));
+    }
+    return true;
   }
 
   private synchronized void startNode(List<Member> first) throws IOException {
@@ -202,8 +216,7 @@ final class RaftGroup {
     options.setLogUri(config.commitLogDirectory().toString());
     options.setRaftMetaUri(config.directory().resolve(VoteFile.NAME).toString());
     options.setSnapshotUri(config.directory().resolve("state").toString());
-    options.setSnapshotIntervalSecs(
-        0); // Checkpoints are our own; a snapshot is taken for retention only.
+    options.setSnapshotIntervalSecs(0); // See RaftSnapshots.compact.
     // The timers that JRaft makes for a node alone wake a thread each every millisecond.
     options.setSharedElectionTimer(true);
     options.setSharedVoteTimer(true);

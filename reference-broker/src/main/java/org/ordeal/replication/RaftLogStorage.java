@@ -61,8 +61,11 @@ final class RaftLogStorage implements LogStorage {
   public boolean init(LogStorageOptions options) {
     try {
       var configurations = options.getConfigurationManager();
+      var snapshot = store.checkpoints().newest(); // It has the configuration of its time.
       for (var position : store.log().landmarks()) {
-        take(configurations, RaftEntries.toEntry(store.log().readRecord(position).record()));
+        if (snapshot == null || position >= snapshot.endPosition()) {
+          take(configurations, RaftEntries.toEntry(store.log().readRecord(position).record()));
+        }
       }
       return true;
     } catch (IOException e) {
@@ -175,8 +178,7 @@ final class RaftLogStorage implements LogStorage {
     try {
       store.log().truncatePrefix(firstIndexKept);
       return true;
-    } catch (NoSpaceException full) {
-      return true; // The log stays longer, until retention asks again.
+
     } catch (IOException e) {
       store.failed(e);
       return false;
@@ -186,6 +188,9 @@ final class RaftLogStorage implements LogStorage {
   @Override
   public boolean truncateSuffix(long lastIndexKept) {
     try {
+      if (!store.isPrepared()) {
+        return false; // JRaft takes an entry that it cannot read for one that differs.
+      }
       store.log().truncateSuffix(lastIndexKept);
       return true;
     } catch (IOException e) {

@@ -1,11 +1,13 @@
 package org.ordeal.replication;
 
+import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.entity.LocalFileMetaOutter.LocalFileMeta;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.entity.RaftOutter.SnapshotMeta;
 import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.option.SnapshotCopierOptions;
 import com.alipay.sofa.jraft.storage.FileService;
+import com.alipay.sofa.jraft.storage.LogManager;
 import com.alipay.sofa.jraft.storage.SnapshotStorage;
 import com.alipay.sofa.jraft.storage.SnapshotThrottle;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotCopier;
@@ -17,6 +19,8 @@ import com.alipay.sofa.jraft.storage.snapshot.local.SnapshotFileReader;
 import com.alipay.sofa.jraft.util.Endpoint;
 import com.google.protobuf.Message;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -43,9 +47,11 @@ import org.slf4j.LoggerFactory;
  */
 final class RaftSnapshots implements SnapshotStorage {
   private static final Logger LOG = LoggerFactory.getLogger(RaftSnapshots.class);
+  private static final VarHandle LOG_MANAGER = ForgottenPeers.field("logManager", LogManager.class);
 
   private final ReplicaStore store;
   private final Path exports;
+  private final Path installs;
   private final Endpoint address;
   private final RaftOptions raftOptions;
   private final LocalSnapshotStorage copies;
@@ -56,14 +62,15 @@ final class RaftSnapshots implements SnapshotStorage {
     this.exports = config.commitLogDirectory().resolve("export");
     this.address = address;
     this.raftOptions = options;
-    this.copies =
-        new LocalSnapshotStorage(SnapshotInstall.directory(config).toString(), null, options);
+    this.installs = SnapshotInstall.directory(config);
+    this.copies = new LocalSnapshotStorage(installs.toString(), null, options);
   }
 
   @Override
   public boolean init(@Nullable Void nothing) {
     try {
       store.disk().deleteTree(exports);
+      store.disk().deleteTree(installs);
     } catch (IOException e) {
       LOG.error("What is left of old exports cannot be deleted: {}", e.toString());
       return false;
@@ -89,7 +96,7 @@ final class RaftSnapshots implements SnapshotStorage {
 
   @Override
   public SnapshotWriter create() {
-    return new CheckpointWriter();
+    throw new UnsupportedOperationException("Snapshots are announced by compact, not written.");
   }
 
   @Override
@@ -109,6 +116,20 @@ final class RaftSnapshots implements SnapshotStorage {
     return copies.startToCopyFrom(uri, options);
   }
 
+  /**
+   * Has JRaft's log begin after a snapshot. {@code Node.snapshot} would need the applying thread,
+   * which may wait for the space that this call is about to free.
+   */
+  static void compact(NodeImpl node, StateImage image) {
+    var log = (LogManager) LOG_MANAGER.get(node);
+    try {
+      log.setSnapshot(meta(image));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    log.clearBufferedLogs();
+  }
+
   private static SnapshotMeta meta(StateImage image) throws IOException {
     var lists =
         RaftEntries.configuration(
@@ -125,54 +146,6 @@ final class RaftSnapshots implements SnapshotStorage {
 
   private static List<String> texts(List<PeerId> peers) {
     return peers.stream().map(PeerId::toString).toList();
-  }
-
-  /** A writer that writes nothing: the state machine has made the checkpoint already. */
-  private static final class CheckpointWriter extends SnapshotWriter {
-    @Override
-    public boolean init(@Nullable Void nothing) {
-      return true;
-    }
-
-    @Override
-    public void shutdown() {}
-
-    @Override
-    public boolean saveMeta(SnapshotMeta meta) {
-      return true;
-    }
-
-    @Override
-    public boolean addFile(String fileName, @Nullable Message fileMeta) {
-      return true;
-    }
-
-    @Override
-    public boolean removeFile(String fileName) {
-      return true;
-    }
-
-    @Override
-    public void close(boolean keepDataOnError) {}
-
-    @Override
-    public void close() {}
-
-    @Override
-    public String getPath() {
-      return "";
-    }
-
-    @Override
-    public Set<String> listFiles() {
-      return Set.of();
-    }
-
-    @Override
-    @SuppressWarnings("NullAway") // JRaft takes null for "none".
-    public @Nullable Message getFileMeta(String fileName) {
-      return null;
-    }
   }
 
   /** A checkpoint as JRaft reads it, and as others copy it once asked for an address. */

@@ -1,6 +1,5 @@
 package org.ordeal.replication;
 
-import com.alipay.sofa.jraft.Closure;
 import com.alipay.sofa.jraft.Iterator;
 import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.core.StateMachineAdapter;
@@ -8,13 +7,14 @@ import com.alipay.sofa.jraft.entity.LeaderChangeContext;
 import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.error.RaftException;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
-import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.replication.state.ReplicaStore;
+import org.ordeal.store.LogFiles;
+import org.ordeal.store.UnrepairedException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,9 +24,6 @@ final class ReplicaMachine extends StateMachineAdapter {
 
   /** Units in memory past which a checkpoint moves them to files, about 5 MiB. */
   private static final int MANY_UNITS = 200_000;
-
-  /** Units in memory past which a member whose checkpoints fail takes no more, about 200 MiB. */
-  private static final int MAX_UNITS = 8_000_000;
 
   private final ReplicaStore store;
   private final RoleBoard roles;
@@ -79,6 +76,9 @@ final class ReplicaMachine extends StateMachineAdapter {
   }
 
   private void halt(Iterator entries, Exception cause) {
+    if (cause instanceof UnrepairedException damage) {
+      store.failed(damage);
+    }
     LOG.error("The entry {} cannot be applied.", entries.getIndex(), cause);
     entries.setErrorAndRollback(
         1,
@@ -88,10 +88,7 @@ final class ReplicaMachine extends StateMachineAdapter {
   private void afterBatch() {
     var failing = store.checkpoints().failing();
     var units = store.applied().pendingUnits();
-    if (failing && units > MAX_UNITS) {
-      store.failed(
-          new IOException("No checkpoint could be written for %d messages.".formatted(units)));
-    }
+
     // One at a time, and after a failure not before the next interval: an image costs time.
     if ((checkpointWanted || (units > MANY_UNITS && !failing))
         && underWay.compareAndSet(false, true)) {
@@ -110,26 +107,16 @@ final class ReplicaMachine extends StateMachineAdapter {
   }
 
   @Override
-  public void onSnapshotSave(SnapshotWriter writer, Closure done) {
-    var meta = writer.getCurrentMeta();
-    var files = store.files();
-    var image = files.applied().image().at(meta.getLastIncludedIndex(), meta.getLastIncludedTerm());
-    housekeeper.execute(
-        () ->
-            done.run(
-                store.checkpoint(files, image)
-                    ? Status.OK()
-                    : new Status(RaftError.EBUSY, "The checkpoint failed.")));
-  }
-
-  @Override
   public boolean onSnapshotLoad(SnapshotReader reader) {
+    if (reader.getPath().isEmpty()) {
+      return true; // The start: the store has opened its checkpoint itself.
+    }
     var meta = reader.load();
     try {
       var own = store.log().term(meta.getLastIncludedIndex());
       if (meta.getLastIncludedIndex() <= store.applied().appliedIndex()) {
         if (own == 0 || own == meta.getLastIncludedTerm()) {
-          return true; // The start: the store has opened it itself.
+          return true;
         }
         LOG.error(
             "The group has forgotten what it had acknowledged: this member's entries up to {} are replaced by the leader's snapshot.",
@@ -137,6 +124,8 @@ final class ReplicaMachine extends StateMachineAdapter {
       }
       store.install(
           Path.of(reader.getPath()), meta.getLastIncludedIndex(), meta.getLastIncludedTerm());
+      // A second name would keep each segment on the disk after it has expired.
+      LogFiles.delete(store.disk(), Path.of(reader.getPath()));
       return true;
     } catch (IOException e) {
       LOG.error("The snapshot {} cannot be installed.", meta.getLastIncludedIndex(), e);

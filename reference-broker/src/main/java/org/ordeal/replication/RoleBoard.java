@@ -53,13 +53,18 @@ final class RoleBoard {
     become(Role.CANDIDATE, Math.max(term, view.term()), null);
   }
 
-  /** Marks this member as failed until it is restarted. */
+  /** Marks this member as failed until it is restarted or {@link #repaired}. */
   synchronized void failed(String why) {
     if (view.failure() != null) {
       return;
     }
     LOG.error("This member ({}) takes no part any more: {}", view.self(), why);
     change(new RoleView(Role.FAILED, view.term(), null, view.self(), why));
+  }
+
+  /** Ends the failure, whose cause has been repaired. */
+  synchronized void repaired() {
+    change(new RoleView(Role.FOLLOWER, view.term(), null, view.self(), null));
   }
 
   /** The member was asked to stop. */

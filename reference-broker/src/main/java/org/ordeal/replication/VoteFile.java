@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.store.Checksums;
 import org.ordeal.store.Disk;
@@ -28,9 +29,10 @@ import org.slf4j.LoggerFactory;
  *   +--------+--------+----------------+----------------+--------+-------------+-------------
  * </pre>
  *
- * Two slots, written by turns: a write that is torn leaves the other one, which is what was true
- * before it. Written in place, so that an election needs no free space: JRaft's own file is renamed
- * into place, which a full disk refuses. JRaft calls under its node's lock, one at a time.
+ * Each change is forced to one slot, by turns, and then copied to the other: a torn write leaves
+ * what was true before it, and later damage leaves a copy. Written in place, so that an election
+ * needs no free space: JRaft's own file is renamed into place, which a full disk refuses. JRaft
+ * calls under its node's lock, one at a time.
  */
 final class VoteFile implements RaftMetaStorage {
   private static final Logger LOG = LoggerFactory.getLogger(VoteFile.class);
@@ -55,7 +57,7 @@ final class VoteFile implements RaftMetaStorage {
    * A file that {@link #init} opens.
    *
    * @param logTerm the term of the log's last entry, which this file must have reached
-   * @param alone whether nobody else votes, so that a lost file can be replaced
+   * @param alone whether no earlier vote counts, so that a lost file can be replaced
    */
   VoteFile(Disk disk, Path path, long logTerm, boolean alone) {
     this.disk = disk;
@@ -78,33 +80,49 @@ final class VoteFile implements RaftMetaStorage {
     }
   }
 
-  private void load() throws IOException {
+  /** Reads the file, and returns whether it has the last vote. */
+  boolean isIntact() throws IOException {
+    var content = disk.readAll(path);
+    if (content == null || content.length < BYTES) {
+      return false;
+    }
+    var first = Arrays.copyOfRange(content, 0, SLOT_BYTES);
+    var second = Arrays.copyOfRange(content, SLOT_BYTES, BYTES);
+    take(first);
+    take(second);
+    // The first vote goes to the second slot; a term is written before an entry of it is taken.
+    return (sequence > 0 || Arrays.equals(first, new byte[SLOT_BYTES])) && term >= logTerm;
+  }
+
+  /** Opens the file, and writes a slot again that is torn or damaged. */
+  void load() throws IOException {
     create(disk, path);
-    var opened = disk.open(path);
-    file = opened;
-    var blank = true;
-    for (var slot = 0; slot < 2; slot++) {
-      var bytes = new byte[SLOT_BYTES];
-      opened.read(ByteBuffer.wrap(bytes), (long) slot * SLOT_BYTES);
-      blank &= ByteBuffer.wrap(bytes).getInt(0) == 0;
-      take(bytes);
-    }
-    if (sequence == 0 && !blank) {
-      throw new IOException(
-          "both slots are damaged, and a member that has forgotten its vote must not vote again;"
-              + " remove it from its group, empty its store and add it anew");
-    }
-    if (term < logTerm) {
-      // A term is written down before an entry of it is taken.
+    if (!isIntact()) {
       if (!alone) {
-        throw new IOException(
-            "it knows term %d only, and the log has an entry of term %d: it belongs to another store, or is an old copy"
-                .formatted(term, logTerm));
+        throw new IOException("it is damaged or an old copy");
       }
-      LOG.warn("{} is new or an old copy: going on from the log's term {}.", path, logTerm);
+      LOG.warn("{} has lost its vote: going on from the log's term {}.", path, logTerm);
+      sequence++;
       term = logTerm;
       vote = PeerId.emptyPeer();
     }
+    var opened = disk.open(path);
+    file = opened;
+    for (var at = 0; sequence > 0 && at < BYTES; at += SLOT_BYTES) {
+      var found = ByteBuffer.allocate(SLOT_BYTES);
+      opened.read(found, at);
+      if (!found.rewind().equals(slot())) {
+        opened.write(slot(), at);
+      }
+      opened.force();
+    }
+  }
+
+  private ByteBuffer slot() {
+    var text = vote.toString().getBytes(StandardCharsets.UTF_8);
+    var slot = ByteBuffer.allocate(SLOT_BYTES);
+    slot.putInt(MAGIC).putInt(0).putLong(sequence).putLong(term).putInt(text.length).put(text);
+    return slot.putInt(4, crc(slot.array(), text.length)).rewind();
   }
 
   /** Makes the file with neither term nor vote, durably, unless it is there. */
@@ -148,13 +166,11 @@ final class VoteFile implements RaftMetaStorage {
     if (failed || file == null) {
       return false;
     }
-    var text = vote.toString().getBytes(StandardCharsets.UTF_8);
-    var slot = ByteBuffer.allocate(SLOT_BYTES);
-    slot.putInt(MAGIC).putInt(0).putLong(++sequence).putLong(term).putInt(text.length).put(text);
-    slot.putInt(4, crc(slot.array(), text.length));
+    sequence++;
     try {
-      file.write(slot.rewind(), (sequence & 1) * SLOT_BYTES);
+      file.write(slot(), (sequence & 1) * SLOT_BYTES);
       file.force();
+      file.write(slot(), (~sequence & 1) * SLOT_BYTES);
       return true;
     } catch (IOException e) {
       failed = true;

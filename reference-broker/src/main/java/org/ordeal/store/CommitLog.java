@@ -32,7 +32,7 @@ public final class CommitLog implements Closeable {
   private static final int BUFFER_BYTES = 1 << 20;
   private static final int RING = 1 << 15;
 
-  /** Treatment of records that had been forced and are damaged. */
+  /** Treatment of records that had been forced and that repair cannot bring back. */
   public enum OnDamage {
     /**
      * Refuse to open: in a group the other members have them, and this one must not vote as if it
@@ -40,8 +40,8 @@ public final class CommitLog implements Closeable {
      */
     REFUSE,
     /**
-     * Keep the files under another name, serve what lies before: a log without peers has nowhere
-     * else to turn.
+     * Keep the files under another name, serve what lies before: for a log without peers, and for a
+     * member that has given up its vote.
      */
     SET_ASIDE
   }
@@ -52,9 +52,14 @@ public final class CommitLog implements Closeable {
    * @param segmentBytes a segment that has reached this is closed
    * @param landmark which record types {@link #landmarks()} lists
    * @param clockMillis milliseconds since 1970
+   * @param peers sources of copies of damaged records
    */
   public record Options(
-      long segmentBytes, OnDamage onDamage, IntPredicate landmark, LongSupplier clockMillis) {}
+      long segmentBytes,
+      OnDamage onDamage,
+      IntPredicate landmark,
+      LongSupplier clockMillis,
+      List<LogPeer> peers) {}
 
   /** A record as read: {@code payload} is a copy. */
   public record Read(LogRecord record, long position) {
@@ -67,8 +72,11 @@ public final class CommitLog implements Closeable {
   private final Disk disk;
   private final Path directory;
   private final Options options;
-  private final FirstIndexFile firstIndexFile;
-  private final FirstIndexFile oldestIndexFile;
+  private final NumberFile firstIndexFile;
+  private final NumberFile oldestIndexFile;
+  private final NumberFile forcedFile;
+  private final LogRepair repairs;
+  private final List<Long> gaps = new ArrayList<>();
   private final Object writtenSignal = new Object();
   private final Object stableLock = new Object();
   private final Object indexLock = new Object();
@@ -80,19 +88,34 @@ public final class CommitLog implements Closeable {
 
   private volatile long firstIndex;
   private volatile long lastIndex;
-  private volatile long stable;
+  private volatile Boundary stable;
+  private @Nullable Boundary noted;
+
+  /** Odd while a suffix is being cut. */
   private volatile long cuts;
+
   private volatile boolean closed;
   private volatile @Nullable IOException failure;
 
-  private CommitLog(Disk disk, Path directory, Options options, Segments segments) {
+  private CommitLog(Disk disk, Path directory, Options options) throws IOException {
     this.disk = disk;
     this.directory = directory;
     this.options = options;
-    this.segments = segments;
+    this.firstIndexFile = new NumberFile(disk, directory.resolve(LogFiles.FIRST_INDEX));
+    this.oldestIndexFile = new NumberFile(disk, directory.resolve(LogFiles.OLDEST_INDEX));
+    this.forcedFile = new NumberFile(disk, directory.resolve(LogFiles.FORCED));
+    var found = new LogRecovery(disk, directory, options).recover(gaps);
+    if (found.isEmpty()) {
+      found.add(
+          Segment.create(disk, directory, new Boundary(0, 0, 0), options.clockMillis.getAsLong()));
+    }
+    this.segments = new Segments(disk, directory, found);
     this.reader = new RecordReader(segments, ring, directory);
-    this.firstIndexFile = new FirstIndexFile(disk, directory.resolve(LogFiles.FIRST_INDEX));
-    this.oldestIndexFile = new FirstIndexFile(disk, directory.resolve(LogFiles.OLDEST_INDEX));
+    this.stable = segments.active().last();
+    this.lastIndex = stable.index();
+    this.repairs =
+        new LogRepair(
+            this, reader, options.peers, new NumberFile(disk, directory.resolve(LogFiles.DAMAGED)));
   }
 
   /**
@@ -103,23 +126,27 @@ public final class CommitLog implements Closeable {
    */
   public static CommitLog open(Disk disk, Path directory, Options options) throws IOException {
     disk.createDirectories(directory);
-    var found = new LogRecovery(disk, directory, options).recover();
-    if (found.isEmpty()) {
-      found.add(Segment.create(disk, directory, 0, 1, 0, options.clockMillis.getAsLong()));
+    var log = new CommitLog(disk, directory, options);
+    var forced = Boundary.read(log.forcedFile);
+    if (forced != null && forced.position() > log.maxPosition()) {
+      log.requireForced(forced.index(), forced.position(), "the file " + LogFiles.FORCED);
+      log.forcedFile.clear();
     }
-    var log = new CommitLog(disk, directory, options, new Segments(disk, directory, found));
-    log.lastIndex = log.active().lastIndex();
-    var first = log.firstIndexFile.read();
+    var first = log.savedFirstIndex();
     log.requireForced(first - 1, 0, LogFiles.FIRST_INDEX);
     log.firstIndex = Math.clamp(first, log.minIndex(), log.lastIndex + 1);
     if (first > log.firstIndex) {
-      log.firstIndexFile.write(log.firstIndex);
+      log.firstIndexFile.clear();
     }
     // What recovery read may still be in the page cache only: nothing is stable before it was
     // forced once.
     log.active().file.force();
-    log.stable = log.active().end();
+
     return log;
+  }
+
+  private long savedFirstIndex() throws IOException {
+    return Arrays.stream(firstIndexFile.read()).findFirst().orElse(1);
   }
 
   private Segment active() {
@@ -160,7 +187,7 @@ public final class CommitLog implements Closeable {
 
   /** Everything below is on the disk. */
   public long stablePosition() {
-    return stable;
+    return stable.position();
   }
 
   /** Returns why the log takes no more, or null. */
@@ -237,7 +264,7 @@ public final class CommitLog implements Closeable {
                 "A record with index %d cannot follow the log's last index %d."
                     .formatted(record.index(), segment.lastIndex() + (next - from))));
       }
-      record.encode(buffer, at, stable);
+      record.encode(buffer, at, stable.position());
       at += record.size();
       next++;
       if (at - segment.base >= options.segmentBytes) {
@@ -290,14 +317,7 @@ public final class CommitLog implements Closeable {
     try {
       synchronized (indexLock) {
         disk.replace(Segment.indexPath(full.path), full.encodeIndex());
-        segments.add(
-            Segment.create(
-                disk,
-                directory,
-                full.end(),
-                full.lastIndex() + 1,
-                full.lastTerm(),
-                options.clockMillis.getAsLong()));
+        segments.add(Segment.create(disk, directory, full.last(), options.clockMillis.getAsLong()));
       }
     } catch (IOException e) {
       if (NoSpaceException.isNoSpace(e)) {
@@ -315,10 +335,20 @@ public final class CommitLog implements Closeable {
     ensureUsable();
     var cutsBefore = cuts;
     var segment = active();
-    var end = segment.end();
-    if (end <= stable) {
+    var end = segment.last();
+    if (end.position() <= stable.position()) {
       return;
     }
+    force(segment);
+    synchronized (stableLock) {
+      // A cut in the meantime may have taken back what this force has written.
+      if (cuts == cutsBefore && cuts % 2 == 0 && end.position() > stable.position()) {
+        stable = end;
+      }
+    }
+  }
+
+  private void force(Segment segment) throws IOException {
     var started = System.nanoTime();
     try {
       segment.file.force();
@@ -326,16 +356,9 @@ public final class CommitLog implements Closeable {
       if (e instanceof ClosedChannelException && !segments.all().contains(segment)) {
         return; // It was deleted meanwhile, and each segment before it was forced when it rolled.
       }
-
       throw fail(e);
     }
     meter.forced(System.nanoTime() - started);
-    synchronized (stableLock) {
-      // A cut in the meantime may have taken back what this force has written.
-      if (cuts == cutsBefore) {
-        stable = Math.max(stable, end);
-      }
-    }
   }
 
   /**
@@ -348,7 +371,7 @@ public final class CommitLog implements Closeable {
     long cutsBefore;
     synchronized (this) { // Nothing is appended meanwhile, so the parts go together.
       segment = active();
-      if (segment.end() > stable) {
+      if (segment.end() > stable.position()) {
         return;
       }
       index = segment.encodeIndex();
@@ -379,34 +402,35 @@ public final class CommitLog implements Closeable {
   }
 
   /**
-   * Compares the beginning of the log with what was deleted on purpose: the file {@code
-   * oldest-index} says so; without it, nothing was deleted beyond the Raft log's first index.
+   * Compares the beginning of the log with what was deleted on purpose, and writes it down. The
+   * file {@code oldest-index} has the beginning, or is empty after a deletion on a full disk.
+   * Without it, nothing was deleted beyond the Raft log's first index.
    *
-   * @throws DamagedLogException where older segments are missing and the options say to refuse
+   * @throws DamagedLogException where older segments are missing and other members may have them
    */
   public void requireBeginning() throws IOException {
-    var noted = 0L;
-    try {
-      noted = oldestIndexFile.read();
-    } catch (DamagedLogException e) {
-      LOG.warn("Going on without {} in {}: it is damaged.", LogFiles.OLDEST_INDEX, directory);
-    }
-    var oldest = noted > 0 ? noted : Math.max(1, firstIndexFile.read());
-    if (minIndex() > oldest) {
+    var start = Boundary.read(oldestIndexFile);
+    var oldest = start == null ? savedFirstIndex() : start.index() + 1;
+    if (minIndex() > oldest && !Arrays.equals(disk.readAll(oldestIndexFile.path()), new byte[0])) {
       LogRecovery.damage(
-          options.onDamage,
+          options.peers.isEmpty() ? options.onDamage : OnDamage.REFUSE,
           directory,
           "it begins at index %d, and nothing from index %d on has been deleted by this broker"
               .formatted(minIndex(), oldest));
     }
+    if (!segments.oldest().start().equals(start)) {
+      oldestIndexFile.replace(segments.oldest().start().numbers());
+    }
   }
 
-  /** Writes down where the log begins. That may fail, as on a full disk: deletion must go on. */
-  private void noteBeginning() {
-    try {
-      oldestIndexFile.write(minIndex());
-    } catch (IOException e) {
-      LOG.warn("The beginning of the log in {} was not written down: {}", directory, e.toString());
+  /** Notes how far the log is forced, so that recovery takes no damage there for a torn tail. */
+  public void noteForced() throws IOException {
+    synchronized (indexLock) {
+      var forced = stable;
+      if (!closed && !forced.equals(noted)) {
+        forcedFile.overwrite(forced.numbers());
+        noted = forced;
+      }
     }
   }
 
@@ -426,18 +450,21 @@ public final class CommitLog implements Closeable {
               "Cannot cut the log after index %d: its oldest record is %d."
                   .formatted(lastKept, minIndex())));
     }
+    var position =
+        lastKept < minIndex() ? minPosition() : repairing(() -> reader.positionAfter(lastKept));
+    var end = new Boundary(position, lastKept, term(lastKept));
     meter.ioStarted();
     try {
-      var position = lastKept < minIndex() ? minPosition() : reader.positionAfter(lastKept);
-      var term = reader.term(lastKept);
       synchronized (stableLock) {
         cuts++;
-        stable = Math.min(stable, position);
+        stable = position < stable.position() ? end : stable;
       }
       synchronized (writtenSignal) { // Nobody who waits is reading a record that goes.
         lastIndex = lastKept;
       }
       synchronized (indexLock) { // An index that proves more than is left would convict the disk.
+        forcedFile.clear();
+        noted = null;
         while (segments.all().size() > 1 && active().firstIndex > lastKept) {
           segments.deleteNewest();
         }
@@ -445,12 +472,12 @@ public final class CommitLog implements Closeable {
         disk.forceDirectory(directory);
       }
       var last = active();
-      last.cut(position, lastKept, term);
+      last.endAt(end);
       last.file.truncate(last.fileOffset(position));
       last.file.force();
       synchronized (stableLock) {
         cuts++;
-        stable = position;
+        stable = end;
       }
     } catch (IOException e) {
       throw fail(e);
@@ -462,7 +489,6 @@ public final class CommitLog implements Closeable {
   /** Moves the Raft log's first index up. The files stay until {@link #deleteBefore}. */
   public synchronized void truncatePrefix(long firstKept) throws IOException {
     ensureUsable();
-    noteBeginning();
     if (firstKept <= firstIndex) {
       return;
     }
@@ -472,19 +498,13 @@ public final class CommitLog implements Closeable {
               "The Raft log cannot begin at index %d: the log on disk ends at %d."
                   .formatted(firstKept, lastIndex)));
     }
-    try {
-      firstIndexFile.write(firstKept);
-      firstIndex = firstKept;
-    } catch (IOException e) {
-      throw NoSpaceException.isNoSpace(e)
-          ? new NoSpaceException("No room for the first index in " + directory + ".", e)
-          : fail(e);
-    }
+    firstIndexFile.replace(firstKept);
+    firstIndex = firstKept;
   }
 
   /**
    * Deletes the oldest segments, as long as the next one begins at or before both {@code position}
-   * and the Raft log's first index; the active one stays.
+   * and the Raft log's first index; the active one stays. Needs no free space.
    *
    * @return how many were deleted
    */
@@ -494,11 +514,11 @@ public final class CommitLog implements Closeable {
     while (segments.all().size() > 1
         && segments.second().base <= position
         && segments.second().firstIndex <= firstIndex) {
-      oldestIndexFile.delete(); // Else a crash would leave it as proof against an intact log.
+      oldestIndexFile.clear(); // Else a crash would leave it as proof against an intact log.
       segments.deleteOldest();
       deleted++;
     }
-    noteBeginning();
+    oldestIndexFile.replace(segments.oldest().start().numbers());
     return deleted;
   }
 
@@ -564,36 +584,95 @@ public final class CommitLog implements Closeable {
     }
   }
 
-  // --- reading
+  // --- repair
 
-  /** The record with this index, checked; null where the Raft log does not have it. */
-  public @Nullable Read read(long index) throws IOException {
-    return index < firstIndex ? null : readRetained(index);
+  public LogRepair repairs() {
+    return repairs;
   }
 
   /**
-   * Like {@link #read}, also for records before the Raft log's first index that are still on disk.
+   * Returns the positions of the gaps that recovery has skipped. Landmarks in them are unknown:
+   * repair them and open the log again before appending.
    */
-  public @Nullable Read readRetained(long index) throws IOException {
+  public List<Long> gaps() {
+    return List.copyOf(gaps);
+  }
+
+  long cuts() {
+    return cuts;
+  }
+
+  void requireUncutSince(long cutsBefore) throws IOException {
+    if (cuts != cutsBefore || cuts % 2 != 0) {
+      throw new IOException("The commit log in " + directory + " was cut during a repair.");
+    }
+  }
+
+  /** Writes a peer's records into a gap, durably, and returns the position after the last one. */
+  long overwrite(Segment segment, ByteBuffer records, LogPeer.Gap gap, long cutsBefore)
+      throws IOException {
+    var end = gap.from();
+    synchronized (indexLock) {
+      ensureUsable();
+      requireUncutSince(cutsBefore);
+      while (records.hasRemaining()) {
+        var header = LogRecord.Header.read(records);
+        if (header == null || header.position() < end || header.end().position() > gap.to()) {
+          throw new IOException("A peer's copy does not fit into " + gap);
+        }
+        segment.file.write(
+            records.slice(records.position(), header.size()),
+            segment.fileOffset(header.position()));
+        records.position(records.position() + header.size());
+        end = header.end().position();
+      }
+    }
+    force(segment);
+    return end;
+  }
+
+  private interface Reading<T> {
+    T read() throws IOException;
+  }
+
+  /** Reads, and repairs each damaged record in the way once. */
+  private <T> T repairing(Reading<T> reading) throws IOException {
+    for (var repaired = -1L; ; ) {
+      try {
+        return reading.read();
+      } catch (DamagedLogException e) {
+        if (e.position <= repaired) {
+          throw e;
+        }
+        repaired = e.position;
+        repairs.repair(repaired, repaired + 1);
+      }
+    }
+  }
+
+  // --- reading: records are checked, and repaired where they are damaged
+
+  /** Returns a record, also one before the Raft log's first index; null where it is not on disk. */
+  public @Nullable Read read(long index) throws IOException {
     if (index < minIndex() || index > lastIndex) {
       return null;
     }
-    return reader.read(index);
+    return repairing(() -> reader.read(index));
   }
 
   /** The term of a record on disk, or of the one before the oldest; 0 where that is not known. */
   public long term(long index) throws IOException {
-    return index > lastIndex ? 0 : reader.term(index);
+    return index > lastIndex ? 0 : repairing(() -> reader.term(index));
   }
 
   /** The position of a record on disk by its index. */
   public long positionOf(long index) throws IOException {
-    return reader.positionOf(index);
+    return repairing(() -> reader.positionOf(index));
   }
 
   /** The record that begins at this position, checked. */
   public Read readRecord(long position) throws IOException {
-    return reader.readRecord(position);
+    return repairing(() -> reader.readRecord(position));
   }
 
   /**
@@ -613,6 +692,16 @@ public final class CommitLog implements Closeable {
     return reader.contiguousBytes(position);
   }
 
+  /** Returns the position of a record that begins at or shortly before a position. */
+  public long recordBefore(long position) {
+    return segments.ofPosition(position).floorOfPosition(position);
+  }
+
+  /** Returns when the oldest segment was created, in milliseconds since 1970. */
+  public long createdMillis() {
+    return segments.oldest().createdMillis;
+  }
+
   /** The position at which the segment that holds this position begins. */
   public long segmentBase(long position) {
     return segments.ofPosition(position).base;
@@ -621,7 +710,9 @@ public final class CommitLog implements Closeable {
   /** Closes the files; what was not forced is left to the caller. */
   @Override
   public synchronized void close() throws IOException {
-    closed = true;
+    synchronized (indexLock) { // No note and no repair follows.
+      closed = true;
+    }
     for (var segment : segments.all()) {
       segment.file.close();
     }

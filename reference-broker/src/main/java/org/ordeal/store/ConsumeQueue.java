@@ -7,6 +7,10 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
+import java.util.concurrent.atomic.AtomicLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The messages of one queue in offset order: for each one where it lies in the commit log.
@@ -21,12 +25,14 @@ import java.util.Arrays;
  *
  * Derived from the log, so never forced before an acknowledgement. New units wait in memory until
  * {@link #save}; a checkpoint names how many units were saved, and after a restart those beyond it
- * are cut and applied again.
+ * are cut and applied again. A reader that meets a damaged unit builds it again from the log.
  *
  * <p>One thread appends, one thread (maybe another) saves and deletes; any thread reads, without
  * waiting.
  */
 public final class ConsumeQueue implements Closeable {
+  private static final Logger LOG = LoggerFactory.getLogger(ConsumeQueue.class);
+
   /** Bytes of a unit on disk. */
   public static final int UNIT_BYTES = 24;
 
@@ -36,10 +42,14 @@ public final class ConsumeQueue implements Closeable {
   private final Disk disk;
   private final Path directory;
   private final int chunkUnits;
+  private final LogScan source;
   private final Object tailLock = new Object();
   private volatile Chunk[] chunks;
   private volatile Tail tail;
-  private volatile long minOffset;
+  private volatile Start min;
+
+  /** The first message of this queue at or after a position of the log has this offset. */
+  private record Start(long offset, long position) {}
 
   private record Chunk(long first, Path path, DiskFile file) {}
 
@@ -90,12 +100,19 @@ public final class ConsumeQueue implements Closeable {
   public record Units(long first, int count, long[] position, int[] size, long[] tag) {}
 
   private ConsumeQueue(
-      Disk disk, Path directory, int chunkUnits, Chunk[] chunks, long minOffset, long next) {
+      Disk disk,
+      Path directory,
+      int chunkUnits,
+      Chunk[] chunks,
+      long minOffset,
+      long next,
+      LogScan source) {
+    this.source = source;
     this.chunkUnits = chunkUnits;
     this.disk = disk;
     this.directory = directory;
     this.chunks = chunks;
-    this.minOffset = minOffset;
+    this.min = new Start(minOffset, 0);
     this.tail = Tail.empty(next);
   }
 
@@ -105,8 +122,8 @@ public final class ConsumeQueue implements Closeable {
    *
    * @param chunkUnits units after which a new file begins
    */
-  public static ConsumeQueue create(Disk disk, Path directory, int chunkUnits) {
-    return new ConsumeQueue(disk, directory, chunkUnits, new Chunk[0], 0, 0);
+  public static ConsumeQueue create(Disk disk, Path directory, int chunkUnits, LogScan source) {
+    return new ConsumeQueue(disk, directory, chunkUnits, new Chunk[0], 0, 0, source);
   }
 
   /**
@@ -115,7 +132,7 @@ public final class ConsumeQueue implements Closeable {
    * @throws IOException also where the files hold less than the checkpoint says
    */
   public static ConsumeQueue open(
-      Disk disk, Path directory, int chunkUnits, long minOffset, long maxOffset)
+      Disk disk, Path directory, int chunkUnits, long minOffset, long maxOffset, LogScan source)
       throws IOException {
     var chunks = new ArrayList<Chunk>();
     for (var name : disk.list(directory)) {
@@ -129,7 +146,13 @@ public final class ConsumeQueue implements Closeable {
     }
     var queue =
         new ConsumeQueue(
-            disk, directory, chunkUnits, chunks.toArray(Chunk[]::new), minOffset, maxOffset);
+            disk,
+            directory,
+            chunkUnits,
+            chunks.toArray(Chunk[]::new),
+            minOffset,
+            maxOffset,
+            source);
     queue.cutTo(minOffset, maxOffset);
     return queue;
   }
@@ -159,7 +182,7 @@ public final class ConsumeQueue implements Closeable {
 
   /** The offset of the oldest message that may be read. */
   public long minOffset() {
-    return Math.min(minOffset, maxOffset());
+    return Math.min(min.offset, maxOffset());
   }
 
   /** The offset that the next message gets. */
@@ -236,7 +259,7 @@ public final class ConsumeQueue implements Closeable {
    * Reads units from an offset between {@link #minOffset()} and {@link #maxOffset()}.
    *
    * @return 1 to {@code max} units
-   * @throws IOException also where a unit is damaged or was deleted meanwhile
+   * @throws IOException also where a unit cannot be repaired or was deleted meanwhile
    */
   public Units read(long offset, int max) throws IOException {
     var waiting = tail;
@@ -254,18 +277,59 @@ public final class ConsumeQueue implements Closeable {
           Arrays.copyOfRange(waiting.sizes, from, to),
           Arrays.copyOfRange(waiting.tags, from, to));
     }
-    var known = chunks;
-    var end = waiting.first;
-    for (var i = known.length - 1; i >= 0; i--) {
-      if (known[i].first <= offset) {
-        return readFile(known[i], offset, (int) Math.min(max, end - offset));
-      }
-      end = Math.min(end, known[i].first);
+    var count = (int) Math.min(max, waiting.first - offset);
+    try {
+      return readFile(offset, count);
+    } catch (DamagedLogException | EOFException e) {
+      LOG.warn("Building units again from the log: {}", e.getMessage());
+      rebuild(offset, offset + count);
+      return readFile(offset, count);
     }
-    throw new EOFException("%s has no offset %d any more.".formatted(directory, offset));
   }
 
-  private Units readFile(Chunk chunk, long offset, int count) throws IOException {
+  /** Writes units again, beginning after the last intact one before them. */
+  private synchronized void rebuild(long from, long to) throws IOException {
+    var start = min;
+    for (var offset = from; offset > start.offset; offset--) {
+      try {
+        start = new Start(offset, readFile(offset - 1, 1).position[0] + 1);
+      } catch (DamagedLogException | EOFException e) {
+        LOG.debug("Also damaged: {}", e.getMessage());
+      }
+    }
+    var next = new AtomicLong(start.offset);
+    var written = new HashSet<DiskFile>();
+    disk.createDirectories(directory);
+    source.scan(
+        start.position,
+        (position, size, tag) -> {
+          var chunk = chunkOf(next.get());
+          var unit = ByteBuffer.allocate(UNIT_BYTES);
+          encode(unit, next.get(), position, size, tag);
+          chunk.file.write(unit.flip(), (next.get() - chunk.first) * UNIT_BYTES);
+          written.add(chunk.file);
+          return next.incrementAndGet() < to;
+        });
+    for (var file : written) {
+      file.force();
+    }
+  }
+
+  private Chunk chunkOf(long offset) throws IOException {
+    for (var chunk : Arrays.asList(chunks).reversed()) {
+      if (chunk.first <= offset) {
+        return chunk;
+      }
+    }
+    throw new IOException("%s has no offset %d any more.".formatted(directory, offset));
+  }
+
+  private Units readFile(long offset, int count) throws IOException {
+    var chunk = chunkOf(offset);
+    var lastChunk = chunkOf(offset + count - 1);
+    if (lastChunk.first > offset) {
+      return readFile(offset, (int) (lastChunk.first - offset));
+    }
     var bytes = ByteBuffer.allocate(count * UNIT_BYTES);
     chunk.file.read(bytes, (offset - chunk.first) * UNIT_BYTES);
     bytes.flip();
@@ -279,7 +343,7 @@ public final class ConsumeQueue implements Closeable {
       units.size[i] = bytes.getInt();
       units.tag[i] = bytes.getLong();
       if (bytes.getInt() != Checksums.crc32c(checked.array(), 0, CHECKED_BYTES)) {
-        throw new IOException(
+        throw new DamagedLogException(
             "The unit of offset %d in %s is damaged.".formatted(offset + i, chunk.path));
       }
     }
@@ -291,10 +355,14 @@ public final class ConsumeQueue implements Closeable {
     return read(offset, 1).position[0];
   }
 
-  /** Raises the minimum to the first message at or after a position of the log. */
-  public void raiseMinTo(long minPosition) throws IOException {
-    var low = BinarySearch.first(minOffset(), maxOffset(), at -> positionAt(at) >= minPosition);
-    minOffset = Math.max(minOffset, low);
+  /** Returns the offset of the first message at or after a position of the log. */
+  public long offsetFrom(long position) throws IOException {
+    return BinarySearch.first(minOffset(), maxOffset(), at -> positionAt(at) >= position);
+  }
+
+  /** Sets the minimum: the offset of the first message at or after the log's first position. */
+  public void beginAt(long offset, long position) {
+    min = new Start(offset, position);
   }
 
   /** Deletes files that hold only units below a minimum that the newest checkpoint has named. */
@@ -302,8 +370,8 @@ public final class ConsumeQueue implements Closeable {
     while (chunks.length > 1 && chunks[1].first <= checkpointMin) {
       var oldest = chunks[0];
       chunks = Arrays.copyOfRange(chunks, 1, chunks.length);
-      disk.delete(oldest.path);
       oldest.file.close();
+      disk.delete(oldest.path);
     }
   }
 

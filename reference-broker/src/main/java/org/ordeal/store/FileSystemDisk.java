@@ -6,10 +6,17 @@ import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The real file system.
@@ -21,12 +28,34 @@ import java.util.List;
  */
 public final class FileSystemDisk implements Disk {
 
+  /** Files that hold descriptors, two at most each. Others are opened again when they are used. */
+  private static final int MAX_OPEN_FILES = 512;
+
+  /** In the order in which they were opened. */
+  private final Set<OpenFile> open = new LinkedHashSet<>();
+
   @Override
   public DiskFile open(Path file) throws IOException {
-    return new OpenFile(
-        file,
-        FileChannel.open(
-            file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE));
+    var opened = new OpenFile(file);
+    opened.use(true, _ -> 0);
+    return opened;
+  }
+
+  private synchronized void opened(OpenFile file) throws IOException {
+    open.add(file);
+    for (var oldest = open.iterator(); open.size() > MAX_OPEN_FILES && oldest.hasNext(); ) {
+      if (oldest.next().releaseIfIdle()) {
+        oldest.remove();
+      }
+    }
+  }
+
+  private synchronized void closed(OpenFile file) {
+    open.remove(file);
+  }
+
+  private interface ChannelCall {
+    long run(FileChannel channel) throws IOException;
   }
 
   @Override
@@ -109,37 +138,100 @@ public final class FileSystemDisk implements Disk {
    * One channel to write and one to read: an interrupt of a thread that reads closes the channel
    * that it reads from, and must not take the writer's with it. The reader's is opened again.
    */
-  private static final class OpenFile implements DiskFile {
+  private final class OpenFile implements DiskFile {
     private final Path file;
-    private final FileChannel writing;
-    private volatile FileChannel reading;
+
+    /** Shared by calls, and exclusive to release the channels. */
+    private final ReadWriteLock inUse = new ReentrantReadWriteLock();
+
+    private volatile @Nullable FileChannel writing;
+    private volatile @Nullable FileChannel reading;
     private volatile boolean closed;
 
-    OpenFile(Path file, FileChannel writing) throws IOException {
+    /** Keeps the channel open: another one might not be told of a failed write-back. */
+    private volatile boolean unforced;
+
+    OpenFile(Path file) {
       this.file = file;
-      this.writing = writing;
-      this.reading = FileChannel.open(file, StandardOpenOption.READ);
+    }
+
+    private long use(boolean write, ChannelCall call) throws IOException {
+      inUse.readLock().lock();
+      try {
+        var channel = write ? writing : reading;
+        if (channel == null || !channel.isOpen()) {
+          channel = reopen(write);
+          opened(this);
+        }
+        return call.run(channel);
+      } finally {
+        inUse.readLock().unlock();
+      }
+    }
+
+    private synchronized FileChannel reopen(boolean write) throws IOException {
+      if (closed) {
+        throw new ClosedChannelException();
+      }
+      if (write && writing == null) {
+        writing =
+            FileChannel.open(
+                file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
+      }
+      if (reading == null || !reading.isOpen()) {
+        reading = FileChannel.open(file);
+      }
+      return Objects.requireNonNull(write ? writing : reading);
+    }
+
+    boolean releaseIfIdle() throws IOException {
+      if (!inUse.writeLock().tryLock()) {
+        return false;
+      }
+      try {
+        if (!unforced) {
+          release();
+        }
+        return !unforced;
+      } finally {
+        inUse.writeLock().unlock();
+      }
+    }
+
+    private synchronized void release() throws IOException {
+      try (var _ = reading;
+          var _ = writing) {
+        reading = null;
+        writing = null;
+      }
     }
 
     @Override
     public void read(ByteBuffer target, long position) throws IOException {
+      var start = position - target.position();
+      while (target.hasRemaining()) {
+        if (reading(channel -> channel.read(target, start + target.position())) < 0) {
+          throw new EOFException("%s ends before byte %d.".formatted(file, start + target.limit()));
+        }
+      }
+    }
+
+    /** Makes a call that changes nothing, whatever interrupts come; -1 if the file is gone. */
+    private long reading(ChannelCall call) throws IOException {
       var interrupted = false;
-      var start = target.position();
       try {
         while (true) {
-          var channel = reading;
           try {
-            readFully(channel, target, position);
-            return;
+            return use(false, call);
           } catch (ClosedChannelException e) {
             if (closed) {
               throw e;
             }
             interrupted |= Thread.interrupted();
-            reopen(channel);
-            target.position(start);
           }
         }
+      } catch (NoSuchFileException e) {
+        return -1;
       } finally {
         if (interrupted) {
           Thread.currentThread().interrupt();
@@ -147,55 +239,47 @@ public final class FileSystemDisk implements Disk {
       }
     }
 
-    private synchronized void reopen(FileChannel broken) throws IOException {
-      if (reading.equals(broken) && !closed) {
-        reading = FileChannel.open(file, StandardOpenOption.READ);
-      }
-    }
-
-    private void readFully(FileChannel channel, ByteBuffer target, long position)
-        throws IOException {
-      var at = position;
-      while (target.hasRemaining()) {
-        var read = channel.read(target, at);
-        if (read < 0) {
-          throw new EOFException(
-              "%s ends at %d; %d more bytes were wanted from %d."
-                  .formatted(file, channel.size(), target.remaining(), at));
-        }
-        at += read;
-      }
-    }
-
     @Override
     public void write(ByteBuffer source, long position) throws IOException {
-      var at = position;
-      while (source.hasRemaining()) {
-        at += writing.write(source, at);
+      for (var at = position; source.hasRemaining(); ) {
+        var from = at;
+        at +=
+            use(
+                true,
+                channel -> {
+                  var written = channel.write(source, from);
+                  unforced = true;
+                  return written;
+                });
       }
     }
 
     @Override
     public long size() throws IOException {
-      return writing.size();
+      return Math.max(0, reading(FileChannel::size));
     }
 
     @Override
     public void truncate(long size) throws IOException {
-      writing.truncate(size);
+      use(true, channel -> channel.truncate(size).position());
     }
 
     @Override
     public void force() throws IOException {
-      // fdatasync: it writes the size too where the data needs it to be found again.
-      writing.force(false);
+      use(
+          true,
+          channel -> {
+            unforced = false;
+            channel.force(false); // fdatasync: also writes the size where the data needs it.
+            return 0;
+          });
     }
 
     @Override
-    public synchronized void close() throws IOException {
+    public void close() throws IOException {
       closed = true;
-      reading.close();
-      writing.close();
+      release();
+      closed(this);
     }
   }
 }

@@ -1,8 +1,10 @@
 package org.ordeal.store;
 
 import java.io.Closeable;
+import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.ClosedChannelException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -10,8 +12,9 @@ import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,10 +29,11 @@ import org.slf4j.LoggerFactory;
  *   +--------+--------+----------------+-----------------------------------+
  * </pre>
  *
- * Derived: a run that is damaged is dropped, which {@link #holds} notices. The index must then be
- * built again, since recalls, acknowledgements of pops and ends of transactions rest on it. The
- * newest run is in memory; a checkpoint writes it too, and it is written again, longer, by the
- * next. Answers are candidates: the caller compares the message's keys.
+ * Derived: a run that is damaged at the start is dropped, which {@link #holds} notices; one that a
+ * search finds damaged is built again at once. Recalls, acknowledgements of pops and ends of
+ * transactions rest on the index. The newest run is in memory; a checkpoint writes it too, and it
+ * is written again, longer, by the next. Answers are candidates: the caller compares the message's
+ * keys.
  *
  * <p>One thread adds; one (maybe another) saves and deletes; any reads.
  */
@@ -38,31 +42,88 @@ public final class KeyIndex implements Closeable {
 
   private static final int HEADER_BYTES = 8;
   private static final int ENTRY_BYTES = 16;
+  private static final int BLOCK_BYTES = 256 * ENTRY_BYTES;
+  private static final int FILTER_HASHES = 3;
+
+  /** Only the newest runs keep their filter, which takes up to 64 KiB. */
+  private static final int FILTERED_RUNS = 128;
 
   private final Disk disk;
   private final Path directory;
   private final int runEntries;
+  private final LogScan source;
   private final Object lock = new Object();
+  private volatile boolean closed;
 
   // Guarded by lock: everything but the files' content.
   private final List<Run> written = new ArrayList<>();
   private final List<Active> full = new ArrayList<>();
   private Active active = new Active();
 
-  /**
-   * A run in a file.
-   *
-   * @param filter has the {@link #bit} of each hash, so that a search reads few of many small runs
-   */
-  private record Run(long firstPosition, int count, Path path, DiskFile file, BitSet filter) {}
+  /** A run in a file, with enough in memory that a search reads one block and can check it. */
+  private static final class Run {
+    final long firstPosition;
+    final int count;
+    final DiskFile file;
+    final long[] firstHashes;
+    final int[] checksums;
 
-  /** Returns the place of a hash in a Bloom filter of 8 KiB with one hash function. */
-  private static int bit(long hash) {
-    return Long.hashCode(hash) & 0xffff;
-  }
+    /** Bloom filter with eight bits a key: 3 % of the searches for other keys pass it. */
+    volatile @Nullable BitSet filter;
 
-  private static BitSet filter(LongStream hashes) {
-    return hashes.mapToInt(KeyIndex::bit).collect(BitSet::new, BitSet::set, BitSet::or);
+    Run(long firstPosition, DiskFile file, ByteBuffer content) {
+      this.firstPosition = firstPosition;
+      this.file = file;
+      count = content.getInt(0);
+      firstHashes = new long[Math.ceilDiv(count * ENTRY_BYTES, BLOCK_BYTES)];
+      checksums = new int[firstHashes.length];
+      for (var block = 0; block < checksums.length; block++) {
+        var at = HEADER_BYTES + block * BLOCK_BYTES;
+        firstHashes[block] = content.getLong(at);
+        checksums[block] = Checksums.crc32c(content.array(), at, size(block));
+      }
+      var bits = new BitSet(count * Byte.SIZE);
+      for (var i = 0; i < count * FILTER_HASHES; i++) {
+        bits.set(bit(content.getLong(HEADER_BYTES + i % count * ENTRY_BYTES), i / count));
+      }
+      filter = bits;
+    }
+
+    private int size(int block) {
+      return Math.min(BLOCK_BYTES, count * ENTRY_BYTES - block * BLOCK_BYTES);
+    }
+
+    private int bit(long hash, int function) {
+      return Math.floorMod(hash + function * (hash >>> 29), count * Byte.SIZE);
+    }
+
+    /** Returns the positions with this hash, newest first. */
+    List<Long> search(long hash) throws IOException {
+      var bits = filter;
+      for (var i = 0; bits != null && i < FILTER_HASHES; i++) {
+        if (!bits.get(bit(hash, i))) {
+          return List.of();
+        }
+      }
+      var found = new ArrayList<Long>();
+      var end = (int) BinarySearch.first(0, checksums.length, i -> firstHashes[(int) i] > hash);
+      for (var block = end - 1; block >= 0; block--) {
+        var bytes = ByteBuffer.allocate(size(block));
+        file.read(bytes, HEADER_BYTES + (long) block * BLOCK_BYTES);
+        if (Checksums.crc32c(bytes.array(), 0, bytes.limit()) != checksums[block]) {
+          throw new DamagedLogException("Its checksum does not match.");
+        }
+        for (var at = bytes.limit() - ENTRY_BYTES; at >= 0; at -= ENTRY_BYTES) {
+          if (bytes.getLong(at) == hash) {
+            found.add(bytes.getLong(at + Long.BYTES));
+          }
+        }
+        if (firstHashes[block] < hash) {
+          break;
+        }
+      }
+      return found;
+    }
   }
 
   /** Size of a run: the position of its first message, and the number of its entries. */
@@ -114,7 +175,8 @@ public final class KeyIndex implements Closeable {
     return Checksums.crc32c(run, HEADER_BYTES, run.length - HEADER_BYTES);
   }
 
-  private KeyIndex(Disk disk, Path directory, int runEntries) {
+  private KeyIndex(Disk disk, Path directory, int runEntries, LogScan source) {
+    this.source = source;
     this.runEntries = runEntries;
     this.disk = disk;
     this.directory = directory;
@@ -138,10 +200,11 @@ public final class KeyIndex implements Closeable {
    *
    * @param runEntries entries after which a new run begins
    */
-  public static KeyIndex open(Disk disk, Path directory, int runEntries, long checkpointPosition)
+  public static KeyIndex open(
+      Disk disk, Path directory, int runEntries, long checkpointPosition, LogScan source)
       throws IOException {
     disk.createDirectories(directory);
-    var index = new KeyIndex(disk, directory, runEntries);
+    var index = new KeyIndex(disk, directory, runEntries, source);
     for (var name : disk.list(directory).reversed()) {
       var path = directory.resolve(name);
       if (!name.matches("\\d{20}") || Long.parseLong(name) >= checkpointPosition) {
@@ -163,6 +226,11 @@ public final class KeyIndex implements Closeable {
       disk.delete(path);
       return;
     }
+    if (active.count > 0) {
+      written.addFirst(new Run(firstPosition, disk.open(path), bytes));
+      dropOldFilters();
+      return;
+    }
     var count = bytes.getInt(0);
     var kept = new ArrayList<long[]>();
     for (var i = 0; i < count; i++) {
@@ -171,15 +239,22 @@ public final class KeyIndex implements Closeable {
         kept.add(new long[] {bytes.getLong(HEADER_BYTES + i * ENTRY_BYTES), position});
       }
     }
-    if (active.count > 0) {
-      var filter = filter(kept.stream().mapToLong(entry -> entry[0]));
-      written.addFirst(new Run(firstPosition, count, path, disk.open(path), filter));
-      return;
-    }
+
     // The newest run is loaded first, and goes on growing in memory.
     kept.sort(Comparator.comparingLong(entry -> entry[1]));
     for (var entry : kept) {
       active.add(entry[0], entry[1]);
+    }
+  }
+
+  private void dropOldFilters() {
+    written.reversed().stream().skip(FILTERED_RUNS).forEach(run -> run.filter = null);
+  }
+
+  /** Returns about how many entries {@link #save} would take out of the memory. */
+  public long pending() {
+    synchronized (lock) {
+      return (long) full.size() * runEntries;
     }
   }
 
@@ -229,23 +304,54 @@ public final class KeyIndex implements Closeable {
       growing = active.copy();
     }
     for (var run : complete) {
-      var path = write(run);
-      var filter = filter(Arrays.stream(run.hashes, 0, run.count));
-      var opened = new Run(run.positions[0], run.count, path, disk.open(path), filter);
+      var opened = seal(run);
       synchronized (lock) {
         full.remove(run);
         written.add(opened);
+        dropOldFilters();
       }
     }
     if (growing.count > 0) {
-      write(growing);
+      disk.replace(path(growing.positions[0]), growing.encode());
     }
   }
 
-  private Path write(Active run) throws IOException {
-    var path = directory.resolve("%020d".formatted(run.positions[0]));
-    disk.replace(path, run.encode());
-    return path;
+  private Path path(long firstPosition) {
+    return directory.resolve("%020d".formatted(firstPosition));
+  }
+
+  private Run seal(Active run) throws IOException {
+    var content = run.encode();
+    disk.replace(path(run.positions[0]), content);
+    return new Run(run.positions[0], disk.open(path(run.positions[0])), ByteBuffer.wrap(content));
+  }
+
+  /** Replaces a damaged run by the keys of its messages that have not expired. */
+  private synchronized void rebuild(Run run) throws IOException {
+    var extents = extents();
+    var at = extents.indexOf(new Extent(run.firstPosition, run.count));
+    synchronized (lock) {
+      if (!written.contains(run)) {
+        return; // Another thread has replaced or deleted it.
+      }
+    }
+    var end = extents.get(at + 1).firstPosition;
+    var keys = new Active();
+    source.scan(
+        run.firstPosition,
+        (position, _, hash) -> {
+          if (position < end) {
+            keys.add(hash, position);
+          }
+          return position < end;
+        });
+    disk.delete(path(run.firstPosition));
+    var replacement = keys.count == 0 ? List.<Run>of() : List.of(seal(keys));
+    synchronized (lock) {
+      written.remove(run);
+      written.addAll(at, replacement);
+    }
+    run.file.close();
   }
 
   /**
@@ -254,17 +360,31 @@ public final class KeyIndex implements Closeable {
    * @param max at most so many
    */
   public List<Long> find(long hash, int max) throws IOException {
+    return find(hash, max, new HashSet<>());
+  }
+
+  private List<Long> find(long hash, int max, Set<Long> rebuilt) throws IOException {
     List<Run> runs;
     var found = new ArrayList<Long>();
     synchronized (lock) {
       collect(active, hash, found);
-      for (var i = full.size() - 1; i >= 0; i--) {
+      for (var i = full.size() - 1; i >= 0 && found.size() < max; i--) {
         collect(full.get(i), hash, found);
       }
       runs = List.copyOf(written);
     }
     for (var i = runs.size() - 1; i >= 0 && found.size() < max; i--) {
-      search(runs.get(i), hash, found);
+      var run = runs.get(i);
+      try {
+        found.addAll(run.search(hash));
+      } catch (DamagedLogException | EOFException | ClosedChannelException e) {
+        if (closed || !rebuilt.add(run.firstPosition)) {
+          throw e;
+        }
+        LOG.warn("Building {} again from the log: {}", path(run.firstPosition), e.getMessage());
+        rebuild(run);
+        return find(hash, max, rebuilt);
+      }
     }
     return found.subList(0, Math.min(max, found.size()));
   }
@@ -277,31 +397,11 @@ public final class KeyIndex implements Closeable {
     }
   }
 
-  private static void search(Run run, long hash, List<Long> found) throws IOException {
-    if (!run.filter.get(bit(hash))) {
-      return;
-    }
-    var end = BinarySearch.first(0, run.count, i -> entry(run, i).getLong(0) > hash);
-    for (var i = end - 1; i >= 0; i--) {
-      var entry = entry(run, i);
-      if (entry.getLong(0) != hash) {
-        return;
-      }
-      found.add(entry.getLong(8));
-    }
-  }
-
-  private static ByteBuffer entry(Run run, long i) throws IOException {
-    var bytes = ByteBuffer.allocate(ENTRY_BYTES);
-    run.file.read(bytes, HEADER_BYTES + i * ENTRY_BYTES);
-    return bytes;
-  }
-
   /**
    * Deletes runs of which every message was before a position: those before one that begins before
    * it.
    */
-  public void deleteBefore(long position) throws IOException {
+  public synchronized void deleteBefore(long position) throws IOException {
     var dropped = new ArrayList<Run>();
     synchronized (lock) {
       while (written.size() > 1 && written.get(1).firstPosition <= position) {
@@ -309,13 +409,14 @@ public final class KeyIndex implements Closeable {
       }
     }
     for (var run : dropped) {
-      disk.delete(run.path);
       run.file.close();
+      disk.delete(path(run.firstPosition));
     }
   }
 
   @Override
-  public void close() throws IOException {
+  public synchronized void close() throws IOException {
+    closed = true;
     synchronized (lock) {
       for (var run : written) {
         run.file.close();

@@ -2,27 +2,27 @@ package org.ordeal.store;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 
 /** The files of a commit log that is not open: segments, their indexes, its first indexes. */
 public final class LogFiles {
   static final String FIRST_INDEX = "first-index";
   static final String OLDEST_INDEX = "oldest-index";
+  static final String FORCED = "forced";
+  static final String DAMAGED = "damaged";
   static final String SEGMENT = "\\d{20}";
 
   private LogFiles() {}
 
   private static boolean isOne(String name) {
     return name.matches(SEGMENT + "(\\.index)?")
-        || name.equals(FIRST_INDEX)
-        || name.equals(OLDEST_INDEX);
+        || List.of(FIRST_INDEX, OLDEST_INDEX, FORCED, DAMAGED).contains(name);
   }
 
-  /** Returns whether a directory has a segment with its header whole. */
+  /** Returns whether a directory has a segment that is long enough for its header. */
   public static boolean exists(Disk disk, Path directory) throws IOException {
     for (var name : disk.list(directory)) {
-      var segment = name.matches(SEGMENT) ? Segment.open(disk, directory.resolve(name)) : null;
-      if (segment != null) {
-        segment.file.close();
+      if (name.matches(SEGMENT) && size(disk, directory.resolve(name)) >= Segment.HEADER_BYTES) {
         return true;
       }
     }
@@ -39,32 +39,35 @@ public final class LogFiles {
     disk.forceDirectory(directory);
   }
 
-  /**
-   * Moves the files of a log that is not open into a directory below it, unless there is no record
-   * in them.
-   *
-   * @return whether there was one
-   */
-  public static boolean setAside(Disk disk, Path directory, String name) throws IOException {
-    var files = disk.list(directory).stream().filter(LogFiles::isOne).toList();
-    var oneSegment = files.size() == 1 && files.getFirst().matches(SEGMENT);
-    if (files.isEmpty() || (oneSegment && isEmpty(disk, directory.resolve(files.getFirst())))) {
-      return false;
-    }
-    var aside = directory.resolve(name);
+  /** Moves the files of a log that is not open into a directory. */
+  public static void setAside(Disk disk, Path directory, Path aside) throws IOException {
     disk.createDirectories(aside);
-    for (var file : files) {
+    for (var file : disk.list(directory).stream().filter(LogFiles::isOne).toList()) {
       disk.rename(directory.resolve(file), aside.resolve(file));
     }
     disk.forceDirectory(aside);
     disk.forceDirectory(directory);
-    return true;
   }
 
-  /** Returns whether a segment file has nothing behind its header. */
-  static boolean isEmpty(Disk disk, Path segment) throws IOException {
-    try (var file = disk.open(segment)) {
-      return file.size() <= Segment.HEADER_BYTES;
+  static long size(Disk disk, Path path) throws IOException {
+    try (var file = disk.open(path)) {
+      return file.size();
     }
+  }
+
+  /**
+   * Cuts a log that is not open at the first damage in a segment, as a log without peers is cut.
+   */
+  public static void endAtDamage(Disk disk, Path directory, long segment, CommitLog.Options usual)
+      throws IOException {
+    disk.delete(Segment.indexPath(directory.resolve(Segment.name(segment))));
+    var alone =
+        new CommitLog.Options(
+            usual.segmentBytes(),
+            CommitLog.OnDamage.SET_ASIDE,
+            usual.landmark(),
+            usual.clockMillis(),
+            List.of());
+    CommitLog.open(disk, directory, alone).close();
   }
 }

@@ -61,6 +61,9 @@ public record LogRecord(int type, long index, long term, ByteBuffer payload) {
 
   /** The fields before the payload. */
   record Header(int size, int type, long index, long term, long position, long stable) {
+    Boundary end() {
+      return new Boundary(position + size, index, term);
+    }
 
     /** Reads at the buffer's position without moving it; null where this cannot be a header. */
     static @org.jspecify.annotations.Nullable Header read(ByteBuffer buffer) {

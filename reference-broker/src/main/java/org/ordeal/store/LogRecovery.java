@@ -5,6 +5,8 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.TreeSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -14,10 +16,10 @@ import org.slf4j.LoggerFactory;
  * <p>Every segment but the last was forced before the next was created, so it must reach the next
  * one's base: its saved index is believed, or the file is scanned. In the last, what the saved
  * index covers was forced; the rest is scanned, and ends at the first record that is not intact.
- * Where a record behind that one is intact and says that the broken one had been forced before, or
- * the saved index covers more than the file has, this is no torn tail but damage ({@link
- * CommitLog.OnDamage}). A last batch that was forced and then damaged, before an index or a
- * checkpoint ({@link CommitLog#requireForced}) covered it, cannot be told from one that was never
+ * Where a later record or the file {@code forced} says that the broken one had been forced, this is
+ * no torn tail but damage. A log with peers keeps it as a gap for {@link LogRepair}. For a log
+ * without peers, or one that is shorter than it was, see {@link CommitLog.OnDamage}. A last batch
+ * that was forced and then damaged, before any file said so, cannot be told from one that was never
  * forced.
  */
 record LogRecovery(Disk disk, Path directory, CommitLog.Options options) {
@@ -26,114 +28,126 @@ record LogRecovery(Disk disk, Path directory, CommitLog.Options options) {
   /** End of the names under which damaged files and ends of files are kept. */
   static final String ASIDE = ".damaged";
 
-  /** The segments in order, each scanned as far as it is good. */
-  List<Segment> recover() throws IOException {
+  /**
+   * Returns the segments in order, each scanned as far as it is good.
+   *
+   * @param gaps gets the position of each gap
+   */
+  List<Segment> recover(List<Long> gaps) throws IOException {
     var segments = openAll();
+    var forced = Boundary.read(new NumberFile(disk, directory.resolve(LogFiles.FORCED)));
     for (var i = 0; i < segments.size(); i++) {
       var segment = segments.get(i);
-      var last = i == segments.size() - 1;
-      var forced = segment.loadIndex(disk);
-      if (!last && segment.end() == segments.get(i + 1).base) {
-        continue;
+      var later = segments.subList(i + 1, segments.size());
+      var indexed = segment.loadIndex(disk);
+      var known =
+          later.isEmpty()
+              ? Objects.requireNonNullElse(forced, segment.start())
+              : later.getFirst().start();
+      scan(segment);
+      while (!options.peers().isEmpty() && skipGap(segment, known, later.isEmpty(), gaps)) {
+        scan(segment);
       }
-      if (last && forced > segment.end()) {
-        damage(
-            segment,
-            segment.base + size(segment),
-            "its index proves that all up to %d was forced".formatted(forced));
-      }
-      var brokenAt = scan(segment, last);
-      var expectedEnd = last ? brokenAt : segments.get(i + 1).base;
-      if (brokenAt != expectedEnd) {
-        damage(segment, brokenAt, "the next segment begins at position " + expectedEnd);
-        setAside(segments.subList(i + 1, segments.size()));
-        if (size(segment) > brokenAt - segment.base) {
-          keepCopy(segment, segment.base + size(segment));
-        }
-        cutTail(segment);
-        return segments;
+      if (later.isEmpty() || segment.end() != known.position()) {
+        endLog(segment, later, Math.max(indexed, known.position()));
       }
     }
     return segments;
   }
 
+  /** Moves a segment's end over damaged records that had been forced; false if there are none. */
+  private static boolean skipGap(Segment segment, Boundary known, boolean last, List<Long> gaps)
+      throws IOException {
+    var broken = segment.end();
+    var next = behind(segment).nextIntact();
+    var forced = broken < known.position();
+    if (next != null
+        && (forced
+            ? next.position() <= known.position()
+            : last && behind(segment).provesForced(broken))) {
+      segment.endAt(next.end());
+    } else if (forced && (!last || known.position() <= segment.fileEnd())) {
+      segment.endAt(known);
+    } else {
+      return false;
+    }
+    return gaps.add(broken);
+  }
+
+  private static RecordScanner behind(Segment segment) throws IOException {
+    return new RecordScanner(segment, segment.end(), Long.MAX_VALUE);
+  }
+
   private List<Segment> openAll() throws IOException {
-    var names =
-        disk.list(directory).stream().filter(name -> name.matches(LogFiles.SEGMENT)).toList();
+    var start = Boundary.read(new NumberFile(disk, directory.resolve(LogFiles.OLDEST_INDEX)));
+    var names = new TreeSet<>(disk.list(directory));
+    names.removeIf(name -> !name.matches(LogFiles.SEGMENT));
+    if (start != null && !options.peers().isEmpty()) {
+      names.add(Segment.name(start.position()));
+    }
     var segments = new ArrayList<Segment>();
-    for (var i = 0; i < names.size(); i++) {
-      var path = directory.resolve(names.get(i));
+    for (var name : names) {
+      var path = directory.resolve(name);
       var segment = Segment.open(disk, path);
+      if (segment == null && !segments.isEmpty()) {
+        segments.getLast().loadIndex(disk);
+        scan(segments.getLast());
+        start = segments.getLast().last();
+      }
       if (segment != null) {
         segments.add(segment);
-        continue;
-      }
-      // The header is forced before anything is written behind it.
-      if (i < names.size() - 1 || !LogFiles.isEmpty(disk, path)) {
+      } else if (name.equals(names.last()) && LogFiles.size(disk, path) <= Segment.HEADER_BYTES) {
+        // The header is forced before anything is written behind it.
+        LOG.warn("Deleting {}: it was being created when the node went down.", path);
+        disk.delete(path);
+        disk.forceDirectory(directory);
+      } else if (start != null && name.equals(Segment.name(start.position()))) {
+        LOG.warn("The header of {} is damaged, and is written again.", path);
+        segments.add(
+            Segment.writeHeader(disk, directory, start, options.clockMillis().getAsLong()));
+      } else {
         damage(options.onDamage(), path, "its header is not intact");
-        for (var later : names.subList(i, names.size())) {
+        for (var later : names.tailSet(name)) {
           setAside(directory.resolve(later));
         }
         break;
       }
-      LOG.warn("Deleting {}: it was being created when the node went down.", path);
-      disk.delete(path);
-      disk.forceDirectory(directory);
     }
     return segments;
   }
 
-  /** Returns the bytes behind the header. */
-  private static long size(Segment segment) throws IOException {
-    return Math.max(0, segment.file.size() - Segment.HEADER_BYTES);
-  }
-
-  /** Takes in the records after the segment's known end; returns where the good ones end. */
-  private long scan(Segment segment, boolean last) throws IOException {
-    var limit = segment.base + size(segment);
-    var scanner = new RecordScanner(segment, segment.end(), limit);
+  /** Takes in the records after the segment's known end. */
+  private void scan(Segment segment) throws IOException {
+    var scanner = behind(segment);
     for (var header = scanner.next(); header != null; header = scanner.next()) {
       if (header.index() != segment.lastIndex() + 1 || header.term() < segment.lastTerm()) {
         break; // Intact, but of an earlier use of these blocks.
       }
       segment.added(header, options.landmark().test(header.type()));
     }
-    if (last && segment.end() < limit) {
-      tornOrDamaged(segment, limit);
-    }
-    return segment.end();
   }
 
-  private void tornOrDamaged(Segment segment, long limit) throws IOException {
-    var behind = new RecordScanner(segment, segment.end(), limit).behindDamage();
-    if (behind.proof() >= 0) {
+  /** Ends the log at a segment's last good record; it had been forced up to a position. */
+  private void endLog(Segment segment, List<Segment> later, long forced) throws IOException {
+    var end = segment.end();
+    if (end < forced || !later.isEmpty() || behind(segment).provesForced(end)) {
       damage(
-          segment,
-          segment.end(),
-          "the intact one at %d was written after it".formatted(behind.proof()));
+          options.onDamage(),
+          segment.path,
+          "entry %d at position %d had been forced, and is not intact"
+              .formatted(segment.lastIndex() + 1, end));
+      forgetIndex(segment.path);
+      setAside(later);
     }
-    if (behind.intact() && options.onDamage() == CommitLog.OnDamage.SET_ASIDE) {
-      keepCopy(segment, limit); // There is no other member to get them from.
+    if (end < segment.fileEnd()) {
+      if (options.onDamage() == CommitLog.OnDamage.SET_ASIDE
+          && behind(segment).nextIntact() != null) {
+        keepCopy(segment, segment.fileEnd());
+      }
+      LOG.warn("Cutting {} at position {}: no intact record begins there.", segment.path, end);
+      segment.file.truncate(segment.fileOffset(end));
+      segment.file.force();
     }
-    LOG.warn(
-        "Cutting {} at position {}: the {} bytes behind it were being written when the node went down.",
-        segment.path,
-        segment.end(),
-        limit - segment.end());
-    cutTail(segment);
-  }
-
-  private void cutTail(Segment segment) throws IOException {
-    segment.file.truncate(segment.fileOffset(segment.end()));
-    segment.file.force();
-  }
-
-  private void damage(Segment segment, long position, String proof) throws IOException {
-    damage(
-        options.onDamage(),
-        segment.path,
-        "the record at position %d is not intact, and %s".formatted(position, proof));
-    forgetIndex(segment.path);
   }
 
   /** Refuses to go on, or says what is lost. */

@@ -1,5 +1,6 @@
 package org.ordeal.store;
 
+import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -35,7 +36,7 @@ record RecordReader(Segments segments, PositionRing ring, Path directory) {
       return 0;
     }
     var known = index >= active.firstIndex ? active.termIfKnown(index) : -1;
-    return known >= 0 ? known : header(positionOf(index)).term();
+    return known >= 0 ? known : read(index).record().term();
   }
 
   /** The position of a record on disk by its index. */
@@ -46,8 +47,10 @@ record RecordReader(Segments segments, PositionRing ring, Path directory) {
     }
     var segment = segments.ofIndex(index);
     var position = segment.floorOfIndex(index);
-    for (var header = header(position); header.index() < index; header = header(position)) {
-      position += header.size();
+    for (var at = readRecord(position).record();
+        at.index() < index;
+        at = readRecord(position).record()) {
+      position += at.size();
     }
     ring.put(index, position);
     return position;
@@ -56,14 +59,14 @@ record RecordReader(Segments segments, PositionRing ring, Path directory) {
   /** The position after a record on disk by its index. */
   long positionAfter(long index) throws IOException {
     var position = positionOf(index);
-    return position + header(position).size();
+    return position + readRecord(position).record().size();
   }
 
   private LogRecord.Header header(long position) throws IOException {
     var bytes = ByteBuffer.allocate(LogRecord.HEADER_BYTES);
     var there = contiguousBytes(position);
     if (there >= LogRecord.HEADER_BYTES) {
-      readBytes(position, bytes);
+      readPart(position, bytes);
       var header = LogRecord.Header.read(bytes.rewind());
       if (header != null && header.position() == position && header.size() <= there) {
         return header;
@@ -76,7 +79,7 @@ record RecordReader(Segments segments, PositionRing ring, Path directory) {
   CommitLog.Read readRecord(long position) throws IOException {
     var header = header(position);
     var whole = ByteBuffer.allocate(header.size());
-    readBytes(position, whole);
+    readPart(position, whole);
     if (!LogRecord.intact(whole, 0, header.size())) {
       throw damaged(position, "its checksum does not match");
     }
@@ -85,10 +88,19 @@ record RecordReader(Segments segments, PositionRing ring, Path directory) {
         new LogRecord(header.type(), header.index(), header.term(), payload), position);
   }
 
+  private void readPart(long record, ByteBuffer target) throws IOException {
+    try {
+      readBytes(record, target);
+    } catch (EOFException e) {
+      throw damaged(record, "its file ends too early");
+    }
+  }
+
   private DamagedLogException damaged(long position, String what) {
     return new DamagedLogException(
         "The record at position %d of the commit log in %s is damaged: %s."
-            .formatted(position, directory, what));
+            .formatted(position, directory, what),
+        position);
   }
 
   /** See {@link CommitLog#readBytes}. */

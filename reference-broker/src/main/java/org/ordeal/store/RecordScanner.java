@@ -9,23 +9,28 @@ import org.jspecify.annotations.Nullable;
  * thread.
  */
 final class RecordScanner {
-  private static final int READ_BYTES = 1 << 20;
+  private static final int READ_BYTES = 1 << 17;
 
   private final Segment segment;
   private final long limit;
-  private ByteBuffer buffer = ByteBuffer.allocateDirect(READ_BYTES).limit(0);
+  private ByteBuffer buffer = ByteBuffer.allocate(READ_BYTES).limit(0);
   private long bufferAt;
   private long position;
 
   /**
    * @param from the position of a record
-   * @param limit the position at which the file ends
+   * @param limit the position at which to stop, unless the file ends earlier
    */
-  RecordScanner(Segment segment, long from, long limit) {
+  RecordScanner(Segment segment, long from, long limit) throws IOException {
     this.segment = segment;
     this.position = from;
     this.bufferAt = from;
-    this.limit = limit;
+    this.limit = Math.min(limit, segment.fileEnd());
+  }
+
+  /** Returns the position after the last record that was returned. */
+  long position() {
+    return position;
   }
 
   /**
@@ -51,38 +56,25 @@ final class RecordScanner {
     return LogRecord.intact(buffer, buffer.position(), header.size()) ? header : null;
   }
 
-  /**
-   * Intact records behind one that is not.
-   *
-   * @param intact whether there is any
-   * @param proof the position of one that was written when the broken one had been forced; -1 where
-   *     there is none
-   */
-  record Behind(boolean intact, long proof) {}
-
-  /** Looks behind a record that is not intact. */
-  Behind behindDamage() throws IOException {
-    var broken = position;
-    var intact = false;
-    for (var at = broken + 1; fill(at, LogRecord.HEADER_BYTES); at++) {
-      // A search for the magic in what is in memory, then a real look.
-      var from = buffer.position();
-      var to = buffer.limit() - LogRecord.HEADER_BYTES;
-      while (from <= to && buffer.getInt(from) != LogRecord.MAGIC) {
-        from++;
-      }
-      at += from - buffer.position();
-      if (from > to) {
-        at--;
-        continue;
-      }
+  /** Returns the next intact record, however much damage lies before it; null at the end. */
+  LogRecord.@Nullable Header nextIntact() throws IOException {
+    for (var at = position; at + LogRecord.HEADER_BYTES <= limit; at++) {
       var header = intactAt(at);
-      intact |= header != null;
-      if (header != null && header.stable() > broken) {
-        return new Behind(true, at);
+      if (header != null) {
+        position = at + header.size();
+        return header;
       }
     }
-    return new Behind(intact, -1);
+    return null;
+  }
+
+  /** Returns whether a further record was written when the one at a position had been forced. */
+  boolean provesForced(long broken) throws IOException {
+    var header = nextIntact();
+    while (header != null && header.stable() <= broken) {
+      header = nextIntact();
+    }
+    return header != null;
   }
 
   /** Has the buffer begin at {@code at} with so many bytes; false where the file is shorter. */
@@ -92,7 +84,7 @@ final class RecordScanner {
     }
     if (at < bufferAt || at + bytes > bufferAt + buffer.limit()) {
       if (bytes > buffer.capacity()) {
-        buffer = ByteBuffer.allocateDirect(bytes + READ_BYTES);
+        buffer = ByteBuffer.allocate(bytes + READ_BYTES);
       }
       buffer.clear().limit((int) Math.min(buffer.capacity(), limit - at));
       segment.file.read(buffer, segment.fileOffset(at));

@@ -42,8 +42,7 @@ final class Segment {
   final long previousTerm;
   final long createdMillis;
 
-  private volatile long end;
-  private volatile long lastIndex;
+  private volatile Boundary last;
   private volatile TermSince lastTerm;
   private volatile Sparse sparse = Sparse.EMPTY;
   private volatile long[] landmarks = {};
@@ -88,8 +87,7 @@ final class Segment {
     this.firstIndex = firstIndex;
     this.previousTerm = previousTerm;
     this.createdMillis = createdMillis;
-    this.end = base;
-    this.lastIndex = firstIndex - 1;
+    this.last = start();
     this.lastTerm = new TermSince(firstIndex - 1, previousTerm);
   }
 
@@ -98,17 +96,23 @@ final class Segment {
   }
 
   /** Creates the file with its header, both durable. */
-  static Segment create(
-      Disk disk, Path directory, long base, long firstIndex, long previousTerm, long nowMillis)
+  static Segment create(Disk disk, Path directory, Boundary start, long nowMillis)
       throws IOException {
-    var path = directory.resolve(name(base));
+    var path = directory.resolve(name(start.position()));
     disk.delete(indexPath(path));
+    disk.delete(path);
+    return writeHeader(disk, directory, start, nowMillis);
+  }
+
+  /** Writes the header durably, and keeps the records that the file may have. */
+  static Segment writeHeader(Disk disk, Path directory, Boundary start, long nowMillis)
+      throws IOException {
+    var path = directory.resolve(name(start.position()));
     var file = disk.open(path);
     try {
-      file.truncate(0);
       var header = ByteBuffer.allocate(HEADER_BYTES);
-      header.putInt(MAGIC).putInt(1).putLong(base).putLong(firstIndex);
-      header.putLong(previousTerm).putLong(nowMillis);
+      header.putInt(MAGIC).putInt(1).putLong(start.position()).putLong(start.index() + 1);
+      header.putLong(start.term()).putLong(nowMillis);
       header.putInt(CRC_AT, Checksums.crc32c(header.array(), 0, CRC_AT));
       file.write(header.rewind(), 0);
       file.force();
@@ -117,7 +121,7 @@ final class Segment {
       file.close();
       throw e;
     }
-    return new Segment(path, file, base, firstIndex, previousTerm, nowMillis);
+    return new Segment(path, file, start.position(), start.index() + 1, start.term(), nowMillis);
   }
 
   /**
@@ -151,11 +155,24 @@ final class Segment {
 
   /** The position after the last record. */
   long end() {
-    return end;
+    return last.position();
   }
 
   long lastIndex() {
-    return lastIndex;
+    return last.index();
+  }
+
+  Boundary start() {
+    return new Boundary(base, firstIndex - 1, previousTerm);
+  }
+
+  Boundary last() {
+    return last;
+  }
+
+  /** Returns the position at which the file ends. */
+  long fileEnd() throws IOException {
+    return base + Math.max(0, file.size() - HEADER_BYTES);
   }
 
   long lastTerm() {
@@ -175,8 +192,8 @@ final class Segment {
 
   /** Takes a record into the index; the bytes are in the file already. */
   void added(LogRecord.Header header, boolean landmark) {
-    assert header.position() == end : header + " does not begin at " + end;
-    assert header.index() == lastIndex + 1 : header + " follows index " + lastIndex;
+    assert header.position() == end() && header.index() == lastIndex() + 1
+        : header + " follows " + last;
     assert header.term() >= lastTerm.term : header + " follows term " + lastTerm.term;
     var known = sparse;
     if (known.count == 0 || header.position() - known.positions[known.count - 1] >= SPARSE_BYTES) {
@@ -190,17 +207,15 @@ final class Segment {
     if (header.term() != lastTerm.term) {
       lastTerm = new TermSince(header.index(), header.term());
     }
-    lastIndex = header.index();
-    end = header.position() + header.size();
+    last = header.end();
   }
 
-  /** Forgets the records from {@code position} on; the caller cuts the file. */
-  void cut(long position, long newLastIndex, long newLastTerm) {
-    end = position;
-    lastIndex = newLastIndex;
-    lastTerm = new TermSince(newLastIndex, newLastTerm);
-    sparse = sparse.before(position);
-    landmarks = Arrays.stream(landmarks).filter(at -> at < position).toArray();
+  /** Moves the end: back, where the caller cuts the file, or forward over damaged records. */
+  void endAt(Boundary end) {
+    last = end;
+    lastTerm = new TermSince(end.index(), end.term());
+    sparse = sparse.before(end.position());
+    landmarks = Arrays.stream(landmarks).filter(at -> at < end.position()).toArray();
   }
 
   /**
@@ -209,7 +224,17 @@ final class Segment {
    */
   long floorOfIndex(long index) {
     var known = sparse;
-    var found = Arrays.binarySearch(known.indexes, 0, known.count, index);
+    return floor(known, known.indexes, index);
+  }
+
+  /** Returns the position of a record that begins at or shortly before a position. */
+  long floorOfPosition(long position) {
+    var known = sparse;
+    return floor(known, known.positions, position);
+  }
+
+  private long floor(Sparse known, long[] keys, long key) {
+    var found = Arrays.binarySearch(keys, 0, known.count, key);
     var at = found >= 0 ? found : -found - 2;
     return at < 0 ? base : known.positions[at];
   }
@@ -226,7 +251,7 @@ final class Segment {
     var known = sparse;
     var marks = landmarks;
     var buffer = ByteBuffer.allocate(4 + 4 + 24 + 4 + marks.length * 8 + known.count * 16 + 4);
-    buffer.putInt(INDEX_MAGIC).putInt(known.count).putLong(end).putLong(lastIndex);
+    buffer.putInt(INDEX_MAGIC).putInt(known.count).putLong(end()).putLong(lastIndex());
     buffer.putLong(lastTerm.term).putInt(marks.length);
     for (var mark : marks) {
       buffer.putLong(mark);
@@ -275,8 +300,7 @@ final class Segment {
     sparse = new Sparse(count, indexes, positions);
     landmarks = marks;
     lastTerm = new TermSince(index, term);
-    lastIndex = index;
-    end = scannedTo;
+    last = new Boundary(scannedTo, index, term);
     return scannedTo;
   }
 }

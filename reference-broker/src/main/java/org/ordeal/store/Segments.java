@@ -82,9 +82,9 @@ final class Segments {
   }
 
   private void delete(Segment segment) throws IOException {
+    segment.file.close();
     disk.delete(Segment.indexPath(segment.path));
     disk.delete(segment.path);
     disk.forceDirectory(directory);
-    segment.file.close();
   }
 }

@@ -1,15 +1,19 @@
 package org.ordeal.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.ordeal.replication.Identity.Standing;
 import org.ordeal.replication.api.ReplicaConfig;
 import org.ordeal.replication.api.ReplicaConfig.Flush;
+import org.ordeal.replication.state.ReplicaStore;
 import org.ordeal.store.SimulatedDisk;
 
 class IdentityTest {
@@ -69,5 +73,36 @@ class IdentityTest {
         return;
       }
     }
+  }
+
+  @Test
+  void shouldRepairOneCopyAndRefuseALogWithoutAny() throws Exception {
+    var config = config();
+    var disk = new SimulatedDisk();
+    var identity = Identity.open(disk, config);
+    identity.become(Standing.MEMBER);
+    new ReplicaStore(disk, config, List.of(), _ -> {}).close();
+    var copies =
+        List.of(
+            config.directory().resolve(Identity.FILE),
+            config.commitLogDirectory().resolve(Identity.MARK));
+    for (var copy : copies) {
+      disk.flipBit(copy, 40, 0);
+      assertThat(Identity.open(disk, config).incarnation()).isEqualTo(identity.incarnation());
+    }
+    copies.forEach(copy -> disk.flipBit(copy, 40, 0));
+    assertThatThrownBy(() -> Identity.open(disk, config)).hasMessageContaining("both lost");
+  }
+
+  @Test
+  void shouldRefuseTheLogOfAnotherStore() throws Exception {
+    var config = config();
+    var disk = new SimulatedDisk();
+    var other = new SimulatedDisk();
+    Identity.open(disk, config).become(Standing.MEMBER);
+    Identity.open(other, config);
+    var mark = config.commitLogDirectory().resolve(Identity.MARK);
+    disk.replace(mark, Objects.requireNonNull(other.readAll(mark)));
+    assertThatThrownBy(() -> Identity.open(disk, config)).hasMessageContaining("different stores");
   }
 }

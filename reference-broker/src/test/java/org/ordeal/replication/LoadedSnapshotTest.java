@@ -32,7 +32,8 @@ class LoadedSnapshotTest {
 
   private static void write(Disk disk, Path directory, long last, long term) throws IOException {
     disk.createDirectories(directory);
-    var options = new CommitLog.Options(2000, CommitLog.OnDamage.REFUSE, _ -> false, () -> 1L);
+    var options =
+        new CommitLog.Options(2000, CommitLog.OnDamage.REFUSE, _ -> false, () -> 1L, List.of());
     try (var log = CommitLog.open(disk, directory, options)) {
       for (var index = 1L; index <= last; index++) {
         var nothing = ByteBuffer.allocate(0);

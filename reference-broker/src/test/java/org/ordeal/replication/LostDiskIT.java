@@ -2,7 +2,6 @@ package org.ordeal.replication;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.ordeal.replication.Drafts.bodies;
 import static org.ordeal.replication.Drafts.draft;
 import static org.ordeal.replication.Drafts.store;
@@ -86,10 +85,6 @@ class LostDiskIT {
     await().atMost(TIMEOUT).until(() -> replica.maxOffset("T", 0) == messages);
   }
 
-  private Standing standing(String id) throws IOException {
-    return Identity.open(new FileSystemDisk(), config(id)).standing();
-  }
-
   /** Acknowledged by {@code keeps} and {@code loses}; {@code lags} has none of it. All are down. */
   private record Scene(String keeps, String loses, String lags, List<String> acknowledged) {}
 
@@ -165,7 +160,7 @@ class LostDiskIT {
     has(lost, MESSAGES);
     assertThat(bodies(lost, "T", 0)).isEqualTo(scene.acknowledged);
     try (var kept = Files.newDirectoryStream(log, "lost-*")) {
-      assertThat(kept).hasSize(1);
+      assertThat(kept).as("the intact part stays in use").isEmpty();
     }
   }
 
@@ -303,54 +298,17 @@ class LostDiskIT {
     assertThat(identityOf("n0")).isEqualTo(before);
   }
 
-  @Test
-  void shouldRefuseHalfAStore() throws Exception {
-    for (var member : members) {
-      start(member.id());
-    }
-    store(this::leader, draft("T", 0, "m"));
-    for (var member : members) {
-      stop(member.id());
-    }
-    new FileSystemDisk().deleteTree(root.resolve("n0").resolve("commitlog"));
-    Files.delete(root.resolve("n1").resolve("vote"));
-    Files.delete(root.resolve("n2").resolve("vote"));
-    Files.delete(root.resolve("n2").resolve(Identity.FILE));
-    for (var member : members) {
-      assertThatThrownBy(() -> start(member.id()))
-          .isInstanceOf(IOException.class)
-          .hasMessageContaining("Half of the store of member " + member.id())
-          .hasMessageContaining("the group then takes it in anew");
-    }
-  }
-
-  @Test
-  void shouldRefuseADamagedIdentity() throws Exception {
-    Identity.open(new FileSystemDisk(), config("n0"));
-    var file = root.resolve("n0").resolve(Identity.FILE);
-    Files.writeString(file, Files.readString(file).replace("FRESH", "MEMBER"));
-    assertThatThrownBy(() -> start("n0")).hasMessageContaining("identity is damaged");
-  }
-
-  @Test
-  void shouldTakeAStoreFromBeforeThereWereIdentitiesForAMembers() throws Exception {
-    for (var member : members) {
-      start(member.id());
-    }
-    store(this::leader, draft("T", 0, "m"));
-    for (var member : members) {
-      stop(member.id());
-      Files.delete(root.resolve(member.id()).resolve(Identity.FILE));
-      Files.delete(root.resolve(member.id()).resolve("commitlog").resolve(Identity.MARK));
-    }
-    start("n0");
-    start("n1");
-    store(this::leader, draft("T", 0, "m2"));
-    assertThat(standing("n2")).isEqualTo(Standing.MEMBER);
-    // They have met nobody, and so take no empty store for a founder's either.
-    loseDisk("n2");
-    var lost = start("n2");
+  @ParameterizedTest
+  @ValueSource(strings = {"commitlog", "vote"})
+  void shouldTakeInAMemberThatHasLostAPartOfItsStore(String part) throws Exception {
+    var scene = acknowledgeByTwoOfThree();
+    new FileSystemDisk().deleteTree(root.resolve(scene.loses).resolve(part));
+    var lost = start(scene.loses);
+    start(scene.lags);
     await().atMost(TIMEOUT).until(lost::wasRefused);
-    has(lost, 2);
+    assertThat(lost.raftNode()).as("what would vote").isNull();
+    start(scene.keeps);
+    store(this::leader, draft("T", 0, "after"));
+    has(lost, MESSAGES + 1);
   }
 }

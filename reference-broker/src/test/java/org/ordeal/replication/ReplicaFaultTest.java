@@ -140,7 +140,9 @@ class ReplicaFaultTest {
       var fetch = replica.fetch("T", 0, 1, 1, 1000, Replica.TagFilter.ALL);
       assertThat(fetch.status()).isEqualTo(Fetch.Status.DAMAGED);
       assertThat(fetch.messages()).isEmpty();
-      assertThat(replica.role().failure()).contains("checksum");
+      assertThat(fetch.nextOffset()).as("no copy is left").isEqualTo(2);
+      assertThat(replica.fetch("T", 0, 0, 32, 1000, Replica.TagFilter.ALL).count()).isOne();
+      append(replica, draft("T", 0, "goes on"));
     }
   }
 

@@ -13,6 +13,7 @@ import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,7 +24,9 @@ import org.ordeal.replication.api.HeldBack;
 import org.ordeal.replication.api.Member;
 import org.ordeal.replication.api.Replica;
 import org.ordeal.replication.api.ReplicaConfig.Flush;
+import org.ordeal.store.Disk;
 import org.ordeal.store.FileSystemDisk;
+import org.ordeal.store.SimulatedDisk;
 import org.ordeal.timing.ManualClock;
 
 class RetentionTest {
@@ -33,8 +36,12 @@ class RetentionTest {
   private final ManualClock clock = new ManualClock();
 
   private Replica open(List<Member> members) throws IOException {
+    return open(members, new FileSystemDisk());
+  }
+
+  private Replica open(List<Member> members, Disk disk) throws IOException {
     var storage = Drafts.config(root, members, "n0", Flush.SYNC, 8192).storage();
-    var replica = Replicas.open(Drafts.config(root, members, "n0", storage, clock));
+    var replica = new JRaftReplica(Drafts.config(root, members, "n0", storage, clock), disk);
     await().atMost(TIMEOUT).until(() -> replica.role().leads());
     return replica;
   }
@@ -155,5 +162,65 @@ class RetentionTest {
     assertThat(left).hasSize((int) (max - min));
     assertThat(left.getFirst()).startsWith("m%03d".formatted(min));
     assertThat(left.getLast()).startsWith("m%03d".formatted(max - 1));
+  }
+
+  private static void fill(Replica replica) throws Exception {
+    for (var i = 0; i < 200; i++) {
+      append(replica, draft("T", 0, "m%03d".formatted(i) + "x".repeat(200)));
+    }
+  }
+
+  /** The disk stays full, as if another program took each byte that is freed. */
+  @Test
+  void shouldDeleteOnAFullDiskWhileAnAppendWaits() throws Exception {
+    var members = Drafts.members(1);
+    var disk = new SimulatedDisk();
+    long min;
+    try (var replica = open(members, disk)) {
+      fill(replica);
+      clock.advance(Duration.ZERO);
+      disk.limitRoom(0);
+      var _ = replica.append(List.of(draft("other", 0, "waits")));
+      await().until(() -> replica.status().writeRefusal() != null);
+      awaitDeletionBeyond(replica, 150);
+      min = replica.minOffset("T", 0);
+    }
+    try (var replica = open(members, disk.powerLoss(new Random(1), 0))) {
+      assertLeft(replica, min, 200);
+    }
+  }
+
+  @Test
+  void shouldTakeCheckpointsWhateverATopicIsCalled() throws Exception {
+    var members = Drafts.members(1);
+    var topics = List.of("|".repeat(86), "%".repeat(254) + "a", "%".repeat(254) + "b", "..", "a/@");
+    try (var replica = open(members)) {
+      fill(replica);
+      awaitDeletionBeyond(replica, 100);
+      for (var topic : topics) {
+        append(replica, draft(topic, 0, topic));
+      }
+    }
+    assertThat(new FileSystemDisk().list(root.resolve("n0/consumequeue")))
+        .hasSize(topics.size() + 1);
+    try (var replica = open(members)) {
+      topics.forEach(topic -> assertThat(bodies(replica, topic, 0)).containsExactly(topic));
+    }
+  }
+
+  @Test
+  void shouldDeleteWhatWasSetAsideWithTheSegmentsOfItsTime() throws Exception {
+    try (var replica = open(Drafts.members(1))) {
+      var copies = List.of("commitlog/lost-1", "commitlog/0.damaged", "given-up/1-2-3");
+      for (var name : copies) {
+        Files.setLastModifiedTime(
+            Files.createDirectories(root.resolve("n0/" + name)), FileTime.fromMillis(1));
+      }
+      fill(replica);
+      var recent = Files.createFile(root.resolve("n0/given-up/4-5-6"));
+      awaitDeletionBeyond(replica, 100);
+      copies.forEach(name -> assertThat(root.resolve("n0/" + name)).doesNotExist());
+      assertThat(recent).exists();
+    }
   }
 }

@@ -55,7 +55,10 @@ class VoteFileTest {
     assertThat(file.setTermAndVotedFor(1, candidate(1))).isTrue();
     assertThat(file.setTermAndVotedFor(2, candidate(2))).isTrue();
     disk.flipBit(FILE, 16, 0);
-    assertThat(open(disk).getTerm()).as("the other slot").isEqualTo(1);
+    assertThat(open(disk).getVotedFor()).as("the other slot").isEqualTo(candidate(2));
+    disk.flipBit(FILE, 4096 + 16, 0);
+    assertThat(open(disk).getVotedFor()).as("the repaired slot").isEqualTo(candidate(2));
+    disk.flipBit(FILE, 16, 0);
     disk.flipBit(FILE, 4096 + 16, 0);
     assertThat(new VoteFile(disk, FILE, 0, false).init(null)).isFalse();
   }

@@ -27,7 +27,7 @@ class CommitLogRecoveryTest {
     return CommitLog.open(
         disk,
         DIRECTORY,
-        new CommitLog.Options(SEGMENT_BYTES, onDamage, type -> type == 3, () -> 1L));
+        new CommitLog.Options(SEGMENT_BYTES, onDamage, type -> type == 3, () -> 1L, List.of()));
   }
 
   private static LogRecord record(long index, long term) {
@@ -95,12 +95,13 @@ class CommitLogRecoveryTest {
   }
 
   @Test
-  void shouldGoOnAfterItsPrefixCouldNotBeCutOnAFullDisk() throws IOException {
+  void shouldCutItsPrefixOnAFullDisk() throws IOException {
     var disk = new SimulatedDisk();
     try (var log = open(disk, OnDamage.REFUSE)) {
       write(log, 1, 30, 1);
       disk.limitRoom(0);
-      assertThatThrownBy(() -> log.truncatePrefix(20)).isInstanceOf(NoSpaceException.class);
+      log.truncatePrefix(20);
+      assertThat(log.firstIndex()).isEqualTo(20);
       disk.limitRoom(1 << 20);
       write(log, 31, 40, 1);
       check(log, 1, 40, 1);
@@ -166,7 +167,7 @@ class CommitLogRecoveryTest {
       try {
         var read = read(log, index);
         assertThat(read.record().payload()).isEqualTo(record(index, 1).payload());
-      } catch (DamagedLogException e) {
+      } catch (UnrepairedException e) {
         return; // Said, not served.
       }
     }
@@ -275,7 +276,7 @@ class CommitLogRecoveryTest {
     disk.cut(last, whole - 1);
     assertThatThrownBy(() -> open(disk, OnDamage.REFUSE))
         .isInstanceOf(DamagedLogException.class)
-        .hasMessageContaining("its index proves");
+        .hasMessageContaining("had been forced");
     try (var log = open(disk, OnDamage.SET_ASIDE)) {
       assertThat(log.lastIndex()).isEqualTo(39);
       write(log, 40, 41, 2);

@@ -12,11 +12,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class DerivedFilesTest {
   private static final int PER_FILE = 256;
+  private static final LogScan NO_LOG = (_, _) -> {};
   private static final Path QUEUE = Path.of("/store/consumequeue/T/0@1");
   private static final Path INDEX = Path.of("/store/index");
 
   private static ConsumeQueue filled(Disk disk, int units) {
-    var queue = ConsumeQueue.create(disk, QUEUE, PER_FILE);
+    var queue = ConsumeQueue.create(disk, QUEUE, PER_FILE, NO_LOG);
     for (var i = 0; i < units; i++) {
       assertThat(queue.append(i * 100L, 90, i % 3)).isEqualTo(i);
     }
@@ -46,7 +47,7 @@ class DerivedFilesTest {
       queue.save(1000);
     }
     try (var queue =
-        ConsumeQueue.open(disk.powerLoss(new Random(1), 0.5), QUEUE, PER_FILE, 0, 700)) {
+        ConsumeQueue.open(disk.powerLoss(new Random(1), 0.5), QUEUE, PER_FILE, 0, 700, NO_LOG)) {
       assertThat(queue.maxOffset()).isEqualTo(700);
       assertThat(queue.append(70_000, 90, 0)).isEqualTo(700);
       queue.save(701);
@@ -60,9 +61,9 @@ class DerivedFilesTest {
     try (var queue = filled(disk, 100)) {
       queue.save(100);
     }
-    assertThatThrownBy(() -> ConsumeQueue.open(disk, QUEUE, PER_FILE, 0, 101))
+    assertThatThrownBy(() -> ConsumeQueue.open(disk, QUEUE, PER_FILE, 0, 101, NO_LOG))
         .hasMessageContaining("should hold");
-    assertThatThrownBy(() -> ConsumeQueue.open(new SimulatedDisk(), QUEUE, PER_FILE, 0, 1))
+    assertThatThrownBy(() -> ConsumeQueue.open(new SimulatedDisk(), QUEUE, PER_FILE, 0, 1, NO_LOG))
         .hasMessageContaining("lacks");
   }
 
@@ -81,9 +82,9 @@ class DerivedFilesTest {
   void shouldRaiseTheMinimumToTheFirstMessageThatIsLeft() throws IOException {
     try (var queue = filled(new SimulatedDisk(), 1000)) {
       queue.save(500);
-      queue.raiseMinTo(12_345);
+      queue.beginAt(queue.offsetFrom(12_345), 12_345);
       assertThat(queue.minOffset()).isEqualTo(124);
-      queue.raiseMinTo(Long.MAX_VALUE);
+      queue.beginAt(queue.offsetFrom(Long.MAX_VALUE), Long.MAX_VALUE);
       assertThat(queue.minOffset()).isEqualTo(1000);
     }
   }
@@ -92,7 +93,7 @@ class DerivedFilesTest {
   void shouldFindKeysAcrossRunsAndAfterARestart() throws IOException {
     var disk = new SimulatedDisk();
     var many = 66_000;
-    try (var index = KeyIndex.open(disk, INDEX, PER_FILE, 0)) {
+    try (var index = KeyIndex.open(disk, INDEX, PER_FILE, 0, NO_LOG)) {
       for (var i = 0; i < many; i++) {
         index.add(KeyIndex.hash("T", "k" + i % 50_000), i * 100L);
       }
@@ -102,7 +103,8 @@ class DerivedFilesTest {
       index.add(KeyIndex.hash("T", "late"), many * 100L);
     }
     var checkpoint = many * 100L;
-    try (var index = KeyIndex.open(disk.powerLoss(new Random(1), 0), INDEX, PER_FILE, checkpoint)) {
+    try (var index =
+        KeyIndex.open(disk.powerLoss(new Random(1), 0), INDEX, PER_FILE, checkpoint, NO_LOG)) {
       assertThat(index.find(KeyIndex.hash("T", "k7"), 10)).containsExactly(5_000_700L, 700L);
       assertThat(index.find(KeyIndex.hash("T", "late"), 10)).isEmpty();
       assertThat(index.find(KeyIndex.hash("T", "k" + (many - 1) % 50_000), 1))
@@ -115,7 +117,7 @@ class DerivedFilesTest {
   void shouldMissARunOfKeysOnlyWhileTheLogHasItsMessages() throws IOException {
     var disk = new SimulatedDisk();
     var end = 2L * PER_FILE + 1;
-    try (var index = KeyIndex.open(disk, INDEX, PER_FILE, 0)) {
+    try (var index = KeyIndex.open(disk, INDEX, PER_FILE, 0, NO_LOG)) {
       for (var position = 0; position < end; position++) {
         index.add(position, position);
       }
@@ -134,26 +136,26 @@ class DerivedFilesTest {
     try (var queue = filled(disk, 600)) {
       queue.save(600);
     }
-    try (var queue = ConsumeQueue.open(disk, QUEUE, units, 0, 600)) {
+    try (var queue = ConsumeQueue.open(disk, QUEUE, units, 0, 600, NO_LOG)) {
       for (var i = 600; i < 900; i++) {
         queue.append(i * 100L, 90, 0);
       }
       queue.save(900);
     }
-    try (var queue = ConsumeQueue.open(disk, QUEUE, PER_FILE, 0, 900)) {
+    try (var queue = ConsumeQueue.open(disk, QUEUE, PER_FILE, 0, 900, NO_LOG)) {
       for (var i = 0; i < 900; i++) {
         assertThat(queue.read(i, 32).position()[0]).isEqualTo(i * 100L);
       }
     }
 
     disk.delete(QUEUE.resolve("%020d".formatted(PER_FILE)));
-    assertThatThrownBy(() -> ConsumeQueue.open(disk, QUEUE, units, 0, 900))
+    assertThatThrownBy(() -> ConsumeQueue.open(disk, QUEUE, units, 0, 900, NO_LOG))
         .hasMessageContaining("should hold");
   }
 
   @Test
   void shouldKeepAllKeysOfTheOldestMessage() throws IOException {
-    try (var index = KeyIndex.open(new SimulatedDisk(), INDEX, 3, 0)) {
+    try (var index = KeyIndex.open(new SimulatedDisk(), INDEX, 3, 0, NO_LOG)) {
       for (var key = 0; key < 20; key++) {
         index.add(key, key / 2);
       }
@@ -169,7 +171,7 @@ class DerivedFilesTest {
     var disk = new SimulatedDisk();
     disk.createDirectories(INDEX);
     disk.open(INDEX.resolve("%020d.tmp".formatted(0))).close();
-    try (var index = KeyIndex.open(disk, INDEX, PER_FILE, 100)) {
+    try (var index = KeyIndex.open(disk, INDEX, PER_FILE, 100, NO_LOG)) {
       assertThat(index.extents()).isEmpty();
       assertThat(disk.list(INDEX)).isEmpty();
     }
@@ -182,7 +184,7 @@ class DerivedFilesTest {
       queue.save(PER_FILE);
     }
     disk.open(QUEUE.resolve("%020d".formatted(PER_FILE))).close();
-    try (var queue = ConsumeQueue.open(disk, QUEUE, PER_FILE, 0, PER_FILE)) {
+    try (var queue = ConsumeQueue.open(disk, QUEUE, PER_FILE, 0, PER_FILE, NO_LOG)) {
       assertThat(queue.maxOffset()).isEqualTo(PER_FILE);
     }
   }
@@ -190,7 +192,7 @@ class DerivedFilesTest {
   @Test
   void shouldReadOnlyTheRunThatHasAKey() throws IOException {
     var disk = new SimulatedDisk();
-    try (var index = KeyIndex.open(disk, INDEX, 100, 0)) {
+    try (var index = KeyIndex.open(disk, INDEX, 100, 0, NO_LOG)) {
       for (var i = 0; i < 10_000; i++) {
         index.add(KeyIndex.hash("T", "k" + i), i);
       }

@@ -33,8 +33,8 @@ public record Fetch(
     /** No message was ever stored in this queue; {@code nextOffset} is 0. */
     NO_SUCH_QUEUE,
     /**
-     * The message's bytes on this node's disk do not match their checksum, or cannot be read:
-     * nothing is served, and the replica has failed ({@link RoleView#failure()} says why).
+     * The message cannot be read or repaired, and nothing is served. {@code nextOffset} is the
+     * offset asked for, or the one after it if no member has a copy.
      */
     DAMAGED
   }

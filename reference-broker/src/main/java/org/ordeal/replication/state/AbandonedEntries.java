@@ -10,7 +10,7 @@ import org.ordeal.store.Disk;
  * Entries that a member had applied and its group has forgotten, kept aside for who wants to look
  * for messages in them: {@code given-up/<index>-<position>-<term>}, the bytes of the commit log
  * from the first such entry on; the term is that of the leader that had another one, so that no two
- * losses share a name. Nothing reads or deletes these files.
+ * losses share a name. Nothing reads these files; they expire with the segments of their time.
  */
 public final class AbandonedEntries {
   public static final String DIRECTORY = "given-up";

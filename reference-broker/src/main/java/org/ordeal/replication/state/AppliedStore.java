@@ -1,5 +1,6 @@
 package org.ordeal.replication.state;
 
+import com.alipay.sofa.jraft.entity.EnumOutter.EntryType;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
@@ -12,20 +13,24 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.replication.api.AppendOutcome;
 import org.ordeal.replication.api.HeldBack;
 import org.ordeal.replication.api.Replica;
 import org.ordeal.replication.api.ReplicaConfig;
+import org.ordeal.store.CommitLog;
 import org.ordeal.store.ConsumeQueue;
 import org.ordeal.store.Disk;
 import org.ordeal.store.KeyIndex;
+import org.ordeal.store.LogScan;
 
 /**
  * State derived from the log's entries: consume queues, key index and tables. Applying is
@@ -39,7 +44,15 @@ public final class AppliedStore implements Closeable {
   /** Names a queue. */
   record QueueKey(String topic, int queueId) {}
 
+  /** Units and keys in memory, about 40 MiB, at which applying waits until they are in files. */
+  private static final int MAX_PENDING = 1_000_000;
+
+  /** Longest name of a file on common file systems, in bytes. */
+  private static final int MAX_FILE_NAME = 255;
+
   private final Disk disk;
+  private final CommitLog log;
+  private final AtomicLong pendingUnits = new AtomicLong();
   private final Path queueRoot;
   private final int queueUnits;
   private final KeyIndex keys;
@@ -56,15 +69,19 @@ public final class AppliedStore implements Closeable {
 
   private AppliedStore(
       Disk disk,
-      Path queueRoot,
-      int queueUnits,
-      KeyIndex keys,
-      List<Replica.ArrivalListener> listeners) {
-    this.queueUnits = queueUnits;
+      Path root,
+      CommitLog log,
+      ReplicaConfig.FileSizes sizes,
+      long indexed,
+      List<Replica.ArrivalListener> listeners)
+      throws IOException {
     this.disk = disk;
-    this.queueRoot = queueRoot;
-    this.keys = keys;
+    this.log = log;
+    this.queueUnits = sizes.queueUnits();
+    this.queueRoot = root.resolve("consumequeue");
     this.listeners = listeners;
+    this.keys =
+        KeyIndex.open(disk, root.resolve("index"), sizes.indexEntries(), indexed, this::scanKeys);
   }
 
   /**
@@ -75,22 +92,22 @@ public final class AppliedStore implements Closeable {
   static AppliedStore open(
       Disk disk,
       Path root,
+      CommitLog log,
       ReplicaConfig.FileSizes sizes,
       StateImage image,
       boolean withQueueFiles,
       List<Replica.ArrivalListener> listeners)
       throws IOException {
     var indexFrom = withQueueFiles ? image.endPosition() : 0;
-    var keys = KeyIndex.open(disk, root.resolve("index"), sizes.indexEntries(), indexFrom);
-    var store =
-        new AppliedStore(disk, root.resolve("consumequeue"), sizes.queueUnits(), keys, listeners);
+    var store = new AppliedStore(disk, root, log, sizes, indexFrom, listeners);
     try {
       for (var queue : image.queues()) {
         var directory = store.queueRoot.resolve(queue.directory());
         var min = withQueueFiles ? queue.min() : queue.max();
+        var key = new QueueKey(queue.topic(), queue.queueId());
+        var source = store.unitsOf(key, Long.parseLong(queue.directory().split("@", -1)[1]));
         store.queues.put(
-            new QueueKey(queue.topic(), queue.queueId()),
-            ConsumeQueue.open(disk, directory, sizes.queueUnits(), min, queue.max()));
+            key, ConsumeQueue.open(disk, directory, sizes.queueUnits(), min, queue.max(), source));
       }
       if (image.index() > 0) {
         store.tables.read(new DataInputStream(new ByteArrayInputStream(image.tables())));
@@ -149,26 +166,47 @@ public final class AppliedStore implements Closeable {
     appliedIndex = index;
   }
 
-  private List<AppendOutcome.Position> applyMessages(
-      long index, long payloadPosition, ByteBuffer entry) {
+  private interface MessageVisitor {
+    /** Returns whether to go on. */
+    boolean visit(MessageCodec.IndexFields fields, long position, int size) throws IOException;
+  }
+
+  /** Visits the messages of an entry, and returns false if the visitor has stopped. */
+  private static boolean visit(long payloadPosition, ByteBuffer entry, MessageVisitor visitor)
+      throws IOException {
     var start = entry.position();
-    int count = entry.getShort(start + 2) & 0xFFFF;
-    var positions = new ArrayList<AppendOutcome.Position>(count);
-    var at = start + MessageCodec.ENTRY_HEADER_BYTES;
-    for (var i = 0; i < count; i++) {
+    for (var at = start + MessageCodec.ENTRY_HEADER_BYTES;
+        at < entry.limit();
+        at += entry.getInt(at)) {
       at += MessageCodec.CRC_BYTES;
-      var size = entry.getInt(at);
-      var fields = MessageCodec.fields(entry, at);
-      var position = payloadPosition + (at - start);
-      var queue = queueFor(fields.topic(), fields.queueId(), index);
-      var offset = queue.append(position, size, fields.tagHash());
-      addKeys(fields, position);
-      positions.add(new AppendOutcome.Position(fields.queueId(), offset, position, size));
-      for (var listener : listeners) {
-        listener.arrived(fields.topic(), fields.queueId(), offset + 1);
+      if (!visitor.visit(
+          MessageCodec.fields(entry, at), payloadPosition + at - start, entry.getInt(at))) {
+        return false;
       }
-      at += size;
     }
+    return true;
+  }
+
+  private List<AppendOutcome.Position> applyMessages(
+      long index, long payloadPosition, ByteBuffer entry) throws IOException {
+    var positions = new ArrayList<AppendOutcome.Position>();
+    visit(
+        payloadPosition,
+        entry,
+        (fields, position, size) -> {
+          if (pendingUnits() > MAX_PENDING) {
+            makeDurable(image());
+          }
+          var queue = queueFor(fields.topic(), fields.queueId(), index);
+          var offset = queue.append(position, size, fields.tagHash());
+          pendingUnits.incrementAndGet();
+          fields.keys().forEach(key -> keys.add(KeyIndex.hash(fields.topic(), key), position));
+          for (var listener : listeners) {
+            listener.arrived(fields.topic(), fields.queueId(), offset + 1);
+          }
+          return positions.add(
+              new AppendOutcome.Position(fields.queueId(), offset, position, size));
+        });
     return positions;
   }
 
@@ -181,26 +219,76 @@ public final class AppliedStore implements Closeable {
     // The index in the name keeps a topic's files apart from those of a deleted one of the same
     // name.
     var name = URLEncoder.encode(topic, StandardCharsets.UTF_8).replace(".", "%2E");
-    var created =
-        ConsumeQueue.create(
-            disk, queueRoot.resolve(name).resolve(queueId + "@" + index), queueUnits);
+    if (name.length() > MAX_FILE_NAME) {
+      name =
+          name.substring(0, MAX_FILE_NAME / 2)
+              + "."
+              + UUID.nameUUIDFromBytes(topic.getBytes(StandardCharsets.UTF_8));
+    }
+    var directory = queueRoot.resolve(name).resolve(queueId + "@" + index);
+    var created = ConsumeQueue.create(disk, directory, queueUnits, unitsOf(key, index));
     queues.put(key, created);
     return created;
   }
 
-  private void addKeys(MessageCodec.IndexFields fields, long position) {
-    var unique = fields.property("UNIQ_KEY");
-    if (unique != null) {
-      keys.add(KeyIndex.hash(fields.topic(), unique), position);
+  // --- repair
+
+  private void scan(long from, MessageVisitor visitor) throws IOException {
+    MessageVisitor later =
+        (fields, position, size) -> position < from || visitor.visit(fields, position, size);
+    for (var at = log.recordBefore(from); at < log.maxPosition(); ) {
+      var read = log.readRecord(at);
+      var entry = read.record().payload();
+      if (read.record().type() == EntryType.ENTRY_TYPE_DATA_VALUE
+          && entry.get(0) == TableChange.KIND_MESSAGES
+          && !visit(read.payloadPosition(), entry, later)) {
+        return;
+      }
+      at += read.record().size();
     }
-    var words = fields.property("KEYS");
-    if (words != null) {
-      for (var word : words.split(" ")) {
-        if (!word.isEmpty() && !word.equals(unique)) {
-          keys.add(KeyIndex.hash(fields.topic(), word), position);
-        }
+  }
+
+  /** Returns the units of a queue whose first message is in the entry with an index. */
+  private LogScan unitsOf(QueueKey key, long firstIndex) {
+    return (position, visitor) -> {
+      var from = Math.max(position, firstIndex < log.minIndex() ? 0 : log.positionOf(firstIndex));
+      scan(
+          from,
+          (fields, at, size) -> {
+            if (from < log.minPosition()) { // Offsets are counted, so none may be skipped.
+              throw new IOException("Messages of " + key + " have expired during its repair.");
+            }
+            return !key.equals(new QueueKey(fields.topic(), fields.queueId()))
+                || visitor.visit(at, size, fields.tagHash());
+          });
+    };
+  }
+
+  private void scanKeys(long from, LogScan.Visitor visitor) throws IOException {
+    scan(
+        from,
+        (fields, position, size) -> {
+          var more = true;
+          for (var key : fields.keys()) {
+            more &= visitor.visit(position, size, KeyIndex.hash(fields.topic(), key));
+          }
+          return more;
+        });
+  }
+
+  /** Names the applied messages between two positions of the log, by queue and offsets. */
+  public List<String> messagesBetween(long from, long to) throws IOException {
+    var names = new ArrayList<String>();
+    for (var each : queues.entrySet()) {
+      var first = each.getValue().offsetFrom(from);
+      var last = each.getValue().offsetFrom(to) - 1;
+      if (first <= last) {
+        names.add(
+            "topic %s, queue %d, offsets %d to %d"
+                .formatted(each.getKey().topic, each.getKey().queueId, first, last));
       }
     }
+    return names;
   }
 
   // --- looking
@@ -225,8 +313,8 @@ public final class AppliedStore implements Closeable {
     return queues.get(new QueueKey(topic, queueId));
   }
 
-  Collection<ConsumeQueue> queues() {
-    return queues.values();
+  public int queueCount() {
+    return queues.size();
   }
 
   /**
@@ -251,9 +339,9 @@ public final class AppliedStore implements Closeable {
     return oldest;
   }
 
-  /** Units of all queues that wait in memory. */
+  /** Returns about how many units and keys have come since the last checkpoint. */
   public long pendingUnits() {
-    return queues.values().stream().mapToLong(ConsumeQueue::pending).sum();
+    return pendingUnits.get() + keys.pending();
   }
 
   // --- checkpoints
@@ -280,8 +368,8 @@ public final class AppliedStore implements Closeable {
         appliedIndex, appliedTerm, appliedEnd, "", images, bytes.toByteArray(), keys.extents());
   }
 
-  /** Makes durable what an image names of queues and keys; the log must be already. */
-  void makeDurable(StateImage image) throws IOException {
+  /** Makes durable what an image names of queues and keys. */
+  synchronized void makeDurable(StateImage image) throws IOException {
     for (var named : image.queues()) {
       var queue = queues.get(new QueueKey(named.topic(), named.queueId()));
       if (queue != null && queue.directory().endsWith(named.directory())) {
@@ -289,10 +377,11 @@ public final class AppliedStore implements Closeable {
       }
     }
     keys.save();
+    pendingUnits.set(queues.values().stream().mapToLong(ConsumeQueue::pending).sum());
   }
 
   /** Deletes queue files that no queue and no image needs any more; call after a checkpoint. */
-  void deleteUnused(StateImage image) throws IOException {
+  synchronized void deleteUnused(StateImage image) throws IOException {
     closeDropped();
     var used = new HashSet<Path>();
     for (var queue : queues.values()) {
@@ -312,15 +401,30 @@ public final class AppliedStore implements Closeable {
           disk.deleteTree(directory);
         }
       }
+      if (disk.list(queueRoot.resolve(topic)).isEmpty()) {
+        disk.delete(queueRoot.resolve(topic));
+      }
     }
   }
 
-  /** Raises every queue's minimum to what the log still holds. */
-  void forgetBefore(long minPosition) throws IOException {
-    for (var queue : queues.values()) {
-      queue.raiseMinTo(minPosition);
+  /**
+   * Raises every queue's minimum to what the log still holds.
+   *
+   * @param base the state with which the log begins; without it, the queues are searched
+   */
+  void forgetExpired(@Nullable StateImage base) throws IOException {
+    var position = log.minPosition();
+    var offsets = new HashMap<Path, Long>();
+    if (base != null) {
+      base.queues()
+          .forEach(queue -> offsets.put(queueRoot.resolve(queue.directory()), queue.max()));
     }
-    keys.deleteBefore(minPosition);
+    for (var queue : queues.values()) {
+      queue.beginAt(
+          base == null ? queue.offsetFrom(position) : offsets.getOrDefault(queue.directory(), 0L),
+          position);
+    }
+    keys.deleteBefore(position);
   }
 
   @Override

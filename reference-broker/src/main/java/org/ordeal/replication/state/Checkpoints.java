@@ -3,14 +3,18 @@ package org.ordeal.replication.state;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.replication.api.Replica;
 import org.ordeal.replication.api.ReplicaConfig;
 import org.ordeal.store.CommitLog;
 import org.ordeal.store.Disk;
+import org.ordeal.store.LogPeer;
+import org.ordeal.store.UnrepairedException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -72,9 +76,14 @@ public final class Checkpoints {
     }
   }
 
-  /** Opens the newest checkpoint that the files bear out. */
+  /**
+   * Opens the newest checkpoint that the files bear out. Without one, returns the state with which
+   * the log begins; without that, the empty state.
+   */
   AppliedStore openNewest(Path root, CommitLog log, List<Replica.ArrivalListener> listeners)
       throws IOException {
+    newest = null;
+    onDisk = 0;
     disk.createDirectories(directory);
     for (var name : disk.list(directory).reversed()) {
       var content = name.matches(STATE + "\\d{20}") ? disk.readAll(directory.resolve(name)) : null;
@@ -90,11 +99,12 @@ public final class Checkpoints {
         continue;
       }
       try {
-        var opened = AppliedStore.open(disk, root, sizes, image, true, listeners);
+        var opened = AppliedStore.open(disk, root, log, sizes, image, true, listeners);
         if (!opened.keys().holds(image.keys(), log.minPosition())) {
           opened.close();
           throw new IOException("a run of its key index is missing or damaged");
         }
+        opened.forgetExpired(base(log.minPosition()));
         newest = image;
         onDisk = image.index();
         return opened;
@@ -109,10 +119,7 @@ public final class Checkpoints {
       throws IOException {
     var base = base(log.minPosition());
     if (base == null) {
-      throw new IOException(
-          ("Neither a checkpoint nor the state at position %d, where the log begins, can be read from %s."
-                  + " Remove the member from its group, empty its store and add it again.")
-              .formatted(log.minPosition(), directory));
+      base = StateImage.EMPTY;
     }
     if (log.lastIndex() >= log.minIndex()) {
       LOG.info("Building queues and indexes again from the log, from index {}.", log.minIndex());
@@ -124,30 +131,73 @@ public final class Checkpoints {
         disk.delete(directory.resolve(name));
       }
     }
-    return AppliedStore.open(disk, root, sizes, base, false, listeners);
+    var opened = AppliedStore.open(disk, root, log, sizes, base, false, listeners);
+    opened.forgetExpired(base);
+    return opened;
   }
 
   /** The state with which the segment at a position begins; null where it is not there. */
   public @Nullable StateImage base(long position) throws IOException {
     if (position == 0) {
-      return new StateImage(0, 0, 0, "", List.of(), new byte[0], List.of());
+      return StateImage.EMPTY;
     }
     var content = disk.readAll(basePath(position));
     return content == null ? null : StateImage.decode(content);
+  }
+
+  /** Replaces a missing or damaged base image by that of a peer. */
+  void repairBase(long position, List<LogPeer> peers) throws IOException {
+    var answers = new ArrayList<LogPeer.Holding>();
+    for (var others = peers.iterator(); base(position) == null; ) {
+      if (!others.hasNext()) {
+        throw new UnrepairedException(
+            basePath(position).toString(), new LogPeer.Gap(position, position, 0, 0), answers);
+      }
+      var copy = others.next().baseImage(position);
+      answers.add(copy.holding());
+      if (StateImage.decode(copy.bytes()) != null) {
+        disk.replace(basePath(position), copy.bytes());
+      }
+    }
+  }
+
+  /**
+   * Returns a snapshot for JRaft that includes an applied entry, and has {@link #newest} reach it.
+   * Nothing is written: a restart can build the state from the base image and the log.
+   */
+  synchronized StateImage snapshotAt(CommitLog log, long index) throws IOException {
+    var members = configurationAt(log, log.maxPosition(), index);
+    var image =
+        new StateImage(
+            index,
+            log.term(index),
+            log.positionOf(index),
+            members,
+            List.of(),
+            new byte[0],
+            List.of());
+    advanceTo(image);
+    return image;
+  }
+
+  private void advanceTo(StateImage image) {
+    var known = newest;
+    newest = known == null || known.index() <= image.index() ? image : known;
   }
 
   private Path basePath(long position) {
     return directory.resolve(BASE + "%020d".formatted(position));
   }
 
-  /** Returns the end of the newest of these segments whose state there is; -1 where none has it. */
-  long newestBase(List<CommitLog.ClosedSegment> segments) throws IOException {
+  /** Returns the newest of these segments that is followed by a base image, or null. */
+  CommitLog.@Nullable ClosedSegment newestWithBase(List<CommitLog.ClosedSegment> segments)
+      throws IOException {
     for (var segment : segments.reversed()) {
       if (base(segment.end()) != null) {
-        return segment.end();
+        return segment;
       }
     }
-    return -1;
+    return null;
   }
 
   /** Writes the state with which a segment begins; where that fails, the next checkpoint does. */
@@ -166,9 +216,7 @@ public final class Checkpoints {
       var image = oldest.getValue();
       disk.replace(
           basePath(oldest.getKey()),
-          image
-              .withConfiguration(configurationAt(log, image.endPosition(), Long.MAX_VALUE))
-              .encode());
+          image.withConfiguration(configurationAt(log, oldest.getKey(), Long.MAX_VALUE)).encode());
       unsavedBases.remove(oldest.getKey());
     }
   }
@@ -198,7 +246,7 @@ public final class Checkpoints {
           : "the log is not forced up to " + image.endPosition();
       disk.replace(directory.resolve(STATE + "%020d".formatted(image.index())), image.encode());
       log.saveIndex();
-      newest = image;
+      advanceTo(image);
       onDisk = image.index();
       for (var name : disk.list(directory)) {
         if (name.startsWith(STATE) && !name.endsWith("%020d".formatted(image.index()))) {
@@ -258,7 +306,7 @@ public final class Checkpoints {
   /** Deletes base images of segments that are gone. */
   void deleteBasesBefore(long position) throws IOException {
     for (var name : disk.list(directory)) {
-      if (name.startsWith(BASE) && Long.parseLong(name.substring(BASE.length())) < position) {
+      if (name.startsWith(BASE) && name.compareTo(BASE + "%020d".formatted(position)) < 0) {
         disk.delete(directory.resolve(name));
       }
     }
@@ -266,15 +314,19 @@ public final class Checkpoints {
 
   private String configurationAt(CommitLog log, long beforePosition, long lastIndex)
       throws IOException {
+    var known = newest;
+    if (known == null || known.index() > lastIndex || known.endPosition() > beforePosition) {
+      known = Objects.requireNonNullElse(base(log.minPosition()), StateImage.EMPTY);
+    }
     var landmarks = log.landmarks();
-    for (var i = landmarks.length - 1; i >= 0; i--) {
+    for (var i = landmarks.length - 1; i >= 0 && landmarks[i] >= known.endPosition(); i--) {
       var record = landmarks[i] < beforePosition ? log.readRecord(landmarks[i]).record() : null;
       if (record != null && record.index() <= lastIndex) {
         return StandardCharsets.UTF_8.decode(record.payload()).toString();
       }
     }
-    // After a rebuild there is no checkpoint yet, and the log may begin behind the last change.
-    var known = newest == null ? base(log.minPosition()) : newest;
-    return known == null ? "" : known.configuration();
+    return known.configuration().isEmpty() && newest != null
+        ? newest.configuration()
+        : known.configuration();
   }
 }

@@ -1,9 +1,11 @@
 package org.ordeal.replication.state;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.function.Predicate;
 import org.ordeal.replication.api.Replica;
 import org.ordeal.replication.api.ReplicaConfig;
 import org.ordeal.store.CommitLog;
@@ -68,17 +70,19 @@ public final class Housekeeping implements AutoCloseable {
    * Starts the periodic work.
    *
    * @param wantCheckpoint asks the applying thread for an image
-   * @param snapshot has JRaft take a snapshot, which lets its log begin later
+   * @param compact has JRaft's log begin after a snapshot; false where JRaft does not run
    * @param transferLeadership looks for another leader, if this member leads
    */
-  public void start(Runnable wantCheckpoint, Runnable snapshot, Runnable transferLeadership) {
+  public void start(
+      Runnable wantCheckpoint, Predicate<StateImage> compact, Runnable transferLeadership) {
     tidying =
         () -> {
-          deleteOld(snapshot);
+          deleteOld(compact);
           wantCheckpoint.run();
         };
     housekeeper.repeat(CHECKPOINT_INTERVAL, wantCheckpoint::run);
-    housekeeper.repeat(RETENTION_INTERVAL, () -> deleteOld(snapshot));
+    housekeeper.repeat(RETENTION_INTERVAL, () -> deleteOld(compact));
+    flusher.repeat(WATCHDOG_INTERVAL, this::noteForced);
     lookAtDisk();
     flusher.repeat(Duration.ofSeconds(1), this::lookAtDisk);
     if (storage.flush() == ReplicaConfig.Flush.ASYNC) {
@@ -109,6 +113,14 @@ public final class Housekeeping implements AutoCloseable {
     }
   }
 
+  private void noteForced() {
+    try {
+      store.log().noteForced();
+    } catch (IOException e) {
+      LOG.debug("The note of what is forced stays behind: {}", e.toString());
+    }
+  }
+
   private void lookAtDisk() {
     try {
       diskUsed = store.disk().usedRatio(config.commitLogDirectory());
@@ -127,7 +139,7 @@ public final class Housekeeping implements AutoCloseable {
     }
   }
 
-  private void deleteOld(Runnable snapshot) {
+  private void deleteOld(Predicate<StateImage> compact) {
     var log = store.log();
     var now = clock.millis();
     var closed = log.closedSegments(now);
@@ -140,27 +152,50 @@ public final class Housekeeping implements AutoCloseable {
           "Expired segments are kept: the message at position {} waits for its delivery.",
           heldBack);
     }
-    if (deletable.isEmpty()) {
-      return;
-    }
-    if (deletable.getLast().nextIndex() > log.firstIndex()) {
-      snapshot.run(); // Deleted in a later round, when JRaft's log begins late enough.
-      return;
-    }
     try {
-      synchronized (store.checkpoints()) {
-        var position = store.checkpoints().newestBase(deletable);
-        if (position < 0) {
-          return;
-        }
-        var deleted = log.deleteBefore(position);
-        store.applied().forgetBefore(log.minPosition());
-        store.deleted();
-        store.checkpoints().deleteBasesBefore(log.minPosition());
-        LOG.info("Deleted {} segments; the log begins at {} now.", deleted, log.minPosition());
+      var applied = store.applied().appliedIndex();
+      var last =
+          store
+              .checkpoints()
+              .newestWithBase(
+                  deletable.stream().filter(segment -> segment.nextIndex() <= applied).toList());
+      if (last == null || !store.isPrepared()) {
+        return;
+      }
+      // No step needs free space, or a thread of JRaft: those wait while the disk is full.
+      log.force();
+      var snapshot = store.checkpoints().snapshotAt(log, last.nextIndex());
+      log.truncatePrefix(last.nextIndex());
+      if (compact.test(snapshot)) {
+        deleteBefore(log, last.end());
       }
     } catch (IOException e) {
       LOG.error("Old segments could not be deleted: {}", e.toString());
+    }
+  }
+
+  private void deleteBefore(CommitLog log, long position) throws IOException {
+    synchronized (store.checkpoints()) {
+      try {
+        log.deleteBefore(position);
+      } finally {
+        store.deleted();
+        store.applied().forgetExpired(store.checkpoints().base(store.log().minPosition()));
+      }
+      store.checkpoints().deleteBasesBefore(log.minPosition());
+    }
+    deleteCopies(config.commitLogDirectory(), "lost-.*|.*\\.damaged", log.createdMillis());
+    deleteCopies(config.directory().resolve(AbandonedEntries.DIRECTORY), ".*", log.createdMillis());
+    LOG.info("Deleted old segments; the log begins at {} now.", log.minPosition());
+  }
+
+  /** Deletes records that were set aside before the oldest segment began: they have expired too. */
+  private void deleteCopies(Path directory, String names, long beforeMillis) throws IOException {
+    for (var name : store.disk().list(directory)) {
+      if (name.matches(names)
+          && store.disk().modifiedMillis(directory.resolve(name)) < beforeMillis) {
+        store.disk().deleteTree(directory.resolve(name));
+      }
     }
   }
 

@@ -3,8 +3,10 @@ package org.ordeal.replication.state;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.replication.api.MessageDraft;
@@ -236,13 +238,13 @@ public final class MessageCodec {
       return tag == null || tag.isEmpty() ? 0 : tag.hashCode();
     }
 
-    /** Returns whether this is one of the keys, or the unique one. */
-    boolean hasKey(String key) {
-      if (key.equals(property("UNIQ_KEY"))) {
-        return true;
-      }
-      var keys = property("KEYS");
-      return keys != null && List.of(keys.split(" ")).contains(key);
+    /** Returns the keys, including the unique one. */
+    Set<String> keys() {
+      var keys =
+          new HashSet<>(List.of(Objects.requireNonNullElse(property("KEYS"), "").split(" ")));
+      keys.add(Objects.requireNonNullElse(property("UNIQ_KEY"), ""));
+      keys.remove("");
+      return keys;
     }
   }
 

@@ -1,5 +1,6 @@
 package org.ordeal.replication.state;
 
+import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -12,12 +13,13 @@ import org.ordeal.store.BinarySearch;
 import org.ordeal.store.CommitLog;
 import org.ordeal.store.ConsumeQueue;
 import org.ordeal.store.KeyIndex;
+import org.ordeal.store.UnrepairedException;
 
 /**
  * Reads applied messages from the commit log and checks each one before it is served.
  *
- * <p>Thread-safe. Damage is thrown as {@link DamageException}: the bytes of a message that was
- * applied are not what was written.
+ * <p>Thread-safe. A damaged message is repaired first; where that fails, see {@link
+ * UnrepairedException}.
  */
 public final class MessageReader {
   /**
@@ -34,15 +36,14 @@ public final class MessageReader {
   /** Messages with one key, from the newest on, that a search looks at. */
   private static final int MAX_CANDIDATES = 100_000;
 
+  /** Bytes of messages after which a search by key stops. */
+  private static final int MAX_FOUND_BYTES = 4 << 20;
+
+  /** No frame carries a larger message. */
+  private static final int MAX_MESSAGE_BYTES = 17 << 20;
+
   private final CommitLog log;
   private final AppliedStore store;
-
-  /** Thrown where an applied entry cannot be read back as it was written. */
-  public static final class DamageException extends IOException {
-    DamageException(String message, @Nullable Throwable cause) {
-      super(message, cause);
-    }
-  }
 
   MessageReader(CommitLog log, AppliedStore store) {
     this.log = log;
@@ -57,7 +58,7 @@ public final class MessageReader {
       int maxMessages,
       int maxBytes,
       Replica.TagFilter filter)
-      throws DamageException {
+      throws IOException {
     var queue = store.queue(topic, queueId);
     if (queue == null) {
       return empty(Fetch.Status.NO_SUCH_QUEUE, 0, 0, 0);
@@ -74,6 +75,10 @@ public final class MessageReader {
     }
     try {
       return fetchFrom(queue, offset, maxMessages, maxBytes, filter);
+    } catch (UnrepairedException e) {
+      return maxMessages > 1 // The first message may be intact.
+          ? fetch(topic, queueId, offset, 1, maxBytes, filter)
+          : empty(Fetch.Status.DAMAGED, isGone(queue, offset, e) ? offset + 1 : offset, min, max);
     } catch (IOException e) {
       if (!queue.equals(store.queue(topic, queueId))) {
         return empty(Fetch.Status.NO_SUCH_QUEUE, 0, 0, 0);
@@ -81,11 +86,13 @@ public final class MessageReader {
       if (offset < queue.minOffset()) { // Deleted while we read.
         return empty(Fetch.Status.OFFSET_TOO_SMALL, queue.minOffset(), queue.minOffset(), max);
       }
-      throw new DamageException(
-          "Messages from offset %d of queue %d of %s cannot be read: %s"
-              .formatted(offset, queueId, topic, e.getMessage()),
-          e);
+      throw e;
     }
+  }
+
+  private static boolean isGone(ConsumeQueue queue, long offset, UnrepairedException damage)
+      throws IOException {
+    return damage.isGone() && queue.positionAt(offset) >= damage.gap().from();
   }
 
   private static Fetch empty(Fetch.Status status, long next, long min, long max) {
@@ -147,26 +154,48 @@ public final class MessageReader {
           && units.get(to).end() - start <= Math.min(MAX_READ_BYTES, contiguous)) {
         to++;
       }
-      var run = ByteBuffer.allocate(Math.toIntExact(units.get(to - 1).end() - start));
-      log.readBytes(start, run);
+      var run = read(start, Math.toIntExact(units.get(to - 1).end() - start));
       for (var unit : units.subList(from, to)) {
-        copyChecked(run, start, unit, result);
+        var at = (int) (unit.position - start);
+        if (!MessageCodec.intact(run, at, unit.size)) {
+          run.put(at, checked(unit.position, unit.size), MessageCodec.CRC_BYTES, unit.size);
+        }
+        MessageCodec.fillOffsets(run, at, unit.offset, unit.position);
+        result.put(run.array(), at, unit.size);
       }
       from = to;
     }
     return result.array();
   }
 
-  private static void copyChecked(ByteBuffer run, long runStart, Unit unit, ByteBuffer target)
-      throws IOException {
-    var at = (int) (unit.position - runStart);
-    if (!MessageCodec.intact(run, at, unit.size)) {
-      throw new IOException(
-          "the message at position %d of the commit log does not match its checksum"
-              .formatted(unit.position));
+  /** Reads bytes of the log; zeros where its file has become too short. */
+  private ByteBuffer read(long position, int size) throws IOException {
+    var bytes = ByteBuffer.allocate(size);
+    try {
+      log.readBytes(position, bytes);
+      return bytes;
+    } catch (EOFException e) {
+      return ByteBuffer.allocate(size);
     }
-    MessageCodec.fillOffsets(run, at, unit.offset, unit.position);
-    target.put(run.array(), run.arrayOffset() + at, unit.size);
+  }
+
+  /** Returns a message with its checksum before it; null where the two do not match. */
+  private @Nullable ByteBuffer intact(long position, int size) throws IOException {
+    var bytes = read(position - MessageCodec.CRC_BYTES, MessageCodec.CRC_BYTES + size);
+    return MessageCodec.intact(bytes, MessageCodec.CRC_BYTES, size) ? bytes : null;
+  }
+
+  private ByteBuffer checked(long position, int size) throws IOException {
+    var bytes = intact(position, size);
+    if (bytes == null) {
+      log.repairs().repair(position, position + 1);
+      bytes = intact(position, size);
+    }
+    if (bytes == null) {
+      throw new IOException(
+          "The message at position %d does not match its checksum.".formatted(position));
+    }
+    return bytes;
   }
 
   /** See {@link Replica#messageAt}. */
@@ -187,24 +216,13 @@ public final class MessageReader {
     if (start < log.minPosition() || position >= store.appliedEnd()) {
       return null;
     }
-    var there = log.contiguousBytes(start);
-    if (there < MessageCodec.CRC_BYTES + 8) {
-      return null;
+    var whole = intactAt(position);
+    if (whole == null) {
+      // Callers take a missing message for an expired one, so damage must be ruled out.
+      log.repairs().repair(position, position + 1);
+      whole = intactAt(position);
     }
-    var head = ByteBuffer.allocate(MessageCodec.CRC_BYTES + 8);
-    log.readBytes(start, head);
-    var size = head.getInt(MessageCodec.CRC_BYTES);
-    var magic = head.getInt(MessageCodec.CRC_BYTES + 4);
-    if ((magic != MessageCodec.MAGIC_V1 && magic != MessageCodec.MAGIC_V2)
-        || size < 0
-        || size > there - MessageCodec.CRC_BYTES) {
-      requireNoMessageAt(position);
-      return null;
-    }
-    var whole = ByteBuffer.allocate(MessageCodec.CRC_BYTES + size);
-    log.readBytes(start, whole);
-    if (!MessageCodec.intact(whole, MessageCodec.CRC_BYTES, size)) {
-      requireNoMessageAt(position);
+    if (whole == null) {
       return null;
     }
     var fields = MessageCodec.fields(whole, MessageCodec.CRC_BYTES);
@@ -218,23 +236,20 @@ public final class MessageReader {
         Arrays.copyOfRange(whole.array(), MessageCodec.CRC_BYTES, whole.capacity()), fields);
   }
 
-  /**
-   * Tells damage from a wrong position, by a binary search in every queue. Callers take a missing
-   * message for an expired one, and would drop it for the whole group.
-   */
-  private void requireNoMessageAt(long position) throws IOException {
-    for (var queue : store.queues()) {
-      if (offsetOf(queue, position) >= 0) {
-        throw new DamageException(
-            "The message at position %d of the commit log is damaged.".formatted(position), null);
-      }
-    }
+  private @Nullable ByteBuffer intactAt(long position) throws IOException {
+    var there = log.contiguousBytes(position - MessageCodec.CRC_BYTES) - MessageCodec.CRC_BYTES;
+    var head = there < Long.BYTES ? ByteBuffer.allocate(Long.BYTES) : read(position, Long.BYTES);
+    var size = head.getInt(0);
+    var magic = head.getInt(Integer.BYTES);
+    var plausible = size >= 0 && size <= Math.min(there, MAX_MESSAGE_BYTES);
+    return plausible && (magic == MessageCodec.MAGIC_V1 || magic == MessageCodec.MAGIC_V2)
+        ? intact(position, size)
+        : null;
   }
 
   private static long offsetOf(ConsumeQueue queue, long position) throws IOException {
-    var end = queue.maxOffset();
-    var offset = BinarySearch.first(queue.minOffset(), end, at -> queue.positionAt(at) >= position);
-    return offset < end && queue.positionAt(offset) == position ? offset : -1;
+    var offset = queue.offsetFrom(position);
+    return offset < queue.maxOffset() && queue.positionAt(offset) == position ? offset : -1;
   }
 
   /** See {@link Replica#messagesByKey}. */
@@ -242,18 +257,20 @@ public final class MessageReader {
       String topic, String key, int maxMessages, long beginMillis, long endMillis)
       throws IOException {
     var messages = new ArrayList<byte[]>();
+    var bytes = 0;
     // Any number of candidates may lie outside the time, or share only the hash.
     for (var position : store.keys().find(KeyIndex.hash(topic, key), MAX_CANDIDATES)) {
-      if (messages.size() >= maxMessages) {
+      if (messages.size() >= maxMessages || bytes > MAX_FOUND_BYTES) {
         break;
       }
       var found = find(position);
       if (found != null
           && found.fields.topic().equals(topic)
-          && found.fields.hasKey(key)
+          && found.fields.keys().contains(key)
           && found.fields.storeMillis() >= beginMillis
           && found.fields.storeMillis() <= endMillis) {
         messages.add(found.bytes);
+        bytes += found.bytes.length;
       }
     }
     return messages;
@@ -265,13 +282,7 @@ public final class MessageReader {
       return -1;
     }
     var units = queue.read(offset, 1);
-    var bytes = ByteBuffer.allocate(MessageCodec.CRC_BYTES + units.size()[0]);
-    log.readBytes(units.position()[0] - MessageCodec.CRC_BYTES, bytes);
-    if (!MessageCodec.intact(bytes, MessageCodec.CRC_BYTES, units.size()[0])) {
-      throw new DamageException(
-          "The message at position %d does not match its checksum.".formatted(units.position()[0]),
-          null);
-    }
+    var bytes = checked(units.position()[0], units.size()[0]);
     return MessageCodec.fields(bytes, MessageCodec.CRC_BYTES).storeMillis();
   }
 

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -14,7 +15,10 @@ import org.ordeal.replication.api.Replica;
 import org.ordeal.replication.api.ReplicaConfig;
 import org.ordeal.store.CommitLog;
 import org.ordeal.store.Disk;
+import org.ordeal.store.LogFiles;
+import org.ordeal.store.LogPeer;
 import org.ordeal.store.LogRecord;
+import org.ordeal.store.UnrepairedException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,6 +37,7 @@ public final class ReplicaStore implements Closeable {
   private final List<Replica.ArrivalListener> listeners;
   private final Consumer<IOException> onFailure;
   private final Checkpoints checkpoints;
+  private final List<LogPeer> peers;
   private final AtomicLong deletions = new AtomicLong();
 
   /**
@@ -42,6 +47,7 @@ public final class ReplicaStore implements Closeable {
   public record Files(CommitLog log, AppliedStore applied, MessageReader reader) {}
 
   private volatile Files files;
+  private volatile boolean prepared;
 
   /**
    * Opens the files and brings the applied state as near to the log's end as is certain.
@@ -54,6 +60,22 @@ public final class ReplicaStore implements Closeable {
       List<Replica.ArrivalListener> listeners,
       Consumer<IOException> onFailure)
       throws IOException {
+    this(disk, config, listeners, onFailure, List.of(), usualOnDamage(config));
+    prepare();
+  }
+
+  /**
+   * Opens the files, which can then be read and copied. Call {@link #prepare} before JRaft runs.
+   */
+  public ReplicaStore(
+      Disk disk,
+      ReplicaConfig config,
+      List<Replica.ArrivalListener> listeners,
+      Consumer<IOException> onFailure,
+      List<LogPeer> peers,
+      CommitLog.OnDamage onDamage)
+      throws IOException {
+    this.peers = peers;
     this.disk = disk;
     this.config = config;
     this.listeners = listeners;
@@ -62,31 +84,109 @@ public final class ReplicaStore implements Closeable {
         new Checkpoints(disk, config.directory().resolve("state"), config.storage().files());
     disk.createDirectories(config.directory());
     SnapshotInstall.finish(disk, config, logOptions());
-    this.files = openFiles();
+    this.files = openFiles(logOptions(onDamage));
+  }
+
+  private static CommitLog.OnDamage usualOnDamage(ReplicaConfig config) {
+    return config.members().size() > 1 ? CommitLog.OnDamage.REFUSE : CommitLog.OnDamage.SET_ASIDE;
   }
 
   private CommitLog.Options logOptions() {
-    return new CommitLog.Options(
-        config.storage().files().segmentBytes(),
-        config.members().size() > 1 ? CommitLog.OnDamage.REFUSE : CommitLog.OnDamage.SET_ASIDE,
-        type -> type == RaftEntries.CONFIGURATION,
-        config.clock()::millis);
+    return logOptions(usualOnDamage(config));
   }
 
-  private Files openFiles() throws IOException {
-    var log = CommitLog.open(disk, config.commitLogDirectory(), logOptions());
+  private CommitLog.Options logOptions(CommitLog.OnDamage onDamage) {
+    return new CommitLog.Options(
+        config.storage().files().segmentBytes(),
+        onDamage,
+        type -> type == RaftEntries.CONFIGURATION,
+        config.clock()::millis,
+        peers);
+  }
+
+  private Files openFiles(CommitLog.Options options) throws IOException {
+    prepared = false;
+    var log = CommitLog.open(disk, config.commitLogDirectory(), options);
     try {
       log.requireBeginning();
       var applied = checkpoints.openNewest(config.directory(), log, listeners);
-      catchUp(log, applied, log.firstIndex() - 1);
-      applied.forgetBefore(
-          log.minPosition()); // The checkpoint may be older than the last deletion.
-      checkpoints.startedFrom(log, applied);
+
       return new Files(log, applied, new MessageReader(log, applied));
     } catch (IOException e) {
       log.close();
       throw e;
     }
+  }
+
+  /**
+   * Repairs all that JRaft reads at its start, and applies what is known to be committed.
+   *
+   * @throws UnrepairedException where a copy is missing; the call may be repeated
+   */
+  public void prepare() throws IOException {
+    synchronized (checkpoints) {
+      prepare(files);
+    }
+  }
+
+  private void prepare(Files opened) throws IOException {
+    try {
+      var stateless = opened.log.minPosition() > 0 && opened.applied.appliedIndex() == 0;
+      if (stateless) {
+        checkpoints.repairBase(opened.log.minPosition(), peers);
+      }
+      for (var gap : opened.log.gaps()) {
+        opened.log.repairs().repair(gap, gap + opened.log.contiguousBytes(gap));
+      }
+      if (stateless || !opened.log.gaps().isEmpty()) {
+        opened.applied.close();
+        opened.log.close();
+        opened = openFiles(logOptions());
+      }
+      catchUp(opened.log, opened.applied, opened.log.firstIndex() - 1);
+      if (!peers.isEmpty()) {
+        opened.log.repairs().repair(opened.applied.appliedEnd() - 1, Long.MAX_VALUE);
+      }
+      checkpoints.startedFrom(opened.log, opened.applied);
+      prepared = true;
+    } finally {
+      files = opened;
+    }
+  }
+
+  /** Returns false while damage keeps JRaft from using the log. */
+  public boolean isPrepared() {
+    return prepared;
+  }
+
+  /** Repairs the state with which the log begins: a new member needs it. */
+  public void repairBase() throws IOException {
+    checkpoints.repairBase(log().minPosition(), peers);
+  }
+
+  /**
+   * Ends the log before a gap, and sets the rest aside. For a member that has given up its vote.
+   */
+  public void abandonFrom(long position) throws IOException {
+    synchronized (checkpoints) {
+      close();
+      if (position <= log().minPosition()) {
+        setAside(disk, config);
+      } else {
+        LogFiles.endAtDamage(
+            disk, config.commitLogDirectory(), log().segmentBase(position), logOptions());
+      }
+      files = openFiles(logOptions(CommitLog.OnDamage.SET_ASIDE));
+    }
+  }
+
+  /** Empties a store that is not open; its log is kept in a directory {@code lost-*}. */
+  public static void setAside(Disk disk, ReplicaConfig config) throws IOException {
+    SnapshotInstall.abandon(disk, config);
+    disk.deleteTree(config.directory().resolve("state"));
+    var aside = config.commitLogDirectory().resolve("lost-" + UUID.randomUUID());
+    LogFiles.setAside(disk, config.commitLogDirectory(), aside);
+    LOG.warn("The old log is kept in {}.", aside);
   }
 
   /**
@@ -100,7 +200,7 @@ public final class ReplicaStore implements Closeable {
     for (var index = Math.max(applied.appliedIndex() + 1, log.minIndex());
         index <= target;
         index++) {
-      var read = log.readRetained(index);
+      var read = log.read(index);
       if (read == null) {
         throw new IOException(
             "The log lacks the committed entry %d (it goes from %d to %d)."
@@ -164,6 +264,9 @@ public final class ReplicaStore implements Closeable {
 
   /** The store cannot go on; says so to whoever asked to be told. */
   public void failed(IOException cause) {
+    if (cause instanceof UnrepairedException && !peers.isEmpty()) {
+      prepared = false;
+    }
     onFailure.accept(cause);
   }
 
@@ -205,7 +308,7 @@ public final class ReplicaStore implements Closeable {
    */
   public boolean checkpoint(Files taken, StateImage image) {
     synchronized (checkpoints) {
-      return files.equals(taken) && checkpoints.save(taken.log, taken.applied, image);
+      return prepared && files.equals(taken) && checkpoints.save(taken.log, taken.applied, image);
     }
   }
 
@@ -221,13 +324,14 @@ public final class ReplicaStore implements Closeable {
       return;
     }
     LOG.info("Installing the snapshot with index {} from {}.", index, copied);
+    SnapshotInstall.cut(disk, copied, logOptions(), index); // May fail while the old log is open.
     synchronized (checkpoints) {
       SnapshotInstall.begin(disk, config, copied, index);
       old.applied.close();
       old.log.close();
       checkpoints.forget();
       SnapshotInstall.finish(disk, config, logOptions());
-      files = openFiles();
+      prepare(openFiles(logOptions()));
     }
   }
 
@@ -251,7 +355,7 @@ public final class ReplicaStore implements Closeable {
       checkpoints.forgetFrom(index, old.log.positionOf(index));
       old.log.truncateSuffix(index - 1);
       old.log.close();
-      files = openFiles();
+      prepare(openFiles(logOptions()));
       return kept;
     }
   }

@@ -95,7 +95,7 @@ public final class SnapshotInstall {
    * short in the copy too, before segments that are still there, and no second attempt could
    * succeed.
    */
-  private static void cut(Disk disk, Path copied, CommitLog.Options options, long index)
+  static void cut(Disk disk, Path copied, CommitLog.Options options, long index)
       throws IOException {
     try (var log = CommitLog.open(disk, copied, options)) {
       if (log.lastIndex() < index) {

@@ -26,7 +26,7 @@ import org.ordeal.store.KeyIndex;
  * @param configuration the group's members as of the index, as JRaft writes them; empty where not
  *     known
  * @param tables written by {@link ReplicatedTables#write}
- * @param keys the runs of the key index; none in the images of older versions
+ * @param keys the runs of the key index
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record StateImage(
@@ -37,6 +37,8 @@ public record StateImage(
     List<QueueImage> queues,
     byte[] tables,
     List<KeyIndex.Extent> keys) {
+  static final StateImage EMPTY = new StateImage(0, 0, 0, "", List.of(), new byte[0], List.of());
+
   private static final int MAGIC = 0x4F524453;
 
   /** One queue: its unit files' directory, and the bounds of what they hold. */
@@ -112,7 +114,7 @@ public record StateImage(
     var tables = new byte[in.readInt()];
     in.readFully(tables);
     var keys = new ArrayList<KeyIndex.Extent>();
-    for (var left = in.available() > 0 ? in.readInt() : 0; left > 0; left--) {
+    for (var left = in.readInt(); left > 0; left--) {
       keys.add(new KeyIndex.Extent(in.readLong(), in.readInt()));
     }
     return new StateImage(index, term, end, configuration, queues, tables, keys);

@@ -315,4 +315,48 @@ class CheckpointsTest {
       assertThat(found.count()).isOne();
     }
   }
+
+  @ParameterizedTest
+  @CsvSource({
+    "consumequeue/T/0@1, 5, false",
+    "consumequeue/T/0@1, 1685, false",
+    "consumequeue/T/0@1, 100, true",
+    "index, 5000, false",
+    "index, 0, true"
+  })
+  void shouldBuildADerivedFileAgainWhenAReaderFindsItDamaged(String name, int at, boolean cut)
+      throws Exception {
+    var disk = new SimulatedDisk();
+    try (var store = open(disk)) {
+      apply(store, 1, 600);
+      assertThat(checkpoint(store)).isTrue();
+      var reader = store.files().reader();
+      var before = reader.fetch("T", 0, 0, 600, 1 << 20, Replica.TagFilter.ALL).messages();
+      var directory = config.directory().resolve(name);
+      var file = directory.resolve(disk.list(directory).getFirst());
+      var intact = disk.readAll(file);
+      if (cut) {
+        disk.cut(file, at);
+      } else {
+        disk.flipBit(file, at, 0);
+      }
+
+      assertThat(reader.fetch("T", 0, 0, 600, 1 << 20, Replica.TagFilter.ALL).messages())
+          .isEqualTo(before);
+      for (var i = 1; i <= 600; i++) {
+        assertThat(reader.byKey("T", "k" + i, 9, 0, Long.MAX_VALUE)).hasSize(1);
+      }
+      assertThat(disk.powerLoss(new Random(1), 0).readAll(file)).isEqualTo(intact);
+    }
+  }
+
+  @Test
+  void shouldNameTheMessagesOfARecord() throws Exception {
+    try (var store = open(new SimulatedDisk())) {
+      apply(store, 1, 9);
+      assertThat(
+              store.applied().messagesBetween(store.log().positionOf(3), store.log().positionOf(5)))
+          .containsExactly("topic T, queue 0, offsets 2 to 3");
+    }
+  }
 }

@@ -45,7 +45,7 @@ class SnapshotInstallTest {
   }
 
   private static CommitLog.Options options() {
-    return new CommitLog.Options(2000, CommitLog.OnDamage.REFUSE, _ -> false, () -> 1L);
+    return new CommitLog.Options(2000, CommitLog.OnDamage.REFUSE, _ -> false, () -> 1L, List.of());
   }
 
   private static LogRecord record(long index, long term) {
@@ -92,7 +92,7 @@ class SnapshotInstallTest {
       return false;
     }
     for (var index = from; index <= last; index++) {
-      var read = log.readRetained(index);
+      var read = log.read(index);
       var expected = record(index, term);
       if (read == null
           || read.record().term() != term
@@ -165,7 +165,7 @@ class SnapshotInstallTest {
 
   private boolean installed(Disk disk) throws IOException {
     try (var log = CommitLog.open(disk, config.commitLogDirectory(), options())) {
-      return Objects.requireNonNull(log.readRetained(log.lastIndex())).record().term() == 2;
+      return Objects.requireNonNull(log.read(log.lastIndex())).record().term() == 2;
     }
   }
 

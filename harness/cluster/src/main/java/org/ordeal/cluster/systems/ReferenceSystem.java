@@ -59,7 +59,7 @@ record ReferenceSystem(String name, String digest, List<Path> classPath, Path ao
   public StoreLayout layout() {
     return new StoreLayout(
         Map.of(
-            FileClass.COMMIT_LOG, "commitlog/**",
+            FileClass.COMMIT_LOG, "commitlog/0*",
             FileClass.QUEUE, "consumequeue/**",
             FileClass.INDEX, "index/**",
             FileClass.CHECKPOINT, "state/**",

@@ -17,7 +17,7 @@ import java.io.IOException;
 import java.io.Serializable;
 
 /**
- * Message about identities between members, on the port that JRaft listens on.
+ * Message about identities or repair between members, on the port that JRaft listens on.
  *
  * <pre>
  *   ASK      "I am member, of this incarnation: as which do you know me?"      anybody, to anybody
@@ -28,15 +28,29 @@ import java.io.Serializable;
  *   ADMIT    "the group, which I lead, is about to add you, incarnation about" the leader, to a fresh member
  *     WAIT   "no: reason"
  *     MEMBER "ready"
+ *   RECORDS  "send me the records of the gap about: from, to, index, term"    to anybody ({@link PeerCopies})
+ *   BASE     "send me the base image at the position about"
+ *     COPY   "about says what I hold; the body is what is intact"
  * </pre>
  *
  * @param group the group's name; a member of another group answers WAIT
  * @param member who speaks
  * @param incarnation the speaker's
  */
-record IdentityMessage(
-    Kind kind, String group, String member, String incarnation, String about, String reason)
+@SuppressWarnings("ArrayRecordComponent") // never compared
+record PeerMessage(
+    Kind kind,
+    String group,
+    String member,
+    String incarnation,
+    String about,
+    String reason,
+    byte[] body)
     implements Serializable {
+  PeerMessage(
+      Kind kind, String group, String member, String incarnation, String about, String reason) {
+    this(kind, group, member, incarnation, about, reason, new byte[0]);
+  }
 
   enum Kind {
     ASK,
@@ -44,12 +58,15 @@ record IdentityMessage(
     TAKE_IN,
     ADMIT,
     WAIT,
-    MEMBER
+    MEMBER,
+    RECORDS,
+    BASE,
+    COPY
   }
 
   /** Has bolt write and read these messages our way, not by Hessian. Idempotent. */
   static synchronized void register() {
-    var name = IdentityMessage.class.getName();
+    var name = PeerMessage.class.getName();
     if (CustomSerializerManager.getCustomSerializer(name) == null) {
       CustomSerializerManager.registerCustomSerializer(name, new Serializer());
     }
@@ -61,19 +78,21 @@ record IdentityMessage(
       for (var text : new String[] {kind.name(), group, member, incarnation, about, reason}) {
         out.writeUTF(text);
       }
+      out.write(body);
     }
     return bytes.toByteArray();
   }
 
-  private static IdentityMessage decode(byte[] content) throws IOException {
+  private static PeerMessage decode(byte[] content) throws IOException {
     try (var in = new DataInputStream(new ByteArrayInputStream(content))) {
-      return new IdentityMessage(
+      return new PeerMessage(
           Kind.valueOf(in.readUTF()),
           in.readUTF(),
           in.readUTF(),
           in.readUTF(),
           in.readUTF(),
-          in.readUTF());
+          in.readUTF(),
+          in.readAllBytes());
     } catch (IllegalArgumentException e) {
       throw new IOException("No message is of this kind: " + e.getMessage(), e);
     }
@@ -98,7 +117,7 @@ record IdentityMessage(
 
     private static byte[] content(Object message) throws SerializationException {
       try {
-        return ((IdentityMessage) message).encode();
+        return ((PeerMessage) message).encode();
       } catch (IOException e) {
         throw new SerializationException("The message cannot be written: " + e.getMessage(), e);
       }
@@ -118,7 +137,7 @@ record IdentityMessage(
       return true;
     }
 
-    private static IdentityMessage message(byte[] content) throws DeserializationException {
+    private static PeerMessage message(byte[] content) throws DeserializationException {
       try {
         return decode(content);
       } catch (IOException e) {
