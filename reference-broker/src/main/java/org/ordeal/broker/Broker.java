@@ -28,7 +28,6 @@ import org.ordeal.remoting.EventLoops;
 import org.ordeal.remoting.Exchange;
 import org.ordeal.remoting.Limits;
 import org.ordeal.remoting.RemotingClient;
-import org.ordeal.remoting.RemotingCounters;
 import org.ordeal.remoting.RemotingServer;
 import org.ordeal.remoting.RequestHandler;
 import org.ordeal.remoting.protocol.BadRequestException;
@@ -190,10 +189,6 @@ public final class Broker implements AutoCloseable {
 
   public InetSocketAddress address() {
     return server.address();
-  }
-
-  RemotingCounters remoting() {
-    return server.counters();
   }
 
   BrokerContext node() {

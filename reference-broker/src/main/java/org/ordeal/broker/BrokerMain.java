@@ -7,7 +7,6 @@ import org.ordeal.broker.node.BrokerSettings;
 import org.ordeal.replication.Replicas;
 import org.ordeal.settings.Arguments;
 import org.ordeal.settings.Arguments.Amendment;
-import org.ordeal.settings.MetricsPage;
 import org.ordeal.settings.PropertyFile;
 import org.ordeal.settings.ServerLauncher;
 import org.ordeal.settings.SettingsException;
@@ -54,9 +53,7 @@ public final class BrokerMain extends ServerLauncher<BrokerSettings> {
   protected String start(BrokerSettings settings) throws IOException, SettingsException {
     settings.unserved().forEach(LoggerFactory.getLogger(BrokerMain.class)::warn);
     var broker = Broker.start(settings, Replicas::open, ServerClock.SYSTEM);
-    var metrics =
-        MetricsPage.start(settings.metricsPort(), page -> BrokerMetrics.write(broker, page));
-    metrics.closeAtShutdown(broker::close);
+    closeAtShutdown(broker::close);
     return "The broker[%s, %s] boot success. serializeType=JSON and name server is %s"
         .formatted(
             settings.brokerName(), settings.address(), String.join(";", settings.nameServers()));

@@ -11,7 +11,6 @@ import org.ordeal.remoting.EventLoops;
 import org.ordeal.remoting.Exchange;
 import org.ordeal.remoting.Limits;
 import org.ordeal.remoting.Peer;
-import org.ordeal.remoting.RemotingCounters;
 import org.ordeal.remoting.RemotingServer;
 import org.ordeal.remoting.protocol.BadRequestException;
 import org.ordeal.remoting.protocol.Bodies;
@@ -81,18 +80,9 @@ public final class NameServer implements AutoCloseable {
     return server.address();
   }
 
-  public RemotingCounters counters() {
-    return server.counters();
-  }
-
   /** The number of broker addresses known. */
   public int brokerCount() {
     return routes.brokers().stream().mapToInt(each -> each.addresses().size()).sum();
-  }
-
-  /** The number of topics known. */
-  public int topicCount() {
-    return routes.topics(_ -> true).size();
   }
 
   private void disconnected(Peer peer) {

@@ -5,7 +5,6 @@ import java.util.Set;
 import org.ordeal.settings.Arguments;
 import org.ordeal.settings.Arguments.Amendment;
 import org.ordeal.settings.BrokerLog;
-import org.ordeal.settings.MetricsPage;
 import org.ordeal.settings.PropertyFile;
 import org.ordeal.settings.ServerLauncher;
 import org.ordeal.settings.SettingsException;
@@ -42,16 +41,7 @@ public final class NameServerMain extends ServerLauncher<NameServerSettings> {
     BrokerLog.describe("nameserver:" + settings.listen().getPort(), "-", "nameserver");
     settings.unserved().forEach(LoggerFactory.getLogger(NameServerMain.class)::warn);
     var server = NameServer.start(settings, ServerClock.SYSTEM);
-    var metrics =
-        MetricsPage.start(
-            settings.metricsPort(),
-            page -> {
-              page.gauge(
-                  "ordeal_nameserver_brokers", "Broker addresses known.", server.brokerCount());
-              page.gauge("ordeal_nameserver_topics", "Topics known.", server.topicCount());
-              page.remoting(server.counters());
-            });
-    metrics.closeAtShutdown(server::close);
+    closeAtShutdown(server::close);
     return "The Name Server boot success. serializeType=JSON, address %s:%s"
         .formatted(server.address().getAddress().getHostAddress(), server.address().getPort());
   }

@@ -20,7 +20,6 @@ import org.ordeal.settings.SettingsException;
  * @param orderMessages whether routes carry the order configuration of the key-value table
  * @param keyValueFile where the key-value table is kept
  * @param allTopicList whether the list of all topics is given out
- * @param metricsPort loopback port of the metrics page; 0 for none
  * @param unserved one message for each key that has no effect
  * @param effective the effective values, by key
  */
@@ -32,7 +31,6 @@ public record NameServerSettings(
     boolean orderMessages,
     Path keyValueFile,
     boolean allTopicList,
-    int metricsPort,
     List<String> unserved,
     Map<String, String> effective)
     implements ServerLauncher.ServerSettings {
@@ -48,7 +46,7 @@ public record NameServerSettings(
     boolean allTopics = file.flag("enableAllTopicList", true);
     var home = System.getProperty("user.home", ".");
     var keyValue = file.text("kvConfigPath", Path.of(home, "namesrv", "kvConfig.json").toString());
-    int metrics = file.number("ordealMetricsPort", 0, 0, 65535);
+
     if (file.flag("enableControllerInNamesrv", false)) {
       file.error(
           "enableControllerInNamesrv",
@@ -64,7 +62,6 @@ public record NameServerSettings(
         order,
         Path.of(keyValue),
         allTopics,
-        metrics,
         unserved,
         file.effective());
   }

@@ -29,7 +29,7 @@ final class Dispatcher extends SimpleChannelInboundHandler<Command> {
       peer.answered(command);
       return;
     }
-    counters.request();
+
     new Exchange(command, peer).serve(handler);
   }
 

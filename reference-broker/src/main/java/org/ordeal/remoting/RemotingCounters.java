@@ -3,34 +3,21 @@ package org.ordeal.remoting;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 
-/** Counters of one endpoint, for metrics. Thread-safe. */
+/** Counters of one endpoint. Thread-safe. */
 public final class RemotingCounters {
   private static final long LOG_INTERVAL_NANOS = 1_000_000_000L;
 
-  private final LongAdder requests = new LongAdder();
   private final LongAdder corruptFrames = new LongAdder();
-  private final LongAdder refusedConnections = new LongAdder();
+
   private final AtomicLong connections = new AtomicLong();
   private final AtomicLong lastLogged = new AtomicLong(System.nanoTime() - LOG_INTERVAL_NANOS);
-
-  public long requests() {
-    return requests.sum();
-  }
 
   public long corruptFrames() {
     return corruptFrames.sum();
   }
 
-  public long refusedConnections() {
-    return refusedConnections.sum();
-  }
-
   public long connections() {
     return connections.get();
-  }
-
-  void request() {
-    requests.increment();
   }
 
   /** Counts a corrupt frame; true at most once a second, when it may be logged. */
@@ -45,7 +32,7 @@ public final class RemotingCounters {
   boolean opened(int limit) {
     if (connections.incrementAndGet() > limit) {
       connections.decrementAndGet();
-      refusedConnections.increment();
+
       return false;
     }
     return true;

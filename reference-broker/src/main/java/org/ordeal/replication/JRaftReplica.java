@@ -486,8 +486,6 @@ final class JRaftReplica implements Replica {
         log.maxPosition(),
         log.stablePosition(),
         log.meter().forces(),
-        log.meter().forceNanos(),
-        log.meter().bytes(),
         log.segmentPaths().size(),
         housekeeping.diskUsed(),
         refusal == null || refusal.cause() == Cause.NOT_LEADER ? null : refusal.reason(),

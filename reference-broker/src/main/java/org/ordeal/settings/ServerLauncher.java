@@ -42,6 +42,10 @@ public abstract class ServerLauncher<S extends ServerLauncher.ServerSettings> {
   /** Starts a server that closes at the end of the process, and returns its boot message. */
   protected abstract String start(S settings) throws IOException, SettingsException;
 
+  protected static void closeAtShutdown(Runnable close) {
+    Runtime.getRuntime().addShutdownHook(new Thread(close, "shutdown"));
+  }
+
   /** Returns the name of RocketMQ's script for this server. */
   public String command() {
     return command;

@@ -280,7 +280,6 @@ public final class CommitLog implements Closeable {
           new LogRecord.Header(
               record.size(), record.type(), record.index(), record.term(), position, 0),
           options.landmark.test(record.type()));
-      meter.appended(record.size());
     }
     lastIndex = segment.lastIndex();
     if (buffer.capacity() > BUFFER_BYTES) {
@@ -349,7 +348,7 @@ public final class CommitLog implements Closeable {
   }
 
   private void force(Segment segment) throws IOException {
-    var started = System.nanoTime();
+
     try {
       segment.file.force();
     } catch (IOException e) {
@@ -358,7 +357,7 @@ public final class CommitLog implements Closeable {
       }
       throw fail(e);
     }
-    meter.forced(System.nanoTime() - started);
+    meter.forced();
   }
 
   /**

@@ -4,18 +4,13 @@ import java.util.concurrent.atomic.LongAdder;
 
 /** Counters of the commit log since it was opened, and its waits for the disk. Thread-safe. */
 public final class LogMeter {
-  private final LongAdder bytes = new LongAdder();
+
   private final LongAdder forces = new LongAdder();
-  private final LongAdder forceNanos = new LongAdder();
+
   private volatile long ioSince;
 
-  void appended(int size) {
-    bytes.add(size);
-  }
-
-  void forced(long nanos) {
+  void forced() {
     forces.increment();
-    forceNanos.add(nanos);
   }
 
   void ioStarted() {
@@ -32,15 +27,7 @@ public final class LogMeter {
     return since == 0 ? 0 : System.nanoTime() - since;
   }
 
-  public long bytes() {
-    return bytes.sum();
-  }
-
   public long forces() {
     return forces.sum();
-  }
-
-  public long forceNanos() {
-    return forceNanos.sum();
   }
 }

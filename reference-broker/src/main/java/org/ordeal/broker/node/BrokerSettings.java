@@ -58,7 +58,6 @@ public record BrokerSettings(
     List<Duration> delayLevels,
     Timers timers,
     TransactionChecks transactions,
-    int metricsPort,
     List<String> unserved,
     InetSocketAddress listen,
     Map<String, String> effective)
@@ -170,7 +169,6 @@ public record BrokerSettings(
             Duration.ofMillis(file.large("transactionTimeOut", 6000, 1, 86_400_000)),
             Duration.ofMillis(file.large("transactionCheckInterval", 30_000, 10, 86_400_000)),
             file.number("transactionCheckMax", 15, 1, 1000)),
-        file.number("ordealMetricsPort", 0, 0, 65535),
         file.finish(), // After the last key was read.
         Bind.address(bindAddress, host, port),
         file.effective());

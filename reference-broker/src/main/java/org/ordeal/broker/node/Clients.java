@@ -192,12 +192,4 @@ public final class Clients {
   public synchronized List<String> groupsOf(String topic) {
     return groupNames(group -> group.subscriptions.containsKey(topic));
   }
-
-  public synchronized int consumerCount() {
-    return consumers.values().stream().mapToInt(each -> each.clients.size()).sum();
-  }
-
-  public synchronized int producerCount() {
-    return producers.values().stream().mapToInt(Map::size).sum();
-  }
 }

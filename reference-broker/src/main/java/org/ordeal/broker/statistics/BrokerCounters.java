@@ -12,7 +12,7 @@ public final class BrokerCounters {
   public final TrafficMeter putMessages;
   public final TrafficMeter gotMessages;
   public final LongAdder putBytes = new LongAdder();
-  public final LongAdder gotBytes = new LongAdder();
+
   public final LongAdder putRefused = new LongAdder();
   public final LongAdder putUnknown = new LongAdder();
   public final PutLatencies putLatencies = new PutLatencies();
@@ -32,7 +32,7 @@ public final class BrokerCounters {
   /** Counts messages that a group was given. */
   public void given(String topic, String group, int messages, int bytes) {
     gotMessages.add(messages);
-    gotBytes.add(bytes);
+
     traffic.given(topic, group, messages, bytes);
   }
 

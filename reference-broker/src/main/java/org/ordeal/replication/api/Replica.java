@@ -202,7 +202,7 @@ public interface Replica extends AutoCloseable {
   /** The members as of the newest configuration entry in this member's log. */
   List<Member> members();
 
-  /** Numbers for operators and metrics. */
+  /** Numbers for operators. */
   ReplicaStatus status();
 
   /**

@@ -62,7 +62,7 @@ class GivenPropertiesTest {
   @Test
   void shouldNameTheNearestOfAnUnknownPropertyAndRefuseNone() {
     Map<String, String> given =
-        Map.of("inSyncReplica", "2", "zzzForkFlag", "on", "ordealMetricsPort", "1");
+        Map.of("inSyncReplica", "2", "zzzForkFlag", "on", "ordealElectionTimeoutMillis", "1");
     check(given, workload("durability"));
     assertThat(GivenProperties.unknown(given))
         .satisfiesExactly(
