@@ -4,21 +4,23 @@
 # for single and dledger and both flush modes. Both clusters run at once and are measured by turns, so that
 # whatever else the machine does hits both; only the ratios mean something. About 15 minutes.
 #
-#   benchmarks/broker-speed.sh [--seconds N] [--messages N] [--topologies single,dledger]
+#   benchmarks/broker-speed.sh [--seconds N] [--messages N] [--large N] [--topologies single,dledger]
 #                              [--flush async,sync] [--beside rocketmq:5.5.0] [--observer-effect N]
 #
 #   --seconds    a cell, for each system; 6
 #   --messages   to pull; 1000000, 0 leaves the pull out
+#   --large      measures again after adding N messages in 8,000 queues; try 3000000
 #   --observer-effect   compares Apache RocketMQ with and without Ordeal instead, one after the other. Each
 #                warms up for at most N seconds, and then takes 100 sends a second for --seconds.
 set -euo pipefail
 root="$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd -P)"
-seconds=6 messages=1000000 topologies=single,dledger flush=async,sync beside=rocketmq:5.5.0 warm_up=
+seconds=6 large=0 messages=1000000 topologies=single,dledger flush=async,sync beside=rocketmq:5.5.0 warm_up=
 while [ $# -gt 0 ]; do
   [ $# -ge 2 ] || { echo "broker-speed.sh: $1 needs a value." >&2; exit 64; }
   case "$1" in
     --seconds) seconds="$2" ;;
     --messages) messages="$2" ;;
+    --large) large="$2" ;;
     --topologies) topologies="$2" ;;
     --flush) flush="$2" ;;
     --beside) beside="$2" ;;
@@ -39,7 +41,7 @@ for name in localhost "$(hostname)" n0 n1 n2 ns0 ns1 ns2; do
 done >"$work/hosts"
 lib=("$root"/harness/cli/target/lib/*.jar "$root"/harness/cli/target/test-classes)
 java=("$jdk/bin/java" --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Xmx512m
-  -Dordeal.home="$root" -Drocketmq.client.logUseSlf4j=true -Dslf4j.internal.verbosity=ERROR
+  -Dordeal.home="$root" -Dordeal.large="$large" -Drocketmq.client.logUseSlf4j=true -Dslf4j.internal.verbosity=ERROR
   -cp "$(IFS=:; printf '%s' "${lib[*]}")")
 "${java[@]}" org.ordeal.cli.bench.BrokerSpeed "$beside"
 main=(org.ordeal.cli.bench.BrokerSpeed reference "$beside" "$seconds" "$messages")

@@ -15,9 +15,11 @@ final class Dispatcher extends SimpleChannelInboundHandler<Command> {
 
   private final RequestHandler handler;
   private final Peer peer;
+  private final MemoryBudget requests;
   private final RemotingCounters counters;
 
-  Dispatcher(RequestHandler handler, Peer peer, RemotingCounters counters) {
+  Dispatcher(RequestHandler handler, Peer peer, MemoryBudget requests, RemotingCounters counters) {
+    this.requests = requests;
     this.handler = handler;
     this.peer = peer;
     this.counters = counters;
@@ -30,7 +32,7 @@ final class Dispatcher extends SimpleChannelInboundHandler<Command> {
       return;
     }
 
-    new Exchange(command, peer).serve(handler);
+    new Exchange(command, peer, requests).admit(handler);
   }
 
   @Override

@@ -27,17 +27,20 @@ final class FrameDecoder extends ByteToMessageDecoder {
 
   private final Limits limits;
   private final Semaphore budget;
+  private final MemoryBudget buffers;
   private final Backpressure backpressure;
 
   /** Length of the frame that is being received; -1 between frames. */
   private int frameLength = -1;
 
   private int reserved;
+  private int buffered;
   private boolean waiting;
   private boolean broken;
   private @Nullable ScheduledFuture<?> deadline;
 
-  FrameDecoder(Limits limits, Semaphore budget, Backpressure backpressure) {
+  FrameDecoder(Limits limits, Semaphore budget, MemoryBudget buffers, Backpressure backpressure) {
+    this.buffers = buffers;
     this.limits = limits;
     this.budget = budget;
     this.backpressure = backpressure;
@@ -60,6 +63,19 @@ final class FrameDecoder extends ByteToMessageDecoder {
       broken = true;
       throw e;
     }
+  }
+
+  /** Counts what stays in memory. Asks for no more bytes, as the superclass would while paused. */
+  @Override
+  public void channelReadComplete(ChannelHandlerContext ctx) {
+    discardSomeReadBytes();
+    var held = reserved > 0 ? 0 : internalBuffer().capacity();
+    if (buffers.take((long) held - buffered)) {
+      buffered = held;
+    } else {
+      ctx.fireExceptionCaught(new CorruptFrameException("Too many frames are incomplete."));
+    }
+    ctx.fireChannelReadComplete();
   }
 
   private void decodeFrame(ChannelHandlerContext ctx, ByteBuf in, List<Object> out)
@@ -167,6 +183,7 @@ final class FrameDecoder extends ByteToMessageDecoder {
 
   @Override
   protected void handlerRemoved0(ChannelHandlerContext ctx) {
+    buffers.release(buffered);
     finish();
   }
 

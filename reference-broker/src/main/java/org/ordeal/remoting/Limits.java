@@ -1,6 +1,10 @@
 package org.ordeal.remoting;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.regex.Pattern;
 
 /**
  * Limits of a remoting endpoint.
@@ -25,12 +29,14 @@ public record Limits(
     Duration stallTime,
     int maxWaitingBytes) {
 
+  private static final int STORE_FILES = 1280;
+
   /** Limits of a broker or NameServer on a small heap. */
   public static final Limits DEFAULT =
       new Limits(
           16 << 20,
           1 << 20,
-          20_000,
+          connectionLimit(),
           48 << 20,
           Duration.ofSeconds(30),
           Duration.ofSeconds(120),
@@ -44,6 +50,20 @@ public record Limits(
     if (partialFrameBytes < maxFrameBytes) {
       throw new IllegalArgumentException(
           "partialFrameBytes must admit one frame of the largest size, or it could never arrive.");
+    }
+  }
+
+  /** Leaves the store its file descriptors, and allows one connection for each 16 KiB of heap. */
+  private static int connectionLimit() {
+    var byHeap = Runtime.getRuntime().maxMemory() >> 14;
+    try {
+      var limit =
+          Pattern.compile("open files +(\\d+)")
+              .matcher(Files.readString(Path.of("/proc/self/limits")));
+      var files = limit.find() ? Long.parseLong(limit.group(1)) : Long.MAX_VALUE;
+      return (int) Math.min(byHeap, Math.max(files / 4, files - STORE_FILES));
+    } catch (IOException notLinux) {
+      return (int) byHeap;
     }
   }
 

@@ -1,7 +1,9 @@
 package org.ordeal.remoting;
 
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Map;
@@ -14,11 +16,16 @@ import org.ordeal.remoting.protocol.Command;
 
 /** The other end of one connection: it can be asked, told, and closed. Thread-safe. */
 public final class Peer {
+  /** Estimated bytes of an unsent frame besides its texts and body. */
+  private static final int FRAME_BYTES = 512;
+
   private final Channel channel;
+  private final MemoryBudget buffers;
   private final AtomicInteger nextOpaque = new AtomicInteger();
   private final Map<Integer, CompletableFuture<Command>> pending = new ConcurrentHashMap<>();
 
-  Peer(Channel channel) {
+  Peer(Channel channel, MemoryBudget buffers) {
+    this.buffers = buffers;
     this.channel = channel;
   }
 
@@ -40,9 +47,9 @@ public final class Peer {
     return channel.isActive();
   }
 
-  /** False while so much waits for this peer that more should not be added. */
+  /** False while so much waits for this peer, or for all, that more should not be added. */
   public boolean isReading() {
-    return channel.isWritable();
+    return channel.isWritable() && buffers.isHalfFree();
   }
 
   /**
@@ -55,12 +62,12 @@ public final class Peer {
     var future = new CompletableFuture<Command>();
     pending.put(opaque, future);
     var _ = future.whenComplete((_, _) -> pending.remove(opaque));
-    var write = channel.writeAndFlush(request.withOpaque(opaque, request.format()));
+    var write = write(request.withOpaque(opaque, request.format()));
     write.addListener(
         done -> {
           if (!done.isSuccess()) {
             future.completeExceptionally(
-                new java.io.IOException("The request could not be sent.", done.cause()));
+                new IOException("The request could not be sent.", done.cause()));
           }
         });
     var timer =
@@ -85,10 +92,23 @@ public final class Peer {
   }
 
   void send(Command command) {
-    channel
-        .writeAndFlush(command)
+    write(command)
         .addListener(
             ChannelFutureListener.FIRE_EXCEPTION_ON_FAILURE); // logged once, by the last handler
+  }
+
+  /** Writes a frame, or ends the connection where too much waits to be sent. */
+  private ChannelFuture write(Command command) {
+    long bytes =
+        FRAME_BYTES
+            + String.valueOf(command.remark()).length()
+            + command.fields().values().stream().mapToLong(String::length).sum()
+            + (command.body() == null ? 0 : command.body().length);
+    if (!buffers.take(bytes)) {
+      close();
+      return channel.newFailedFuture(new IOException("Too much waits to be sent."));
+    }
+    return channel.writeAndFlush(command).addListener(_ -> buffers.release(bytes));
   }
 
   public void close() {
@@ -110,7 +130,7 @@ public final class Peer {
   void failPending() {
     for (var future : pending.values()) {
       future.completeExceptionally(
-          new java.io.IOException("The connection to " + addressText() + " has ended."));
+          new IOException("The connection to " + addressText() + " has ended."));
     }
   }
 

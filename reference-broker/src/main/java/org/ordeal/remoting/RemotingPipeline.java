@@ -9,16 +9,29 @@ import java.util.concurrent.TimeUnit;
  * Handlers of the connections of one server or client, and the state that they share.
  *
  * @param budget one permit for each byte that half-received large frames may take together
+ * @param requests for requests that have no answer yet
+ * @param buffers for unsent frames, and for received bytes outside {@code budget}
  */
 record RemotingPipeline(
-    Limits limits, RequestHandler handler, Semaphore budget, RemotingCounters counters) {
+    Limits limits,
+    RequestHandler handler,
+    Semaphore budget,
+    MemoryBudget requests,
+    MemoryBudget buffers,
+    RemotingCounters counters) {
   RemotingPipeline(Limits limits, RequestHandler handler) {
-    this(limits, handler, new Semaphore(limits.partialFrameBytes()), new RemotingCounters());
+    this(
+        limits,
+        handler,
+        new Semaphore(limits.partialFrameBytes()),
+        new MemoryBudget(),
+        new MemoryBudget(),
+        new RemotingCounters());
   }
 
   /** Adds the handlers to a new connection, and returns its peer. */
   Peer install(Channel channel) {
-    var peer = new Peer(channel);
+    var peer = new Peer(channel, buffers);
     var backpressure = new Backpressure(limits);
     channel
         .pipeline()
@@ -26,8 +39,8 @@ record RemotingPipeline(
             new IdleStateHandler(0, 0, limits.idleTime().toMillis(), TimeUnit.MILLISECONDS),
             backpressure,
             new FrameEncoder(),
-            new FrameDecoder(limits, budget, backpressure),
-            new Dispatcher(handler, peer, counters));
+            new FrameDecoder(limits, budget, buffers, backpressure),
+            new Dispatcher(handler, peer, requests, counters));
     return peer;
   }
 }

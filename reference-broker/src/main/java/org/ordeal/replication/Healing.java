@@ -137,7 +137,7 @@ final class Healing implements AutoCloseable {
     } catch (UnrepairedException e) {
       if (e.isGone() && reported.add(e.gap().from())) {
         LOG.error(
-            "{} No member has one. Messages in these records are gone: {}",
+            "{} No member has one. These messages are gone, unless their own checksum still matches: {}",
             e.getMessage(),
             store.applied().messagesBetween(e.gap().from(), e.gap().to()));
       }

@@ -95,7 +95,8 @@ final class JRaftReplica implements Replica {
           new ReplicaMachine(store, roles, housekeeping.executor(), this::leadershipResumed);
       this.logStorage =
           new RaftLogStorage(store, config.storage().flush() == ReplicaConfig.Flush.SYNC);
-      this.appends = new PendingAppends(config, roles, logStorage, housekeeping, this::leadersNode);
+      this.appends =
+          new PendingAppends(config, store, roles, logStorage, housekeeping, this::leadersNode);
       this.rollback = new LogRollback(config.self(), store, roles, housekeeping.executor());
       this.membership =
           new Membership(
@@ -362,6 +363,11 @@ final class JRaftReplica implements Replica {
   public long storeTimeAt(String topic, int queueId, long offset) {
     var queue = queue(topic, queueId);
     return queue == null ? -1 : reading(reader -> reader.storeTimeAt(queue, offset));
+  }
+
+  @Override
+  public long earliestStoreTime() {
+    return reading(_ -> store.applied().earliestStoreTime());
   }
 
   @Override

@@ -20,6 +20,7 @@ import org.ordeal.replication.api.Replica;
 import org.ordeal.replication.api.ReplicaConfig;
 import org.ordeal.replication.state.Housekeeping;
 import org.ordeal.replication.state.MessageCodec;
+import org.ordeal.replication.state.ReplicaStore;
 import org.ordeal.replication.state.TableChange;
 
 /**
@@ -38,7 +39,16 @@ final class PendingAppends {
    */
   private static final int SMALL_BYTES = 1 << 10;
 
+  private static final long MAX_TABLE_BYTES = Runtime.getRuntime().maxMemory() / 8;
+
+  private static final String HEAP_FULL =
+      "The heap has no room for more topics, queues, groups or offsets: delete some, or raise -Xmx.";
+
+  /** Queues with messages; one takes about 1 KiB. */
+  private static final long MAX_QUEUES = MAX_TABLE_BYTES >> 10;
+
   private final ReplicaConfig config;
+  private final ReplicaStore store;
   private final RoleBoard roles;
   private final RaftLogStorage logStorage;
   private final Housekeeping housekeeping;
@@ -53,11 +63,13 @@ final class PendingAppends {
    */
   PendingAppends(
       ReplicaConfig config,
+      ReplicaStore store,
       RoleBoard roles,
       RaftLogStorage logStorage,
       Housekeeping housekeeping,
       Supplier<Node> leadersNode) {
     this.config = config;
+    this.store = store;
     this.roles = roles;
     this.logStorage = logStorage;
     this.housekeeping = housekeeping;
@@ -69,6 +81,11 @@ final class PendingAppends {
     var refusal = refusal();
     if (refusal != null) {
       return CompletableFuture.completedFuture(refusal);
+    }
+    var applied = store.applied();
+    if (applied.queueCount() >= MAX_QUEUES
+        && messages.stream().anyMatch(one -> applied.queue(one.topic(), one.queueId()) == null)) {
+      return CompletableFuture.completedFuture(new AppendOutcome.NotStored(Cause.BUSY, HEAP_FULL));
     }
     var now = config.clock().millis();
     ByteBuffer entry;
@@ -113,7 +130,10 @@ final class PendingAppends {
   }
 
   private CompletableFuture<AppendOutcome> submit(ByteBuffer entry, long nowMillis) {
-    int bytes = entry.remaining();
+    return submit(entry, nowMillis, entry.remaining());
+  }
+
+  private CompletableFuture<AppendOutcome> submit(ByteBuffer entry, long nowMillis, int bytes) {
     int entries = inFlight.getAndIncrement();
     long before = inFlightBytes.getAndAdd(bytes);
     if (entries >= MAX_IN_FLIGHT || (before >= MAX_IN_FLIGHT_BYTES && bytes > SMALL_BYTES)) {
@@ -172,7 +192,13 @@ final class PendingAppends {
           new CommandOutcome.Refused(refusal.cause(), refusal.reason()));
     }
     var now = config.clock().millis();
-    return submit(command.apply(now).encode(), now)
+    var change = command.apply(now);
+    var growth = store.applied().tables().growth(change);
+    if (growth > 0 && store.applied().tables().bytes() + growth > MAX_TABLE_BYTES) {
+      return CompletableFuture.completedFuture(new CommandOutcome.Refused(Cause.BUSY, HEAP_FULL));
+    }
+    var entry = change.encode();
+    return submit(entry, now, Math.clamp(growth, entry.remaining(), Integer.MAX_VALUE))
         .thenApply(
             outcome ->
                 switch (outcome) {

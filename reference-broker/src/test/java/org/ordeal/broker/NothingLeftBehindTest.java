@@ -6,6 +6,7 @@ import static org.ordeal.timing.Polling.await;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -13,7 +14,9 @@ import org.apache.rocketmq.common.message.Message;
 import org.apache.rocketmq.common.message.MessageDecoder;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.ordeal.broker.message.MessageProperties;
 import org.ordeal.broker.message.StoredMessage;
+import org.ordeal.broker.node.Topics;
 import org.ordeal.nameserver.NameServer;
 import org.ordeal.nameserver.NameServerSettings;
 import org.ordeal.remoting.protocol.RequestCode;
@@ -124,6 +127,21 @@ class NothingLeftBehindTest {
               Objects.requireNonNull(requests.pull(broker, "g", "t", 0).body()));
       assertThat(answer.fields())
           .containsEntry("msgId", stored.get(0).messageId() + "," + stored.get(1).messageId());
+    }
+  }
+
+  @Test
+  void shouldDeliverAllThatIsDueInOneRound() throws Exception {
+    try (var cluster = TestCluster.withManualClock(directory, 1, 1, "messageDelayLevel=1s\n")) {
+      var node = cluster.node(0);
+      var delayed =
+          node.ownMessage(
+              Topics.SCHEDULE,
+              new byte[1],
+              Map.of(MessageProperties.REAL_TOPIC, "t", MessageProperties.REAL_QUEUE_ID, "0"));
+      var _ = node.append(Collections.nCopies(3000, delayed)).get();
+      cluster.clock().advance(Duration.ofSeconds(1));
+      assertThat(node.replica().maxOffset("t", 0)).isEqualTo(3000);
     }
   }
 }

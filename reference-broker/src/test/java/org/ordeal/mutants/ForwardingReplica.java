@@ -199,4 +199,9 @@ class ForwardingReplica implements Replica {
   public void close() {
     real.close();
   }
+
+  @Override
+  public long earliestStoreTime() {
+    return real.earliestStoreTime();
+  }
 }

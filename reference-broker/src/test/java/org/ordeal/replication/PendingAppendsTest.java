@@ -23,6 +23,7 @@ class PendingAppendsTest {
       var appends =
           new PendingAppends(
               config,
+              store,
               roles,
               new RaftLogStorage(store, true),
               housekeeping,

@@ -77,7 +77,7 @@ record BrokerInfoHandler(BrokerContext node) {
     info.put("consumeQueueDiskRatio", ratio);
     var disk = node.settings().root().toFile();
     info.put("commitLogDirCapacity", capacity(disk));
-    info.put("earliestMessageTimeStamp", Long.toString(earliest()));
+    info.put("earliestMessageTimeStamp", Long.toString(node.replica().earliestStoreTime()));
     info.put("ordealNode", node.settings().self());
     info.put("ordealRole", role.role().name());
     info.put("ordealTerm", Long.toString(role.term()));
@@ -132,21 +132,6 @@ record BrokerInfoHandler(BrokerContext node) {
         "Total : %.1f GiB, Free : %.1f GiB.",
         disk.getTotalSpace() / 0x1p30,
         disk.getFreeSpace() / 0x1p30);
-  }
-
-  private long earliest() {
-    long earliest = Long.MAX_VALUE;
-    for (var topic : node.replica().topics().values()) {
-      for (int i = 0; i < topic.readQueueNums(); i++) {
-        long time =
-            node.replica()
-                .storeTimeAt(topic.topicName(), i, node.replica().minOffset(topic.topicName(), i));
-        if (time >= 0) {
-          earliest = Math.min(earliest, time);
-        }
-      }
-    }
-    return earliest == Long.MAX_VALUE ? -1 : earliest;
   }
 
   /** The effective settings, as a property file. */

@@ -24,6 +24,7 @@ import org.ordeal.remoting.protocol.RequestCode;
 import org.ordeal.remoting.protocol.ResponseCode;
 import org.ordeal.replication.api.CommandOutcome;
 import org.ordeal.replication.api.ConsumerOffset;
+import org.ordeal.replication.api.TopicConfig;
 
 /** Moves a group's offsets at an operator's wish: 222 by time, 314 from another group. */
 record ResetHandler(BrokerContext node) {
@@ -48,6 +49,7 @@ record ResetHandler(BrokerContext node) {
     node.readAfterCommits(
         exchange,
         () -> {
+          exchange.reserve((long) topic.writeQueueNums() * TopicConfig.QUEUE_BYTES);
           var offsets = new ArrayList<ConsumerOffset>();
           for (int i = 0; i < topic.writeQueueNums(); i++) {
             if (onlyQueue >= 0 && i != onlyQueue) {

@@ -18,6 +18,7 @@ import org.ordeal.remoting.protocol.Fields;
 import org.ordeal.remoting.protocol.ResponseCode;
 import org.ordeal.replication.api.ConsumerOffset;
 import org.ordeal.replication.api.HeldBack;
+import org.ordeal.replication.api.TopicConfig;
 
 /** Serves the numbers that operators look at: 202, 208, 300, 303, 315, 317, 343. */
 record StatsHandler(BrokerContext node) {
@@ -79,7 +80,7 @@ record StatsHandler(BrokerContext node) {
     return Command.success(groupStats(group, topic == null || topic.isBlank() ? null : topic));
   }
 
-  private ObjectNode groupStats(String group, @Nullable String only) {
+  private ObjectNode groupStats(String group, @Nullable String only) throws BadRequestException {
     var topics = only == null ? topicsOf(group) : Set.of(only);
     var table = new LinkedHashMap<ObjectNode, ObjectNode>();
     var perSecond = 0.0;
@@ -88,6 +89,7 @@ record StatsHandler(BrokerContext node) {
       if (topic == null) {
         continue;
       }
+      requireRows(table.size() + topic.readQueueNums());
       perSecond +=
           node.counters()
               .traffic()
@@ -109,6 +111,13 @@ record StatsHandler(BrokerContext node) {
     body.put("consumeTps", perSecond);
     Bodies.putObjectKeyed(body, "offsetTable", table);
     return body;
+  }
+
+  private static void requireRows(int rows) throws BadRequestException {
+    if (rows > 2 * TopicConfig.MAX_QUEUES) {
+      throw new BadRequestException(
+          "The answer would have too many queues: name a group and a topic.");
+    }
   }
 
   private Set<String> topicsOf(String group) {
@@ -166,6 +175,7 @@ record StatsHandler(BrokerContext node) {
     body.put("brokerAddr", node.settings().address());
     var list = body.putArray("consumeStatsList");
     long total = 0;
+    int rows = 0;
     var groups = new TreeSet<String>(node.replica().subscriptionGroups().keySet());
     offsets().forEach(each -> groups.add(each.group()));
     for (var group : groups) {
@@ -173,6 +183,8 @@ record StatsHandler(BrokerContext node) {
       for (var name : topicsOf(group)) {
         var topic = node.topics().find(name);
         if (topic != null && (!ordered || topic.order())) {
+          rows += topic.readQueueNums();
+          requireRows(rows);
           stats.add(groupStats(group, name));
           for (int i = 0; i < topic.readQueueNums(); i++) {
             total +=

@@ -33,7 +33,7 @@ import org.ordeal.replication.api.TopicConfig;
  */
 record TopicHandler(
     BrokerContext node, Supplier<CompletableFuture<Void>> publish, LeaderForwarding leader) {
-  private static final int MAX_QUEUES = 65_536;
+  private static final int MAX_QUEUES = TopicConfig.MAX_QUEUES;
 
   /** Attributes that a topic can have. */
   private static final List<String> ATTRIBUTES =

@@ -13,7 +13,6 @@ import org.ordeal.broker.delay.TimedDelivery;
 import org.ordeal.broker.node.AppendResponses;
 import org.ordeal.broker.node.BrokerContext;
 import org.ordeal.broker.node.OffsetLocks;
-import org.ordeal.broker.node.Topics;
 import org.ordeal.remoting.Exchange;
 import org.ordeal.remoting.protocol.BadRequestException;
 import org.ordeal.remoting.protocol.Bodies;
@@ -25,6 +24,11 @@ import org.ordeal.remoting.protocol.ResponseCode;
  * come back at another time (200053). Late ones change nothing: the message has come back already.
  */
 record AckHandler(BrokerContext node, TimedDelivery timed, PopHandler pops) {
+
+  private static final int MAX_ACKS = 16_384;
+
+  /** An ack with longer names counts as several: each message gets a copy of them. */
+  private static final int ACK_BYTES = 512;
 
   void acknowledge(Exchange exchange) throws BadRequestException {
     var receipt = receipt(exchange);
@@ -116,6 +120,16 @@ record AckHandler(BrokerContext node, TimedDelivery timed, PopHandler pops) {
       throw new BadRequestException(ResponseCode.NO_MESSAGE, "The request has no acks.");
     }
     node.requireLeader();
+    long count = 0;
+    for (var each : acks) {
+      count +=
+          bits(field(each, "b", "bitSet")).cardinality()
+              * (1L + each.toString().length() / ACK_BYTES);
+    }
+    if (count > MAX_ACKS) {
+      throw new BadRequestException("A request takes at most " + MAX_ACKS + " acks.");
+    }
+    exchange.reserve(2 * count * ACK_BYTES);
     for (var each : acks) {
       var group = field(each, "c", "consumerGroup").asText();
       var topic = field(each, "t", "topic").asText();
@@ -167,13 +181,7 @@ record AckHandler(BrokerContext node, TimedDelivery timed, PopHandler pops) {
         timed.replace(
             old.retryTopic(),
             old.id(),
-            waiting -> {
-              long source = PopReceipt.source(waiting);
-              // A producer's message with the id of a receipt keeps waiting unchanged.
-              return source < 0
-                  ? waiting.movedTo(Topics.TIMER, 0, waiting.properties())
-                  : next.pointer(source, invisible, node);
-            });
+            waiting -> next.pointer(PopReceipt.source(waiting), invisible, node));
     reply(
         exchange, List.of(outcome.thenApply(AppendResponses::answer)), changed(now, invisible, 0));
   }

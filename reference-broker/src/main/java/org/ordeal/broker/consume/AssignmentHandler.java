@@ -59,6 +59,7 @@ record AssignmentHandler(BrokerContext node, NameServerQueries nameServers) {
     var body = Bodies.read(exchange.request().body());
     var group = Bodies.required(body, "consumerGroup");
     var topic = Bodies.required(body, "topic");
+    body.retain("strategyName", "messageModel", "clientId").removeIf(JsonNode::isContainerNode);
     var request =
         Command.request(
             RequestCode.GET_ROUTEINFO_BY_TOPIC,

@@ -21,7 +21,7 @@ public final class ConsumeRequests {
       NameServerQueries nameServers,
       Worker deadlines) {
     pulling = new PullHandler(node, deadlines);
-    popping = new PopHandler(node, deadlines);
+    popping = new PopHandler(node, timed, deadlines);
     var acks = new AckHandler(node, timed, popping);
     var assignments = new AssignmentHandler(node, nameServers);
     var offsets = new OffsetHandler(node);

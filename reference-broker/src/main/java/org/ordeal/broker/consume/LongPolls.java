@@ -9,6 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.ordeal.remoting.Exchange;
+import org.ordeal.remoting.protocol.ResponseCode;
 import org.ordeal.timing.ServerClock;
 import org.ordeal.timing.Worker;
 
@@ -20,9 +21,6 @@ import org.ordeal.timing.Worker;
  */
 final class LongPolls<K, P extends LongPolls.Poll> {
   private static final Duration TICK = Duration.ofMillis(50);
-
-  /** More than this are answered at once instead of waiting. */
-  private static final int MAX_HELD = 100_000;
 
   /** A request that may wait. */
   interface Poll {
@@ -49,7 +47,7 @@ final class LongPolls<K, P extends LongPolls.Poll> {
 
   /** Holds a poll, and returns false if too many are held. */
   boolean hold(P poll, List<K> awaited) {
-    if (held.size() >= MAX_HELD) {
+    if (!poll.exchange().mayWait()) {
       return false;
     }
     held.add(poll.exchange());
@@ -92,8 +90,14 @@ final class LongPolls<K, P extends LongPolls.Poll> {
           return list.isEmpty() ? null : list;
         });
     for (var poll : taken) {
-      if (release(poll) && poll.exchange().peer().isOpen()) {
+      if (!release(poll)) {
+        continue;
+      }
+      if (poll.exchange().peer().isOpen()) {
         resume.accept(poll);
+      } else {
+        poll.exchange()
+            .reply(ResponseCode.SYSTEM_ERROR, "The client has gone."); // Frees its memory.
       }
     }
   }

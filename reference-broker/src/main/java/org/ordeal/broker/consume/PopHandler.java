@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.broker.delay.PopReceipt;
+import org.ordeal.broker.delay.TimedDelivery;
 import org.ordeal.broker.message.MessageFilter;
 import org.ordeal.broker.message.StoredMessage;
 import org.ordeal.broker.node.AppendResponses;
@@ -65,9 +66,11 @@ final class PopHandler {
   }
 
   private final BrokerContext node;
+  private final TimedDelivery timed;
   private final LongPolls<String, Pop> held;
 
-  PopHandler(BrokerContext node, Worker deadlines) {
+  PopHandler(BrokerContext node, TimedDelivery timed, Worker deadlines) {
+    this.timed = timed;
     this.node = node;
     this.held = new LongPolls<>(node.clock(), deadlines, this::serve);
     node.replica().onArrival((topic, _, _) -> arrived(topic));
@@ -125,6 +128,7 @@ final class PopHandler {
     PullHandler.check(node, group, topic, Math.max(0, queueId));
     Topics.checkStorable(PopReceipt.retryTopic(group, topic));
     node.requireLeader();
+    timed.requireRoom();
     var pop =
         new Pop(
             exchange,
@@ -272,6 +276,7 @@ final class PopHandler {
                 start,
                 pop.maxMessages() - taken.messages.size(),
                 MAX_BYTES - taken.bytes);
+    pop.exchange().reserve(2L * found.messages().length);
     var next =
         new ConsumerOffset(queue.group(), queue.topic(), queue.queueId(), found.nextOffset());
     taken.rest += found.maxOffset() - found.nextOffset();

@@ -3,7 +3,6 @@ package org.ordeal.broker.consume;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.broker.message.MessageFilter;
 import org.ordeal.broker.node.BrokerContext;
@@ -12,7 +11,6 @@ import org.ordeal.broker.node.Topics;
 import org.ordeal.remoting.Exchange;
 import org.ordeal.remoting.protocol.BadRequestException;
 import org.ordeal.remoting.protocol.Command;
-import org.ordeal.remoting.protocol.Fields;
 import org.ordeal.remoting.protocol.ResponseCode;
 import org.ordeal.replication.api.ConsumerOffset;
 import org.ordeal.replication.api.Fetch;
@@ -74,7 +72,7 @@ final class PullHandler {
     int queueId = fields.number("queueId");
     long offset = fields.large("queueOffset");
     check(node, group, topicName, queueId);
-    var filter = filter(fields, sysFlag, group, topicName);
+    var filter = filter(exchange, sysFlag, group, topicName);
     if ((sysFlag & COMMIT_OFFSET) != 0 && node.leads()) {
       long commit = fields.large("commitOffset", -1);
       if (commit > node.replica().consumerOffset(group, topicName, queueId)) {
@@ -134,8 +132,9 @@ final class PullHandler {
     }
   }
 
-  private MessageFilter filter(Fields fields, int sysFlag, String group, String topic)
+  private MessageFilter filter(Exchange exchange, int sysFlag, String group, String topic)
       throws BadRequestException {
+    var fields = exchange.fields();
     boolean selectors = node.settings().polling().selectors();
     if ((sysFlag & SUBSCRIPTION) != 0) {
       return MessageFilter.parse(
@@ -151,6 +150,7 @@ final class PullHandler {
       throw new BadRequestException(
           ResponseCode.SUBSCRIPTION_NOT_LATEST, "the consumer's subscription not latest");
     }
+    exchange.reserve((long) Exchange.PARSED_BYTES * subscription.get().expression().length());
     return MessageFilter.parse(
         subscription.get().expression(), subscription.get().type(), selectors);
   }
@@ -278,8 +278,14 @@ final class PullHandler {
     if (found.status() == Fetch.Status.DAMAGED) {
       return Command.answer(
           code,
-          "The message's bytes on this node's disk are damaged: "
-              + Objects.requireNonNullElse(node.replica().role().failure(), "see its log"));
+          "The message at offset %d of queue %d of %s is damaged. %s"
+              .formatted(
+                  pull.offset(),
+                  pull.queueId(),
+                  pull.topic(),
+                  next > pull.offset()
+                      ? "No member has a copy: reset the group's offset to " + next + "."
+                      : "It is not repaired yet: see the broker's log."));
     }
     return BrokerContext.markLinearizable(pull.exchange(), answer, leading);
   }

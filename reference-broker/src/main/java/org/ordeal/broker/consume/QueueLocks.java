@@ -18,6 +18,7 @@ import org.ordeal.remoting.protocol.Bodies;
 import org.ordeal.remoting.protocol.Command;
 import org.ordeal.replication.api.CommandOutcome;
 import org.ordeal.replication.api.ConsumerOffset;
+import org.ordeal.replication.api.TopicConfig;
 
 /**
  * Locks of queues for orderly consumption: 41 and 42.
@@ -34,6 +35,7 @@ final class QueueLocks {
   private static final String PREFIX = SubscriptionGroups.LOCK_PREFIX;
   private static final long LEASE_NANOS = 60_000_000_000L;
   private static final long FREE = 0;
+  private static final int MAX_REQUEST_BYTES = 8 << 20;
 
   private final BrokerContext node;
 
@@ -55,6 +57,7 @@ final class QueueLocks {
     var group = Bodies.required(body, "consumerGroup");
     long owner = owner(Bodies.required(body, "clientId"));
     var wanted = queues(group, body);
+    exchange.reserve((long) wanted.size() * TopicConfig.QUEUE_BYTES);
     node.requireLeader();
     node.confirm(
         exchange,
@@ -71,7 +74,7 @@ final class QueueLocks {
                   .commitOffsets(entries(taken, owner))
                   .thenAccept(
                       outcome -> {
-                        endTaking(taken);
+                        endTaking(taken, outcome);
                         if (outcome instanceof CommandOutcome.Done) {
                           granted.addAll(taken);
                           exchange.reply(answer(granted));
@@ -118,10 +121,12 @@ final class QueueLocks {
     return holder(key) == owner && changing.add(key);
   }
 
-  private synchronized void endTaking(List<GroupQueue> keys) {
+  private synchronized void endTaking(List<GroupQueue> keys, CommandOutcome outcome) {
     keys.forEach(changing::remove);
     long now = node.clock().nanos();
-    keys.forEach(key -> renewed.put(key, now));
+    if (!(outcome instanceof CommandOutcome.Refused)) {
+      keys.forEach(key -> renewed.put(key, now));
+    }
   }
 
   void unlock(Exchange exchange) throws BadRequestException {
@@ -155,6 +160,10 @@ final class QueueLocks {
   }
 
   private List<GroupQueue> queues(String group, JsonNode body) throws BadRequestException {
+    if ((long) body.path("mqSet").size() * (TopicConfig.QUEUE_BYTES + group.length())
+        > MAX_REQUEST_BYTES) {
+      throw new BadRequestException("The request names too many queues.");
+    }
     var keys = new ArrayList<GroupQueue>();
     for (var each : body.path("mqSet")) {
       keys.add(new GroupQueue(group, Bodies.required(each, "topic"), each.path("queueId").asInt()));

@@ -2,6 +2,7 @@ package org.ordeal.broker.delay;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -42,7 +43,7 @@ public final class DelayedDelivery implements AutoCloseable {
   private static final String GROUP = HeldBack.DELAYED.group();
 
   private static final Duration TICK = Duration.ofMillis(100);
-  private static final int MAX_MESSAGES = 64;
+  private static final int MAX_MESSAGES = 256;
   private static final int MAX_BYTES = 1 << 20;
 
   private static final List<String> TIMES =
@@ -124,10 +125,15 @@ public final class DelayedDelivery implements AutoCloseable {
       }
       term = role.term();
     }
-    for (int i = 0; i < progress.length; i++) {
-      deliver(i);
-      commitProgress();
-    }
+    // Levels take turns until nothing is due, so that a backlog in one does not delay the others.
+    long[] before;
+    do {
+      before = progress.clone();
+      for (int i = 0; i < progress.length; i++) {
+        deliver(i);
+        commitProgress();
+      }
+    } while (!Arrays.equals(before, progress) && replica.role().term() == term);
   }
 
   /** Returns the number of queues to serve: an earlier leader may have had more levels. */
@@ -151,9 +157,9 @@ public final class DelayedDelivery implements AutoCloseable {
             MAX_MESSAGES,
             MAX_BYTES,
             Replica.TagFilter.ALL);
-    if (found.status() == Fetch.Status.OFFSET_TOO_SMALL) {
+    if (found.isGone(progress[queue])) {
       log.warn(
-          "Delayed messages {} to {} of level {} were deleted for space before they were delivered.",
+          "Delayed messages {} to {} of level {} were deleted for space, or damaged, before they were delivered.",
           progress[queue],
           found.nextOffset(),
           queue + 1);

@@ -70,7 +70,7 @@ final class PendingTimers {
     if (waits(offset)) {
       waiting.clear(index(offset));
       size--;
-      if (byTime.size() > FEW + 2 * size) {
+      if (byTime.size() > FEW + size + size / 4) {
         byTime.removeIf(timer -> !waits(timer.offset));
       }
     }

@@ -98,15 +98,20 @@ public final class TimedDelivery implements AutoCloseable {
     if (time - now > settings.maxDelay().toMillis()) {
       throw illegal();
     }
+    requireRoom();
+    properties.put(MessageProperties.TIMER_OUT, Long.toString(outMillis(time)));
+    properties.put(MessageProperties.REAL_TOPIC, topic);
+    properties.put(MessageProperties.REAL_QUEUE_ID, Integer.toString(queueId));
+    return new DelayedDelivery.Place(Replica.TIMER_TOPIC, 0);
+  }
+
+  /** Refuses what would add to the waiting messages, each of which takes memory. */
+  public void requireRoom() throws BadRequestException {
     if (waiting > MAX_WAITING) {
       throw new BadRequestException(
           ResponseCode.SYSTEM_BUSY,
           "timer message is under flow control: " + waiting + " messages wait for their time");
     }
-    properties.put(MessageProperties.TIMER_OUT, Long.toString(outMillis(time)));
-    properties.put(MessageProperties.REAL_TOPIC, topic);
-    properties.put(MessageProperties.REAL_QUEUE_ID, Integer.toString(queueId));
-    return new DelayedDelivery.Place(Replica.TIMER_TOPIC, 0);
   }
 
   /** Returns what {@code TIMER_OUT_MS} says for a time: the last whole second before it. */
@@ -212,7 +217,9 @@ public final class TimedDelivery implements AutoCloseable {
     }
     var bytes = replica.messageAt(source);
     if (bytes == null) {
-      log.warn("An unacknowledged message of {} was deleted by age.", message.realTopic());
+      log.warn(
+          "An unacknowledged message of {} was deleted by age, or has no intact copy.",
+          message.realTopic());
       return null;
     }
     var popped = StoredMessage.decode(bytes);
@@ -238,7 +245,7 @@ public final class TimedDelivery implements AutoCloseable {
 
   /** Ends the waiting of a message, so that it is never delivered. */
   public CompletableFuture<AppendOutcome> recall(String topic, String id) {
-    return replace(topic, id, _ -> null);
+    return submit(topic, id, _ -> true, _ -> null);
   }
 
   /** Recalls the message with this {@code TIMER_OUT_MS}: one id may be sent for several times. */
@@ -252,7 +259,7 @@ public final class TimedDelivery implements AutoCloseable {
   }
 
   /**
-   * Ends the waiting of a message; those that come together are ended together.
+   * Ends the waiting of a popped message; those that come together are ended together.
    *
    * @param topic the topic that it would go to
    * @param id its UNIQ_KEY
@@ -260,7 +267,8 @@ public final class TimedDelivery implements AutoCloseable {
    * @return appended also where there is none that waits; then nothing of it will be delivered
    */
   public CompletableFuture<AppendOutcome> replace(String topic, String id, Successor successor) {
-    return submit(topic, id, _ -> true, successor);
+    // A producer's message with the id of a receipt keeps waiting.
+    return submit(topic, id, waiting -> PopReceipt.source(waiting) >= 0, successor);
   }
 
   private CompletableFuture<AppendOutcome> submit(

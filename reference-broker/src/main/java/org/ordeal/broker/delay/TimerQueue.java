@@ -50,6 +50,7 @@ final class TimerQueue {
 
   private static final long PROGRESS_NANOS = 1_000_000_000;
   private static final int MAX_MESSAGES = 64;
+  private static final int MAX_MARKS = 100_000;
   private static final int MAX_BYTES = 1 << 20;
   private static final int APPEND_SECONDS = 10;
 
@@ -130,18 +131,24 @@ final class TimerQueue {
           oldest);
       timers.skipTo(oldest);
     }
-    while (timers.next() < replica.maxOffset(Replica.TIMER_TOPIC, 0)) {
-      for (long out : replica.tags(Replica.TIMER_TOPIC, 0, timers.next(), 1024)) {
-        timers.add(TimedDelivery.dueMillis(out));
-      }
-    }
+
     while (marksRead < replica.maxOffset(ENDED, 0)) {
       var found = replica.fetch(ENDED, 0, marksRead, 1024, MAX_BYTES, Replica.TagFilter.ALL);
       if (found.nextOffset() <= marksRead) {
-        return; // The disk has failed, and this member with it.
+        throw new BadRequestException("A mark of the timer queue waits for its repair.");
       }
       marksRead = found.nextOffset();
       StoredMessage.decodeAll(found.messages()).forEach(this::readMark);
+    }
+    readTimers(Long.MAX_VALUE);
+  }
+
+  /** Reads up to an offset; in step with the marks, so that ended messages do not pile up. */
+  private void readTimers(long last) {
+    while (timers.next() <= last && timers.next() < replica.maxOffset(Replica.TIMER_TOPIC, 0)) {
+      for (long out : replica.tags(Replica.TIMER_TOPIC, 0, timers.next(), 1024)) {
+        timers.add(TimedDelivery.dueMillis(out));
+      }
     }
   }
 
@@ -150,8 +157,12 @@ final class TimerQueue {
     long highest = -1;
     while (offsets.hasRemaining()) {
       long offset = offsets.get();
+      readTimers(offset);
       timers.remove(offset);
       highest = Math.max(highest, offset);
+    }
+    if (marks.size() >= MAX_MARKS) { // Two merged marks are needed for as long as either.
+      highest = Math.max(highest, marks.removeLast().highest());
     }
     marks.add(new Mark(mark.queueOffset() + 1, highest));
   }
@@ -176,8 +187,8 @@ final class TimerQueue {
     for (var offset : offsets) {
       var found =
           replica.fetch(Replica.TIMER_TOPIC, 0, offset, 1, MAX_BYTES, Replica.TagFilter.ALL);
-      if (found.status() == Fetch.Status.DAMAGED) {
-        throw new BadRequestException("It is damaged here; another member has to deliver it.");
+      if (found.status() == Fetch.Status.DAMAGED && found.nextOffset() == offset) {
+        throw new BadRequestException("A due message waits for its repair.");
       }
       if (found.status() != Fetch.Status.FOUND) {
         log.error("A message that waits for its time is gone: {} {}", offset, found.status());

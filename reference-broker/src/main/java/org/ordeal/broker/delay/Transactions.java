@@ -29,6 +29,7 @@ import org.ordeal.replication.api.ConsumerOffset;
 import org.ordeal.replication.api.Fetch;
 import org.ordeal.replication.api.HeldBack;
 import org.ordeal.replication.api.MessageDraft;
+import org.ordeal.replication.api.Replica;
 import org.ordeal.replication.api.Replica.TagFilter;
 import org.ordeal.timing.Worker;
 import org.slf4j.Logger;
@@ -54,6 +55,7 @@ public final class Transactions implements AutoCloseable {
   private static final int COMMIT = 8;
   private static final int ROLLBACK = 12;
   private static final int BATCH = 64;
+  private static final int MAX_OPEN = 100_000;
   private static final int MAX_BYTES = 1 << 20;
   private static final Duration FIRST_LOOK = Duration.ofSeconds(1);
 
@@ -86,6 +88,16 @@ public final class Transactions implements AutoCloseable {
 
   public void start() {
     worker.repeat(Collections.min(List.of(FIRST_LOOK, settings.interval())), this::tick);
+  }
+
+  /** Refuses a further half message where too many are open: each of them takes memory. */
+  public static void requireRoom(Replica replica) throws BadRequestException {
+    long ended =
+        Math.max(
+            replica.maxOffset(Topics.HALF_DONE, 0), replica.consumerOffset(GROUP, Topics.HALF, 0));
+    if (replica.maxOffset(Topics.HALF, 0) - ended >= MAX_OPEN) {
+      throw new BadRequestException(ResponseCode.SYSTEM_BUSY, MAX_OPEN + " transactions are open.");
+    }
   }
 
   /** Ends a transaction; an end of unknown kind leaves it open, to be asked after. */
@@ -207,8 +219,11 @@ public final class Transactions implements AutoCloseable {
   private void readHalves() throws BadRequestException {
     while (true) {
       var found = node.replica().fetch(Topics.HALF, 0, halfRead, BATCH, MAX_BYTES, TagFilter.ALL);
-      if (found.status() == Fetch.Status.OFFSET_TOO_SMALL) {
-        log.warn("Half messages {} to {} were deleted for space.", halfRead, found.nextOffset());
+      if (found.isGone(halfRead)) {
+        log.warn(
+            "Half messages {} to {} were deleted for space, or damaged.",
+            halfRead,
+            found.nextOffset());
         halfRead = found.nextOffset();
         continue;
       }
@@ -221,7 +236,8 @@ public final class Transactions implements AutoCloseable {
         if (immunity != null && immunity.matches("[0-9]{1,6}")) {
           wait = Long.parseLong(immunity) * 1000;
         }
-        if (!ended.remove(half.queueOffset())) {
+        if (!ended.remove(half.queueOffset())
+            && (open.size() < MAX_OPEN || !isMarked(half.queueOffset()))) {
           open.put(
               half.queueOffset(), new Open(half.queueOffset(), 0, half.storeTimestamp() + wait));
         }
@@ -234,7 +250,7 @@ public final class Transactions implements AutoCloseable {
     while (true) {
       var found =
           node.replica().fetch(Topics.HALF_DONE, 0, marksRead, BATCH, MAX_BYTES, TagFilter.ALL);
-      if (found.status() == Fetch.Status.OFFSET_TOO_SMALL) {
+      if (found.isGone(marksRead)) {
         marksRead = found.nextOffset();
         continue;
       }
@@ -260,10 +276,14 @@ public final class Transactions implements AutoCloseable {
       }
       var half = half(each.offset());
       if (half == null) {
-        if (each.offset() >= node.replica().minOffset(Topics.HALF, 0)) {
+        if (!node.replica()
+            .fetch(Topics.HALF, 0, each.offset(), 1, MAX_BYTES, TagFilter.ALL)
+            .isGone(each.offset())) {
           continue; // Not readable here and now: it stays open, for this leader or the next.
         }
-        log.warn("The half message {} was deleted for space while it was open.", each.offset());
+        log.warn(
+            "The half message {} was deleted for space, or damaged, while it was open.",
+            each.offset());
         open.remove(each.offset());
       } else if (each.asked() >= settings.maxChecks()) {
         open.put(each.offset(), new Open(each.offset(), each.asked(), next));

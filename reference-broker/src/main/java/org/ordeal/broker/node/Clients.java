@@ -6,10 +6,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.ordeal.remoting.Peer;
+import org.ordeal.remoting.protocol.BadRequestException;
 import org.ordeal.remoting.protocol.Command;
 import org.ordeal.remoting.protocol.Language;
 import org.ordeal.remoting.protocol.RequestCode;
+import org.ordeal.remoting.protocol.ResponseCode;
 
 /**
  * The producers and consumers that are connected, as their heartbeats tell.
@@ -20,6 +23,9 @@ import org.ordeal.remoting.protocol.RequestCode;
 public final class Clients {
   /** Silent for longer than this, a client is forgotten. */
   private static final long EXPIRY_NANOS = 120_000_000_000L;
+
+  private static final long MAX_BYTES = Runtime.getRuntime().maxMemory() / 16;
+  private static final int ENTRY_BYTES = 400;
 
   /** A subscription as a consumer tells it. */
   public record Subscription(String topic, String expression, String type, long version) {}
@@ -44,8 +50,36 @@ public final class Clients {
   private final Map<String, Group> consumers = new TreeMap<>();
   private final Map<String, Map<Peer, Client>> producers = new TreeMap<>();
 
+  /** At least the bytes of both tables: it only grows, and is counted again at the limit. */
+  private long estimate;
+
+  private static long bytes(String group, @Nullable Client client) {
+    return client == null ? 0 : ENTRY_BYTES + 2L * (group.length() + client.id.length());
+  }
+
+  private static long bytes(ConsumeMode mode, Map<String, Subscription> subscriptions) {
+    return 4L * (mode.toString().length() + subscriptions.toString().length());
+  }
+
+  private void reserve(long growth) throws BadRequestException {
+    if (growth > 0 && (estimate += growth) > MAX_BYTES) {
+      estimate = growth;
+      producers.forEach((name, all) -> all.values().forEach(one -> estimate += bytes(name, one)));
+      consumers.forEach(
+          (name, all) -> all.clients.values().forEach(one -> estimate += bytes(name, one)));
+      consumers.values().forEach(group -> estimate += bytes(group.mode, group.subscriptions));
+      if (estimate > MAX_BYTES) {
+        throw new BadRequestException(
+            ResponseCode.SYSTEM_BUSY, "Too many clients and subscriptions.");
+      }
+    }
+  }
+
   /** Notes a producer's heartbeat. */
-  public synchronized void producer(String group, Client client) {
+  public synchronized void producer(String group, Client client) throws BadRequestException {
+    reserve(
+        bytes(group, client)
+            - bytes(group, producers.getOrDefault(group, Map.of()).get(client.peer())));
     producers.computeIfAbsent(group, _ -> new HashMap<>()).put(client.peer(), client);
   }
 
@@ -59,10 +93,22 @@ public final class Clients {
       Client client,
       ConsumeMode mode,
       List<Subscription> subscriptions,
-      boolean membersTold) {
+      boolean membersTold)
+      throws BadRequestException {
     List<Peer> tell;
     synchronized (this) {
-      var entry = consumers.computeIfAbsent(group, _ -> new Group());
+      var entry = consumers.getOrDefault(group, new Group());
+      var table = new TreeMap<String, Subscription>();
+      for (var each : subscriptions) {
+        var old = entry.subscriptions.get(each.topic());
+        table.put(each.topic(), old != null && old.version() > each.version() ? old : each);
+      }
+      reserve(
+          bytes(group, client)
+              - bytes(group, entry.clients.get(client.peer()))
+              + bytes(mode, table)
+              - bytes(entry.mode, entry.subscriptions));
+      consumers.put(group, entry);
       // A client that has reconnected must not be counted twice.
       entry
           .clients
@@ -70,11 +116,7 @@ public final class Clients {
           .removeIf(each -> each.id().equals(client.id()) && !each.peer().equals(client.peer()));
       boolean changed = entry.clients.put(client.peer(), client) == null;
       entry.mode = mode;
-      var table = new TreeMap<String, Subscription>();
-      for (var each : subscriptions) {
-        var old = entry.subscriptions.get(each.topic());
-        table.put(each.topic(), old != null && old.version() > each.version() ? old : each);
-      }
+
       changed |= !table.keySet().equals(entry.subscriptions.keySet());
       entry.subscriptions = table;
       tell = changed && membersTold ? List.copyOf(entry.clients.keySet()) : List.of();

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Gatherers;
+import org.ordeal.replication.api.AppendOutcome.Cause;
 import org.ordeal.replication.api.CommandOutcome;
 import org.ordeal.replication.api.ConsumerOffset;
 import org.ordeal.replication.api.Replica;
@@ -19,6 +20,7 @@ public final class OffsetCommits {
   private record Key(String group, String topic, int queueId) {}
 
   private static final int MAX_OFFSETS = 1000;
+  private static final int MAX_WAITING = 20_000;
 
   private final Replica replica;
   private final Map<Key, ConsumerOffset> waiting = new LinkedHashMap<>();
@@ -37,7 +39,10 @@ public final class OffsetCommits {
     CompletableFuture<CommandOutcome> mine;
     synchronized (this) {
       var key = new Key(offset.group(), offset.topic(), offset.queueId());
-      waiting.remove(key);
+      if (waiting.remove(key) == null && waiting.size() >= MAX_WAITING) {
+        return CompletableFuture.completedFuture(
+            new CommandOutcome.Refused(Cause.BUSY, "Too many offsets wait."));
+      }
       waiting.put(key, offset);
       mine = next;
       last = mine;

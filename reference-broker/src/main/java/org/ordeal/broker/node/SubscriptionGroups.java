@@ -3,8 +3,10 @@ package org.ordeal.broker.node;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +17,7 @@ import org.ordeal.replication.api.CommandOutcome;
 import org.ordeal.replication.api.HeldBack;
 import org.ordeal.replication.api.Replica;
 import org.ordeal.replication.api.SubscriptionGroup;
+import org.ordeal.replication.api.TopicConfig;
 
 /** The subscription groups: created by an operator, or by the first consumer. Thread-safe. */
 public final class SubscriptionGroups {
@@ -34,11 +37,13 @@ public final class SubscriptionGroups {
   public static final String LOCK_PREFIX = "CID_RMQ_SYS_LOCK_";
   public static final String MODE_PREFIX = "CID_RMQ_SYS_MODE_";
 
-  private record Read(String json, Settings settings) {}
-
   private final Replica replica;
   private final boolean autoCreate;
-  private final Map<String, Read> read = new ConcurrentHashMap<>();
+
+  /** Parsed settings, for as long as the replicated table holds the group. */
+  private final Map<SubscriptionGroup, Settings> read =
+      Collections.synchronizedMap(new WeakHashMap<>());
+
   private final Map<String, CompletableFuture<CommandOutcome>> creating = new ConcurrentHashMap<>();
 
   public SubscriptionGroups(Replica replica, boolean autoCreate) {
@@ -52,12 +57,7 @@ public final class SubscriptionGroups {
     if (stored == null) {
       return autoCreate || isSystem(group) ? Settings.DEFAULT : null;
     }
-    var known = read.get(group);
-    if (known == null || !known.json().equals(stored.json())) {
-      known = new Read(stored.json(), parse(stored.json()));
-      read.put(group, known);
-    }
-    return known.settings();
+    return read.computeIfAbsent(stored, _ -> parse(stored.json()));
   }
 
   /** Refuses a group whose offsets are the broker's own state: its progress, or its locks. */
@@ -86,7 +86,7 @@ public final class SubscriptionGroups {
           tree.path("consumeEnable").asBoolean(true),
           tree.path("consumeBroadcastEnable").asBoolean(true),
           tree.path("notifyConsumerIdsChangedEnable").asBoolean(true),
-          tree.path("retryQueueNums").asInt(1),
+          Math.min(tree.path("retryQueueNums").asInt(1), TopicConfig.MAX_QUEUES),
           tree.path("retryMaxTimes").asInt(16));
     } catch (BadRequestException e) {
       return Settings.DEFAULT;

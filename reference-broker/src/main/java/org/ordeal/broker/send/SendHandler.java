@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Collectors;
 import org.ordeal.broker.delay.DelayedDelivery;
+import org.ordeal.broker.delay.Transactions;
 import org.ordeal.broker.message.MessageProperties;
 import org.ordeal.broker.node.AppendResponses;
 import org.ordeal.broker.node.BrokerContext;
@@ -31,6 +32,8 @@ record SendHandler(BrokerContext node, DelayedDelivery delayed) {
   private static final int COMPRESSED = 1;
   private static final int MULTI_TAGS = 2;
   private static final int TRANSACTION_BITS = 12;
+  private static final int DRAFT_BYTES = 256;
+  private static final int MAX_BATCH_OVERHEAD_BYTES = 8 << 20;
 
   /** The header of a send, whichever of its two spellings came. */
   private record Header(
@@ -208,6 +211,7 @@ record SendHandler(BrokerContext node, DelayedDelivery delayed) {
       properties.put(MessageProperties.REAL_TOPIC, target);
       properties.put(MessageProperties.REAL_QUEUE_ID, Integer.toString(targetQueue));
       checkCommittable(target, targetQueue, properties);
+      Transactions.requireRoom(node.replica());
       target = Topics.HALF;
       targetQueue = 0;
       sysFlag &= ~TRANSACTION_BITS;
@@ -310,6 +314,7 @@ record SendHandler(BrokerContext node, DelayedDelivery delayed) {
     stamp(common);
     var inner = MessageBatch.read(body);
     var drafts = new ArrayList<MessageDraft>(inner.size());
+    long expanded = 0;
     for (var each : inner) {
       var properties = MessageProperties.decode(each.properties());
       common.forEach(
@@ -336,7 +341,14 @@ record SendHandler(BrokerContext node, DelayedDelivery delayed) {
               0,
               each.body(),
               encode(properties)));
+      expanded += drafts.getLast().properties().length() + DRAFT_BYTES;
+      if (expanded > MAX_BATCH_OVERHEAD_BYTES) {
+        throw new BadRequestException(
+            ResponseCode.MESSAGE_ILLEGAL,
+            "The batch is too large once each of its messages has the common properties.");
+      }
     }
+    exchange.reserve(expanded);
     return drafts;
   }
 

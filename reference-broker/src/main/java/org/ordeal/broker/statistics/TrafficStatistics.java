@@ -31,6 +31,9 @@ public final class TrafficStatistics {
     BROKER_GET_NUMS
   }
 
+  /** Keys of one statistic; further ones are not counted. A meter grows to 2.5 KiB. */
+  private static final int MAX_KEYS = 2048;
+
   private final String cluster;
   private final ServerClock clock;
 
@@ -55,7 +58,10 @@ public final class TrafficStatistics {
   }
 
   private void add(Name name, String key, long amount) {
-    of(name.name()).computeIfAbsent(key, _ -> new TrafficMeter(clock.nanos())).add(amount);
+    var known = of(name.name());
+    if (known.size() < MAX_KEYS || known.containsKey(key)) {
+      known.computeIfAbsent(key, _ -> new TrafficMeter(clock.nanos())).add(amount);
+    }
   }
 
   /** Counts messages that were stored, all of one request. */

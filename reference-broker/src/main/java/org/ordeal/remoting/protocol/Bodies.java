@@ -1,5 +1,6 @@
 package org.ordeal.remoting.protocol;
 
+import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
@@ -22,11 +23,14 @@ import org.jspecify.annotations.Nullable;
 public final class Bodies {
   private static final JsonMapper MAPPER =
       JsonMapper.builder(
-              com.fasterxml.jackson.core.JsonFactory.builder()
+              JsonFactory.builder()
+                  .disable(
+                      JsonFactory.Feature.CANONICALIZE_FIELD_NAMES) // Would keep clients' names.
                   .streamReadConstraints(
                       StreamReadConstraints.builder()
                           .maxNestingDepth(64)
-                          .maxStringLength(16 << 20)
+                          .maxStringLength(1 << 20)
+                          .maxTokenCount(500_000) // A token takes up to 70 bytes.
                           .build())
                   .build())
           .enable(JsonReadFeature.ALLOW_UNQUOTED_FIELD_NAMES)

@@ -23,7 +23,8 @@ public final class HeaderCodec {
 
   private static final JsonFactory JSON =
       JsonFactory.builder()
-          .streamReadConstraints(StreamReadConstraints.builder().maxNestingDepth(4).build())
+          .streamReadConstraints(
+              StreamReadConstraints.builder().maxNestingDepth(4).maxNameLength(1024).build())
           // fastjson, which Apache's clients use, is no stricter.
           .enable(JsonReadFeature.ALLOW_SINGLE_QUOTES)
           .enable(JsonReadFeature.ALLOW_UNESCAPED_CONTROL_CHARS)

@@ -15,6 +15,11 @@ package org.ordeal.replication.api;
 public record Fetch(
     Status status, byte[] messages, int count, long nextOffset, long minOffset, long maxOffset) {
 
+  /** Returns whether the message that was asked for has expired, or has no intact copy left. */
+  public boolean isGone(long offset) {
+    return status == Status.OFFSET_TOO_SMALL || (status == Status.DAMAGED && nextOffset > offset);
+  }
+
   /** Position of the requested offset in the queue. */
   public enum Status {
     /** At least one message. */

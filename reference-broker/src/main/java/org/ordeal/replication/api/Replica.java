@@ -132,13 +132,13 @@ public interface Replica extends AutoCloseable {
   List<byte[]> messagesByKey(
       String topic, String key, int maxMessages, long beginMillis, long endMillis);
 
-  /** The topics, by name: an immutable snapshot. */
+  /** The topics, by name: a live view that cannot be modified. */
   Map<String, TopicConfig> topics();
 
   /** Version of {@link #topics()}: equal on all members that have applied the same entries. */
   DataVersion topicVersion();
 
-  /** The subscription groups, by name: an immutable snapshot. */
+  /** The subscription groups, by name: a live view that cannot be modified. */
   Map<String, SubscriptionGroup> subscriptionGroups();
 
   DataVersion subscriptionGroupVersion();
@@ -201,6 +201,9 @@ public interface Replica extends AutoCloseable {
 
   /** The members as of the newest configuration entry in this member's log. */
   List<Member> members();
+
+  /** Returns when the oldest message was stored, in milliseconds since 1970; -1 if unknown. */
+  long earliestStoreTime();
 
   /** Numbers for operators. */
   ReplicaStatus status();

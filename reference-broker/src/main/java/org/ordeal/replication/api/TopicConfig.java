@@ -20,6 +20,12 @@ public record TopicConfig(
     int topicSysFlag,
     boolean order,
     Map<String, String> attributes) {
+  /** Most queues of a topic: several answers have a row for each. */
+  public static final int MAX_QUEUES = 8192;
+
+  /** Estimated bytes in memory for one queue in a table. */
+  public static final int QUEUE_BYTES = 256;
+
   public TopicConfig {
     attributes = Map.copyOf(attributes);
   }

@@ -31,6 +31,7 @@ import org.ordeal.store.ConsumeQueue;
 import org.ordeal.store.Disk;
 import org.ordeal.store.KeyIndex;
 import org.ordeal.store.LogScan;
+import org.ordeal.store.UnrepairedException;
 
 /**
  * State derived from the log's entries: consume queues, key index and tables. Applying is
@@ -311,6 +312,17 @@ public final class AppliedStore implements Closeable {
 
   public @Nullable ConsumeQueue queue(String topic, int queueId) {
     return queues.get(new QueueKey(topic, queueId));
+  }
+
+  /** See {@link Replica#earliestStoreTime}. */
+  public long earliestStoreTime() throws IOException {
+    var millis = new AtomicLong(-1);
+    try {
+      scan(log.minPosition(), (fields, _, _) -> !millis.compareAndSet(-1, fields.storeMillis()));
+      return millis.get();
+    } catch (UnrepairedException e) {
+      return -1;
+    }
   }
 
   public int queueCount() {

@@ -219,7 +219,13 @@ public final class MessageReader {
     var whole = intactAt(position);
     if (whole == null) {
       // Callers take a missing message for an expired one, so damage must be ruled out.
-      log.repairs().repair(position, position + 1);
+      try {
+        log.repairs().repair(position, position + 1);
+      } catch (UnrepairedException e) {
+        if (!e.isGone()) {
+          throw e;
+        }
+      }
       whole = intactAt(position);
     }
     if (whole == null) {

@@ -12,6 +12,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.apache.rocketmq.client.consumer.DefaultMQPullConsumer;
 import org.apache.rocketmq.client.consumer.PullStatus;
 import org.apache.rocketmq.client.exception.MQBrokerException;
@@ -42,6 +43,9 @@ public final class BrokerSpeed {
   private static final int PORTS_FROM = 21_000;
   private static final int QUEUES = 8;
   private static final int BATCH = 32;
+  private static final long LARGE_MESSAGES = Long.getLong("ordeal.large", 0);
+  private static final int LARGE_TOPICS = 8;
+  private static final int LARGE_QUEUES = 1000;
   private static final int MAX_REFUSALS = 100;
   private static final long WARM_UP_MILLIS = 50_000;
   private static final long START_MILLIS = 90_000;
@@ -102,7 +106,7 @@ public final class BrokerSpeed {
             (long) (Double.parseDouble(arguments[2]) * 1000),
             Long.parseLong(arguments[3]));
     System.out.printf(
-        "%-10s %-6s %-22s %14s %14s %7s%n",
+        "%-10s %-6s %-30s %14s %14s %7s%n",
         "topology", "flush", "cell", arguments[0], arguments[1], "ratio");
     for (String topology : arguments[4].split(",")) {
       for (String flush : arguments[5].split(",")) {
@@ -136,26 +140,17 @@ public final class BrokerSpeed {
       for (int threads : new int[] {1, 16}) {
         alternate(sides, side -> send(side, 1024, threads, WARM_UP_MILLIS / 2), 1);
       }
-      for (int body : BODIES) {
-        for (int threads : THREADS) {
-          row(
-              topology,
-              flush,
-              "send %d B, %d thread%s".formatted(body, threads, threads == 1 ? "" : "s"),
-              alternate(sides, side -> send(side, body, threads, cellMillis / SLICES), SLICES));
-        }
-      }
       if (messages > 0) {
         for (Side side : sides) {
           fill(side);
         }
-        // The client is common to both: whoever came first would pay for its compilation.
-        alternate(sides, side -> pull(side, messages), 1);
-        row(
-            topology,
-            flush,
-            "pull %,d".formatted(messages),
-            alternate(sides, side -> pull(side, messages), SLICES));
+      }
+      measure(topology, flush, sides, "");
+      if (LARGE_MESSAGES > 0) {
+        for (Side side : sides) {
+          enlarge(side);
+        }
+        measure(topology, flush, sides, "large: ");
       }
     } finally {
       for (Side side : sides) {
@@ -163,6 +158,47 @@ public final class BrokerSpeed {
         side.cluster.close();
       }
     }
+  }
+
+  private void measure(Topology topology, Flush flush, List<Side> sides, String store)
+      throws Exception {
+    for (int body : BODIES) {
+      for (int threads : THREADS) {
+        row(
+            topology,
+            flush,
+            store + "send %d B, %d thread%s".formatted(body, threads, threads == 1 ? "" : "s"),
+            alternate(sides, side -> send(side, body, threads, cellMillis / SLICES), SLICES));
+      }
+    }
+    if (messages > 0) {
+      // The client is common to both: whoever came first would pay for its compilation.
+      alternate(sides, side -> pull(side, messages), 1);
+      row(
+          topology,
+          flush,
+          store + "pull %,d".formatted(messages),
+          alternate(sides, side -> pull(side, messages), SLICES));
+    }
+  }
+
+  /** Adds the messages of a large store, spread over 8,000 queues. */
+  @SuppressWarnings("deprecation") // as in serves
+  private static void enlarge(Side side) throws Exception {
+    String broker = side.producer.fetchPublishMessageQueues(TOPIC).getFirst().getBrokerName();
+    together(
+        LARGE_TOPICS,
+        thread -> {
+          String topic = "SpeedLarge" + thread;
+          side.producer.createTopic("TBW102", topic, LARGE_QUEUES, Map.of());
+          for (long i = 0; i * BATCH * LARGE_TOPICS < LARGE_MESSAGES; ) {
+            var batch =
+                Stream.generate(() -> new Message(topic, new byte[200])).limit(BATCH).toList();
+            var queue = new MessageQueue(topic, broker, (int) (i % LARGE_QUEUES));
+            i += acknowledged(() -> side.producer.send(batch, queue)) ? 1 : 0;
+          }
+          return 0;
+        });
   }
 
   static Side start(
@@ -350,7 +386,7 @@ public final class BrokerSpeed {
 
   private static void row(Topology topology, Flush flush, String cell, double[] values) {
     System.out.printf(
-        "%-10s %-6s %-22s %14.0f %14.0f %7.2f   load %.0f%n",
+        "%-10s %-6s %-30s %14.0f %14.0f %7.2f   load %.0f%n",
         topology.label(),
         flush.name().toLowerCase(Locale.ROOT),
         cell,

@@ -1,0 +1,226 @@
+package org.ordeal.broker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.netty.buffer.Unpooled;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.apache.rocketmq.common.message.Message;
+import org.apache.rocketmq.common.message.MessageDecoder;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.ordeal.remoting.protocol.Command;
+import org.ordeal.remoting.protocol.HeaderCodec;
+import org.ordeal.remoting.protocol.RequestCode;
+import org.ordeal.remoting.protocol.ResponseCode;
+import org.ordeal.replication.FreePorts;
+import org.ordeal.timing.Polling;
+
+/**
+ * Floods a broker process that has the default heap. It must refuse in time, and serve afterwards.
+ */
+class HostileClientsIT {
+  @TempDir Path root;
+  private final Requests requests = new Requests();
+  private final List<SocketChannel> sockets = new ArrayList<>();
+  private int port;
+
+  private static Command send(String properties, byte[] body) {
+    return Requests.request(
+            RequestCode.SEND_MESSAGE_V2,
+            "a",
+            "p",
+            "b",
+            "T",
+            "c",
+            "TBW102",
+            "d",
+            "4",
+            "e",
+            "0",
+            "f",
+            "0",
+            "g",
+            "0",
+            "h",
+            "0",
+            "i",
+            properties)
+        .withBody(body);
+  }
+
+  private static Command pull(int queue, String tags) {
+    return Requests.request(
+        RequestCode.PULL_MESSAGE,
+        "consumerGroup",
+        "g",
+        "topic",
+        "T",
+        "queueId",
+        "" + queue,
+        "queueOffset",
+        "0",
+        "maxMsgNums",
+        "1",
+        "sysFlag",
+        "6",
+        "commitOffset",
+        "0",
+        "subVersion",
+        "0",
+        "suspendTimeoutMillis",
+        "60000",
+        "subscription",
+        tags);
+  }
+
+  private static Command json(int code, String body) {
+    return Command.request(code).withBody(body.getBytes(StandardCharsets.UTF_8));
+  }
+
+  private static String many(int count, String separator, IntFunction<String> each) {
+    return IntStream.range(0, count).mapToObj(each).collect(Collectors.joining(separator));
+  }
+
+  private int code(Command request) throws Exception {
+    return requests.ask(port, request).code();
+  }
+
+  private SocketChannel dial() throws IOException {
+    sockets.add(SocketChannel.open(new InetSocketAddress(InetAddress.getLoopbackAddress(), port)));
+    return sockets.getLast();
+  }
+
+  private void assertServes() throws Exception {
+    for (var socket : sockets) {
+      socket.close();
+    }
+    Polling.await()
+        .ignoreExceptions()
+        .until(() -> code(send("", new byte[100_000])) == 0 && code(pull(0, "*")) == 0);
+  }
+
+  private void assertRefusedInTime(IntFunction<Command> growing) throws Exception {
+    var accepted = 0;
+    while (code(growing.apply(accepted)) == 0) {
+      assertThat(++accepted).isLessThan(100);
+    }
+    assertThat(accepted).isPositive();
+  }
+
+  @Test
+  void shouldOutliveRequestsThatGrowInMemory() throws Exception {
+    port = FreePorts.take(1).getFirst();
+    var settings =
+        Files.writeString(
+            root.resolve("broker.conf"),
+            "brokerIP1=127.0.0.1\nlistenPort=%d\nstorePathRootDir=%s\n"
+                .formatted(port, root.resolve("store")));
+    var broker =
+        new ProcessBuilder(
+                System.getProperty("java.home") + "/bin/java",
+                "-Xmx256m",
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+ExitOnOutOfMemoryError",
+                "-cp",
+                System.getProperty("java.class.path"),
+                BrokerMain.class.getName(),
+                "-c",
+                settings.toString())
+            .redirectErrorStream(true)
+            .redirectOutput(root.resolve("log").toFile())
+            .start();
+    try (requests) {
+      Polling.await().ignoreExceptions().until(() -> code(send("", new byte[4_000_000])) == 0);
+      expandingRequests();
+      unreadAnswers();
+      waitingPulls();
+      growingTables();
+      assertServes();
+    } finally {
+      broker.destroyForcibly().waitFor();
+      assertThat(Files.readString(root.resolve("log")))
+          .doesNotContain("OutOfMemory", "OutOfDirectMemory");
+    }
+  }
+
+  private void expandingRequests() throws Exception {
+    var batch =
+        MessageDecoder.encodeMessages(Collections.nCopies(10_000, new Message("T", new byte[1])));
+    assertThat(
+            code(
+                send("p\u0001" + "x".repeat(30_000) + "\u0002", batch)
+                    .withField("m", "true")
+                    .withCode(RequestCode.SEND_BATCH_MESSAGE)))
+        .isEqualTo(ResponseCode.MESSAGE_ILLEGAL);
+    assertThat(
+            code(send("", batch).withField("m", "true").withCode(RequestCode.SEND_BATCH_MESSAGE)))
+        .isZero();
+    assertThat(code(json(RequestCode.HEART_BEAT, "{'a':[" + "{},".repeat(5_000_000) + "{}]}")))
+        .isNotZero();
+    assertThat(
+            code(
+                json(
+                    RequestCode.BATCH_ACK_MESSAGE,
+                    "{'acks':[{'c':'g','t':'T','b':'" + "/".repeat(800_000) + "'}]}")))
+        .isNotZero();
+  }
+
+  private void unreadAnswers() throws Exception {
+    var frame = frame(pull(0, "*"));
+    for (var i = 0; i < 100; i++) {
+      dial().write(new ByteBuffer[] {frame.duplicate(), frame.duplicate(), frame.duplicate()});
+    }
+    Polling.await()
+        .ignoreExceptions()
+        .until(() -> code(pull(0, "*")) == ResponseCode.PULL_RETRY_IMMEDIATELY);
+    assertServes();
+  }
+
+  private void waitingPulls() throws Exception {
+    var frame = frame(pull(1, many(20_000, "||", Integer::toString)));
+    var socket = dial();
+    for (var i = 0; i < 400; i++) {
+      socket.write(frame.duplicate());
+    }
+    assertServes();
+  }
+
+  private void growingTables() throws Exception {
+    assertRefusedInTime(
+        n ->
+            json(
+                RequestCode.HEART_BEAT,
+                "{'clientID':'c','producerDataSet':["
+                    + many(10_000, ",", i -> "{'groupName':'g" + n + "-" + i + "'}")
+                    + "]}"));
+    assertRefusedInTime(
+        n ->
+            json(
+                RequestCode.LOCK_BATCH_MQ,
+                "{'clientId':'c','consumerGroup':'g"
+                    + n
+                    + "','mqSet':["
+                    + many(10_000, ",", i -> "{'topic':'T','queueId':" + i + "}")
+                    + "]}"));
+  }
+
+  private static ByteBuffer frame(Command request) throws IOException {
+    var bytes = Unpooled.buffer().writeLong(0);
+    HeaderCodec.encode(request, bytes);
+    return bytes.setInt(0, bytes.writerIndex() - 4).setInt(4, bytes.writerIndex() - 8).nioBuffer();
+  }
+}
