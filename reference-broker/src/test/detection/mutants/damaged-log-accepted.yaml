@@ -9,6 +9,9 @@ code:
       replace: |
         org.ordeal.mutants.Reached.mark();
         if (onDamage == null) {
+    - file: LogRecovery.java
+      find: while (!options.peers().isEmpty() &&
+      replace: while (options.peers() == null &&
 run:
   load: {workload: durability}
   requirement: keeps

@@ -25,8 +25,8 @@
  * and of its header, the connections, the bytes of half-received large frames in all connections
  * together, the time that a frame may take to arrive, and the bytes that wait for a peer which does
  * not read: such a peer's requests are not read either ({@link org.ordeal.remoting.Backpressure}),
- * and in the end its connection is closed. A frame that breaks a rule closes its connection and no
- * other.
+ * and in the end its connection is closed. {@code MemoryBudget} bounds what requests and answers
+ * take in memory. A frame that breaks a rule closes its connection and no other.
  *
  * <p>A server tells TLS from plain connections by the first byte, as Apache's does ({@link
  * org.ordeal.remoting.TlsDetector}). The PROXY protocol is not spoken: such a connection is closed

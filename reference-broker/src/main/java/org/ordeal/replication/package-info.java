@@ -41,8 +41,8 @@
  *     given-up/                   ends of the log that the group has forgotten ({@code AbandonedEntries})
  *   storePathCommitLog/           the log ({@link org.ordeal.store})
  *     lock                        as above
- *     incarnation                 ties this directory to the other one's identity
- *     lost-INCARNATION/           a log that had become shorter than it once was ({@code DamagedStore})
+ *     incarnation                 a copy of the identity
+ *     lost-ID/                    a log whose beginning could not be repaired
  *     export/ install/            hard links to segments for a member that lags, and what was copied from a leader
  * </pre>
  *
@@ -52,11 +52,10 @@
  * is a member's own affair: every 10 s it makes the log up to an index durable, then the queue
  * files, then writes the image; at a start JRaft is told that index as its snapshot and replays
  * only what follows. A follower that was away catches up from the log. Only deletion by age or
- * space moves the Raft log's beginning (JRaft takes a snapshot then, twice, since it keeps what
- * lies behind the last but one), and only a member that needs entries from before it is sent a
- * snapshot: all the leader's segment files by hard link, and the base image of the oldest, from
- * which it builds queues and tables again. The same path rebuilds a member whose queue files are
- * lost.
+ * space moves the Raft log's beginning ({@code RaftSnapshots.compact}), and only a member that
+ * needs entries from before it is sent a snapshot: all the leader's segment files by hard link, and
+ * the base image of the oldest, from which it builds queues and tables again. The same path
+ * rebuilds a member whose queue files are lost.
  *
  * <h2>Who waits for what</h2>
  *

@@ -14,7 +14,9 @@
  *   commitlog/00000000000000000000.index  what a scan of it would find ({@code Segment})
  *   commitlog/00000000001073741931        | header | record n+1 | ...
  *   commitlog/first-index                 where the Raft log begins; segments may hold older records to be read
- *   commitlog/oldest-index                where the oldest segment began after the last deletion
+ *   commitlog/oldest-index                where the oldest segment begins
+ *   commitlog/forced                      how far the log was forced a moment ago
+ *   commitlog/damaged                     positions that wait for a copy
  *
  *   position ->   0 ............................................................................ max
  *                 |-- readable --|-- also in the Raft log -------------------|-- torn tail --|
@@ -34,8 +36,8 @@
  *       it; the one before is forced before that. So only the last segment can have a torn tail.
  *   <li>A tail is cut at the first record that is not intact. Each record says below which position
  *       everything was stable when it was written, so an intact record behind a broken one convicts
- *       the disk: that is damage, not a torn tail, and a member of a group refuses to open ({@link
- *       org.ordeal.store.DamagedLogException}) rather than vote as if it had never acknowledged.
+ *       the disk: that is damage, not a torn tail, and a member of a group gets a copy from a peer
+ *       ({@link org.ordeal.store.LogRepair}).
  *   <li>A suffix is cut newest segment first, each deletion durable before the next, then by
  *       truncating the file: a crash in between leaves a longer log without a hole.
  *   <li>A full disk is no failure: what was written in part is cut off, and the append may be tried
