@@ -45,7 +45,7 @@ public final class Exchange {
         _ -> {
           var bytes = REQUEST_BYTES + (request.body() == null ? 0 : 2L * request.body().length);
           for (var field : request.fields().entrySet()) {
-            long length = field.getKey().length() + field.getValue().length();
+            long length = (long) field.getKey().length() + field.getValue().length();
             bytes += FIELD_BYTES + (length > FIELD_BYTES ? PARSED_BYTES * length : length);
           }
           reserve(bytes + 2L * String.valueOf(request.remark()).length());

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
@@ -297,7 +298,8 @@ final class JRaftReplica implements Replica {
     try {
       return reading(reader -> reader.fetch(topic, queueId, offset, maxMessages, maxBytes, filter));
     } catch (UncheckedIOException e) {
-      if (e.getCause() instanceof IOException cause && !(cause instanceof UnrepairedException)) {
+      var cause = Objects.requireNonNull(e.getCause());
+      if (!(cause instanceof UnrepairedException)) {
         storeFailed(cause); // The disk reports errors: another member should lead.
       }
       return new Fetch(

@@ -6,6 +6,7 @@ import com.alipay.sofa.jraft.NodeManager;
 import com.alipay.sofa.jraft.RaftServiceFactory;
 import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.core.DefaultJRaftServiceFactory;
+import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.option.NodeOptions;
 import com.alipay.sofa.jraft.option.RaftOptions;
@@ -123,7 +124,8 @@ final class RaftGroup {
       case TAKE_IN -> membership.takeIn(asked);
       case ADMIT -> admission.admit(asked);
       case RECORDS, BASE ->
-          PeerCopies.answer(asked, store, node instanceof Node running && running.isLeader(false));
+          PeerCopies.answer(
+              asked, store, node instanceof NodeImpl running && running.isLeader(false));
       case KNOWN, WAIT, MEMBER, COPY -> admission.refusal("That is no question.");
     };
   }

@@ -80,7 +80,8 @@ public final class KeyIndex implements Closeable {
       for (var block = 0; block < checksums.length; block++) {
         var at = HEADER_BYTES + block * BLOCK_BYTES;
         firstHashes[block] = content.getLong(at);
-        checksums[block] = Checksums.crc32c(content.array(), at, size(block));
+        checksums[block] =
+            Checksums.crc32c(content.array(), content.arrayOffset() + at, size(block));
       }
       var bits = new BitSet(count * Byte.SIZE);
       for (var i = 0; i < count * FILTER_HASHES; i++) {

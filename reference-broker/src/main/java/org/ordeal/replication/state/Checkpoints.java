@@ -119,7 +119,7 @@ public final class Checkpoints {
       throws IOException {
     var base = base(log.minPosition());
     if (base == null) {
-      base = StateImage.EMPTY;
+      return AppliedStore.open(disk, root, log, sizes, StateImage.EMPTY, false, listeners);
     }
     if (log.lastIndex() >= log.minIndex()) {
       LOG.info("Building queues and indexes again from the log, from index {}.", log.minIndex());

@@ -4,7 +4,6 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.replication.api.Fetch;
@@ -161,7 +160,7 @@ public final class MessageReader {
           run.put(at, checked(unit.position, unit.size), MessageCodec.CRC_BYTES, unit.size);
         }
         MessageCodec.fillOffsets(run, at, unit.offset, unit.position);
-        result.put(run.array(), at, unit.size);
+        result.put(run.array(), run.arrayOffset() + at, unit.size);
       }
       from = to;
     }
@@ -238,8 +237,9 @@ public final class MessageReader {
       return null;
     }
     MessageCodec.fillOffsets(whole, MessageCodec.CRC_BYTES, offset, position);
-    return new Found(
-        Arrays.copyOfRange(whole.array(), MessageCodec.CRC_BYTES, whole.capacity()), fields);
+    var bytes = new byte[whole.capacity() - MessageCodec.CRC_BYTES];
+    whole.get(MessageCodec.CRC_BYTES, bytes);
+    return new Found(bytes, fields);
   }
 
   private @Nullable ByteBuffer intactAt(long position) throws IOException {

@@ -332,6 +332,8 @@ public final class ReplicaStore implements Closeable {
       checkpoints.forget();
       SnapshotInstall.finish(disk, config, logOptions());
       prepare(openFiles(logOptions()));
+      files.log.truncatePrefix(index + 1); // A full disk may have kept this out of its file.
+      prepare(files);
     }
   }
 
