@@ -105,9 +105,10 @@ abstract class DamageFault extends DiskFault {
         for (TargetNode node : hit) {
           // A kill loses no page, and a dirty one would hide the damage below it.
           disks.sync(node.name());
+          // Replicas have equal files, so one seed would damage every copy of one message.
+          long seed = request.seed() + hit.indexOf(node);
           CorruptionReport report =
-              disks.corrupt(
-                  node.name(), corruption(attributes(), prepared.get(node.name()), request.seed()));
+              disks.corrupt(node.name(), corruption(attributes(), prepared.get(node.name()), seed));
           all &= !report.damages().isEmpty();
           places.put(
               node.name(),
