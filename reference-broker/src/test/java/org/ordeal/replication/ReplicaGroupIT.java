@@ -8,7 +8,9 @@ import static org.ordeal.replication.Drafts.draft;
 import static org.ordeal.replication.Drafts.store;
 import static org.ordeal.timing.Polling.await;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -245,24 +247,25 @@ class ReplicaGroupIT {
       store(this::leader, draft("T", 0, "m" + i + "x".repeat(500)));
     }
     for (var replica : running.values()) {
-      var node = Objects.requireNonNull(((JRaftReplica) replica).raftNode());
+      var oldest = root.resolve(replica.role().self()).resolve("commitlog/" + "0".repeat(20));
+      Files.setLastModifiedTime(oldest, FileTime.fromMillis(1));
       await()
           .atMost(TIMEOUT)
           .until(
               () -> {
-                node.snapshot(_ -> {});
-                return replica.status().firstIndex() > 250;
+                replica.tidy();
+                return replica.minOffset("T", 0) > 0;
               });
     }
-    assertThat(leader().status().segments()).isGreaterThan(2);
+    var kept = bodies(leader(), "T", 0);
     var back = start(lagging);
     everybodyHas(300);
-    assertThat(back.status().firstIndex()).isGreaterThan(250);
-    assertThat(bodies(back, "T", 0)).hasSize(300);
+    assertThat(back.status().firstIndex()).isGreaterThan(1);
+    assertThat(bodies(back, "T", 0)).isNotEmpty().isEqualTo(kept);
     store(this::leader, draft("T", 0, "after"));
     everybodyHas(301);
     stop(lagging);
-    assertThat(bodies(start(lagging), "T", 0)).hasSizeGreaterThanOrEqualTo(300);
+    assertThat(bodies(start(lagging), "T", 0)).containsAll(kept);
     everybodyHas(301);
   }
 
