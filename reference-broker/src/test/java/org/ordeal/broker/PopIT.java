@@ -78,8 +78,8 @@ class PopIT extends PopCalls {
 
     change(popped, Duration.ofMillis(1));
 
-    cluster.clock().advanceUntil(() -> !first.role().leads());
     awaitNothingWaits();
+    assertThat(first.messageAt(popped.getCommitLogOffset())).as("repaired").isNotNull();
     assertThat(bodies(popAll("damaged", 1, Duration.ofHours(1)))).containsExactly("m0");
   }
 }

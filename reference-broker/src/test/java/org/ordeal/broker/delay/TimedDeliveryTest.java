@@ -245,7 +245,9 @@ class TimedDeliveryTest {
       timed.start();
       append(node, "due", node.clock().millis() - 5_000);
       for (var id : List.of("first", "second", "third")) {
-        append(node, id, node.clock().millis() + 3_600_000);
+        var _ =
+            node.append(List.of(receipt(id).pointer(0, node.clock().millis() + 3_600_000, node)))
+                .get();
       }
       var delivered = new CompletableFuture<Long>();
       Runnable third = () -> delivered.complete(node.replica().maxOffset("target", 0));
@@ -263,11 +265,15 @@ class TimedDeliveryTest {
     }
   }
 
+  private static PopReceipt receipt(String group) {
+    return new PopReceipt(group, "target", 0, 0, 0);
+  }
+
   private static void whileEnding(TimedDelivery timed, String id, Runnable action) {
     var _ =
         timed.replace(
-            "target",
-            id,
+            receipt(id).retryTopic(),
+            receipt(id).id(),
             _ -> {
               action.run();
               return null;
