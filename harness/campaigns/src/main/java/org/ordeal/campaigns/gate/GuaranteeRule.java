@@ -19,6 +19,7 @@ import org.ordeal.campaigns.gate.Gate.RuleResult;
 import org.ordeal.campaigns.gate.JudgedRun.Tolerance;
 import org.ordeal.history.InconclusiveReason;
 import org.ordeal.history.Verdict;
+import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.RunSpec;
@@ -47,6 +48,7 @@ record GuaranteeRule(
   static final List<String> KEYS =
       Scope.keys(
           "hardened",
+          "keeps",
           "tolerate",
           "regression",
           "exposure",
@@ -175,6 +177,9 @@ record GuaranteeRule(
       properties.putAll(hardening);
     }
 
+    if (scope.entry().flag("keeps").orElse(false)) {
+      run = run.withRequirement(Requirement.KEEPS);
+    }
     return run.withCluster(run.cluster().withProperties(properties));
   }
 
