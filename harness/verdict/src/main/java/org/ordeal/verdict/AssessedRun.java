@@ -58,7 +58,7 @@ final class AssessedRun {
   private final RunEvidence evidence;
   private final History history;
   private final ExposureCheck exposure;
-  private final Observations seen;
+  private final RunRulings seen;
   private final Recognizer recognizer;
   private final Causes causes;
   private final DeliveryFigures figures;
@@ -78,7 +78,7 @@ final class AssessedRun {
     info = exposure.info();
     evidence = exposure.evidence();
     rounds = RoundSpan.of(evidence);
-    seen = new Observations(info, evidence, history, found);
+    seen = new RunRulings(info, evidence, history, found);
     figures = DeliveryMeter.measure(history, evidence.faults());
     recognizer =
         Recognizer.of(

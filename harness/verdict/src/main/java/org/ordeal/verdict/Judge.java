@@ -133,7 +133,7 @@ public final class Judge {
     return Optional.of(
             RuledCheck.of(
                 all.withFound(own).with(Verdict.of(!own.isEmpty(), false), ""), waivers::rule))
-        .filter(_ -> !Collections.disjoint(info.criteria().checks(), Observations.OF_LOGS));
+        .filter(_ -> !Collections.disjoint(info.criteria().checks(), RunRulings.OF_LOGS));
   }
 
   private <T> T assess(CheckBudget budget, Function<AssessedRun, T> view) {

@@ -59,7 +59,7 @@ import org.ordeal.verdict.guarantee.Waivers;
  * Runs the checks that every workload has, rules on each anomaly, and lists the gaps. Decides no
  * verdict. For one thread.
  */
-final class Observations {
+final class RunRulings {
   /** The checks for which the read after a round stands in. */
   static final Set<String> OF_LOGS = Set.of("durability", "log");
 
@@ -88,7 +88,7 @@ final class Observations {
   private final List<Gap> ofHarness;
 
   /** Takes the results of the workload's checks and of the {@link ExposureCheck}. */
-  Observations(RunInfo info, RunEvidence evidence, History history, List<CheckResult> found) {
+  RunRulings(RunInfo info, RunEvidence evidence, History history, List<CheckResult> found) {
     this.info = info;
     this.evidence = evidence;
     this.history = history;
