@@ -60,7 +60,7 @@ public enum AnomalyKind {
       LossCause.values()),
   UNCOMMITTED_VISIBLE("A message that was read before its transaction was committed."),
   ROLLED_BACK_VISIBLE("A message that was read although its transaction was rolled back."),
-  EARLY_DELIVERY("A delayed message delivered before its time."),
+  EARLY_DELIVERY("A delayed message or a retry delivered before its time."),
 
   NOT_LINEARIZABLE("No order of the operations explains what was returned.", LossCause.values()),
   VANISHED(
@@ -156,7 +156,7 @@ public enum AnomalyKind {
       case ORDER_VIOLATION, DOUBLE_OWNERSHIP -> check.equals("ordered-delivery");
       case COMMITTED_MISSING, NEVER_ASKED, UNCOMMITTED_VISIBLE, ROLLED_BACK_VISIBLE ->
           check.equals("transactions");
-      case EARLY_DELIVERY -> check.equals("delay");
+      case EARLY_DELIVERY -> List.of("delay", "deliveries").contains(check);
       case NOT_LINEARIZABLE -> check.startsWith("linearizable-");
       case VANISHED, RESURRECTED -> check.equals("existence");
       case ACKNOWLEDGED_UNDER_HOLD -> check.equals("acknowledgements");

@@ -177,7 +177,9 @@ final class Starvation {
     List<Long> gaveUp =
         history.all(Op.class).filter(Starvation::timedOut).map(Op::endNanos).toList();
     Predicate<String> parts =
-        names.stream().map(this::service).reduce(names::contains, Predicate::or);
+        names.stream()
+            .map(behind ? this::replicas : this::service)
+            .reduce(names::contains, Predicate::or);
     Set<String> ended = new HashSet<>();
     samples.values().forEach(used -> ended.addAll(used.processes().keySet()));
     ended.removeIf(name -> samples.lastEntry().getValue().processes().containsKey(name));

@@ -141,11 +141,20 @@ final class DeliveryRules {
     return subscription.wants(message.value, message.send.key());
   }
 
-  /** A send without an answer may be stored at any time, so it counts only if the load saw it. */
+  /**
+   * A send without an answer may be stored at any time, so it counts only if the load saw it, or
+   * the group has pulled a message behind it.
+   */
   private boolean isConsumable(QueuedMessage message) {
     return message.offered
         && wants(message)
-        && (message.acknowledgement != null || message.visibleNanos < model.lastSendNanos);
+        && (message.acknowledgement != null
+            || message.visibleNanos < model.lastSendNanos
+            || (isOvertaken(message) && !subscription.kind().pops()));
+  }
+
+  private boolean isOvertaken(QueuedMessage message) {
+    return queue(message).byOffset.higherKey(message.offset) != null;
   }
 
   /** Returns whether the group must finish a message. */
@@ -230,6 +239,7 @@ final class DeliveryRules {
     if (delivery != null) {
       tally(delivery);
       checkOrder(message, delivery);
+      checkRetries(message, delivery);
     }
     boolean owed = isOwed(message);
     if (owed && history.isComplete()) {
@@ -269,7 +279,7 @@ final class DeliveryRules {
   /** A message must be delivered until the group has finished it, and once more after a reset. */
   private void checkFinished(
       QueuedMessage message, @Nullable Delivery delivery, DeliveryHistory history) {
-    boolean overtaken = queue(message).byOffset.higherKey(message.offset) != null;
+    boolean overtaken = isOvertaken(message);
     if (!model.settled && !(overtaken && subscription.kind().isOrderly())) {
       return;
     }
@@ -379,6 +389,23 @@ final class DeliveryRules {
         details.since(since),
         "is a dead letter of %%s after %d failures".formatted(failures),
         dead);
+  }
+
+  /** Only a retry comes without an offset, so a repeat is never taken for an early retry. */
+  private void checkRetries(QueuedMessage message, Delivery delivery) {
+    ConsumerStep first = delivery.steps.get(0);
+    long due = first.nanos() + subscription.retryMillis() * 1_000_000 - TOLERANCE;
+    for (ConsumerStep again : delivery.steps.subList(1, delivery.steps.size())) {
+      if (subscription.kind() == ConsumerKind.PUSH
+          && !first.ok()
+          && again.nanos() < due
+          && again.op().sightings().get(0).offset() < 0) {
+        var details = group.details(message).stage(DeliveryStage.RETRY).since(first.nanos());
+        String what = "came to %s again before the delay of its retry was over";
+        report(AnomalyKind.EARLY_DELIVERY, message, details, what, again.invocation());
+        return;
+      }
+    }
   }
 
   /** An orderly group gets a message only after it has finished the previous message. */

@@ -8,6 +8,7 @@ import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.ObligationLog.ObligationStatus;
 import org.ordeal.history.anomaly.AnomalyDetails;
+import org.ordeal.history.anomaly.AnomalyDetails.ObservedState;
 import org.ordeal.history.messaging.DeliveryOperations;
 import org.ordeal.history.typed.Op.LockOp;
 
@@ -72,13 +73,18 @@ final class Leases {
   }
 
   private void report(LockOp held, LockOp second) {
+    boolean sameMaster =
+        !held.node().isEmpty()
+            && held.node().equals(second.node())
+            && !faults.ended(held.node(), held.invokedAt(), second.completedAt());
+    AnomalyDetails details = AnomalyDetails.NONE.since(held.startNanos());
     anomalies.end(held.completion(), ObligationStatus.violated(AnomalyKind.DOUBLE_OWNERSHIP));
     anomalies.add(
         AnomalyKind.DOUBLE_OWNERSHIP,
         second.key(),
         "The lock of a queue was granted to %s while %s had it."
             .formatted(second.owner(), held.owner()),
-        AnomalyDetails.NONE.since(held.startNanos()),
+        sameMaster ? details.observed(ObservedState.SAME_MASTER) : details,
         held.completion(),
         second.completion());
   }

@@ -73,7 +73,11 @@ public final class TransactionCheck extends DescribedCheck {
     DeliveryHistory queues = new DeliveryHistory(history, anomalies);
     queues.addMisdelivered(
         (topic, queue) -> (queue + "-").startsWith(topic + "-") || !QUEUE.matcher(queue).matches());
-    history.sightings().filter(Sighting::isDirect).forEach(one -> seen(history, one, anomalies));
+    // A consumer group may see a message before our own reader does.
+    history.messages().stream()
+        .filter(message -> history.send(message) != null || history.firstSighting(message) != null)
+        .flatMap(message -> all.sightings(message).filter(TransactionCheck::lacksCommit).limit(1))
+        .forEach(one -> seen(history, one, anomalies));
     boolean settled = history.ok(SettleOp.class).findAny().isPresent();
     if (settled) {
       askedAbout(history, queues);
@@ -140,14 +144,14 @@ public final class TransactionCheck extends DescribedCheck {
         .orElse(null);
   }
 
+  private static boolean lacksCommit(Sighting seen) {
+    return told(seen.message(), COMMIT, seen.completedAt()) == null
+        || told(seen.message(), ROLLBACK, seen.completedAt()) != null;
+  }
+
   private static void seen(History history, Sighting seen, AnomalyCollector anomalies) {
     IndexedMessage message = seen.message();
     Operation rollback = told(message, ROLLBACK, seen.completedAt());
-    if (rollback == null
-        && (told(message, COMMIT, seen.completedAt()) != null
-            || !seen.equals(history.firstSighting(message)))) {
-      return;
-    }
     AnomalyKind kind =
         rollback == null ? AnomalyKind.UNCOMMITTED_VISIBLE : AnomalyKind.ROLLED_BACK_VISIBLE;
     String why =
@@ -157,7 +161,7 @@ public final class TransactionCheck extends DescribedCheck {
     anomalies.end(history.acknowledgement(message), ObligationStatus.violated(kind));
     anomalies.add(
         kind,
-        seen.key(),
+        seen.place().queue(),
         "Message %s was seen %s.".formatted(message, why),
         AnomalyDetails.of(message.value()),
         rollback == null ? history.acknowledgement(message) : rollback,

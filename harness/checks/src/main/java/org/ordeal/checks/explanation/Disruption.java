@@ -28,7 +28,7 @@ public enum Disruption {
   /** A send succeeded after more than a second. */
   SLOW_SEND,
   /**
-   * A process of the run waited for a processor for most of a sample; and an election that only
+   * A broker or its client waited for a processor for most of a sample; and an election that only
    * this explains, until the cluster served again.
    */
   STARVED,

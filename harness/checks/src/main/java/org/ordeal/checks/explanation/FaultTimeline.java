@@ -42,6 +42,7 @@ import org.ordeal.history.FaultTarget;
 import org.ordeal.history.FaultTraits;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.LossCause;
+import org.ordeal.history.NodeKind;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.format.HistoryReader;
@@ -109,7 +110,7 @@ public final class FaultTimeline {
   /** The disruptions that are no faults. */
   private final Map<Disruption, TimeSpans> recorded = new EnumMap<>(Disruption.class);
 
-  /** The times of {@link Disruption#STARVED}, by process. */
+  /** The times of starvation, by process; also of those that no request needs. */
   private final Map<String, TimeSpans> starved = new TreeMap<>();
 
   private final Map<Track, TimeSpans> unions = new ConcurrentHashMap<>();
@@ -231,7 +232,9 @@ public final class FaultTimeline {
   }
 
   private void starve(String process, long from, long to) {
-    record(Disruption.STARVED, from, to);
+    if (NodeKind.BROKER.names(process) || NodeKind.isClientOfBrokers(process)) {
+      record(Disruption.STARVED, from, to);
+    }
     starved.computeIfAbsent(process, any -> new TimeSpans()).add(from, to);
   }
 

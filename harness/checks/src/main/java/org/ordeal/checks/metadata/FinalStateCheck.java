@@ -361,10 +361,10 @@ public final class FinalStateCheck {
     if (!finalReads.isEmpty()) {
       return "Not every queue was read again after the restart of all brokers.";
     }
-    return progress.wasReadAgain()
+    return progress.wasCompared()
             && (count(LogOperations.ROUTES) == 0 || compared.containsAll(idle.keySet()))
         ? null
-        : "Not every broker was asked for its topics, groups and offsets after the faults.";
+        : "Not every broker reported its topics, groups and offsets after the faults.";
   }
 
   private String idleMessage() {

@@ -97,7 +97,9 @@ final class IdleProgress {
             });
   }
 
-  boolean wasReadAgain() {
-    return after.keySet().containsAll(before.keySet());
+  /** Returns false if an answer is missing, or a broker had no offset that it could lose. */
+  boolean wasCompared() {
+    return before.values().stream()
+        .allMatch(one -> after.containsKey(one.node()) && !one.state().isEmpty());
   }
 }

@@ -69,6 +69,8 @@ public record AnomalyDetails(@JsonValue Map<String, Object> data) {
     UNSTORED,
     /** The progress of an idle cluster did not reach a replica, or did not survive a restart. */
     IDLE_PROGRESS,
+    /** One process of one master granted a lock to both owners. */
+    SAME_MASTER,
     /** The previous message was delivered, but not finished yet. */
     UNFINISHED
   }

@@ -76,7 +76,7 @@ record WaiverCase(Waivers run, String check, Anomaly anomaly, CauseProof proof) 
   private boolean isDroppedState() {
     boolean synced =
         run.faults().stream().anyMatch(one -> "durable".equals(one.attributes().get("setup")));
-    return (is(DOUBLE_OWNERSHIP) && after(queue(), DATA_LOSS) && after(queue(), MASTER_LOSS))
+    return (is(DOUBLE_OWNERSHIP) && after(queue(), DATA_LOSS) && followsMasterLoss())
         || isForgottenAfter(
             fault -> fault.traits().takes(LossCause.DAMAGED) || (!synced && mayBeUnsynced(fault)));
   }
@@ -134,7 +134,9 @@ record WaiverCase(Waivers run, String check, Anomaly anomaly, CauseProof proof) 
         EnumSet.of(
             DeliveryStage.DEAD_LETTER, DeliveryStage.REPLAY, DeliveryStage.UNACKNOWLEDGED_HALF);
     boolean ofPop = is(DOUBLE_OWNERSHIP) && details().isConsumer(ConsumerKind.ORDERLY_POP);
-    return (ofPop || stages.contains(details().stage())) && after(null, UNRECOVERED);
+    // A client that cannot send a message back retries it by itself, and sooner.
+    boolean ofRetry = is(EARLY_DELIVERY) && details().stage() == DeliveryStage.RETRY;
+    return (ofPop || ofRetry || stages.contains(details().stage())) && after(null, UNRECOVERED);
   }
 
   /** A register that a fault has set back may first be read after the recovery. */
@@ -148,7 +150,11 @@ record WaiverCase(Waivers run, String check, Anomaly anomaly, CauseProof proof) 
 
   private boolean isLostLock() {
     return (is(DOUBLE_OWNERSHIP) || is(ObservedState.UNFINISHED))
-        && after(queue(), MASTER_LOSS, CLOCK_SKEW);
+        && (followsMasterLoss() || after(queue(), CLOCK_SKEW));
+  }
+
+  private boolean followsMasterLoss() {
+    return !is(ObservedState.SAME_MASTER) && after(queue(), MASTER_LOSS);
   }
 
   /** A crash drops the last file of the index. A truncated log gets no entries for a while. */

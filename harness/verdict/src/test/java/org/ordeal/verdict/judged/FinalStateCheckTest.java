@@ -428,4 +428,19 @@ class FinalStateCheckTest {
     system = WithWaivers.APACHE;
     assertThat(result().verdict()).isEqualTo(verdict);
   }
+
+  @ParameterizedTest
+  @CsvSource({"true, PASS", "false, UNKNOWN"})
+  void shouldWantAnOffsetThatTheRestartCouldLose(boolean any, Verdict verdict) throws IOException {
+    Map<String, String> offsets = any ? Map.of("t@g/0", "7") : Map.of();
+    Script script =
+        new Script()
+            .on(LogOperations.PROGRESS)
+            .done(LogOperations.IDLE_STATE, null, offsets)
+            .event(new BrokersRestarted(false))
+            .event(new BrokersRestarted(true))
+            .done(LogOperations.IDLE_STATE, null, offsets);
+    History.of(script.source()).forEach((line, _) -> history.add(line));
+    assertThat(result().verdict()).isEqualTo(verdict);
+  }
 }

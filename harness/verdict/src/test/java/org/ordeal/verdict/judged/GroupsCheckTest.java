@@ -301,7 +301,7 @@ class GroupsCheckTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"30,", "22,", "0, never-delivered"})
+  @CsvSource({"30,", "22, early-delivery", "0, never-delivered"})
   void shouldRetryAfterTheDelay(int retried, String anomaly) {
     join();
     send(20, "a", "b");
@@ -312,6 +312,40 @@ class GroupsCheckTest {
     }
     assertFinds(anomaly);
     assertThat(figures().repeats()).isEqualTo(retried == 22 ? 1 : 0);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, skipped", "false,"})
+  void shouldOweAMessageWithoutAnAnswerOnceTheGroupHasPassedIt(boolean passed, String anomaly) {
+    join();
+    send(1, "a");
+    consume(2, "a");
+    script.on(QUEUE).invoke(3, "send", "b").info(3, "b", "timed out");
+    queue.add("b");
+    if (passed) {
+      send(3, "c");
+      consume(4, "c");
+    }
+    assertFinds(anomaly);
+  }
+
+  @Test
+  void shouldNotTakeARepeatFromTheQueueForAnEarlyRetry() {
+    join();
+    send(20, "a");
+    giveBack(20, "a");
+    at(22).on(group.key(QUEUE)).done("consume", List.of(0L, "a"), List.of(0L, "a"));
+    assertFinds(null);
+  }
+
+  @Test
+  void shouldLetAClientRetrySoonerWhileItsBrokerIsDown() {
+    join();
+    send(20, "a");
+    giveBack(20, "a");
+    kill(20.1, 24);
+    consume(25, "a");
+    assertFinds(null);
   }
 
   @ParameterizedTest

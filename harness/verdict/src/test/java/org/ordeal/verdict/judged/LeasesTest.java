@@ -86,6 +86,15 @@ class LeasesTest {
     assertThat(verdictAfterADelivery(script)).isEqualTo(verdict);
   }
 
+  @ParameterizedTest
+  @CsvSource({"n0, 0", "n1, 1"})
+  void shouldNotExcuseANewMasterThatGrantsALockTwice(String first, long found) {
+    script.nemesis(
+        OperationType.INVOKE, "power-loss", Map.of("stage", "inject", "nodes", List.of("n0")));
+    script.by(first).done("lock", List.of("g", "a"), true).by("n1");
+    assertThat(foundAfterAGrantToAnother()).isEqualTo(found);
+  }
+
   @Test
   void shouldNotPassIfNoRivalWasAnswered() {
     script.invoke(1, "lock", List.of("g", "b")).info(1, null, "timed out");

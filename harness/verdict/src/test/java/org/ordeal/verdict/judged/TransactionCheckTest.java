@@ -94,6 +94,16 @@ class TransactionCheckTest {
   }
 
   @Test
+  void shouldFindAHalfMessageThatOnlyAGroupSeesBeforeItsEnd() {
+    String queue = "t__transaction-b-0";
+    Script script = half(new Script().on(queue), "d");
+    script.on("group@" + queue).done("consume", List.of(0L, "d"), List.of(0L, "d"));
+    told(script.on(queue), "end", "d", "commit");
+    assertThat(settled(script).readToEnd("d").check(check).counts())
+        .containsEntry("uncommitted-visible", 1L);
+  }
+
+  @Test
   void shouldFindACommittedOneThatIsMissing() {
     CheckResult result = settled(three()).readToEnd("a").check(check);
 
