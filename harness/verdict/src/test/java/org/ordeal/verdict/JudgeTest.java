@@ -29,48 +29,10 @@ import org.ordeal.model.run.RunEvidence;
 import org.ordeal.model.store.Documents;
 import org.ordeal.model.store.RunDirectory;
 
-/** Checks stored runs again; each directory in the resources once had the wrong verdict. */
+/** Judges edited copies of stored runs; {@link CorpusTest} has the verdicts of the originals. */
 class JudgeTest {
 
   @TempDir private Path scratch;
-
-  @ParameterizedTest
-  @CsvSource({
-    "vacuous-consumption, UNKNOWN, never received",
-    "end-went-back, FAIL, end-offset-regression",
-    "cas-broken-before, FAIL, not-linearizable",
-    "async-everything-lost, FAIL, unreadable",
-    "copy-lost-concurrent, FAIL, inconsistent-offset",
-    "copy-lost-concurrent-quiet, FAIL, inconsistent-offset",
-    "keeps-only-first-commit, FAIL, group-offset-regression",
-    "never-asks, FAIL, never-asked",
-    "refuses-after-20, FAIL, not-serving",
-    "one-queue-of-four, UNKNOWN, No follower served every queue",
-    "master-never-down, UNKNOWN, No follower served every queue",
-    "audit-told-of-bit-flip, FAIL, lost",
-    "audit-told-of-latency, UNKNOWN, no evidence",
-    "power-losses-apart, FAIL, lost",
-    "after-old-power-loss, FAIL, lost",
-    "role-watch-broke, UNKNOWN, which broker led",
-    "every-commit-15-times, FAIL, duplicate",
-    "excuse-outlives-recovery, FAIL, double-ownership",
-    "old-state-not-compared, FAIL, forgotten",
-    "found-by-time-called-missing, UNKNOWN, interrupted",
-    "tx-cut, UNKNOWN, cut short"
-  })
-  void shouldReachTheVerdictThatTheHistoryDeserves(String name, Verdict verdict, String why)
-      throws IOException {
-    Results judgement = judge(copy(name), CheckBudget.standard());
-    assertThat(judgement.verdict()).as(judgement.reason()).isEqualTo(verdict);
-    if (verdict == Verdict.FAIL) {
-      assertThat(judgement.failures())
-          .as(judgement.reason())
-          .anyMatch(
-              failure -> failure.anomalies().keySet().stream().anyMatch(a -> a.id().equals(why)));
-    } else {
-      assertThat(judgement.reason()).contains(why);
-    }
-  }
 
   /** A real run of 5.5.1, which repeats deliveries, delays and a commit from before a kill. */
   @ParameterizedTest
