@@ -9,7 +9,7 @@ import org.ordeal.campaigns.Job;
 import org.ordeal.campaigns.ResultJournal;
 import org.ordeal.campaigns.Testbed;
 import org.ordeal.campaigns.gate.Gate.RuleResult;
-import org.ordeal.campaigns.gate.Status;
+import org.ordeal.campaigns.gate.Gate.Status;
 import org.ordeal.cli.console.Version;
 import org.ordeal.detection.ForkSet.Fork;
 import org.ordeal.history.text.Labeled;

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.campaigns.Output;
 import org.ordeal.campaigns.Testbed;
 import org.ordeal.campaigns.gate.Gate.RuleResult;
-import org.ordeal.campaigns.gate.Status;
+import org.ordeal.campaigns.gate.Gate.Status;
 import org.ordeal.detection.ForkSet.Fork;
 import org.ordeal.detection.Scoreboard.ForkOutcome;
 import org.ordeal.detection.Scoreboard.ForkTry;

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.ordeal.campaigns.gate.Gate.RuleResult;
+import org.ordeal.campaigns.gate.Gate.Status;
 import org.ordeal.campaigns.gate.Work.OfConformance;
 import org.ordeal.conformance.ConformanceCase;
 import org.ordeal.conformance.ConformanceSuite;

@@ -16,6 +16,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.ordeal.campaigns.Binomial;
 import org.ordeal.campaigns.gate.Gate.RuleResult;
+import org.ordeal.campaigns.gate.Gate.Status;
 import org.ordeal.campaigns.gate.JudgedRun.Tolerance;
 import org.ordeal.history.InconclusiveReason;
 import org.ordeal.history.Verdict;

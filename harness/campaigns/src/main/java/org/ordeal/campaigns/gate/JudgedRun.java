@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.ordeal.campaigns.gate.Gate.RuleResult;
+import org.ordeal.campaigns.gate.Gate.Status;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.FaultProof;

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.ordeal.campaigns.gate.Gate.Status;
 import org.ordeal.campaigns.gate.Work.OfRun;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.run.RunSpec;

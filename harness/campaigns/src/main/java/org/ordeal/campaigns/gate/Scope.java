@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.ordeal.campaigns.gate.Gate.RuleResult;
+import org.ordeal.campaigns.gate.Gate.Status;
 import org.ordeal.cluster.ClusterRuntime;
 import org.ordeal.cluster.Runtimes;
 import org.ordeal.cluster.SystemProvider;

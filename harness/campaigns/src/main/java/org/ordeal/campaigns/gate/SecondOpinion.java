@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.campaigns.gate.Gate.RuleResult;
+import org.ordeal.campaigns.gate.Gate.Status;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.knossos.Knossos;
 import org.ordeal.checks.knossos.KnossosMissingException;

@@ -14,6 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.campaigns.gate.Gate.GateResult;
 import org.ordeal.campaigns.gate.Gate.RuleResult;
+import org.ordeal.campaigns.gate.Gate.Status;
 import org.ordeal.model.failure.UsageException;
 
 /**

@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.ordeal.campaigns.gate.Gate.GateResult;
 import org.ordeal.campaigns.gate.Gate.RuleResult;
+import org.ordeal.campaigns.gate.Gate.Status;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.InconclusiveReason;
 import org.ordeal.model.store.RunDirectory;

@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.ordeal.campaigns.Shard;
 import org.ordeal.campaigns.gate.Gate.GateResult;
 import org.ordeal.campaigns.gate.Gate.RuleResult;
+import org.ordeal.campaigns.gate.Gate.Status;
 import org.ordeal.campaigns.gate.Work.OfConformance;
 import org.ordeal.conformance.ConformanceSuite;
 import org.ordeal.history.AnomalyKind;

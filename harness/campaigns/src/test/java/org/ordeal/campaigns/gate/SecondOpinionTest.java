@@ -13,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.campaigns.gate.Gate.GateResult;
+import org.ordeal.campaigns.gate.Gate.Status;
 import org.ordeal.campaigns.gate.SecondOpinion.LogEngine;
 import org.ordeal.checks.knossos.Knossos;
 import org.ordeal.history.CheckResult;

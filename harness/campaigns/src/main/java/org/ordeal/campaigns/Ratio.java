@@ -1,7 +1,6 @@
-package org.ordeal.campaigns.gate;
+package org.ordeal.campaigns;
 
 import java.util.Arrays;
-import org.ordeal.campaigns.Median;
 
 /**
  * Ratio of the times of one kind of run to those of another, with a 95 % interval that assumes no
@@ -13,7 +12,7 @@ import org.ordeal.campaigns.Median;
  * @param low lower end of the interval; 0 if there are too few values for one
  * @param high upper end of the interval; infinite if there are too few values for one
  */
-record Ratio(double median, double low, double high) {
+public record Ratio(double median, double low, double high) {
 
   /**
    * Compares measured times.
@@ -21,7 +20,7 @@ record Ratio(double median, double low, double high) {
    * @param before at least one value, all above 0
    * @param after the same
    */
-  static Ratio of(double[] before, double[] after) {
+  public static Ratio of(double[] before, double[] after) {
     double[] ratios = new double[before.length * after.length];
     int next = 0;
     for (double later : after) {

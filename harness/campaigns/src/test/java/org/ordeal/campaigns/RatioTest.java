@@ -1,4 +1,4 @@
-package org.ordeal.campaigns.gate;
+package org.ordeal.campaigns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
