@@ -1,5 +1,7 @@
 package org.ordeal.checks.explanation;
 
+import static java.util.stream.Collectors.joining;
+
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -169,7 +171,11 @@ public final class AnomalyCollector {
     Verdict verdict = Verdict.of(!none(), inconclusive != null);
     String reason =
         switch (verdict) {
-          case FAIL -> all().get(0).summary() + " In all: " + failures() + ".";
+          case FAIL ->
+              all().get(0).summary()
+                  + failures().entrySet().stream()
+                      .map(kind -> kind.getValue() + " " + kind.getKey())
+                      .collect(joining(", ", " In all: ", "."));
           case UNKNOWN -> String.valueOf(inconclusive);
           case PASS -> passed;
         };

@@ -224,8 +224,10 @@ final class LogVerdict {
                 ? "The history has no final read"
                 : "%d of %d queues were not read to their end from every node (%s)"
                     .formatted(open.size(), queues.size(), open.get(0).whyIncomplete()))
-            + ", so it is unknown whether %d acknowledged messages are stored."
-                .formatted(undecided);
+            + (undecided == 0
+                ? "."
+                : ", so it is unknown whether %d acknowledged messages are stored."
+                    .formatted(undecided));
     String cut = DescribedCheck.truncation(pass.history).orElse("");
     Verdict verdict = Verdict.UNKNOWN;
     String reason = "";
