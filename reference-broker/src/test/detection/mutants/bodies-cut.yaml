@@ -4,9 +4,9 @@ anomalies: [unexpected]
 code:
   edits:
     - file: org/ordeal/broker/SendHandler.java
-      find: checkBody(body, header.sysFlag()); stamp(properties);
+      find: checkBody(body, header); stamp(properties);
       replace: |
-        checkBody(body, header.sysFlag());
+        checkBody(body, header);
         if (body.length > 64) {
           org.ordeal.mutants.Reached.mark();
           body = java.util.Arrays.copyOf(body, 64);

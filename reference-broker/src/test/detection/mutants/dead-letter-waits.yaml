@@ -6,9 +6,9 @@ from: [rocketmq#2724]
 code:
   edits:
     - file: org/ordeal/broker/SendBackHandler.java
-      find: properties.putIfAbsent(MessageProperties.DLQ_ORIGIN_MESSAGE_ID, message.messageId());
+      find: properties.put(MessageProperties.DELAY, "0");
       replace: |
-        properties.putIfAbsent(MessageProperties.DLQ_ORIGIN_MESSAGE_ID, message.messageId());
+        properties.put(MessageProperties.DELAY, "0");
         var waited = message.properties().get(MessageProperties.DELAY);
         if (waited != null) {
           org.ordeal.mutants.Reached.mark();

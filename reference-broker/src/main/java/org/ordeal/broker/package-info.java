@@ -24,6 +24,8 @@
  * <tr><td>0 SUCCESS</td><td></td><td>stored as the flush mode guarantees</td></tr>
  * <tr><td>1 SYSTEM_ERROR</td><td>{@code [OUTCOME_UNKNOWN]}</td><td>may be stored, now or later, or
  * never: leadership was lost, or the node failed, with the entry in flight</td></tr>
+ * <tr><td>1 SYSTEM_ERROR</td><td>{@code [NOT_STORED]}</td><td>certainly not stored: the message
+ * cannot be read</td></tr>
  * <tr><td>2 SYSTEM_BUSY</td><td>{@code [NOT_STORED]}</td><td>certainly not stored: too much is in
  * flight</td></tr>
  * <tr><td>13 MESSAGE_ILLEGAL</td><td>{@code [NOT_STORED]}</td><td>certainly not stored: a limit is

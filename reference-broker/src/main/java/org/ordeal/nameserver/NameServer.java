@@ -1,11 +1,14 @@
 package org.ordeal.nameserver;
 
 import java.io.IOException;
+import java.io.StringReader;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.Properties;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 import org.ordeal.nameserver.Registration.TopicQueues;
 import org.ordeal.remoting.EventLoops;
 import org.ordeal.remoting.Exchange;
@@ -31,6 +34,8 @@ public final class NameServer implements AutoCloseable {
   private static final int UNIT = 1;
 
   private static final int UNIT_SUB = 2;
+
+  private static final int V4_9_4 = 401;
 
   private final NameServerSettings settings;
   private final ServerClock clock;
@@ -100,7 +105,7 @@ public final class NameServer implements AutoCloseable {
   private Command answer(Exchange exchange) throws BadRequestException, IOException {
     var fields = exchange.fields();
     return switch (exchange.request().code()) {
-      case RequestCode.GET_ROUTEINFO_BY_TOPIC -> route(fields.required("topic"));
+      case RequestCode.GET_ROUTEINFO_BY_TOPIC -> route(exchange);
       case RequestCode.REGISTER_BROKER -> register(exchange);
       case RequestCode.UNREGISTER_BROKER -> unregister(exchange);
       case RequestCode.QUERY_DATA_VERSION -> queryVersion(exchange);
@@ -145,10 +150,7 @@ public final class NameServer implements AutoCloseable {
       }
       case RequestCode.GET_KVLIST_BY_NAMESPACE -> namespace(fields.required("namespace"));
       case RequestCode.GET_NAMESRV_CONFIG -> Command.success(configuration());
-      case RequestCode.UPDATE_NAMESRV_CONFIG ->
-          Command.answer(
-              ResponseCode.NO_PERMISSION,
-              "This NameServer's settings do not change while it runs: edit its file and restart it.");
+      case RequestCode.UPDATE_NAMESRV_CONFIG -> configure(exchange.request().body());
       default ->
           Command.answer(
               ResponseCode.REQUEST_CODE_NOT_SUPPORTED,
@@ -156,7 +158,8 @@ public final class NameServer implements AutoCloseable {
     };
   }
 
-  private Command route(String topic) {
+  private Command route(Exchange exchange) {
+    var topic = exchange.fields().text("topic", "");
     if (clock.nanos() - started < settings.warmUp().toNanos()) {
       return Command.answer(ResponseCode.SYSTEM_ERROR, "name server not ready");
     }
@@ -167,7 +170,9 @@ public final class NameServer implements AutoCloseable {
           "No topic route info in name server for the topic: " + topic);
     }
     var order = settings.orderMessages() ? keyValues.get(KeyValueTable.ORDER_TOPICS, topic) : null;
-    return Command.success(RouteBodies.route(route, order));
+    boolean standardJson =
+        exchange.request().version() >= V4_9_4 || exchange.fields().flag("acceptStandardJsonOnly");
+    return Command.success(RouteBodies.route(route, order, standardJson));
   }
 
   private Command register(Exchange exchange) throws BadRequestException {
@@ -304,6 +309,19 @@ public final class NameServer implements AutoCloseable {
     return table == null
         ? Command.answer(ResponseCode.QUERY_NOT_FOUND, "No config item, Namespace: " + namespace)
         : Command.success(table);
+  }
+
+  /** Ignores unknown settings, like Apache RocketMQ, and refuses to change a known setting. */
+  private Command configure(byte @Nullable [] body) throws IOException {
+    var wanted = new Properties();
+    wanted.load(new StringReader(body == null ? "" : new String(body, StandardCharsets.UTF_8)));
+    return settings.effective().entrySet().stream()
+            .allMatch(
+                own -> own.getValue().equals(wanted.getProperty(own.getKey(), own.getValue())))
+        ? Command.success()
+        : Command.answer(
+            ResponseCode.NO_PERMISSION,
+            "This NameServer's settings do not change while it runs: edit its file and restart it.");
   }
 
   private byte[] configuration() {

@@ -19,7 +19,6 @@ import org.ordeal.remoting.protocol.BadRequestException;
 import org.ordeal.remoting.protocol.Bodies;
 import org.ordeal.remoting.protocol.Command;
 import org.ordeal.remoting.protocol.Fields;
-import org.ordeal.remoting.protocol.ResponseCode;
 import org.ordeal.store.Checksums;
 
 /**
@@ -53,7 +52,7 @@ final class RegistrationReader {
       content = plain(Bodies.read(request.body()), request.version());
     }
     return new Registration(
-        fields.required("clusterName"),
+        fields.text("clusterName", ""),
         fields.required("brokerName"),
         fields.required("brokerAddr"),
         fields.large("brokerId"),
@@ -71,7 +70,7 @@ final class RegistrationReader {
 
   private static void checkCrc(byte @Nullable [] body, int told) throws BadRequestException {
     if (told != 0 && body != null && Checksums.bodyCrc(body) != told) {
-      throw new BadRequestException(ResponseCode.SYSTEM_ERROR, "crc32 not match");
+      throw new BadRequestException("crc32 not match");
     }
   }
 
@@ -121,8 +120,7 @@ final class RegistrationReader {
       return new Content(
           version(Bodies.readAny(versionBytes)), topics, texts(Bodies.readAny(filters)));
     } catch (IOException e) {
-      throw new BadRequestException(
-          ResponseCode.SYSTEM_ERROR, "The compressed registration cannot be unpacked: " + e);
+      throw new BadRequestException("The compressed registration cannot be unpacked: " + e);
     }
   }
 

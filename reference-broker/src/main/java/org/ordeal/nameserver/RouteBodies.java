@@ -3,6 +3,7 @@ package org.ordeal.nameserver;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.nameserver.RouteTable.BrokerView;
 import org.ordeal.nameserver.RouteTable.Route;
@@ -13,10 +14,10 @@ final class RouteBodies {
   private RouteBodies() {}
 
   /** TopicRouteData. */
-  static ObjectNode route(Route route, @Nullable String orderTopicConf) {
+  static ObjectNode route(Route route, @Nullable String orderTopicConf, boolean standardJson) {
     var body = Bodies.object();
     var brokers = body.putArray("brokerDatas");
-    route.brokers().forEach(view -> brokers.add(broker(view)));
+    route.brokers().forEach(view -> brokers.add(broker(view, standardJson)));
     var filters = body.putObject("filterServerTable");
     route
         .filterServers()
@@ -37,9 +38,13 @@ final class RouteBodies {
     return body;
   }
 
-  private static ObjectNode broker(BrokerView view) {
+  private static ObjectNode broker(BrokerView view, boolean standardJson) {
     var node = Bodies.object();
-    addresses(view, node.putObject("brokerAddrs"));
+    if (standardJson) {
+      node.putPOJO("brokerAddrs", view.addresses());
+    } else {
+      Bodies.putUnquoted(node, "brokerAddrs", view.addresses());
+    }
     node.put("brokerName", view.brokerName());
     node.put("cluster", view.cluster());
     node.put("enableActingMaster", view.enableActingMaster());
@@ -49,15 +54,11 @@ final class RouteBodies {
     return node;
   }
 
-  private static void addresses(BrokerView view, ObjectNode target) {
-    view.addresses().forEach((id, address) -> target.put(Long.toString(id), address));
-  }
-
   /** ClusterInfo. */
   static ObjectNode clusters(List<BrokerView> brokers) {
     var body = Bodies.object();
     var byName = body.putObject("brokerAddrTable");
-    brokers.forEach(view -> byName.set(view.brokerName(), broker(view)));
+    brokers.forEach(view -> byName.set(view.brokerName(), broker(view, false)));
     var byCluster = body.putObject("clusterAddrTable");
     brokers.forEach(view -> byCluster.withArrayProperty(view.cluster()).add(view.brokerName()));
     return body;
@@ -78,10 +79,7 @@ final class RouteBodies {
   static ObjectNode members(String cluster, String brokerName, @Nullable BrokerView view) {
     var body = Bodies.object();
     var group = body.putObject("brokerMemberGroup");
-    var addresses = group.putObject("brokerAddrs");
-    if (view != null) {
-      addresses(view, addresses);
-    }
+    Bodies.putUnquoted(group, "brokerAddrs", view == null ? Map.of() : view.addresses());
     group.put("brokerName", brokerName);
     group.put("cluster", cluster);
     return body;

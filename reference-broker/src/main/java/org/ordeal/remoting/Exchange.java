@@ -89,7 +89,7 @@ public final class Exchange {
   public void reply(Command answer) {
     release.clean();
     if (answered.compareAndSet(false, true) && !request.isOneWay()) {
-      peer.send(answer.withOpaque(request.opaque(), request.format()));
+      peer.send(answer.withOpaque(request.opaque()));
     }
   }
 
@@ -102,7 +102,7 @@ public final class Exchange {
     try {
       handler.handle(this);
     } catch (BadRequestException e) {
-      reply(e.code(), e.message());
+      reply(e.answer());
     } catch (Exception e) {
       log.error("Request {} of {} failed here.", request.code(), peer, e);
       reply(ResponseCode.SYSTEM_ERROR, "[OUTCOME_UNKNOWN] The broker failed while serving: " + e);

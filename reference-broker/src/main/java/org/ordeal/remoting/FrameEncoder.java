@@ -22,7 +22,7 @@ final class FrameEncoder extends MessageToMessageEncoder<Command> {
       HeaderCodec.encode(command, head);
       int headerLength = head.writerIndex() - 8;
       head.setInt(0, 4 + headerLength + bodyLength);
-      head.setInt(4, command.format().code << 24 | headerLength);
+      head.setInt(4, headerLength); // The first byte stays 0, for JSON.
     } catch (Exception e) {
       head.release();
       throw e;

@@ -62,7 +62,7 @@ public final class Peer {
     var future = new CompletableFuture<Command>();
     pending.put(opaque, future);
     var _ = future.whenComplete((_, _) -> pending.remove(opaque));
-    var write = write(request.withOpaque(opaque, request.format()));
+    var write = write(request.withOpaque(opaque));
     write.addListener(
         done -> {
           if (!done.isSuccess()) {
@@ -88,7 +88,7 @@ public final class Peer {
 
   /** Sends a request that wants no answer. */
   public void tell(Command request) {
-    send(request.withOpaque(nextOpaque.incrementAndGet(), request.format()).oneWay());
+    send(request.withOpaque(nextOpaque.incrementAndGet()).oneWay());
   }
 
   void send(Command command) {

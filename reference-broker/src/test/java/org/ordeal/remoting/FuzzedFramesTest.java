@@ -4,10 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.DataInputStream;
 import java.nio.charset.StandardCharsets;
-import java.util.Map;
+import java.util.HexFormat;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
-import org.ordeal.remoting.protocol.Command;
 import org.ordeal.remoting.protocol.HeaderCodec;
 import org.ordeal.remoting.protocol.HeaderFormat;
 
@@ -56,14 +55,15 @@ class FuzzedFramesTest extends EchoServer {
   }
 
   @Test
-  void shouldSpeakBothHeaderFormats() throws Exception {
+  void shouldReadBothHeaderFormatsAndAnswerInJson() throws Exception {
     for (var format : HeaderFormat.values()) {
-      var request =
-          Command.request(105, Map.of("topic", "tøpic", "empty", "")).withOpaque(77, format);
-      var buffer = io.netty.buffer.Unpooled.buffer();
-      HeaderCodec.encode(request, buffer);
-      var bytes = new byte[buffer.readableBytes()];
-      buffer.readBytes(bytes);
+      var bytes =
+          format == HeaderFormat.JSON
+              ? "{'code':105,'opaque':77,'extFields':{'topic':'tøpic'}}"
+                  .getBytes(StandardCharsets.UTF_8)
+              : HexFormat.of()
+                  .parseHex(
+                      "00690002030000004d0000000000000000000000110005746f7069630000000674c3b8706963");
       try (var socket = dial()) {
         socket
             .getOutputStream()
@@ -71,12 +71,13 @@ class FuzzedFramesTest extends EchoServer {
         var in = new DataInputStream(socket.getInputStream());
         int length = in.readInt();
         int word = in.readInt();
-        assertThat(word >>> 24).isEqualTo(format.code);
+        assertThat(word >>> 24).isZero();
         var header = new byte[word & 0xFFFFFF];
         in.readFully(header);
         assertThat(length).isEqualTo(4 + header.length + (64 << 10));
         var answer =
-            HeaderCodec.decode(format, io.netty.buffer.Unpooled.wrappedBuffer(header), null);
+            HeaderCodec.decode(
+                HeaderFormat.JSON, io.netty.buffer.Unpooled.wrappedBuffer(header), null);
         assertThat(answer.opaque()).isEqualTo(77);
         assertThat(answer.isAnswer()).isTrue();
         assertThat(answer.fields()).containsEntry("topic", "tøpic");

@@ -31,7 +31,7 @@ record BrokerInfoHandler(BrokerContext node) {
     var role = node.replica().role();
     var info = new LinkedHashMap<String, String>();
     info.put("brokerVersion", Integer.toString(Command.VERSION));
-    info.put("brokerVersionDesc", "V5_1_0");
+    info.put("brokerVersionDesc", "V5_5_1");
     info.put("bootTimestamp", Long.toString(counters.startedMillis));
     info.put("brokerActive", Boolean.toString(role.leads()));
     info.put("runtime", runtime(node.clock().millis() - counters.startedMillis));

@@ -40,7 +40,6 @@ record ResetHandler(BrokerContext node) {
     long time = fields.large("timestamp", -1);
     int onlyQueue = fields.number("queueId", -1);
     long exact = fields.large("offset", -1);
-    boolean force = fields.flag("isForce");
     SubscriptionGroups.checkChangeable(group);
     var topic = node.topics().find(name);
     if (topic == null) {
@@ -49,16 +48,15 @@ record ResetHandler(BrokerContext node) {
     node.readAfterCommits(
         exchange,
         () -> {
-          exchange.reserve((long) topic.writeQueueNums() * TopicConfig.QUEUE_BYTES);
+          exchange.reserve((long) topic.readQueueNums() * TopicConfig.QUEUE_BYTES);
+          node.groups().checkCreated(group);
           var offsets = new ArrayList<ConsumerOffset>();
-          for (int i = 0; i < topic.writeQueueNums(); i++) {
+          for (int i = 0; i < topic.readQueueNums(); i++) {
             if (onlyQueue >= 0 && i != onlyQueue) {
               continue;
             }
-            long now = node.replica().consumerOffset(group, name, i);
             long wanted = exact >= 0 ? checked(name, i, exact) : at(name, i, time);
-            long target = force || now < 0 || wanted < now ? wanted : now;
-            offsets.add(new ConsumerOffset(group, name, i, Math.max(0, target)));
+            offsets.add(new ConsumerOffset(group, name, i, Math.max(0, wanted)));
           }
           commit(exchange, group, offsets);
           return null;
@@ -116,7 +114,7 @@ record ResetHandler(BrokerContext node) {
       table.put(node.queue(each.topic(), each.queueId()), LongNode.valueOf(each.offset()));
     }
     var body = Bodies.object();
-    Bodies.putObjectKeyed(body, "offsetTable", table);
+    Bodies.putUnquoted(body, "offsetTable", table);
     return Bodies.write(body);
   }
 
@@ -153,11 +151,11 @@ record ResetHandler(BrokerContext node) {
           var offsets =
               node.replica().consumerOffsets().stream()
                   .filter(each -> each.group().equals(from))
-                  .filter(each -> only.isEmpty() || each.topic().equals(only))
+                  .filter(each -> each.topic().equals(only))
                   .map(each -> new ConsumerOffset(to, each.topic(), each.queueId(), each.offset()))
                   .toList();
           if (offsets.isEmpty()) {
-            return Command.success();
+            return Command.answer(ResponseCode.SUCCESS, "No offsets in the topic '" + only + "'.");
           }
           AppendResponses.reply(exchange, node.replica().commitOffsets(offsets));
           return null;
@@ -173,7 +171,6 @@ record ResetHandler(BrokerContext node) {
     var members = node.clients().consumers(group);
     if (members.isEmpty()) {
       throw new BadRequestException(
-          ResponseCode.SYSTEM_ERROR,
           "No Any Consumer online in the consumer group: [" + group + "]");
     }
     var request =
@@ -238,13 +235,12 @@ record ResetHandler(BrokerContext node) {
       }
     }
     var body = Bodies.object();
-    var corrected = body.putObject("correctionOffsets");
-    lowest.forEach(
+    lowest.replaceAll(
         (queueId, offset) -> {
           long compared = node.replica().consumerOffset(compare, topic, queueId);
-          corrected.put(
-              queueId.toString(), compared >= 0 && compared < offset ? Long.MAX_VALUE : offset);
+          return compared >= 0 && compared < offset ? Long.MAX_VALUE : offset;
         });
+    Bodies.putUnquoted(body, "correctionOffsets", lowest);
     return Command.success(body);
   }
 }

@@ -29,8 +29,7 @@ record StatsHandler(BrokerContext node) {
     var key = exchange.fields().required("statsKey");
     var meter = node.counters().traffic().find(name, key);
     if (meter == null) {
-      throw new BadRequestException(
-          ResponseCode.SYSTEM_ERROR, "The stats <" + name + "> <" + key + "> not exist");
+      throw new BadRequestException("The stats <" + name + "> <" + key + "> not exist");
     }
     long now = node.clock().nanos();
     var body = Bodies.object();
@@ -66,7 +65,7 @@ record StatsHandler(BrokerContext node) {
               .put("minOffset", node.replica().minOffset(name, i)));
     }
     var body = Bodies.object();
-    Bodies.putObjectKeyed(body, "offsetTable", table);
+    Bodies.putUnquoted(body, "offsetTable", table);
     body.put(
         "topicPutTps",
         node.counters().traffic().perSecond(TrafficStatistics.Name.TOPIC_PUT_NUMS, name));
@@ -109,7 +108,7 @@ record StatsHandler(BrokerContext node) {
     }
     var body = Bodies.object();
     body.put("consumeTps", perSecond);
-    Bodies.putObjectKeyed(body, "offsetTable", table);
+    Bodies.putUnquoted(body, "offsetTable", table);
     return body;
   }
 
@@ -202,6 +201,10 @@ record StatsHandler(BrokerContext node) {
     return Command.success(body);
   }
 
+  private static void putTime(ObjectNode span, String name, long millis) {
+    span.put(name, millis).put(name + "Str", "%1$tF#%1$tT:%1$tL".formatted(millis));
+  }
+
   /** QueryConsumeTimeSpanBody. */
   Command timeSpan(Fields fields) throws BadRequestException {
     var name = fields.required("topic");
@@ -221,9 +224,9 @@ record StatsHandler(BrokerContext node) {
       long reached = consumedTime >= 0 ? consumedTime : oldestTime;
       var span = list.addObject();
       span.set("messageQueue", node.queue(name, i));
-      span.put("minTimeStamp", oldestTime);
-      span.put("maxTimeStamp", max > 0 ? replica.storeTimeAt(name, i, max - 1) : -1);
-      span.put("consumeTimeStamp", reached);
+      putTime(span, "minTimeStamp", oldestTime);
+      putTime(span, "maxTimeStamp", max > 0 ? replica.storeTimeAt(name, i, max - 1) : -1);
+      putTime(span, "consumeTimeStamp", reached);
       span.put("delayTime", consumed >= max || reached < 0 ? 0 : node.clock().millis() - reached);
     }
     return Command.success(body);

@@ -86,17 +86,16 @@ record TopicHandler(
     if (objection != null) {
       throw AppendResponses.refusal(ResponseCode.INVALID_PARAMETER, objection);
     }
-    if (node.topics().isBuiltIn(name)) {
+    if (node.topics().systemNames().contains(name)) {
       throw AppendResponses.refusal(
           ResponseCode.INVALID_PARAMETER, "The topic[" + name + "] is conflict with system topic.");
     }
     int read = fields.number("readQueueNums");
     int write = fields.number("writeQueueNums");
     int perm = fields.number("perm");
-    if (read < 1 || write < 1 || read > MAX_QUEUES || write > MAX_QUEUES || perm < 0 || perm > 7) {
+    if (read > MAX_QUEUES || write > MAX_QUEUES) {
       throw AppendResponses.refusal(
-          ResponseCode.INVALID_PARAMETER,
-          "A topic has 1 to " + MAX_QUEUES + " queues and a permission from 0 to 7.");
+          ResponseCode.INVALID_PARAMETER, "A topic has at most " + MAX_QUEUES + " queues.");
     }
     return new TopicConfig(
         name,
@@ -140,12 +139,12 @@ record TopicHandler(
       }
       if (each.startsWith("+") && equals > 1) {
         attributes.put(each.substring(1, equals), each.substring(equals + 1));
-      } else if (each.startsWith("-") && equals < 0) {
+      } else if (each.startsWith("-") && equals < 0 && attributes.containsKey(attribute)) {
         attributes.remove(each.substring(1));
       } else {
         throw AppendResponses.refusal(
             ResponseCode.SYSTEM_ERROR,
-            "The attribute \"" + each + "\" is neither +key=value nor -key.");
+            "The attribute \"" + each + "\" is neither +key=value nor -key of a key that is set.");
       }
     }
     var type = attributes.getOrDefault("message.type", "NORMAL");
@@ -160,8 +159,11 @@ record TopicHandler(
   }
 
   void delete(Exchange exchange) throws BadRequestException {
-    var name = exchange.fields().required("topic");
-    if (node.topics().isBuiltIn(name) || !node.topics().forClients(name)) {
+    var name = exchange.fields().text("topic", "");
+    if (name.isBlank()) {
+      throw AppendResponses.refusal(ResponseCode.INVALID_PARAMETER, "The request names no topic.");
+    }
+    if (node.topics().systemNames().contains(name) || !node.topics().forClients(name)) {
       throw AppendResponses.refusal(
           ResponseCode.INVALID_PARAMETER, "The topic[" + name + "] is conflict with system topic.");
     }
@@ -215,20 +217,20 @@ record TopicHandler(
     body.set("dataVersion", node.version(node.replica().topicVersion()));
     var table = body.putObject("topicConfigTable");
     node.topics().all().forEach((name, topic) -> table.set(name, Topics.json(topic)));
-    return Command.success(body);
+    return Command.success(body).withField("totalTopicNum", Integer.toString(table.size()));
   }
 
   /** The topics that every broker has. */
   void systemTopics(Exchange exchange) {
     var body = Bodies.object();
     var list = body.putArray("topicList");
-    node.topics().builtInNames().forEach(list::add);
+    node.topics().systemNames().forEach(list::add);
     exchange.reply(Command.success(body));
   }
 
   void putGroup(Exchange exchange) throws BadRequestException {
-    var body = Bodies.read(exchange.request().body());
-    putGroups(exchange, List.of(group(body)));
+    var body = exchange.request().body();
+    putGroups(exchange, body == null ? List.of() : List.of(group(Bodies.read(body))));
   }
 
   /** Several groups at once: {"groupConfigList":[..]}. */
@@ -242,9 +244,9 @@ record TopicHandler(
 
   private static SubscriptionGroup group(JsonNode body) throws BadRequestException {
     var name = body.path("groupName").asText("");
-    if (name.isBlank() || name.length() > 255) {
+    if (!SubscriptionGroups.isValid(name)) {
       throw AppendResponses.refusal(
-          ResponseCode.INVALID_PARAMETER, "A group's name has 1 to 255 characters.");
+          ResponseCode.INVALID_PARAMETER, "A group's name has 1 to 120 letters, digits and %|_-.");
     }
     var settings = SubscriptionGroups.json(name);
     body.properties().forEach(setting -> settings.set(setting.getKey(), setting.getValue()));
@@ -279,11 +281,9 @@ record TopicHandler(
     var stored = node.replica().subscriptionGroups().get(name);
     if (stored != null) {
       exchange.reply(Command.success(stored.json().getBytes(StandardCharsets.UTF_8)));
-    } else if (node.groups().find(name) != null) {
-      exchange.reply(Command.success(SubscriptionGroups.json(name)));
     } else {
-      exchange.reply(
-          ResponseCode.SUBSCRIPTION_GROUP_NOT_EXIST, "No group in this broker. group: " + name);
+      var _ = node.groups().require(name);
+      exchange.reply(Command.success(SubscriptionGroups.json(name)));
     }
   }
 

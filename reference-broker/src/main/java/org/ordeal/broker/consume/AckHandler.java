@@ -74,7 +74,7 @@ record AckHandler(BrokerContext node, TimedDelivery timed, PopHandler pops) {
 
   private PopReceipt receipt(Exchange exchange) throws BadRequestException {
     var fields = exchange.fields();
-    var group = fields.required("consumerGroup");
+    var group = fields.text("consumerGroup", "");
     var proof = fields.required("extraInfo");
     var name = fields.required("topic");
     int queueId = fields.number("queueId");

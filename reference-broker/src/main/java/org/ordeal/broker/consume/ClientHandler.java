@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.ordeal.broker.message.MessageFilter;
@@ -33,6 +34,10 @@ record ClientHandler(BrokerContext node) {
   private static final String STARTS =
       "LAST_OFFSET LAST_OFFSET_AND_FROM_MIN_WHEN_BOOT_FIRST MIN_OFFSET MAX_OFFSET FIRST_OFFSET TIMESTAMP";
 
+  /** {@code IS_SUB_CHANGE} makes clients send their subscriptions in every heartbeat. */
+  private static final Command HEARD =
+      Command.success(Map.of("IS_SUPPORT_HEART_BEAT_V2", "true", "IS_SUB_CHANGE", "true"));
+
   private static final Duration FORWARD_TIMEOUT = Duration.ofSeconds(10);
 
   /** Longest time for which a heartbeat waits until what it creates is there. */
@@ -41,9 +46,6 @@ record ClientHandler(BrokerContext node) {
   void heartbeat(Exchange exchange) throws BadRequestException {
     var body = Bodies.read(exchange.request().body());
     var id = body.path("clientID").asText("");
-    if (id.isEmpty()) {
-      throw new BadRequestException("The heartbeat names no clientID.");
-    }
     var client =
         new Clients.Client(
             id,
@@ -81,7 +83,7 @@ record ClientHandler(BrokerContext node) {
     var _ =
         CompletableFuture.allOf(created.toArray(CompletableFuture[]::new))
             .completeOnTimeout(null, CREATION_MILLIS, TimeUnit.MILLISECONDS)
-            .whenComplete((_, _) -> exchange.reply(Command.success()));
+            .whenComplete((_, _) -> exchange.reply(HEARD));
   }
 
   private static List<Clients.Subscription> subscriptions(JsonNode set) {
@@ -99,7 +101,6 @@ record ClientHandler(BrokerContext node) {
 
   void unregister(Exchange exchange) throws BadRequestException {
     var fields = exchange.fields();
-    fields.required("clientID");
     var producer = fields.text("producerGroup");
     if (producer != null) {
       node.clients().unregisterProducer(producer, exchange.peer());
@@ -115,8 +116,7 @@ record ClientHandler(BrokerContext node) {
     var group = exchange.fields().required("consumerGroup");
     var members = node.clients().consumers(group);
     if (members.isEmpty()) {
-      throw new BadRequestException(
-          ResponseCode.SYSTEM_ERROR, "no consumer for this group, " + group);
+      throw new BadRequestException("no consumer for this group, " + group);
     }
     var body = Bodies.object();
     var list = body.putArray("consumerIdList");
@@ -187,8 +187,7 @@ record ClientHandler(BrokerContext node) {
     var group = exchange.fields().required("producerGroup");
     var found = node.clients().producerGroup(group);
     if (found.isEmpty()) {
-      throw new BadRequestException(
-          ResponseCode.SYSTEM_ERROR, "the producer group[" + group + "] not exist");
+      throw new BadRequestException("the producer group[" + group + "] not exist");
     }
     var body = Bodies.object();
     body.set("connectionSet", connections(found));
@@ -253,6 +252,7 @@ record ClientHandler(BrokerContext node) {
               exchange
                   .request()
                   .withField("brokerName", node.settings().brokerName())
+                  .withField("groupSysFlag", "0")
                   .withBody(message));
           return null;
         });
@@ -265,8 +265,7 @@ record ClientHandler(BrokerContext node) {
     var target =
         node.clients().consumers(group).stream().filter(each -> each.id().equals(id)).findAny();
     if (target.isEmpty()) {
-      throw new BadRequestException(
-          ResponseCode.SYSTEM_ERROR, "The Consumer <" + group + "> <" + id + "> not online");
+      throw new BadRequestException("The Consumer <" + group + "> <" + id + "> not online");
     }
     var passed = Command.request(request.code(), request.fields()).withBody(request.body());
     AppendResponses.relay(

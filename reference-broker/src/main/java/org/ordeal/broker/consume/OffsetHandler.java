@@ -50,19 +50,20 @@ final class OffsetHandler {
 
   void updateConsumer(Exchange exchange) throws BadRequestException {
     var fields = exchange.fields();
-    var group = fields.required("consumerGroup");
+    var group = fields.text("consumerGroup", "");
     var topic = fields.required("topic");
-    int queueId = fields.number("queueId");
-    long offset = fields.large("commitOffset");
     SubscriptionGroups.checkChangeable(group);
     node.requireLeader();
-    if (offset < 0 || queueId < 0) {
-      throw AppendResponses.refusal(ResponseCode.INVALID_PARAMETER, "An offset or queue below 0.");
-    }
+    node.groups().checkCreated(group);
     if (node.topics().find(topic) == null) {
       throw AppendResponses.refusal(ResponseCode.TOPIC_NOT_EXIST, "Topic " + topic + " not exist!");
     }
-    var committed = new ConsumerOffset(group, topic, queueId, offset);
+    int queueId = fields.number("queueId", -1);
+    if (queueId < 0 || fields.text("commitOffset") == null) {
+      throw AppendResponses.refusal(
+          ResponseCode.INVALID_PARAMETER, "A commit needs a queueId from 0 and a commitOffset.");
+    }
+    var committed = new ConsumerOffset(group, topic, queueId, fields.large("commitOffset"));
     if (holds(committed)) {
       // By what this member has: a deposed leader must not take for done what others have undone.
       node.confirm(
@@ -133,7 +134,7 @@ final class OffsetHandler {
   }
 
   /**
-   * ConsumerOffsetSerializeWrapper: {"offsetTable":{"topic@group":{"0":12}},
+   * ConsumerOffsetSerializeWrapper: {"offsetTable":{"topic@group":{0:12}},
    * "groupTopicMap":{"group":["topic"]}}.
    */
   Command allConsumerOffsets() {
@@ -141,14 +142,16 @@ final class OffsetHandler {
     body.set("dataVersion", node.version(node.replica().consumerOffsetVersion()));
     var table = body.putObject("offsetTable");
     var topics = new TreeMap<String, Set<String>>();
+    var offsets = new TreeMap<String, Map<Integer, Long>>();
     for (var each : node.replica().consumerOffsets()) {
       if (!SubscriptionGroups.isInternal(each.group())) {
-        table
-            .withObjectProperty(each.topic() + "@" + each.group())
-            .put(Integer.toString(each.queueId()), each.offset());
+        offsets
+            .computeIfAbsent(each.topic() + "@" + each.group(), _ -> new TreeMap<>())
+            .put(each.queueId(), each.offset());
         topics.computeIfAbsent(each.group(), _ -> new TreeSet<>()).add(each.topic());
       }
     }
+    offsets.forEach((name, queues) -> Bodies.putUnquoted(table, name, queues));
     var groups = body.putObject("groupTopicMap");
     topics.forEach((group, names) -> names.forEach(groups.withArrayProperty(group)::add));
     return Command.success(body);

@@ -85,7 +85,7 @@ final class PopHandler {
     try {
       begin(exchange);
     } catch (BadRequestException e) {
-      exchange.reply(Command.answer(e.code(), e.message()).withFields(place(0, 0, 0)));
+      exchange.reply(e.answer(place(0, 0, 0)));
     }
   }
 
@@ -108,7 +108,7 @@ final class PopHandler {
     var group = fields.required("consumerGroup");
     var topic = fields.required("topic");
     int queueId = fields.number("queueId", -1);
-    int max = fields.number("maxMsgNums");
+    int max = fields.number("maxMsgNums", 0);
     long poll = fields.large("pollTime", 0);
     long born = fields.large("bornTime", 0);
     if (born > 0 && node.clock().millis() - born - poll > LATE_MILLIS) {
@@ -135,8 +135,8 @@ final class PopHandler {
             group,
             topic,
             queueId,
-            Math.max(1, max),
-            Math.max(1, fields.large("invisibleTime")),
+            max,
+            Math.max(0, fields.large("invisibleTime", 0)),
             fields.number("initMode", FROM_FIRST),
             MessageFilter.parse(
                 fields.text("exp"), fields.text("expType"), node.settings().polling().selectors()),
@@ -383,19 +383,28 @@ final class PopHandler {
             }
             return;
           }
+          var none = new Taken();
+          if (pop.maxMessages() <= 0) {
+            none.rest = queues(pop).stream().mapToLong(queue -> backlog(pop, queue)).sum();
+          }
           pop.exchange()
               .reply(
-                  answer(pop, new Taken())
+                  answer(pop, none)
                       .withCode(waits ? ResponseCode.POLLING_FULL : ResponseCode.POLLING_TIMEOUT));
         });
   }
 
+  private long backlog(Pop pop, GroupQueue queue) {
+    return node.replica().maxOffset(queue.topic(), queue.queueId()) - start(pop, queue);
+  }
+
   private boolean mayFind(Pop pop) {
-    return queues(pop).stream()
-        .anyMatch(
-            queue ->
-                !node.offsetLocks().isLocked(queue)
-                    && node.replica().maxOffset(queue.topic(), queue.queueId()) > start(pop, queue)
-                    && !isBlocked(pop, queue));
+    return pop.maxMessages() > 0
+        && queues(pop).stream()
+            .anyMatch(
+                queue ->
+                    !node.offsetLocks().isLocked(queue)
+                        && backlog(pop, queue) > 0
+                        && !isBlocked(pop, queue));
   }
 }

@@ -42,6 +42,25 @@ final class PullHandler {
     return held;
   }
 
+  /** The values of the field {@code forbiddenType}. */
+  private enum Forbidden {
+    BROKER("1"),
+    GROUP("2"),
+    TOPIC("3"),
+    BROADCAST("4");
+
+    private final String type;
+
+    Forbidden(String type) {
+      this.type = type;
+    }
+
+    BadRequestException because(String why) {
+      return new BadRequestException(
+          ResponseCode.NO_PERMISSION, why, Map.of("forbiddenType", type));
+    }
+  }
+
   record Queue(String topic, int queueId) {}
 
   /** One pull, as long as it is not answered. */
@@ -52,15 +71,13 @@ final class PullHandler {
       int queueId,
       long offset,
       int maxMessages,
-      int maxBytes,
       MessageFilter filter,
       long untilNanos)
       implements LongPolls.Poll {
 
     /** Returns the same pull from a later offset on. */
     Pull from(long later) {
-      return new Pull(
-          exchange, group, topic, queueId, later, maxMessages, maxBytes, filter, untilNanos);
+      return new Pull(exchange, group, topic, queueId, later, maxMessages, filter, untilNanos);
     }
   }
 
@@ -87,7 +104,6 @@ final class PullHandler {
               ? Math.clamp(fields.large("suspendTimeoutMillis", 0), 0, MAX_HOLD_MILLIS)
               : polling.shortPolling().toMillis();
     }
-    int wantedBytes = fields.number("maxMsgBytes", Integer.MAX_VALUE);
     var pull =
         new Pull(
             exchange,
@@ -96,7 +112,6 @@ final class PullHandler {
             queueId,
             offset,
             Math.clamp(fields.number("maxMsgNums"), 1, polling.maxMessages()),
-            Math.clamp(wantedBytes <= 0 ? Integer.MAX_VALUE : wantedBytes, 1, polling.maxBytes()),
             filter,
             node.clock().nanos() + hold * 1_000_000);
     serve(pull, false, false);
@@ -106,23 +121,16 @@ final class PullHandler {
   static void check(BrokerContext node, String group, String topicName, int queueId)
       throws BadRequestException {
     if ((node.settings().permission() & Topics.PERM_READ) == 0) {
-      throw node.forbidden(ResponseCode.NO_PERMISSION, "pulling message is forbidden");
+      throw Forbidden.BROKER.because(
+          "the broker[" + node.settings().host() + "] pulling message is forbidden");
     }
     SubscriptionGroups.checkChangeable(group); // Pulls and pops commit offsets.
-    var settings = node.groups().find(group);
-    if (settings == null) {
-      throw new BadRequestException(
-          ResponseCode.SUBSCRIPTION_GROUP_NOT_EXIST,
-          "subscription group [" + group + "] does not exist");
-    }
-    if (!settings.consumeEnable()) {
-      throw new BadRequestException(
-          ResponseCode.NO_PERMISSION, "subscription group no permission, " + group);
+    if (!node.groups().require(group).consumeEnable()) {
+      throw Forbidden.GROUP.because("subscription group no permission, " + group);
     }
     var topic = node.topics().require(topicName);
     if ((topic.perm() & Topics.PERM_READ) == 0) {
-      throw new BadRequestException(
-          ResponseCode.NO_PERMISSION, "the topic[" + topicName + "] pulling message is forbidden");
+      throw Forbidden.TOPIC.because("the topic[" + topicName + "] pulling message is forbidden");
     }
     if (queueId < 0 || queueId >= topic.readQueueNums()) {
       throw new BadRequestException(
@@ -163,8 +171,7 @@ final class PullHandler {
             .filter(view -> view.mode().model().equals("BROADCASTING"))
             .isPresent();
     if (broadcasts && settings != null && !settings.broadcastEnable()) {
-      throw new BadRequestException(
-          ResponseCode.NO_PERMISSION,
+      throw Forbidden.BROADCAST.because(
           "the consumer group[" + group + "] can not consume by broadcast way");
     }
   }
@@ -193,7 +200,7 @@ final class PullHandler {
                 pull.queueId(),
                 pull.offset(),
                 pull.maxMessages(),
-                pull.maxBytes());
+                node.settings().polling().maxBytes());
     if (last
         && leading
         && found.status() == Fetch.Status.NO_MATCHED_MESSAGE

@@ -7,7 +7,6 @@ import org.ordeal.broker.message.StoredMessage;
 import org.ordeal.broker.node.BrokerContext;
 import org.ordeal.broker.node.Topics;
 import org.ordeal.remoting.protocol.BadRequestException;
-import org.ordeal.remoting.protocol.ResponseCode;
 import org.ordeal.replication.api.MessageDraft;
 import org.ordeal.replication.api.Replica;
 
@@ -33,12 +32,10 @@ public record PopReceipt(String group, String topic, int queueId, long offset, l
       String group, String topic, int queueId, long offset, String extraInfo)
       throws BadRequestException {
     var parts = extraInfo.split(" ");
-    try {
-      return new PopReceipt(group, topic, queueId, offset, Long.parseLong(parts[1]));
-    } catch (IndexOutOfBoundsException | NumberFormatException e) {
-      throw new BadRequestException(
-          ResponseCode.SYSTEM_ERROR, "The extraInfo \"" + extraInfo + "\" is none of a pop.");
+    if (parts.length < 6 || !parts[1].matches("\\d{1,18}")) {
+      throw new BadRequestException("The extraInfo \"" + extraInfo + "\" is no receipt of a pop.");
     }
+    return new PopReceipt(group, topic, queueId, offset, Long.parseLong(parts[1]));
   }
 
   /** The topic to which a group's unacknowledged messages of a topic go. */
@@ -94,15 +91,15 @@ public record PopReceipt(String group, String topic, int queueId, long offset, l
         : Long.parseLong(source);
   }
 
-  /**
-   * Returns the popped message for the retry topic, with the time of its first pop if that fits.
-   */
+  /** Returns the popped message for the retry topic, with its group and first pop if they fit. */
   static MessageDraft comeBack(StoredMessage pointer, StoredMessage popped)
       throws BadRequestException {
     var properties = new LinkedHashMap<>(popped.properties());
     properties.putIfAbsent(FIRST_POP_TIME, pointer.properties().getOrDefault(POP_TIME, "0"));
+    var id = pointer.properties().getOrDefault(MessageProperties.UNIQ_KEY, "");
+    properties.put("ORIGIN_GROUP", id.split("@", 2)[0]);
     if (MessageProperties.encodedBytes(properties) > MessageDraft.MAX_PROPERTIES_BYTES) {
-      properties.remove(FIRST_POP_TIME);
+      properties = new LinkedHashMap<>(popped.properties());
     }
     return popped.movedTo(
         pointer.realTopic(),

@@ -92,7 +92,6 @@ public final class TimedDelivery implements AutoCloseable {
     }
     if (!settings.enabled()) {
       throw new BadRequestException(
-          ResponseCode.SYSTEM_ERROR,
           "accurate timer message is not enabled, timerWheelEnable is false");
     }
     if (time - now > settings.maxDelay().toMillis()) {

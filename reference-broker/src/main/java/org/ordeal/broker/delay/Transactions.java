@@ -108,8 +108,7 @@ public final class Transactions implements AutoCloseable {
     long halfOffset = fields.large("tranStateTableOffset");
     var producerGroup = fields.text("producerGroup", "");
     if (kind != COMMIT && kind != ROLLBACK) {
-      exchange.reply(Command.success());
-      return;
+      return; // Apache's broker does not answer either.
     }
     node.readAsLeader(
         exchange,
@@ -179,6 +178,8 @@ public final class Transactions implements AutoCloseable {
     var topic = half.realTopic();
     int queueId = half.realQueueId();
     var properties = new LinkedHashMap<>(half.properties());
+    properties.remove(MessageProperties.REAL_TOPIC);
+    properties.remove(MessageProperties.REAL_QUEUE_ID);
     var held = delayed.divert(topic, queueId, properties);
     return half.movedTo(
         held == null ? topic : held.topic(),
@@ -316,7 +317,7 @@ public final class Transactions implements AutoCloseable {
             "bname",
             node.settings().brokerName(),
             "topic",
-            half.realTopic(),
+            Topics.HALF,
             "commitLogOffset",
             Long.toString(half.commitLogOffset()),
             "tranStateTableOffset",

@@ -29,8 +29,6 @@ public final class MessageProperties {
   public static final String TRANSACTION_ID = "__transactionId__";
   public static final String TRANSACTION_CHECK_TIMES = "TRANSACTION_CHECK_TIMES";
   public static final String CHECK_IMMUNITY_SECONDS = "CHECK_IMMUNITY_TIME_IN_SECONDS";
-  public static final String DLQ_ORIGIN_TOPIC = "DLQ_ORIGIN_TOPIC";
-  public static final String DLQ_ORIGIN_MESSAGE_ID = "DLQ_ORIGIN_MESSAGE_ID";
 
   public static final String TIMER_DELAY_SECONDS = "TIMER_DELAY_SEC";
   public static final String TIMER_DELAY_MILLIS = "TIMER_DELAY_MS";
@@ -53,6 +51,7 @@ public final class MessageProperties {
 
   private MessageProperties() {}
 
+  /** Reads properties. Like Apache RocketMQ, it drops those without a name or a value. */
   public static Map<String, String> decode(@Nullable String text) {
     var properties = new LinkedHashMap<String, String>();
     if (text == null) {
@@ -65,7 +64,7 @@ public final class MessageProperties {
         end = text.length();
       }
       int split = text.indexOf(NAME_END, at);
-      if (split > at && split < end) {
+      if (split > at && split < end - 1) {
         properties.put(text.substring(at, split), text.substring(split + 1, end));
       }
       at = end + 1;

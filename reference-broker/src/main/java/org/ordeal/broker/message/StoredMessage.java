@@ -10,7 +10,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import org.ordeal.remoting.protocol.BadRequestException;
-import org.ordeal.remoting.protocol.ResponseCode;
 import org.ordeal.replication.api.MessageDraft;
 
 /**
@@ -95,8 +94,7 @@ public record StoredMessage(
           body,
           MessageProperties.decode(new String(properties, StandardCharsets.UTF_8)));
     } catch (RuntimeException | UnknownHostException e) {
-      throw new BadRequestException(
-          ResponseCode.SYSTEM_ERROR, "A stored message cannot be decoded: " + e);
+      throw new BadRequestException("A stored message cannot be decoded: " + e);
     }
   }
 
@@ -137,7 +135,6 @@ public record StoredMessage(
     var value = properties.get(property);
     if (value == null) {
       throw new BadRequestException(
-          ResponseCode.SYSTEM_ERROR,
           "The message " + messageId() + " was held back without " + property + ".");
     }
     return value;

@@ -48,7 +48,8 @@ public final class AppendResponses {
 
   /** Returns the exception for a write that is refused before anything was tried. */
   public static BadRequestException refusal(int code, String reason) {
-    return new BadRequestException(code, NOT_STORED + reason);
+    return new BadRequestException(
+        code, reason.startsWith(NOT_STORED) ? reason : NOT_STORED + reason);
   }
 
   /** Answers with the outcome of a change, once it is known. */

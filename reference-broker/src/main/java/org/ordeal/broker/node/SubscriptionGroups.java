@@ -51,11 +51,42 @@ public final class SubscriptionGroups {
     this.autoCreate = autoCreate;
   }
 
-  /** Settings of a group; null where it does not exist and may not come by itself. */
+  /** Returns whether a group may have this name, which becomes a part of the names of topics. */
+  public static boolean isValid(String group) {
+    return group.length() <= 120 && Topics.NAME.matcher(group).matches();
+  }
+
+  /** Returns the settings of a group like {@link #find}, or refuses the request. */
+  public Settings require(String group) throws BadRequestException {
+    var settings = find(group);
+    if (settings == null) {
+      throw missing(group);
+    }
+    return settings;
+  }
+
+  /** Refuses a group that nobody has created, for requests that do not create it. */
+  public void checkCreated(String group) throws BadRequestException {
+    // In this order: a creation ends after it is applied.
+    if (!creating.containsKey(group)
+        && !replica.subscriptionGroups().containsKey(group)
+        && !isSystem(group)) {
+      throw missing(group);
+    }
+  }
+
+  private static BadRequestException missing(String group) {
+    return AppendResponses.refusal(
+        ResponseCode.SUBSCRIPTION_GROUP_NOT_EXIST,
+        "subscription group [" + group + "] does not exist");
+  }
+
+  /** Returns the settings of a group, and begins to create it if needed; null if it may not. */
   public @Nullable Settings find(String group) {
     var stored = replica.subscriptionGroups().get(group);
     if (stored == null) {
-      return autoCreate || isSystem(group) ? Settings.DEFAULT : null;
+      var _ = ensure(group);
+      return (autoCreate || isSystem(group)) && isValid(group) ? Settings.DEFAULT : null;
     }
     return read.computeIfAbsent(stored, _ -> parse(stored.json()));
   }
@@ -99,7 +130,10 @@ public final class SubscriptionGroups {
    * @return completes when that has been tried
    */
   public CompletableFuture<CommandOutcome> ensure(String group) {
-    if (!autoCreate || replica.subscriptionGroups().containsKey(group) || !replica.role().leads()) {
+    if (!autoCreate
+        || !isValid(group)
+        || replica.subscriptionGroups().containsKey(group)
+        || !replica.role().leads()) {
       return CompletableFuture.completedFuture(new CommandOutcome.Done());
     }
     return creating.computeIfAbsent(

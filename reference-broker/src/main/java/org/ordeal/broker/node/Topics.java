@@ -2,6 +2,8 @@ package org.ordeal.broker.node;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.charset.StandardCharsets;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -42,7 +44,7 @@ public final class Topics {
 
   private static final int MAX_NAME = 127;
   private static final int MAX_GROUP_NAME = 255;
-  private static final Pattern NAME = Pattern.compile("^[%|a-zA-Z0-9_-]+$");
+  static final Pattern NAME = Pattern.compile("^[%|a-zA-Z0-9_-]+$");
   private static final Set<String> NOT_FOR_CLIENTS =
       Set.of(
           SCHEDULE,
@@ -57,12 +59,23 @@ public final class Topics {
   private final Replica replica;
   private final boolean autoCreate;
   private final Map<String, TopicConfig> builtIn;
+  private final Set<String> systemNames;
   private final Map<String, CompletableFuture<CommandOutcome>> creating = new ConcurrentHashMap<>();
 
   public Topics(BrokerSettings settings, Replica replica) {
     this.replica = replica;
     this.autoCreate = settings.autoCreateTopic();
     this.builtIn = builtIn(settings);
+    var names = new HashSet<>(builtIn.keySet());
+    Collections.addAll(
+        names,
+        "CHECKPOINT_TOPIC",
+        "RMQ_SYS_TRACE_TOPIC",
+        "RMQ_SYS_ROCKSDB_TRANS_HALF_TOPIC",
+        "RMQ_SYS_ROCKSDB_TRANS_OP_HALF_TOPIC",
+        "rmq_sys_REVIVE_LOG_" + settings.cluster(),
+        "rmq_sys_SYNC_BROKER_MEMBER_" + settings.brokerName());
+    this.systemNames = Set.copyOf(names);
   }
 
   private static Map<String, TopicConfig> builtIn(BrokerSettings settings) {
@@ -114,12 +127,9 @@ public final class Topics {
         ResponseCode.TOPIC_NOT_EXIST, "topic[" + name + "] not exist, apply first please!");
   }
 
-  public boolean isBuiltIn(String name) {
-    return builtIn.containsKey(name);
-  }
-
-  public Set<String> builtInNames() {
-    return builtIn.keySet();
+  /** Returns the built-in topics, and the names that Apache RocketMQ reserves beside them. */
+  public Set<String> systemNames() {
+    return systemNames;
   }
 
   /** All topics by name. */
@@ -147,15 +157,9 @@ public final class Topics {
 
   /** Refuses a name, derived from that of a group, which no stored message can carry. */
   public static void checkStorable(String name) throws BadRequestException {
-    // The name becomes the value of a property: a separator in it would add further ones.
-    if (name.chars().anyMatch(Character::isISOControl)) {
-      throw new BadRequestException(
-          ResponseCode.SYSTEM_ERROR, "The name of a group must not have control characters.");
-    }
     int bytes = name.getBytes(StandardCharsets.UTF_8).length;
     if (bytes > MessageDraft.MAX_TOPIC_BYTES) {
       throw new BadRequestException(
-          ResponseCode.SYSTEM_ERROR,
           "The name of the topic %s has %d bytes; at most %d are allowed. Use a shorter group name."
               .formatted(name, bytes, MessageDraft.MAX_TOPIC_BYTES));
     }
@@ -170,7 +174,7 @@ public final class Topics {
   public void checkSendable(String name) throws BadRequestException {
     var objection = objection(name);
     if (objection != null) {
-      throw new BadRequestException(ResponseCode.SYSTEM_ERROR, objection);
+      throw new BadRequestException(ResponseCode.INVALID_PARAMETER, objection);
     }
     if (!forClients(name)) {
       throw new BadRequestException(

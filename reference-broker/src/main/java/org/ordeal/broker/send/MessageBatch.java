@@ -5,7 +5,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.ordeal.remoting.protocol.BadRequestException;
-import org.ordeal.remoting.protocol.ResponseCode;
 
 /**
  * The body of a batch: messages one after another.
@@ -44,11 +43,7 @@ final class MessageBatch {
       }
     } catch (RuntimeException e) {
       throw new BadRequestException(
-          ResponseCode.MESSAGE_ILLEGAL,
           "The batch cannot be taken apart after " + messages.size() + " messages: " + e);
-    }
-    if (messages.isEmpty()) {
-      throw new BadRequestException(ResponseCode.MESSAGE_ILLEGAL, "The batch is empty.");
     }
     return messages;
   }

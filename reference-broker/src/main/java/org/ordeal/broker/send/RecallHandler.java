@@ -63,7 +63,7 @@ record RecallHandler(BrokerContext node, TimedDelivery timed) {
     try {
       begin(exchange);
     } catch (BadRequestException e) {
-      exchange.reply(Command.answer(e.code(), e.message()).withFields(PLACE));
+      exchange.reply(e.answer(PLACE));
     }
   }
 

@@ -40,7 +40,15 @@ record ReplyHandler(BrokerContext node) {
           Map.entry("reconsumeTimes", "j"),
           Map.entry("unitMode", "k"));
 
-  void reply(Exchange exchange) throws BadRequestException {
+  void reply(Exchange exchange) {
+    try {
+      begin(exchange);
+    } catch (BadRequestException e) {
+      exchange.reply(e.answer(MessageProperties.REGION_AND_TRACE));
+    }
+  }
+
+  private void begin(Exchange exchange) throws BadRequestException {
     node.requireLeader();
     var request = exchange.request();
     boolean brief = request.code() == RequestCode.SEND_REPLY_MESSAGE_V2;
@@ -60,8 +68,8 @@ record ReplyHandler(BrokerContext node) {
     header.put("bornHost", exchange.peer().addressText());
     header.put("storeHost", node.settings().address());
     header.put("storeTimestamp", Long.toString(node.clock().millis()));
+    ensureTopic(header.getOrDefault("topic", ""), header);
     var draft = draft(exchange, new Fields(header));
-    ensureTopic(draft.topic(), header);
     var id = properties.get(REPLY_TO);
     if (id == null) {
       store(exchange, draft, "reply message properties[" + REPLY_TO + "] is null");
@@ -108,10 +116,10 @@ record ReplyHandler(BrokerContext node) {
     var body = exchange.request().body();
     return new MessageDraft(
         header.required("topic"),
-        Math.max(0, header.number("queueId", 0)),
-        header.number("flag", 0),
-        header.number("sysFlag", 0),
-        header.large("bornTimestamp", 0),
+        Math.max(0, header.number("queueId")),
+        header.number("flag"),
+        header.number("sysFlag"),
+        header.large("bornTimestamp"),
         exchange.peer().address(),
         header.number("reconsumeTimes", 0),
         0,

@@ -29,11 +29,7 @@ record SendBackHandler(BrokerContext node, DelayedDelivery delayed) {
     long offset = fields.large("offset");
     int level = fields.number("delayLevel");
     node.requireLeader();
-    var settings = node.groups().find(group);
-    if (settings == null) {
-      throw AppendResponses.refusal(
-          ResponseCode.SUBSCRIPTION_GROUP_NOT_EXIST, "subscription group not exist, " + group);
-    }
+    var settings = node.groups().require(group);
     if (settings.retryQueues() <= 0) {
       exchange.reply(Command.success());
       return;
@@ -78,13 +74,11 @@ record SendBackHandler(BrokerContext node, DelayedDelivery delayed) {
     var properties = new LinkedHashMap<>(message.properties());
     properties.putIfAbsent(MessageProperties.RETRY_TOPIC, message.topic());
     properties.putIfAbsent(MessageProperties.ORIGIN_MESSAGE_ID, message.messageId());
-    properties.remove(MessageProperties.DELAY);
     properties.put(MessageProperties.WAIT, "false");
     var topic = target;
-    int queueId = ThreadLocalRandom.current().nextInt(queues);
+    int queueId = ThreadLocalRandom.current().nextInt(Math.max(1, queues));
     if (target.startsWith(Topics.DEAD_LETTER_PREFIX)) {
-      properties.putIfAbsent(MessageProperties.DLQ_ORIGIN_TOPIC, message.topic());
-      properties.putIfAbsent(MessageProperties.DLQ_ORIGIN_MESSAGE_ID, message.messageId());
+      properties.put(MessageProperties.DELAY, "0");
     } else {
       int wait = level > 0 ? level : FIRST_DELAY_LEVEL + message.reconsumeTimes();
       properties.put(MessageProperties.DELAY, Integer.toString(wait));

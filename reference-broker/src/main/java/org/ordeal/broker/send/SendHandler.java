@@ -69,16 +69,8 @@ record SendHandler(BrokerContext node, DelayedDelivery delayed) {
 
   /** Takes the messages of a request. Refusals prove that nothing was stored. */
   void send(Exchange exchange) {
-    Header header;
     try {
-      header = Header.read(exchange.request());
-    } catch (BadRequestException e) {
-      // Like Apache's broker: no region in the answer to a header that cannot be read.
-      node.counters().putRefused.increment();
-      exchange.reply(AppendResponses.refused(e.code(), e.message()));
-      return;
-    }
-    try {
+      var header = Header.read(exchange.request());
       if (!node.leads()) {
         refuse(exchange, node.notLeader());
         return;
@@ -94,8 +86,14 @@ record SendHandler(BrokerContext node, DelayedDelivery delayed) {
         create(exchange, header);
       }
     } catch (BadRequestException e) {
-      refuse(exchange, AppendResponses.refused(e.code(), e.message()));
+      refuse(exchange, e);
     }
+  }
+
+  private void refuse(Exchange exchange, BadRequestException cause) {
+    node.counters().putRefused.increment();
+    var refusal = AppendResponses.refusal(cause.code(), cause.message());
+    exchange.reply(refusal.answer(MessageProperties.REGION_AND_TRACE));
   }
 
   private void refuse(Exchange exchange, Command answer) {
@@ -124,23 +122,21 @@ record SendHandler(BrokerContext node, DelayedDelivery delayed) {
                     var topic = node.topics().find(header.topic());
                     append(exchange, header, topic == null ? config : topic);
                   } catch (BadRequestException e) {
-                    refuse(exchange, AppendResponses.refused(e.code(), e.message()));
+                    refuse(exchange, e);
                   }
                 });
   }
 
   private void append(Exchange exchange, Header header, TopicConfig topic)
       throws BadRequestException {
-    if ((topic.perm() & Topics.PERM_WRITE) == 0) {
-      throw new BadRequestException(
-          ResponseCode.NO_PERMISSION,
-          "the topic[" + header.topic() + "] sending message is forbidden");
-    }
     if (header.queueId() >= Math.max(topic.writeQueueNums(), topic.readQueueNums())) {
       throw new BadRequestException(
-          ResponseCode.SYSTEM_ERROR,
+          ResponseCode.INVALID_PARAMETER,
           "request queueId[%d] is illegal, topic %s has %d queues to write"
               .formatted(header.queueId(), header.topic(), topic.writeQueueNums()));
+    }
+    if (header.queueId() < 0 && topic.writeQueueNums() <= 0) {
+      throw new BadRequestException("The topic " + header.topic() + " has no queue to write.");
     }
     var request = exchange.request();
     var body = request.body() == null ? new byte[0] : request.body();
@@ -151,7 +147,7 @@ record SendHandler(BrokerContext node, DelayedDelivery delayed) {
     var properties = MessageProperties.decode(header.properties());
     var drafts =
         header.batch()
-            ? batch(exchange, header, topic, queueId, body, properties)
+            ? batch(exchange, header, topic, queueId, body)
             : List.of(draft(exchange, header, topic, queueId, body, properties));
     long begun = node.clock().nanos();
     var _ =
@@ -173,7 +169,7 @@ record SendHandler(BrokerContext node, DelayedDelivery delayed) {
       byte[] body,
       Map<String, String> properties)
       throws BadRequestException {
-    checkBody(body, header.sysFlag());
+    checkBody(body, header);
     stamp(properties);
     // Consumers know a message by this id; clients that are not Apache's may send none.
     properties.computeIfAbsent(MessageProperties.UNIQ_KEY, _ -> newId());
@@ -181,11 +177,7 @@ record SendHandler(BrokerContext node, DelayedDelivery delayed) {
     int targetQueue = queueId;
     if (target.startsWith(Topics.RETRY_PREFIX)) {
       var group = target.substring(Topics.RETRY_PREFIX.length());
-      var settings = node.groups().find(group);
-      if (settings == null) {
-        throw new BadRequestException(
-            ResponseCode.SUBSCRIPTION_GROUP_NOT_EXIST, "subscription group not exist, " + group);
-      }
+      var settings = node.groups().require(group);
       int max =
           header.maxReconsumeTimes() >= 0 ? header.maxReconsumeTimes() : settings.retryMaxTimes();
       // Orderly consumers up to 5.1.0 count one attempt less (rocketmq#6163).
@@ -257,18 +249,17 @@ record SendHandler(BrokerContext node, DelayedDelivery delayed) {
         : header.sysFlag();
   }
 
-  private void checkBody(byte[] body, int sysFlag) throws BadRequestException {
+  private void checkBody(byte[] body, Header header) throws BadRequestException {
     if (body.length == 0) {
-      throw new BadRequestException(
-          ResponseCode.MESSAGE_ILLEGAL, "the message is illegal: it has no body");
+      throw new BadRequestException("the message is illegal: it has no body");
     }
     // The client checks the size before it compresses, which makes random bytes a little larger.
     int max =
         node.settings().maxMessageBytes()
-            + ((sysFlag & COMPRESSED) == 0 ? 0 : BrokerSettings.COMPRESSION_SLACK_BYTES);
+            + ((header.sysFlag() & COMPRESSED) == 0 ? 0 : BrokerSettings.COMPRESSION_SLACK_BYTES);
     if (body.length > max) {
       throw new BadRequestException(
-          ResponseCode.MESSAGE_ILLEGAL,
+          header.batch() ? ResponseCode.SYSTEM_ERROR : ResponseCode.MESSAGE_ILLEGAL,
           "the message is illegal: its body has %d bytes, at most %d are taken (maxMessageSize)"
               .formatted(body.length, max));
     }
@@ -298,37 +289,19 @@ record SendHandler(BrokerContext node, DelayedDelivery delayed) {
   }
 
   private List<MessageDraft> batch(
-      Exchange exchange,
-      Header header,
-      TopicConfig topic,
-      int queueId,
-      byte[] body,
-      Map<String, String> common)
+      Exchange exchange, Header header, TopicConfig topic, int queueId, byte[] body)
       throws BadRequestException {
     if (topic.topicName().startsWith(Topics.RETRY_PREFIX)) {
       throw new BadRequestException(
           ResponseCode.MESSAGE_ILLEGAL,
           "batch request does not support retry group " + topic.topicName());
     }
-    checkBody(body, header.sysFlag());
-    stamp(common);
+    checkBody(body, header);
     var inner = MessageBatch.read(body);
     var drafts = new ArrayList<MessageDraft>(inner.size());
     long expanded = 0;
     for (var each : inner) {
       var properties = MessageProperties.decode(each.properties());
-      common.forEach(
-          (name, value) -> {
-            if (!name.equals(MessageProperties.UNIQ_KEY)) {
-              properties.putIfAbsent(name, value);
-            }
-          });
-      if (DelayedDelivery.isWanted(properties)
-          || Boolean.parseBoolean(properties.get(MessageProperties.TRANSACTION_PREPARED))) {
-        throw new BadRequestException(
-            ResponseCode.MESSAGE_ILLEGAL,
-            "A batch takes no delayed and no transactional messages.");
-      }
       drafts.add(
           new MessageDraft(
               topic.topicName(),

@@ -93,11 +93,10 @@ public final class Bodies {
     }
   }
 
-  /** Sets a map whose keys are objects, in fastjson's way. */
-  public static void putObjectKeyed(
-      ObjectNode target, String name, Map<? extends JsonNode, ? extends JsonNode> map) {
+  /** Sets a map whose keys are objects or numbers, in fastjson's way. */
+  public static void putUnquoted(ObjectNode target, String name, Map<?, ?> map) {
     var entries = new StringJoiner(",", "{", "}");
-    map.forEach((key, value) -> entries.add(text(key) + ":" + text(value)));
+    map.forEach((key, value) -> entries.add(key + ":" + MAPPER.valueToTree(value)));
     target.putRawValue(name, new RawValue(entries.toString()));
   }
 

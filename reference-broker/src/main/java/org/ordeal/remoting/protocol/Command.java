@@ -25,18 +25,16 @@ public record Command(
     int opaque,
     @Nullable String remark,
     Map<String, String> fields,
-    byte @Nullable [] body,
-    HeaderFormat format) {
+    byte @Nullable [] body) {
 
-  /** The RocketMQ version whose protocol we speak: 5.1.0. */
-  public static final int VERSION = 433;
+  /** The RocketMQ version whose protocol we speak: 5.5.1. */
+  public static final int VERSION = 515;
 
   private static final int ANSWER = 1;
   private static final int ONE_WAY = 2;
 
   public static Command request(int code, Map<String, String> fields) {
-    return new Command(
-        code, 0, Language.JAVA, VERSION, 0, null, Map.copyOf(fields), null, HeaderFormat.JSON);
+    return new Command(code, 0, Language.JAVA, VERSION, 0, null, Map.copyOf(fields), null);
   }
 
   public static Command request(int code) {
@@ -60,8 +58,7 @@ public record Command(
   }
 
   public static Command answer(int code, @Nullable String remark) {
-    return new Command(
-        code, ANSWER, Language.JAVA, VERSION, 0, remark, Map.of(), null, HeaderFormat.JSON);
+    return new Command(code, ANSWER, Language.JAVA, VERSION, 0, remark, Map.of(), null);
   }
 
   public boolean isAnswer() {
@@ -73,7 +70,7 @@ public record Command(
   }
 
   public Command withBody(byte @Nullable [] body) {
-    return new Command(code, flag, language, version, opaque, remark, fields, body, format);
+    return new Command(code, flag, language, version, opaque, remark, fields, body);
   }
 
   public Command withField(String name, String value) {
@@ -83,20 +80,19 @@ public record Command(
   }
 
   public Command withFields(Map<String, String> fields) {
-    return new Command(code, flag, language, version, opaque, remark, fields, body, format);
+    return new Command(code, flag, language, version, opaque, remark, fields, body);
   }
 
   public Command withCode(int code) {
-    return new Command(code, flag, language, version, opaque, remark, fields, body, format);
+    return new Command(code, flag, language, version, opaque, remark, fields, body);
   }
 
-  public Command withOpaque(int opaque, HeaderFormat format) {
-    return new Command(code, flag, language, version, opaque, remark, fields, body, format);
+  public Command withOpaque(int opaque) {
+    return new Command(code, flag, language, version, opaque, remark, fields, body);
   }
 
   public Command oneWay() {
-    return new Command(
-        code, flag | ONE_WAY, language, version, opaque, remark, fields, body, format);
+    return new Command(code, flag | ONE_WAY, language, version, opaque, remark, fields, body);
   }
 
   /** Code, opaque and sizes: without fields and body, which may be large or private. */

@@ -20,10 +20,10 @@ public record Fields(Map<String, String> values) {
     return value == null ? otherwise : value;
   }
 
-  /** The field's value, which must be there and not blank. */
+  /** The field's value, which must be there. */
   public String required(String name) throws BadRequestException {
     var value = values.get(name);
-    if (value == null || value.isBlank()) {
+    if (value == null) {
       throw new BadRequestException("The header field " + name + " is missing.");
     }
     return value;

@@ -8,7 +8,6 @@ import com.fasterxml.jackson.core.json.JsonReadFeature;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufInputStream;
 import io.netty.buffer.ByteBufOutputStream;
-import io.netty.buffer.ByteBufUtil;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -17,7 +16,10 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Writes and reads headers in both formats. Stateless and thread-safe. */
+/**
+ * Reads headers in both formats, and writes them in JSON, like Apache RocketMQ. Stateless and
+ * thread-safe.
+ */
 public final class HeaderCodec {
   private static final int MAX_FIELDS = 4096;
 
@@ -32,13 +34,6 @@ public final class HeaderCodec {
 
   private HeaderCodec() {}
 
-  public static void encode(Command command, ByteBuf out) throws IOException {
-    switch (command.format()) {
-      case JSON -> encodeJson(command, out);
-      case ROCKETMQ -> encodeBinary(command, out);
-    }
-  }
-
   /**
    * Reads the header that fills {@code in}.
    *
@@ -52,7 +47,7 @@ public final class HeaderCodec {
     };
   }
 
-  private static void encodeJson(Command command, ByteBuf out) throws IOException {
+  public static void encode(Command command, ByteBuf out) throws IOException {
     try (var generator = JSON.createGenerator((OutputStream) new ByteBufOutputStream(out))) {
       generator.writeStartObject();
       generator.writeNumberField("code", command.code());
@@ -108,8 +103,7 @@ public final class HeaderCodec {
     } catch (IOException e) {
       throw new CorruptFrameException("A JSON header cannot be read: " + Bodies.firstLine(e));
     }
-    return new Command(
-        code, flag, language, version, opaque, remark, fields, body, HeaderFormat.JSON);
+    return new Command(code, flag, language, version, opaque, remark, fields, body);
   }
 
   private static int integer(JsonParser parser, JsonToken token)
@@ -156,30 +150,6 @@ public final class HeaderCodec {
     fields.put(name, value);
   }
 
-  private static void encodeBinary(Command command, ByteBuf out) {
-    out.writeShort(command.code());
-    out.writeByte(command.language().code);
-    out.writeShort(command.version());
-    out.writeInt(command.opaque());
-    out.writeInt(command.flag());
-    writeLong(out, command.remark() == null ? "" : command.remark());
-    int lengthAt = out.writerIndex();
-    out.writeInt(0);
-    for (var field : command.fields().entrySet()) {
-      int keyAt = out.writerIndex();
-      out.writeShort(0);
-      out.setShort(keyAt, ByteBufUtil.writeUtf8(out, field.getKey()));
-      writeLong(out, field.getValue());
-    }
-    out.setInt(lengthAt, out.writerIndex() - lengthAt - 4);
-  }
-
-  private static void writeLong(ByteBuf out, String text) {
-    int lengthAt = out.writerIndex();
-    out.writeInt(0);
-    out.setInt(lengthAt, ByteBufUtil.writeUtf8(out, text));
-  }
-
   private static Command decodeBinary(ByteBuf in, byte @Nullable [] body)
       throws CorruptFrameException {
     if (in.readableBytes() < 21) {
@@ -207,15 +177,7 @@ public final class HeaderCodec {
       put(fields, name, read(map, length(map, map.readInt())));
     }
     return new Command(
-        code,
-        flag,
-        language,
-        version,
-        opaque,
-        remark.isEmpty() ? null : remark,
-        fields,
-        body,
-        HeaderFormat.ROCKETMQ);
+        code, flag, language, version, opaque, remark.isEmpty() ? null : remark, fields, body);
   }
 
   private static int length(ByteBuf in, int length) throws CorruptFrameException {
