@@ -20,7 +20,7 @@ final class DevCommand {
   @Command(
       name = "protocol",
       description = "Writes the pages on the protocol from the recorded answers.",
-      footer = "  ordeal dev protocol docs/developers/protocol")
+      footer = "  ordeal dev protocol docs/protocol")
   void protocol(@Parameters(paramLabel = "DIR") Path directory) {
     ConformanceSuite.pages()
         .forEach((name, text) -> Documents.saveText(directory.resolve(name), text));

@@ -88,7 +88,7 @@ class DocumentationTest {
   /** Returns whether a file exists, and was not written by {@code docs/build}. */
   private static boolean isInClone(Path file) {
     return Files.exists(file)
-        && Stream.of("docs/reference", "docs/developers/protocol", "docs/findings")
+        && Stream.of("docs/reference", "docs/findings")
             .noneMatch(
                 generated -> file.normalize().startsWith(HOME.resolve(generated).normalize()));
   }

@@ -38,13 +38,6 @@ final class AnswerComparison {
   private static final Comparator<String> BY_AGE =
       Comparator.comparing(ModuleDescriptor.Version::parse);
 
-  /** Later than every release. */
-  private static final String NEWEST = "999";
-
-  /** Cases in which the reference broker is only like older versions. */
-  private static final List<?> OLDER =
-      (List<?>) CaseFiles.document("differences.yaml").getOrDefault("older", List.of());
-
   private final Map<String, RecordedAnswers> recorded;
   private final Map<String, String> chosen;
   private final String release;
@@ -138,8 +131,10 @@ final class AnswerComparison {
   /** Returns the reasons of the reference broker's chosen differences by id of the case. */
   static Map<String, String> chosen() {
     Map<String, String> chosen = new LinkedHashMap<>();
-    CaseFiles.map(CaseFiles.document("differences.yaml").get("differences"))
-        .forEach((id, reason) -> chosen.put(id, String.valueOf(reason).strip()));
+    for (var reason : CaseFiles.document("differences.yaml").entrySet()) {
+      CaseFiles.list(CaseFiles.map(reason.getValue()).get("cases"), String::valueOf)
+          .forEach(id -> chosen.put(id, reason.getKey()));
+    }
     return chosen;
   }
 
@@ -154,10 +149,8 @@ final class AnswerComparison {
     Answers answers = transcript.answers();
     List<String> like = new ArrayList<>();
     List<Difference> nearest = null;
-    boolean newestOnly =
-        !chosen.isEmpty()
-            && OLDER.stream().noneMatch(pattern -> CaseFiles.fits(pattern.toString(), of.id()));
-    Set<String> expected = expected(versions.keySet(), newestOnly ? NEWEST : release);
+    Set<String> expected =
+        expected(versions.keySet(), chosen.isEmpty() ? release : RecordedAnswers.SPECIFIED);
     for (Map.Entry<String, Answers> version : versions.entrySet()) {
       if (!version.getKey().equals(REFERENCE)) {
         List<Difference> differences = version.getValue().differences(answers);

@@ -20,6 +20,9 @@ import org.yaml.snakeyaml.constructor.SafeConstructor;
  *
  * <p>A case with {@code each} is a table: it stands for one case per row, in which {@code @column}
  * is replaced by the row's value.
+ *
+ * <p>{@code expect} states the outcome: for each step a code, or a map with the code and the values
+ * that the case is about. A table may have a map of such lists, by rows: {@code "a; b": [0, 17]}.
  */
 public final class CaseFiles {
 
@@ -97,17 +100,14 @@ public final class CaseFiles {
    *
    * @param name name of its case, or the common beginning of the names of a table's cases
    * @param shows its sentence, in which {@code @column} stands for the values of a table
+   * @param expected its {@code expect} by rows; {@code *} stands for all rows
    * @param cases one, or one per row
    */
-  record CaseEntry(String name, String shows, List<ConformanceCase> cases) {
-
-    /** Returns what distinguishes a case from the others of its table; empty if it is alone. */
-    String row(ConformanceCase of) {
-      return of.name().equals(name) ? "" : of.name().substring(name.length() + 1);
-    }
+  record CaseEntry(
+      String name, String shows, Map<String, Object> expected, List<ConformanceCase> cases) {
 
     private CaseEntry only(Predicate<ConformanceCase> wanted) {
-      return new CaseEntry(name, shows, cases.stream().filter(wanted).toList());
+      return new CaseEntry(name, shows, expected, cases.stream().filter(wanted).toList());
     }
   }
 
@@ -153,7 +153,12 @@ public final class CaseFiles {
     } else {
       cases.add(read(area, title, source));
     }
-    return new CaseEntry(title, String.valueOf(source.get("shows")), List.copyOf(cases));
+    Object expected = source.get("expect");
+    return new CaseEntry(
+        title,
+        String.valueOf(source.get("shows")),
+        map(expected instanceof List<?> ? Map.of("*", expected) : expected),
+        List.copyOf(cases));
   }
 
   private static ConformanceCase read(String area, String name, Map<String, Object> source) {

@@ -187,7 +187,7 @@ public final class ConformanceSuite {
             transcripts(target, some, again ? RETRY_TIMEOUT : TIMEOUT, transcripts));
   }
 
-  /** Returns the pages of the areas and their index, as Markdown by name of the file. */
+  /** Returns the generated pages of the specification, as Markdown by their relative path. */
   public static Map<String, String> pages() {
     return AreaPages.of(areaNames().stream().map(CaseFiles::area).toList());
   }

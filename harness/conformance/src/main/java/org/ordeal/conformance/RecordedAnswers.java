@@ -21,6 +21,9 @@ import org.ordeal.model.store.Documents;
  */
 public record RecordedAnswers(Map<String, Map<String, Answers>> cases) {
 
+  /** The release that the specification describes, and that the reference broker is held to. */
+  static final String SPECIFIED = "5.5.1";
+
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final String BOTH = ", ";
 
@@ -63,6 +66,10 @@ public record RecordedAnswers(Map<String, Map<String, Answers>> cases) {
   /** Returns the answers of each version to a case; empty where none are recorded. */
   public Map<String, Answers> of(ConformanceCase conformanceCase) {
     return cases.getOrDefault(conformanceCase.name(), Map.of());
+  }
+
+  Answers specified(ConformanceCase conformanceCase) {
+    return of(conformanceCase).getOrDefault(SPECIFIED, new Answers(List.of()));
   }
 
   /** Writes one answer per line, so that changes are easy to see in a diff. */

@@ -31,7 +31,7 @@ final class RecordedPasses {
     for (Area area : areas) {
       recorded.put(area.name(), RecordedAnswers.read(directory, area.name()));
     }
-    this.apache = new AnswerComparison(recorded, Map.of(), "");
+    this.apache = new AnswerComparison(recorded, Map.of(), RecordedAnswers.SPECIFIED);
   }
 
   /** Adds one pass of a case. */

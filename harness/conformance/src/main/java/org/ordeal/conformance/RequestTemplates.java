@@ -61,13 +61,17 @@ final class RequestTemplates {
 
   private RequestTemplates() {}
 
+  static boolean has(String name) {
+    return SOURCES.containsKey(name);
+  }
+
   /**
    * Returns a request.
    *
    * @throws IllegalArgumentException if there is none of that name
    */
   static Template named(String name) {
-    if (!SOURCES.containsKey(name)) {
+    if (!has(name)) {
       throw new IllegalArgumentException("There is no request " + name);
     }
     Map<String, Object> source = CaseFiles.map(SOURCES.get(name));

@@ -11,6 +11,7 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.ordeal.cluster.wire.WireFormat;
 import org.ordeal.cluster.wire.WireRequests;
 import org.ordeal.conformance.RequestTemplates.Template;
@@ -25,7 +26,7 @@ import org.ordeal.conformance.RequestTemplates.Template;
  */
 record RequestWriter(PassNames names) {
 
-  /** Version of the protocol that the requests name: 5.1.0. */
+  /** Version of the protocol that the requests name: 5.3.2. */
   private static final int CLIENT_VERSION = 477;
 
   private static final int ONE_WAY = 2;
@@ -49,8 +50,9 @@ record RequestWriter(PassNames names) {
    */
   WireRequest request(Template template, Map<String, Object> arguments, int opaque) {
     boolean binary = Boolean.TRUE.equals(arguments.get("binary"));
-    Map<String, Object> header =
-        WireFormat.header(template.code(), opaque, 0, fields(template, arguments));
+    Map<String, String> fields = new LinkedHashMap<>();
+    given(template, arguments).forEach((name, value) -> fields.put(name, field(value)));
+    Map<String, Object> header = WireFormat.header(template.code(), opaque, 0, fields);
     header.put("version", CLIENT_VERSION);
     CaseFiles.map(arguments.get("header"))
         .forEach((name, value) -> header.put(name, resolved(value)));
@@ -61,8 +63,9 @@ record RequestWriter(PassNames names) {
         header.get("flag") instanceof Integer flag && (flag & ONE_WAY) == ONE_WAY);
   }
 
-  private Map<String, String> fields(Template template, Map<String, Object> arguments) {
-    Map<String, Object> fields = new LinkedHashMap<>(template.fields());
+  /** Returns the fields of a step, with their variables. */
+  static Map<String, Object> given(Template template, Map<String, Object> arguments) {
+    Map<String, Object> fields = new TreeMap<>(template.fields());
     arguments.forEach(
         (name, value) -> {
           String field = String.valueOf(template.names().getOrDefault(name, name));
@@ -79,9 +82,7 @@ record RequestWriter(PassNames names) {
             fields.put(field, value);
           }
         });
-    Map<String, String> resolved = new LinkedHashMap<>();
-    fields.forEach((name, value) -> resolved.put(name, field(value)));
-    return resolved;
+    return fields;
   }
 
   /** Returns the text of a field: a map is a property string, as messages have it. */

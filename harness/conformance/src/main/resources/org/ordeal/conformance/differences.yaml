@@ -1,98 +1,36 @@
-# Cases in which the reference broker differs from Apache RocketMQ by choice, with the reason. Its own
-# answers are recorded too: any other answer fails. In a name, * stands for any letters. The first
-# name that fits counts.
-differences:
-  "nameserver/route-field-missing": &field >
-    A field that is missing or no number is refused with 29 and a sentence that names it. Apache RocketMQ answers 1 with a Java exception, or takes a default.
-  "reply/*-field-missing-*": Only the answer to a send names the region.
-  "*/*field-missing-*": *field
-  "*/number-*": *field
-  "errors/no-fields-*": *field
-  "errors/binary-fields-missing-*": *field
-  "errors/after-an-error": *field
-  "clients/*-field-missing": *field
-  "nameserver/route-name-": *field
-  "sending/topic-name-empty": *field
-  "timers/level-x": *field
-  "clients/heartbeat-body-*": &body >
-    A body that is missing or is not what the request needs is refused with 29 and a sentence. Apache RocketMQ answers 1 with a Java exception, or does nothing.
-  "clients/consume-directly-offline": *body
-  "errors/json-body-*": *body
-  "*/*-no-body": *body
-  "errors/binary-*": &format >
-    A request in the binary format is answered in the binary format, by Apache RocketMQ in JSON. Clients tell the formats apart by a byte of the frame.
-  "sending/binary-header": *format
-  "nameserver/brokers-of-a-group": &keys >
-    The keys of JSON are strings. Apache RocketMQ writes numbers, which only few parsers accept.
-  "nameserver/clusters": *keys
-  "nameserver/register": *keys
-  "nameserver/register-slave": *keys
-  "offsets/all": *keys
-  "offsets/correction*": *keys
-  "nameserver/setting-*": Settings are not changed while the NameServer runs.
-  "message/property-empty": A property without a value is kept.
-  "*/dead-letter*": A dead letter names its first topic and id also when the broker made it, and has no `DELAY=0`, which clients read like no delay.
-  "sending/body-empty": &illegal >
-    What cannot be stored is refused with 13 and a sentence. Apache RocketMQ answers 1 with a Java exception.
-  "sending/batch-cut": *illegal
-  "sending/batch-empty": *illegal
-  "sending/batch-too-large": *illegal
-  "sending/batch-delayed": A batch with a delayed message is refused. Apache RocketMQ delivers the message at once.
-  "sending/batch-by-send": The messages of a batch do not share one `UNIQ_KEY`.
-  "limits/batch-properties": The broker adds properties to each message of a batch, and they count.
-  "sending/permission-*": >
-    The broker itself refuses a message to a topic that may not be written. Apache's broker leaves this to the clients, which notice it when they renew their routes.
-  "pulling/permission-*": &forbidden A refusal has its reason in words and no `forbiddenType`, which no client reads.
-  "pulling/disabled-group": *forbidden
-  "pulling/broadcast-disabled": *forbidden
-  "pulling/most-bytes-*": The limit `maxMsgBytes` is kept, also for messages in memory.
-  "pulling/expression-unknown": &selector >
-    A subscription that cannot be read is refused. Apache RocketMQ delivers all messages, as if there were no condition.
-  "selectors/refused-*": *selector
-  "offsets/commit-value--1": A negative offset is refused.
-  "offsets/clone-all-topics": Without a topic, the offsets in all topics are copied. Apache RocketMQ copies none.
-  "offsets/reset-online": The offsets are reset in the broker, as by 5.5.0, and the consumers are told, as by 5.1.0.
-  "offsets/time-span": Times are numbers; the tools make texts of them.
-  "topics/queues-*": &nonsense A number of queues below 1 and a permission above 7 are refused.
-  "topics/permission-*": *nonsense
-  "topics/attribute-removed": An attribute that a new topic does not have may be removed.
-  "topics/system-topics": The system topics are those that the reference broker has.
-  "clients/heartbeat-unknown-group": A heartbeat is answered as by 5.1.0, and the group that it creates is shown as by 5.5.0.
-  "clients/consume-directly": The request to the client has only the fields that it reads.
-  "transactions/half-by-flag": Only the property makes a half message.
-  "transactions/asked*": The producer is asked with the message as it was sent. Apache's broker stores it anew for each question, so there a committed message keeps `TRANSACTION_CHECK_TIMES` and loses its flag.
-  "pop/pop-most-0": A pop for no messages returns one.
-  "pop/ack-receipt*": A receipt that names no pop is refused with a sentence, or has no effect.
-  "offsets/reset-forward-false": Without `isForce`, a reset only goes back.
-  "clients/connected-twice": A client is listed once. Apache RocketMQ lists each of its connections.
-  "races/slow-reader": A client that does not read is told to ask again.
-  "restarts/lock-of-another": Locks outlive a restart.
-  "restarts/committed-again": A second commit delivers nothing.
-  "transactions/delayed-*": The message comes after its commit. Apache's broker never delivers it; its clients do not send such messages.
-  "nameserver/unregister-reconnected": A late request over an old connection must not end a newer registration.
-  "pulling/commits-lower": A pull never moves the offset back.
-  "pop/retries-of-former-tag": A message that the group has popped comes again under any tag.
-# Cases in which the reference broker answers only like older releases. In any other, that might bring
-# back a bug that Apache RocketMQ has fixed since.
-older:
-- message/batch
-- message/transaction
-- sending/queue-beyond
-- sending/topic-name-*
-- sending/batch
-- sending/batch-long-topic
-- offsets/commit-unknown-group
-- topics/all
-- topics/group-name-*
-- retry/order-of-a-queue
-- clients/heartbeat*
-- clients/joined
-- clients/not-told
-- clients/subscription-*
-- transactions/commit
-- transactions/rollback
-- transactions/half-tagged
-- pop/comes-again
-- pop/ack
-- pop/invisible
-- pop/invisible-shorter
+# Where the reference broker differs from the newest recorded release: at most twelve reasons, each a
+# stronger guarantee or a published defect. Its own answers to these cases are recorded too, and any
+# other answer fails. In the name of a case, * stands for any letters.
+A transaction ends once, and its first decision counts.:
+  apache: A second commit delivers the message again, and a commit after a rollback delivers it.
+  cases: [transactions/committed-twice, transactions/committed-after-rollback, restarts/committed-again]
+A check does not change a half message.:
+  apache: Each check stores a new copy with other properties, and [loses the message's flag](../findings.md#half-message-flag).
+  cases: [transactions/asked*]
+An acknowledged message is delivered, unless its producer withdraws it or never commits it.:
+  apache: A committed message with a delay is never delivered. Nor is a message with the `sysFlag` 4 but without `TRAN_MSG`.
+  cases: [transactions/delayed-*, transactions/half-by-flag]
+A popped message comes again until it is acknowledged.:
+  apache: If the group changes its tag, the retries with the former tag are skipped.
+  cases: [pop/retries-of-former-tag]
+A consumer gets only messages that its condition selects. An invalid condition is refused with 23.:
+  apache: A pull with an invalid condition gets all messages.
+  cases: [selectors/refused-*, pulling/expression-unknown]
+An acknowledged commit of an offset takes effect. Consumers learn of a reset by request 220.:
+  apache: After a reset, commits are acknowledged and ignored until the next pull, which is answered with 21.
+  cases: [offsets/commit-after-reset, offsets/reset-online]
+A late pull does not undo a commit. Only requests 15, 222 and 314 lower the offset of a group that pulls.:
+  apache: The offset in a pull replaces a higher offset.
+  cases: [pulling/commits-lower]
+A lock holds over a restart or a fail-over.:
+  apache: Locks are forgotten, so two consumers can own one queue.
+  cases: [restarts/lock-of-another]
+A client is one member of its group, however often it connects.:
+  apache: Each connection is a member, and [nobody reads the queues of the duplicate](../findings.md#closed-consumer).
+  cases: [clients/connected-twice]
+A late request cannot remove a live broker from the routes. Only the connection of a registration can end it.:
+  apache: Request 104 removes the broker, over whichever connection it comes.
+  cases: [nameserver/unregister-reconnected]
+A client that does not read cannot fill the broker's memory. Its pull is answered with 20.:
+  apache: The messages are added to the answers that wait for this client.
+  cases: [races/slow-reader]

@@ -84,7 +84,7 @@ recall:
 reply:
   code: 325
   fields: {a: producer, b: $topic, c: TBW102, d: 4, e: 0, f: 0, g: $born, h: 0, i: {}, j: 0, k: false, m: false}
-  names: {topic: b, properties: i}
+  names: {producer: a, topic: b, queue: e, born: g, properties: i}
   body: reply
 
 # Pop
@@ -190,6 +190,19 @@ topicsOfGroup:
 subscription:
   code: 345
   fields: {group: $group, topic: $topic}
+
+# The broker and its store
+brokerSettings: {code: 26, answer: text}
+brokerState: {code: 28}
+allConsumeStats:
+  code: 317
+  fields: {isOrder: false}
+queueEntries:
+  code: 321
+  fields: {topic: $topic, queueId: 0, index: 0, count: 1}
+cleanQueues: {code: 306}
+cleanTopics: {code: 316}
+cleanLog: {code: 329}
 
 # Clients
 heartbeat:
@@ -303,6 +316,11 @@ registerTopics:
   answer: none
   fields: {brokerName: $group, brokerAddr: "10.0.0.1:10911", clusterName: $topic, haServerAddr: "10.0.0.1:10912", brokerId: 0, compressed: false, bodyCrc32: 0}
   body: {topicConfigSerializeWrapper: {topicConfigTable: {"$topic": {topicName: $topic, readQueueNums: 3, writeQueueNums: 2, perm: 6}, "$topic-2": {topicName: $topic-2, readQueueNums: 1, writeQueueNums: 1, perm: 4}}, dataVersion: {timestamp: 1, counter: 1, stateVersion: 0}}, filterServerList: []}
+registerTopic:
+  code: 217
+  to: nameserver
+  fields: {topic: $topic}
+  body: {queueDatas: [{brokerName: $group, readQueueNums: 5, writeQueueNums: 5, perm: 6, topicSysFlag: 0}]}
 brokerHeartbeat:
   code: 904
   to: nameserver

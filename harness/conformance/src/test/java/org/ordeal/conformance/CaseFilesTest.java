@@ -58,6 +58,23 @@ class CaseFilesTest {
     }
   }
 
+  /** A misspelt name would leave the request whole, and the case would test nothing. */
+  @Test
+  void shouldRemoveOnlyFieldsThatARequestHas() {
+    for (ConformanceCase each : cases) {
+      for (Step step : each.steps()) {
+        for (var argument : step.arguments().entrySet()) {
+          if (argument.getValue() instanceof CaseFiles.Absent) {
+            var template = RequestTemplates.named(step.call());
+            assertThat(RequestWriter.given(template, Map.ofEntries(argument)))
+                .as(each.id())
+                .hasSizeLessThan(template.fields().size());
+          }
+        }
+      }
+    }
+  }
+
   @Test
   void shouldHaveAReasonForEachDifferenceAndNoOther() {
     Map<String, String> chosen = AnswerComparison.chosen();

@@ -13,6 +13,7 @@ cases:
     shows: Go clients cannot use this NameServer unless it reads their header.
     steps:
     - route: {header: *go, acceptStandardJsonOnly: null}
+    expect: [17]
   go-send:
     shows: Go clients cannot use this broker unless it reads their header and stores their message.
     given: [topic]
@@ -20,6 +21,7 @@ cases:
     - {sendLong: {header: *go, maxReconsumeTimes: 0}, only: &stored [queueId, queueOffset]}
     - {sendBatch: {header: *go, l: 0, properties: {WAIT: null}}, only: *stored}
     - maxOffset: {header: *go}
+    expect: [{code: 0, queueId: 0, queueOffset: 0}, {code: 0, queueId: 0, queueOffset: 1}, {code: 0, offset: 4}]
   go-consume:
     shows: Go clients cannot consume unless the broker reads their heartbeat and filters by its tags.
     given: [topic, group, {send: {properties: {TAGS: b}}}, {send: {properties: {TAGS: a}}}]
@@ -40,6 +42,7 @@ cases:
       only: []
     - members: {header: *go}
     - {pull: {header: *go, sysFlag: 2, subscription: "", suspendTimeoutMillis: 20000}, only: &read [body, TAGS, nextBeginOffset]}
+    expect: [0, {code: 0, consumerIdList: $client}, {code: 0, messages: 1, body: message, TAGS: a, nextBeginOffset: 2}]
   go-offsets:
     shows: Go clients cannot keep their progress unless the broker reads their commits.
     given: [topic, group, send]
@@ -47,6 +50,7 @@ cases:
     - commit: {header: *go}
     - offset: {header: *go}
     - searchOffset: {header: *go}
+    expect: [0, {code: 0, offset: 1}, {code: 0, offset: 0}]
   go-order:
     shows: Go clients cannot consume in order unless the broker reads their locks.
     given: [topic, group]
@@ -54,12 +58,14 @@ cases:
     - lock: {header: *go}
     - unlock: {header: *go}
     - lockByOther: {header: *go}
+    expect: [{code: 0, queueId: 0}, 0, {code: 0, queueId: 0}]
   go-retry:
     shows: Go clients cannot retry a message unless the broker takes it back.
     given: [topic, group, {send: {}, as: sent}]
     steps:
     - sendBack: {header: *go, offset: $sent.position}
     - {pull: {header: *go, topic: $retry}, until: {messages: "1"}, only: *read}
+    expect: [0, {code: 0, messages: 1, body: message, nextBeginOffset: 1}]
   go-transaction:
     shows: Go clients cannot use transactions unless the broker commits without being told the topic.
     given: [topic, group]
@@ -67,6 +73,7 @@ cases:
     - {sendLong: {header: *go, sysFlag: 4, maxReconsumeTimes: 0, properties: {TRAN_MSG: "true", PGROUP: producer}}, as: half, only: []}
     - endTransaction: {header: *go, topic: null, tranStateTableOffset: $half.fields.queueOffset, commitLogOffset: $half.position}
     - {pull: {header: *go}, until: {messages: "1"}, only: *read}
+    expect: [0, 0, {code: 0, messages: 1, body: message, nextBeginOffset: 1}]
   cpp-send:
     shows: C++ clients cannot use this broker unless it reads their header and stores their message.
     given: [topic]
@@ -77,6 +84,7 @@ cases:
           extFields: {producerGroup: producer, topic: $topic, defaultTopic: TBW102, defaultTopicQueueNums: 4, queueId: 0, sysFlag: 0, bornTimestamp: $born, flag: 0, properties: "UNIQ_KEY\x01$unique\x02", reconsumeTimes: "0", unitMode: "0", batch: "0"}
       only: *stored
     - maxOffset: {header: {<<: *cpp, extFields: {topic: $topic, queueId: 0}}}
+    expect: [{code: 0, queueId: 0, queueOffset: 0}, {code: 0, offset: 1}]
   cpp-consume:
     shows: C++ clients cannot consume unless the broker reads their heartbeat and their pull.
     given: [topic, group, send]
@@ -94,3 +102,4 @@ cases:
           <<: *cpp
           extFields: {consumerGroup: $group, topic: $topic, queueId: 0, queueOffset: "0", maxMsgNums: 32, sysFlag: 4, commitOffset: "0", subVersion: "1", suspendTimeoutMillis: "0", subscription: "*"}
       only: *read
+    expect: [0, {code: 0, consumeType: CONSUME_PASSIVELY, messageModel: CLUSTERING, consumeFromWhere: CONSUME_FROM_LAST_OFFSET}, {code: 0, messages: 1, body: message, nextBeginOffset: 1}]

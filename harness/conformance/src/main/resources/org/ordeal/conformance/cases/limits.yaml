@@ -19,10 +19,12 @@ cases:
     - {maxOffset: {topic: $retry_$topic}, until: {fields.offset: "1"}}
     - {send: {body: *largest, properties: {TIMER_DELAY_SEC: 2}}, only: []}
     - {pull: {offset: 2, sysFlag: 6, suspendTimeoutMillis: 10000}, only: []}
+    expect: [{code: 0, messages: 1}, {code: 0, messages: 1}, {code: 0, offset: 1}, 0, {code: 0, messages: 1}]
   # This stops every queue of 5.1.0. The restart waits until the other case has ended.
   batch-properties:
-    shows: A batch has nearly the longest properties.
+    shows: A message of a batch may have nearly 32,767 bytes of properties, since the broker adds none.
     given: [topic, restart]
     steps:
     - {sendBatch: {body: {batch: [{body: one, properties: {p: {size: 32750}}}, {body: two}]}}, only: []}
     - {pull: {sysFlag: 6, suspendTimeoutMillis: 3000}, only: [body, p]}
+    expect: [0, {code: 0, messages: 2, body: [one, two]}]

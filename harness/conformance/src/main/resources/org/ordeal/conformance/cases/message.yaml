@@ -1,12 +1,6 @@
 title: The message as an application sees it
 demands: |
-  A message has a body, a flag, a time of birth and properties. The broker returns all of them unchanged, byte for byte.
-
-  - The broker adds the queue, the offset in the queue, the position in the commit log and the time of storage. It also sets the properties `MSG_REGION`, `TRACE_ON` and `CLUSTER`.
-  - `UNIQ_KEY` is the id that the producer has given. `KEYS` has the application's keys, separated by blanks. A message can be found by either (request 12), and by its position (request 33), which is a part of the `msgId` in the answer to the send.
-  - A delayed message has the topic and queue that it was sent to in `REAL_TOPIC` and `REAL_QID`.
-  - A message that a consumer gave back has its first topic in `RETRY_TOPIC` and its first id in `ORIGIN_MESSAGE_ID`.
-  - A committed transactional message keeps `TRAN_MSG`, and the position of its half message.
+  These cases test the rules for [the layout and the properties of a message](../messages.md).
 cases:
   plain:
     shows: A message arrives with its body, flag, time and properties.
@@ -14,8 +8,9 @@ cases:
     steps:
     - send: {flag: 7, properties: {TAGS: a, KEYS: k1 k2, mine: yours}}
     - pull
+    expect: [0, {code: 0, messages: 1, flag: 7, TAGS: a, KEYS: k1 k2, mine: yours}]
   property:
-    shows: A property with the value "@text" arrives as it was sent.
+    shows: A property arrives as it was sent, unless its value is empty. Then it is dropped.
     each:
     - {name: empty, text: ""}
     - {name: blank, text: " "}
@@ -27,6 +22,12 @@ cases:
     steps:
     - send: {properties: {p: "@text"}}
     - pull
+    expect:
+      "empty": [0, {code: 0, messages: 1, p: []}]
+      "blank": [0, {code: 0, messages: 1, p: ' '}]
+      "unicode": [0, {code: 0, messages: 1, p: schön 世界}]
+      "equals": [0, {code: 0, messages: 1, p: a=b;c}]
+      "newline; long": [0, {code: 0, messages: 1}]
   property-of-the-broker:
     shows: The broker replaces the property @value, which is its own.
     each: [MSG_REGION, TRACE_ON, CLUSTER]
@@ -34,26 +35,30 @@ cases:
     steps:
     - send: {properties: {"@value": mine}}
     - pull
+    expect: [{code: 0, MSG_REGION: DefaultRegion, TRACE_ON: true}, {code: 0, messages: 1, MSG_REGION: DefaultRegion, TRACE_ON: true, CLUSTER: $cluster}]
   properties-unended:
-    shows: A property string without its last separator.
+    shows: The last separator of the properties may be left out.
     given: [topic]
     steps:
     - send: {properties: "UNIQ_KEY\x01U1\x02a\x01b"}
     - pull
+    expect: [0, {code: 0, messages: 1, a: b}]
   properties-none:
-    shows: A message without properties.
+    shows: A message may be sent without properties.
     given: [topic]
     steps:
     - send: {properties: ""}
     - pull
+    expect: [0, {code: 0, messages: 1}]
   properties-twice:
     shows: Of a property that is there twice, the last value counts.
     given: [topic]
     steps:
     - send: {properties: "a\x011\x02a\x012\x02"}
     - pull
+    expect: [0, {code: 0, messages: 1, a: 2}]
   body:
-    shows: The body "@text" arrives byte for byte.
+    shows: A body arrives byte for byte.
     each:
     - {name: unicode, text: "schön 世界"}
     - {name: zeros, text: {hex: "0000000000"}}
@@ -62,24 +67,30 @@ cases:
     steps:
     - send: {body: "@text"}
     - pull
+    expect:
+      "unicode": [0, {code: 0, messages: 1, body: schön 世界}]
+      "zeros; large": [0, {code: 0, messages: 1}]
   compressed:
     shows: A compressed body is stored as it is, with its flag.
     given: [topic]
     steps:
     - send: {sysFlag: 1, body: {hex: "789c4bcecf2d284a2d2e4e4d0100188b04b8"}}
     - pull
+    expect: [0, {code: 0, messages: 1, body: hex 789c4bcecf2d284a2d2e4e4d0100188b04b8, sysFlag: 1}]
   born-in-the-past:
     shows: The time of birth is the producer's, whatever it says.
     given: [topic]
     steps:
     - send: {born: 1000000000000}
     - pull
+    expect: [0, {code: 0, messages: 1, bornTimestamp: 1000000000000}]
   born-zero:
     shows: A time of birth of 0 is kept.
     given: [topic]
     steps:
     - send: {born: 0}
     - pull
+    expect: [0, {code: 0, messages: 1, bornTimestamp: 0}]
   flag:
     shows: The flag @value of the application is kept.
     each: [-1, 2147483647]
@@ -87,12 +98,16 @@ cases:
     steps:
     - send: {flag: "@value"}
     - pull
+    expect:
+      "-1": [0, {code: 0, messages: 1, flag: -1}]
+      "2147483647": [0, {code: 0, messages: 1, flag: 2147483647}]
   batch:
     shows: Each message of a batch has its own properties and offset.
     given: [topic]
     steps:
     - sendBatch: {body: {batch: [{body: one, properties: {TAGS: a, KEYS: k, UNIQ_KEY: U1}}, {body: two, properties: {UNIQ_KEY: U2}}]}}
     - pull
+    expect: [0, {code: 0, messages: 2, body: [one, two], TAGS: a, KEYS: k}]
   delayed:
     shows: A delayed message keeps its level, and names the topic and queue that it was sent to.
     given: [{topic: {read: 2, write: 2}}]
@@ -100,6 +115,7 @@ cases:
     - send: {queue: 1, properties: {DELAY: 1, TAGS: a, KEYS: k}}
     - pull: {queue: 1}
       until: {messages: "1"}
+    expect: [0, {code: 0, messages: 1, REAL_TOPIC: $topic, REAL_QID: 1, TAGS: a, KEYS: k, DELAY: 1}]
   retried:
     shows: A message that a consumer gave back names its topic and its first id, and counts the attempts.
     given:
@@ -112,6 +128,7 @@ cases:
     - sendBack: {offset: "$first.message[0].commitLogOffset"}
     - pull: {topic: $retry}
       until: {messages: "1"}
+    expect: [0, {code: 0, messages: 1, TAGS: a, KEYS: k, mine: yours}, 0, {code: 0, messages: 1, RETRY_TOPIC: $topic, ORIGIN_MESSAGE_ID: <0 fields.msgId>, reconsumeTimes: 1, TAGS: a, KEYS: k, mine: yours}]
   retried-twice:
     shows: A message that was given back twice still names its first id.
     given: [topic, group]
@@ -126,6 +143,7 @@ cases:
     - sendBack: {offset: "$second.message[0].commitLogOffset"}
     - pull: {topic: $retry, offset: 1}
       until: {messages: "1"}
+    expect: [0, {code: 0, messages: 1}, 0, {code: 0, messages: 1, ORIGIN_MESSAGE_ID: <0 fields.msgId>, reconsumeTimes: 1}, 0, {code: 0, messages: 1, ORIGIN_MESSAGE_ID: <0 fields.msgId>, reconsumeTimes: 2}]
   dead-letter:
     shows: A dead letter names the topic, the first id and the number of attempts.
     given: [topic, group]
@@ -137,6 +155,7 @@ cases:
     - topic: {name: $dlq}
     - pull: {topic: $dlq}
       until: {messages: "1"}
+    expect: [0, {code: 0, messages: 1, TAGS: a, KEYS: k}, 0, 0, {code: 0, messages: 1, RETRY_TOPIC: $topic, ORIGIN_MESSAGE_ID: <0 fields.msgId>, reconsumeTimes: 1, TAGS: a, KEYS: k}]
   transaction:
     shows: A committed transactional message has its transaction id and the producer's group.
     given: [topic]
@@ -146,6 +165,7 @@ cases:
     - endTransaction: {tranStateTableOffset: $half.fields.queueOffset, commitLogOffset: $half.position}
     - pull: {}
       until: {messages: "1"}
+    expect: [0, 0, {code: 0, messages: 1, __transactionId__: $uniq0000, sysFlag: 8, TAGS: a, KEYS: k, PGROUP: producer}]
   by-id:
     shows: A message that is looked up by its position is the same as the one that was pulled.
     given: [topic]
@@ -154,11 +174,13 @@ cases:
     - pull: {}
       as: first
     - viewMessage: {offset: "$first.message[0].commitLogOffset"}
+    expect: [0, {code: 0, messages: 1, TAGS: a}, {code: 0, messages: 1, TAGS: a}]
   by-id-nothing:
     shows: Nothing is at the position @value.
     each: [-1, 99999999999]
     steps:
     - viewMessage: {offset: "@value"}
+    expect: [1]
   by-key:
     shows: A message is found by each of its keys.
     given: [topic]
@@ -167,11 +189,13 @@ cases:
     - queryMessage: {key: k2}
       until: {code: "0"}
     - queryMessage: {key: k1}
+    expect: [0, {code: 0, messages: 1, KEYS: k1 k2}, {code: 0, messages: 1, KEYS: k1 k2}]
   by-unknown-key:
     shows: A key that no message has finds nothing.
     given: [topic, send]
     steps:
     - queryMessage: {key: nosuch}
+    expect: [22]
   by-key-of-another-topic:
     shows: A key is looked up in one topic only.
     given: [topic, {topic: {name: $topic-2}}]
@@ -180,6 +204,7 @@ cases:
     - queryMessage: {key: k}
       until: {code: "0"}
     - queryMessage: {topic: $topic-2, key: k}
+    expect: [0, {code: 0, messages: 1, KEYS: k}, 22]
   by-unique-key:
     shows: A message is found by the id that its producer gave.
     given: [topic]
@@ -187,6 +212,7 @@ cases:
     - send: {properties: {UNIQ_KEY: "$uniq-A"}}
     - queryMessage: {key: "$uniq-A", _UNIQUE_KEY_QUERY: "true"}
       until: {code: "0"}
+    expect: [0, {code: 0, messages: 1}]
   by-key-too-early:
     shows: A search by key keeps to its time.
     given: [topic]
@@ -195,6 +221,7 @@ cases:
     - queryMessage: {key: k}
       until: {code: "0"}
     - queryMessage: {key: k, endTimestamp: 1000}
+    expect: [0, {code: 0, messages: 1, KEYS: k}, 22]
   batch-flags-and-keys:
     shows: Each message of a batch has its own flag, and is found by its own key and position.
     given: [topic, send]
@@ -208,6 +235,7 @@ cases:
       only: [body, flag, queueOffset, p]
     - viewMessage: {offset: "$sent.position[1]"}
       only: [body, flag, queueOffset]
+    expect: [0, {code: 0, messages: 1, body: two, flag: 2, queueOffset: 2}, {code: 0, messages: 1, body: one, flag: 1, queueOffset: 1, p: 世界}, {code: 0, messages: 1, body: two, flag: 2, queueOffset: 2}]
   by-shared-key:
     shows: A search finds all messages with the whole key, in any queue, up to `maxNum`.
     given: [{topic: {read: 2, write: 2}}, {send: {properties: {KEYS: k}}}, {send: {queue: 1, properties: {KEYS: a k b}}}, {sendBatch: {body: {batch: [{body: message, times: 3, properties: {KEYS: k}}]}}}, {send: {body: other, properties: {KEYS: K kk}}}]
@@ -221,6 +249,7 @@ cases:
       only: [body]
     - queryMessage: {beginTimestamp: $now+1800000}
       only: []
+    expect: [{code: 0, messages: 1, body: other}, {code: 0, messages: 5, body: [message, message, message, message, message]}, {code: 0, messages: 2, body: [message, message]}, 22]
   by-key-of-equal-hash:
     shows: A key is still found after another key with the same hash code.
     given: [topic, {send: {properties: {KEYS: Aa}}}, {send: {properties: {KEYS: BB last}}}]
@@ -235,6 +264,7 @@ cases:
     - queryMessage: {key: BB}
       only: []
       ignore: [messages]
+    expect: [{code: 0, messages: 1, KEYS: BB last}, 0, 0]
   by-frequent-key:
     shows: A search by key and time finds an old message behind many with its key.
     given: [topic, group, {send: {body: old, properties: {KEYS: k}}}]
@@ -242,6 +272,7 @@ cases:
     - {pull: {}, as: old, repeatFor: 4000, only: [storeTimestamp]}
     - {sendBatch: {body: {batch: [{body: x, times: 300, properties: {KEYS: k}}]}}, only: []}
     - {queryMessage: {endTimestamp: "$old.message[0].storeTimestamp+1000"}, repeatFor: 1000, only: [body]}
+    expect: [{code: 0, messages: 1}, 0, {code: 0, messages: 1, body: old}]
   every-path:
     shows: A message with @name passes a transaction, both delays, both retries and the dead letters.
     each:
@@ -268,6 +299,11 @@ cases:
     - {pull: {<<: *next, queue: 0, topic: "%RETRY%@group"}, until: *found, only: *shape}
     - {maxOffset: {topic: "%DLQ%@group"}, until: {fields.offset: "1"}}
     - {pop: {<<: *popped, invisibleTime: 3600000}, until: {"message[0].reconsumeTimes": "1"}, only: [body, mine, TAGS]}
+    expect:
+      "large-body": [{code: 0, messages: 1, mine: x, TAGS: a, flag: 0}, {code: 0, messages: 1, mine: x, TAGS: a, flag: 0}, 0, 0, {code: 0, messages: 1, mine: x, TAGS: a, flag: 0}, {code: 0, messages: 1, mine: x, TAGS: a, flag: 0}, {code: 0, messages: 1, mine: x, TAGS: a, flag: 0}, {code: 0, offset: 1}, {code: 0, messages: 1, mine: x, TAGS: a}]
+      "largest-properties": [{code: 0, messages: 1, body: x, TAGS: a, flag: 0}, {code: 0, messages: 1, body: x, TAGS: a, flag: 0}, 0, 0, {code: 0, messages: 1, body: x, TAGS: a, flag: 0}, {code: 0, messages: 1, body: x, TAGS: a, flag: 0}, {code: 0, messages: 1, body: x, TAGS: a, flag: 0}, {code: 0, offset: 1}, {code: 0, messages: 1, body: x, TAGS: a}]
+      "longest-names; unusual-names": [{code: 0, messages: 1, body: x, mine: x, TAGS: a, flag: 0}, {code: 0, messages: 1, body: x, mine: x, TAGS: a, flag: 0}, 0, 0, {code: 0, messages: 1, body: x, mine: x, TAGS: a, flag: 0}, {code: 0, messages: 1, body: x, mine: x, TAGS: a, flag: 0}, {code: 0, messages: 1, body: x, mine: x, TAGS: a, flag: 0}, {code: 0, offset: 1}, {code: 0, messages: 1, body: x, mine: x, TAGS: a}]
+      "unusual-text": [{code: 0, messages: 1, mine: ' 值=é 😀 ', TAGS: 标签, flag: -1}, {code: 0, messages: 1, mine: ' 值=é 😀 ', TAGS: 标签, flag: -1}, 0, 0, {code: 0, messages: 1, mine: ' 值=é 😀 ', TAGS: 标签, flag: -1}, {code: 0, messages: 1, mine: ' 值=é 😀 ', TAGS: 标签, flag: -1}, {code: 0, messages: 1, mine: ' 值=é 😀 ', TAGS: 标签, flag: -1}, {code: 0, offset: 1}, {code: 0, messages: 1, mine: ' 值=é 😀 ', TAGS: 标签}]
   every-end:
     shows: With @name, a message is checked, recalled, hidden and acknowledged.
     each:
@@ -293,3 +329,10 @@ cases:
     - {send: {<<: *odd, body: open, properties: {TRAN_MSG: "true", PGROUP: $group}}, only: []}
     - {request: {code: 39, body: messages}, only: [body]}
     - {pull: {queue: "@queue", offset: 3, most: 1}, until: *found, only: [body]}
+    expect: [{code: 0, messages: 1, body: again}, 0, 0, 0, 0, {code: 39, messages: 1, body: open}, {code: 0, messages: 1, body: timed}]
+  queue-entries:
+    shows: An entry of a consume queue has the hash code of the tag.
+    given: [topic, {send: {properties: {TAGS: a}}}]
+    steps:
+    - {queueEntries: {}, only: [tagsCode, minQueueIndex, maxQueueIndex]}
+    expect: [{code: 0, tagsCode: 97, minQueueIndex: 0, maxQueueIndex: 1}]

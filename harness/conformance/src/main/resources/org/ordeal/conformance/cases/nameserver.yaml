@@ -12,50 +12,65 @@ cases:
     given: [{topic: {read: 4, write: 2}}]
     steps:
     - route
+    expect: [{code: 0, readQueueNums: 4, writeQueueNums: 2, perm: 6, '"0"': $address}]
   route-json:
     shows: Old clients get a route whose JSON has numbers as keys.
     given: [topic]
     steps:
-    - route: {acceptStandardJsonOnly: null}
+    - route: {acceptStandardJsonOnly: null, header: {version: 317}}
+    expect: [{code: 0, readQueueNums: 1, writeQueueNums: 1, perm: 6, '0': $address}]
   route-unknown:
     shows: An unknown topic has no route.
     steps:
     - route
+    expect: [17]
   route-name:
-    shows: There is a route for the name "@value", or none.
+    shows: The default topic, the cluster, the broker and the topic for self-tests have routes. An empty name has none.
     each: [TBW102, $cluster, $broker, "", SELF_TEST_TOPIC]
     steps:
     - route: {topic: "@value"}
+    expect:
+      "TBW102": [{code: 0, readQueueNums: 8, writeQueueNums: 8, perm: 7, '"0"': $address}]
+      "$cluster": [{code: 0, readQueueNums: 16, writeQueueNums: 16, perm: 7, '"0"': $address}]
+      "$broker": [{code: 0, readQueueNums: 1, writeQueueNums: 1, perm: 7, '"0"': $address}]
+      "(empty)": [17]
+      "SELF_TEST_TOPIC": [{code: 0, readQueueNums: 1, writeQueueNums: 1, perm: 6, '"0"': $address}]
   route-field-missing:
-    shows: A route needs a topic.
+    shows: A request without a topic finds no route.
     steps:
     - route: {topic: null}
+    expect: [17]
   clusters:
     shows: The NameServer tells its clusters and the addresses of their brokers.
     steps:
     - clusterInfo: {}
       about: $broker
+    expect: [{code: 0, '0': $address}]
   topics:
     shows: The NameServer tells the names of all topics.
     given: [topic]
     steps:
     - topicNames: {}
       about: $topic
+    expect: [{code: 0, topicList: $topic}]
   topics-of-a-cluster:
     shows: The NameServer tells the topics of a cluster.
     given: [topic]
     steps:
     - clusterTopics: {}
       about: $topic
+    expect: [{code: 0, topicList: $topic}]
   topics-of-an-unknown-cluster:
     shows: An unknown cluster has no topics.
     steps:
     - clusterTopics: {cluster: nosuch}
+    expect: [{code: 0, topicList: []}]
   unit-topics:
     shows: The topics of units are told with the code @value.
     each: [311, 312, 313]
     steps:
     - askNameserver: {header: {code: "@value"}}
+    expect: [{code: 0, topicList: []}]
   value:
     shows: A value is kept under a namespace and a key.
     steps:
@@ -64,12 +79,14 @@ cases:
     - listValues
     - deleteValue
     - getValue
+    expect: [0, {code: 0, value: v}, {code: 0, k: v}, 0, 22]
   value-none:
     shows: There is no value under an unknown key.
     steps:
     - getValue
     - listValues
     - deleteValue
+    expect: [22, 22, 0]
   value-replaced:
     shows: A second value takes the place of the first.
     given: [putValue]
@@ -77,25 +94,34 @@ cases:
     - putValue: {value: w}
     - getValue
     - deleteValue
+    expect: [0, {code: 0, value: w}, 0]
   value-field-missing:
-    shows: A value needs the field @value.
+    shows: A value needs its namespace and its key. The value itself is optional.
     each: [namespace, key, value]
     steps:
     - putValue: {"@value": null}
+    expect:
+      "namespace; key": [1]
+      "value": [0]
   brokers-of-a-group:
     shows: The members of a broker group are told.
     steps:
     - members901
     - members901: {brokerName: nosuch}
+    expect: [{code: 0, '0': $address}, 0]
   forget-topic:
     shows: A topic can be deleted in the NameServer alone.
+    given: [registerTopics]
     steps:
     - forgetTopic
+    - route
+    expect: [0, 17]
   wipe-unknown:
-    shows: Writes to an unknown broker cannot be closed or opened.
+    shows: Closing or opening an unknown broker succeeds, and changes no topic.
     steps:
     - wipeWrites: {brokerName: nosuch}
     - allowWrites: {brokerName: nosuch}
+    expect: [{code: 0, wipeTopicCount: 0}, {code: 0, addTopicCount: 0}]
   register:
     shows: A broker registers and appears in a cluster of its own.
     steps:
@@ -106,35 +132,43 @@ cases:
     - clusterInfo: {}
       about: $group
       until: {body: "{}"}
+    expect: [0, {code: 0, '0': '10.0.0.1:10911'}, 0, 0]
   # Not without brokerName or brokerAddr: Apache's NameServer keeps the nameless broker until it ends,
   # and mqadmin clusterList then fails for all clusters that come behind it.
   register-field-missing:
-    shows: A broker registers with the field @value.
+    shows: A registration needs `brokerId`, but not `clusterName`.
     each: [clusterName, brokerId]
     steps:
     - registerBroker: {"@value": null}
+    expect:
+      "clusterName": [0]
+      "brokerId": [1]
   unregister-unknown:
     shows: An unknown broker may take itself off.
     steps:
     - unregisterBroker
+    expect: [0]
   settings:
     shows: The NameServer tells its settings.
     steps:
     - namesrvSettings
+    expect: [0]
   setting:
-    shows: The setting "@name" is changed while the NameServer runs.
+    shows: A request to change settings succeeds if it repeats a value, names an unknown setting, or is empty.
     each:
     - {name: known, text: returnOrderTopicConfigToBroker=true}
     - {name: unknown, text: nosuch=1}
     - {name: none, text: ""}
     steps:
     - setNamesrv: {body: "@text"}
+    expect: [0]
   unknown-code:
     shows: An unknown request is refused.
     steps:
     - askNameserver: {header: {code: 9998}}
+    expect: [3]
   wipe:
-    shows: An operator closes a broker for writes, and its routes say so; then he opens it again.
+    shows: The routes show when an operator closes a broker for writes, and opens it again.
     steps:
     - registerBroker: {body: {topicConfigSerializeWrapper: {topicConfigTable: {"$topic-2": {topicName: $topic-2, readQueueNums: 3, writeQueueNums: 2, perm: 6, topicSysFlag: 0}, "$topic-3": {topicName: $topic-3, readQueueNums: 1, writeQueueNums: 1, perm: 6, topicSysFlag: 0}}, dataVersion: {timestamp: 1, counter: 1, stateVersion: 0}}, filterServerList: []}}
     - wipeWrites: {brokerName: $group}
@@ -142,6 +176,7 @@ cases:
     - allowWrites: {brokerName: $group}
     - route: {topic: $topic-2}
     - unregisterBroker
+    expect: [0, {code: 0, wipeTopicCount: 2}, {code: 0, readQueueNums: 3, writeQueueNums: 2, perm: 4, '"0"': '10.0.0.1:10911'}, {code: 0, addTopicCount: 2}, {code: 0, readQueueNums: 3, writeQueueNums: 2, perm: 6, '"0"': '10.0.0.1:10911'}, 0]
   register-with-topic:
     shows: The topics of a broker that registers have a route.
     steps:
@@ -150,6 +185,7 @@ cases:
     - unregisterBroker
     - route: {topic: $topic-2}
       until: {code: "17"}
+    expect: [0, {code: 0, readQueueNums: 3, writeQueueNums: 2, perm: 6, '"0"': '10.0.0.1:10911'}, 0, 17]
   register-two:
     shows: The route of a topic names all brokers that have it.
     steps:
@@ -160,6 +196,7 @@ cases:
     - route: {topic: $topic-2}
       until: {"body.queueDatas[1].brokerName": absent}
     - unregisterBroker: {brokerName: $group-2, brokerAddr: "10.0.0.2:10911"}
+    expect: [0, 0, {code: 0, readQueueNums: [3, 3], writeQueueNums: [2, 2], perm: [6, 6], '"0"': ['10.0.0.1:10911', '10.0.0.2:10911']}, 0, {code: 0, readQueueNums: 3, writeQueueNums: 2, perm: 6, '"0"': '10.0.0.2:10911'}, 0]
   register-slave:
     shows: A slave is registered under the name of its master, and told the master's address.
     steps:
@@ -169,6 +206,7 @@ cases:
       about: $group
     - unregisterBroker: {brokerId: 1, brokerAddr: "10.0.0.2:10911"}
     - unregisterBroker
+    expect: [0, {code: 0, masterAddr: '10.0.0.1:10911'}, {code: 0, '0': '10.0.0.1:10911', '1': '10.0.0.2:10911'}, 0, 0]
   register-older:
     shows: A registration without a newer version of the topics does not change the routes.
     steps:
@@ -176,6 +214,7 @@ cases:
     - registerBroker: {body: {topicConfigSerializeWrapper: {topicConfigTable: {"$topic-2": {topicName: $topic-2, readQueueNums: 9, writeQueueNums: 9, perm: 6, topicSysFlag: 0}, "$topic-3": {topicName: $topic-3, readQueueNums: 1, writeQueueNums: 1, perm: 6, topicSysFlag: 0}}, dataVersion: {timestamp: 1, counter: 1, stateVersion: 0}}, filterServerList: []}}
     - route: {topic: $topic-2}
     - unregisterBroker
+    expect: [0, 0, {code: 0, readQueueNums: 3, writeQueueNums: 2, perm: 6, '"0"': '10.0.0.1:10911'}, 0]
   silent:
     shows: A master that is silent for its `heartbeatTimeoutMillis` leaves the route, and its slave stays. The master can register again.
     steps:
@@ -189,6 +228,7 @@ cases:
     - registerTopics: {}
       client: restarted
     - route
+    expect: [0, 0, {code: 0, readQueueNums: 3, writeQueueNums: 2, perm: 6, '"1"': '10.0.0.2:10911'}, 0, {code: 0, readQueueNums: 3, writeQueueNums: 2, perm: 6, '"0"': '10.0.0.1:10911', '"1"': '10.0.0.2:10911'}]
   renewed:
     shows: A broker outlives its timeout while it sends @value.
     each: [brokerHeartbeat, dataVersion]
@@ -198,6 +238,9 @@ cases:
     - "@value": {}
       repeatFor: 10500
     - route
+    expect:
+      "brokerHeartbeat": [0, {code: 0, readQueueNums: 3, writeQueueNums: 2, perm: 6, '"0"': '10.0.0.1:10911'}]
+      "dataVersion": [{code: 0, timestamp: 1}, {code: 0, readQueueNums: 3, writeQueueNums: 2, perm: 6, '"0"': '10.0.0.1:10911'}]
   former-master-silent:
     shows: The timeout of a former master leaves its successor in the route.
     steps:
@@ -206,6 +249,7 @@ cases:
     - registerTopics: {brokerAddr: "10.0.0.2:10911", body: &successor {topicConfigSerializeWrapper: {topicConfigTable: {"$topic": {topicName: $topic, readQueueNums: 4, writeQueueNums: 2, perm: 6}, "$topic-2": {topicName: $topic-2, readQueueNums: 1, writeQueueNums: 1, perm: 4}}, dataVersion: {timestamp: 1, counter: 1, stateVersion: 1}}, filterServerList: []}}
     - route: {}
       repeatFor: 7500
+    expect: [0, 0, {code: 0, readQueueNums: 4, writeQueueNums: 2, perm: 6, '"0"': '10.0.0.2:10911'}]
   former-master:
     shows: A former master that @name leaves its successor in the route.
     each:
@@ -222,6 +266,7 @@ cases:
       only: []
     - route: {}
       repeatFor: 1000
+    expect: [0, 0, 0, 0, {code: 0, readQueueNums: 4, writeQueueNums: 2, perm: 6, '"0"': '10.0.0.2:10911'}]
   reconnected:
     shows: A broker leaves the route with its latest connection, not with an earlier connection.
     steps:
@@ -237,6 +282,7 @@ cases:
       client: latest
     - route: {}
       until: {code: "17"}
+    expect: [0, 0, 0, {code: 0, readQueueNums: 3, writeQueueNums: 2, perm: 6, '"0"': '10.0.0.1:10911'}, 0, 17]
   slave-left:
     shows: A slave changes no queues, neither when it registers nor when it leaves.
     given: [registerTopics]
@@ -248,6 +294,7 @@ cases:
       client: slave
     - route: {}
       until: {'body.brokerDatas[0].brokerAddrs."1"': absent}
+    expect: [0, {code: 0, readQueueNums: 3, writeQueueNums: 2, perm: 6, '"0"': '10.0.0.1:10911', '"1"': '10.0.0.2:10911'}, 0, {code: 0, readQueueNums: 3, writeQueueNums: 2, perm: 6, '"0"': '10.0.0.1:10911'}]
   register-newer:
     shows: A newer version of the topics changes the routes, and a broker can ask whether its version is known.
     steps:
@@ -257,6 +304,7 @@ cases:
     - registerTopics: {body: *newer}
     - dataVersion
     - route
+    expect: [{code: 0, changed: true}, 0, {code: 0, changed: false}, 0, {code: 0, changed: true}, {code: 0, readQueueNums: 9, writeQueueNums: 2, perm: 6, '"0"': '10.0.0.1:10911'}]
   wipe-one-of-two:
     shows: A closed broker stays closed when it registers unchanged. Other brokers stay open.
     given: [registerTopics]
@@ -267,6 +315,7 @@ cases:
     - registerTopics
     - route
     - route: {topic: $topic-2}
+    expect: [0, {code: 0, wipeTopicCount: 2}, 0, {code: 0, readQueueNums: [3, 3], writeQueueNums: [2, 2], perm: [4, 6], '"0"': ['10.0.0.1:10911', '10.0.0.2:10911']}, {code: 0, readQueueNums: [1, 1], writeQueueNums: [1, 1], perm: [4, 4], '"0"': ['10.0.0.1:10911', '10.0.0.2:10911']}]
   forget-topic-in-a-cluster:
     shows: A topic that is deleted in one cluster stays in the others.
     given: [registerTopics]
@@ -276,6 +325,7 @@ cases:
     - forgetTopic: {clusterName: $topic}
     - route
     - clusterTopics: {cluster: $topic}
+    expect: [0, 0, {code: 0, readQueueNums: 3, writeQueueNums: 2, perm: 6, '"0"': '10.0.0.2:10911'}, {code: 0, topicList: $topic-2}]
   values-are-apart:
     shows: The deletion of a value leaves other keys and namespaces alone.
     given: [putValue, {putValue: {key: k2, value: schön 世界}}, {putValue: {namespace: $topic-2, value: w}}]
@@ -283,6 +333,7 @@ cases:
     - deleteValue
     - listValues
     - getValue: {namespace: $topic-2}
+    expect: [0, {code: 0, k2: schön 世界}, {code: 0, value: w}]
   register-compressed:
     shows: A registration may be compressed.
     # OrdealPacked1 has 3 queues to read and 2 to write; OrdealPacked2 has 1 and 5, and is read-only.
@@ -290,6 +341,7 @@ cases:
     steps:
     - {route: {topic: OrdealPacked1}, about: $group, only: &queues [readQueueNums, writeQueueNums, perm]}
     - {route: {topic: OrdealPacked2}, about: $group, only: *queues}
+    expect: [{code: 0, readQueueNums: 3, writeQueueNums: 2, perm: 6}, {code: 0, readQueueNums: 1, writeQueueNums: 5, perm: 4}]
   acting-master:
     shows: The route of a slave that acts as master is read-only until the master is back.
     given: [{registerTopics: {enableActingMaster: true}, client: master}, {registerTopics: {enableActingMaster: true, brokerId: 1, brokerAddr: "10.0.0.2:10911"}}]
@@ -299,18 +351,21 @@ cases:
     - {route: {}, until: {"body.queueDatas[0].perm": "4"}, only: *queues}
     - {registerTopics: {enableActingMaster: true}, client: master}
     - {route: {}, only: *queues}
+    expect: [{code: 0, readQueueNums: 3, writeQueueNums: 2, perm: 6}, 0, {code: 0, readQueueNums: 3, writeQueueNums: 2, perm: 4}, 0, {code: 0, readQueueNums: 3, writeQueueNums: 2, perm: 6}]
   register-one-topic-first:
     shows: A new topic that is told before the first full registration does not hide the other topics.
     steps:
     - {registerTopics: {body: {topicConfigSerializeWrapper: {topicConfigTable: {"$topic-2": {topicName: $topic-2, readQueueNums: 1, writeQueueNums: 1, perm: 4}}, dataVersion: {timestamp: 1, counter: 1, stateVersion: 0}}, filterServerList: []}}, only: []}
     - registerTopics
     - {route: {}, only: *queues}
+    expect: [1, 0, {code: 0, readQueueNums: 3, writeQueueNums: 2, perm: 6}]
   register-lower-counter:
     shows: A broker whose version of the topics starts anew changes the routes.
     given: [{registerTopics: {body: *newer}}]
     steps:
     - registerTopics: {body: {topicConfigSerializeWrapper: {topicConfigTable: {"$topic": {topicName: $topic, readQueueNums: 5, writeQueueNums: 5, perm: 6}, "$topic-2": {topicName: $topic-2, readQueueNums: 1, writeQueueNums: 1, perm: 4}}, dataVersion: {timestamp: 2, counter: 0, stateVersion: 0}}, filterServerList: []}}
     - {route: {}, only: *queues}
+    expect: [0, {code: 0, readQueueNums: 5, writeQueueNums: 5, perm: 6}]
   promoted-same-version:
     shows: The queues of a slave count when it becomes master, although its version is unchanged.
     given: [{registerTopics: {}, client: former}, {registerTopics: {brokerId: 1, brokerAddr: "10.0.0.2:10911", body: *newer}}]
@@ -319,6 +374,7 @@ cases:
     - {route: {}, until: {'body.brokerDatas[0].brokerAddrs."0"': absent}, only: *queues}
     - registerTopics: {brokerAddr: "10.0.0.2:10911", body: *newer}
     - {route: {}, only: *queues}
+    expect: [0, {code: 0, readQueueNums: 3, writeQueueNums: 2, perm: 6}, 0, {code: 0, readQueueNums: 9, writeQueueNums: 2, perm: 6}]
   acting-master-promoted:
     shows: A read-only route can be written again when the slave becomes master.
     given: [{registerTopics: {enableActingMaster: true, brokerId: 1}}]
@@ -326,9 +382,23 @@ cases:
     - {route: {}, only: *queues}
     - registerTopics: {enableActingMaster: true}
     - {route: {}, only: *queues}
+    expect: [{code: 0, readQueueNums: 3, writeQueueNums: 2, perm: 4}, 0, {code: 0, readQueueNums: 3, writeQueueNums: 2, perm: 6}]
   unregister-reconnected:
     shows: A broker can take itself off over a new connection.
     given: [{registerTopics: {}, client: earlier}]
     steps:
     - unregisterBroker
     - {route: {}, repeatFor: 3000, only: []}
+    expect: [0, 17]
+  system-topics:
+    shows: The name of a broker counts as a system topic.
+    steps:
+    - {namesrvSystemTopics: {}, about: $broker}
+    expect: [{code: 0, topicList: $broker}]
+  register-topic:
+    shows: A single topic can be registered for a known broker.
+    given: [registerTopics]
+    steps:
+    - registerTopic: {topic: $topic-3}
+    - {route: {topic: $topic-3}, only: *queues}
+    expect: [0, {code: 0, readQueueNums: 5, writeQueueNums: 5, perm: 6}]

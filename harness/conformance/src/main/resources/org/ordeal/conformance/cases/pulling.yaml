@@ -1,67 +1,81 @@
 title: Pulling
 demands: |
-  A pull (requests 11 and 361) names a queue and an offset. `nextBeginOffset`, `minOffset` and `maxOffset` in the answer say where to go on.
-
-  - 0: there are messages in the body, in order, without gaps except for those that the subscription excludes.
-  - 19: there is no message yet. With bit 1 of `sysFlag` the broker holds the request until one comes, for at most `suspendTimeoutMillis`.
-  - 20: there are messages, none of which the subscription includes. The client asks again from `nextBeginOffset`.
-  - 21: the offset is outside the queue. The client goes on at `nextBeginOffset`.
-  - With bit 2 of `sysFlag` the request has a subscription. Without it, that of the group's heartbeats counts; 24 and 25 say that there is none, or only an older one.
-  - The broker compares hash codes of tags. The client must compare the tags.
+  These cases test the rules for [pulling](../sequences.md#pulling).
 cases:
   all:
     shows: A pull from the start returns all messages in order.
     given: [topic, group, send, send, send]
     steps:
     - pull
+    expect: [{code: 0, messages: 3, nextBeginOffset: 3}]
   at-most:
     shows: A pull for @value messages returns at most so many, and one at least.
     each: [0, 1, 2, -1, 1000]
     given: [topic, group, send, send, send]
     steps:
     - pull: {most: "@value"}
+    expect:
+      "0; 1; -1": [{code: 0, messages: 1, nextBeginOffset: 1}]
+      "2": [{code: 0, messages: 2, nextBeginOffset: 2}]
+      "1000": [{code: 0, messages: 3, nextBeginOffset: 3}]
   from:
-    shows: A pull from the offset @value of a queue with three messages returns those behind it, or says where to go on.
+    shows: A pull from a queue of three messages returns the messages from its offset on. Outside the queue, it is told the nearest valid offset.
     each: [-1, 1, 2, 3, 4, 99]
     given: [topic, group, send, send, send]
     steps:
     - pull: {offset: "@value"}
+    expect:
+      "-1": [{code: 21, nextBeginOffset: 0}]
+      "1": [{code: 0, messages: 2, nextBeginOffset: 3}]
+      "2": [{code: 0, messages: 1, nextBeginOffset: 3}]
+      "3": [{code: 19, nextBeginOffset: 3}]
+      "4; 99": [{code: 21, nextBeginOffset: 3}]
   empty-queue-from:
-    shows: A pull from the offset @value of an empty queue waits, or says where to go on.
+    shows: In an empty queue, only the offset 0 is valid.
     each: [-1, 0, 1, 99]
     given: [topic, group]
     steps:
     - pull: {offset: "@value"}
+    expect:
+      "-1; 1; 99": [{code: 21, nextBeginOffset: 0}]
+      "0": [{code: 19, nextBeginOffset: 0}]
   queue:
     shows: A pull from queue @value of a topic with one queue is refused.
     each: [-1, 1, 99]
     given: [topic, group, send]
     steps:
     - pull: {queue: "@value"}
+    expect: [29]
   unknown-topic:
     shows: A pull from an unknown topic is refused.
     given: [group]
     steps:
     - pull
+    expect: [17]
   unknown-group:
     shows: A pull of an unknown group creates the group.
     given: [topic, send]
     steps:
     - pull
-    - showGroup
+    - commit
+    expect: [{code: 0, messages: 1, nextBeginOffset: 1}, 0]
   permission:
     shows: A pull needs the permission to read (4), here @value.
     each: [0, 2, 4]
     given: [topic, group, send, {topic: {perm: "@value"}}]
     steps:
     - pull
+    expect:
+      "0; 2": [16]
+      "4": [{code: 0, messages: 1, nextBeginOffset: 1}]
   disabled-group:
     shows: A group whose consumption is disabled gets nothing.
     given: [topic, send, {group: {body: {groupName: $group, consumeEnable: false}}}]
     steps:
     - pull
+    expect: [16]
   tags:
-    shows: A pull with the tag expression "@tags" returns the messages with these tags.
+    shows: A pull returns the messages with the tags that it names. `*` and an empty text select all; `||` alone is refused.
     each:
     - {name: one, tags: a}
     - {name: two, tags: a || b}
@@ -74,53 +88,68 @@ cases:
     given: [topic, group, {send: {properties: {TAGS: a}}}, {send: {properties: {TAGS: b}}}, {send: {properties: {TAGS: c}}}, send]
     steps:
     - pull: {subscription: "@tags"}
+    expect:
+      "one": [{code: 0, messages: 1, nextBeginOffset: 4, TAGS: a}]
+      "two; no-blanks": [{code: 0, messages: 2, nextBeginOffset: 4, TAGS: [a, b]}]
+      "all; empty": [{code: 0, messages: 4, nextBeginOffset: 4, TAGS: [a, b, c]}]
+      "none-has; blank": [{code: 20, nextBeginOffset: 4}]
+      "only-bars": [23]
   tags-of-equal-hash:
     shows: Tags with equal hash codes are told apart by the client, not by the broker.
     given: [topic, group, {send: {properties: {TAGS: Aa}}}, {send: {properties: {TAGS: BB}}}]
     steps:
     - pull: {subscription: Aa}
+    expect: [{code: 0, messages: 2, nextBeginOffset: 2, TAGS: [Aa, BB]}]
   expression-unknown:
-    shows: An unknown type of expression is refused, or taken for none.
+    shows: An unknown type of expression selects every message.
     given: [topic, group, send]
     steps:
     - pull: {expressionType: NOSUCH, subscription: a}
+    expect: [{code: 0, messages: 1, nextBeginOffset: 1}]
   no-subscription:
     shows: Without a subscription in the request and without a heartbeat, a pull is refused.
     given: [topic, group, send]
     steps:
     - pull: {sysFlag: 0}
+    expect: [24]
   heartbeat-subscription:
     shows: Without a subscription in the request, that of the heartbeat counts.
     given: [topic, group, {send: {properties: {TAGS: a}}}, {heartbeat: {}}]
     steps:
-    - pull: {sysFlag: 0, subVersion: 1}
+    - pull: {sysFlag: 0, subVersion: 1, subscription: b}
+    expect: [{code: 0, messages: 1, nextBeginOffset: 1, TAGS: a}]
   heartbeat-subscription-old:
     shows: A pull whose subscription is newer than that of the heartbeat is refused.
     given: [topic, group, send, heartbeat]
     steps:
     - pull: {sysFlag: 0, subVersion: 2}
+    expect: [25]
   heartbeat-other-topic:
     shows: A group that has not subscribed to a topic cannot pull from it by its heartbeat.
     given: [topic, {topic: {name: $topic-2}}, group, heartbeat]
     steps:
     - pull: {topic: $topic-2, sysFlag: 0, subVersion: 1}
+    expect: [24]
   commits:
     shows: A pull with bit 0 of the flag commits an offset too.
     given: [topic, group, send, send]
     steps:
     - pull: {sysFlag: 5, commitOffset: 2, offset: 1}
     - offset: {}
-      until: {code: "0"}
+      until: {fields.offset: "2"}
+    expect: [{code: 0, messages: 1, nextBeginOffset: 2}, {code: 0, offset: 2}]
   retry-topic:
     shows: A group pulls from its retry topic as from any other.
     given: [group, {heartbeat: {}}, {send: {topic: $retry}}]
     steps:
     - pull: {topic: $retry}
+    expect: [{code: 0, messages: 1, nextBeginOffset: 1}]
   lite:
     shows: A lite pull returns the same messages.
     given: [topic, group, send, send]
     steps:
     - pullLite
+    expect: [{code: 0, messages: 2, nextBeginOffset: 2}]
   waits-for-message:
     shows: A pull that waits is answered when a message comes.
     given: [topic, group]
@@ -132,6 +161,7 @@ cases:
       client: other
     - answer: {of: waiting}
       within: 15000
+    expect: [begun, 0, {code: 0, messages: 1, nextBeginOffset: 1}]
   waits-in-vain:
     shows: A pull that waits is answered when its time is over.
     given: [topic, group]
@@ -139,6 +169,7 @@ cases:
     - pull: {sysFlag: 6, suspendTimeoutMillis: 1000}
       notBefore: 900
       within: 20000
+    expect: [{code: 19, nextBeginOffset: 0}]
   waits-for-one-of-two-queues:
     shows: A pull that waits is not answered for a message in another queue.
     given: [{topic: {read: 2, write: 2}}, group]
@@ -152,6 +183,7 @@ cases:
       client: other
     - answer: {of: waiting}
       within: 15000
+    expect: [begun, 0, 0, {code: 0, messages: 1, nextBeginOffset: 1, body: awaited}]
   waits-for-tag:
     shows: A pull that waits is not answered for a message with another tag.
     given: [topic, group]
@@ -166,23 +198,27 @@ cases:
     - answer: {of: waiting}
       within: 15000
       raceCode: 20 # Apache RocketMQ wakes all waiting pulls every 5 s, perhaps between the two sends.
+    expect: [begun, 0, 0, {code: 0, messages: 1, nextBeginOffset: 2, TAGS: a}]
   beyond-the-end-waits:
     shows: A pull from beyond the end does not wait.
     given: [topic, group, send]
     steps:
     - pull: {offset: 5, sysFlag: 6, suspendTimeoutMillis: 30000}
       within: 15000
+    expect: [{code: 21, nextBeginOffset: 1}]
   most-bytes:
-    shows: A pull for at most @value bytes returns one message at least.
+    shows: The field `maxMsgBytes` does not limit the answer.
     each: [1, 500, 100000]
     given: [topic, group, {send: {body: {size: 300}}}, {send: {body: {size: 300}}}, {send: {body: {size: 300}}}]
     steps:
     - pull: {maxMsgBytes: "@value"}
+    expect: [{code: 0, messages: 3, nextBeginOffset: 3}]
   large:
     shows: A pull returns at most 256 KiB from memory by default, and one message at least.
     given: [topic, group, {send: {body: {size: 200000}}}, {send: {body: {size: 200000}}}]
     steps:
     - pull: {}
+    expect: [{code: 0, messages: 1, nextBeginOffset: 1}]
   many-small:
     shows: A pull returns at most 32 messages from memory by default.
     given:
@@ -193,12 +229,16 @@ cases:
     steps:
     - pull: {most: 100}
       ignore: ["message\\[.*"]
+    expect: [{code: 0, messages: 32, nextBeginOffset: 32}]
   field-missing:
-    shows: A pull needs the field @value, or does without it.
+    shows: A pull needs its group, topic, queue, offset, maximum and flag. The other fields are optional.
     each: [consumerGroup, topic, queueId, queueOffset, maxMsgNums, sysFlag, commitOffset, suspendTimeoutMillis, subscription, subVersion, expressionType]
     given: [topic, group, send]
     steps:
     - pull: {"@value": null}
+    expect:
+      "consumerGroup; topic; queueId; queueOffset; maxMsgNums; sysFlag": [1]
+      "commitOffset; suspendTimeoutMillis; subscription; subVersion; expressionType": [{code: 0, messages: 1, nextBeginOffset: 1}]
   broadcast-disabled:
     shows: A broadcasting consumer is refused where its group does not allow that.
     given:
@@ -208,6 +248,7 @@ cases:
     - heartbeat: {body: {clientID: $client, producerDataSet: [], consumerDataSet: [{groupName: $group, consumeType: CONSUME_PASSIVELY, messageModel: BROADCASTING, consumeFromWhere: CONSUME_FROM_LAST_OFFSET, unitMode: false, subscriptionDataSet: [{topic: $topic, subString: "*", subVersion: 1, expressionType: TAG, classFilterMode: false, tagsSet: [], codeSet: []}]}]}}
     steps:
     - pull: {sysFlag: 0, subVersion: 1}
+    expect: [16]
   waits-several:
     shows: A message answers all pulls that wait for it.
     given: [topic, group, {group: {body: {groupName: $group-2}}}, send]
@@ -232,6 +273,7 @@ cases:
     - answer: {of: third}
       within: 15000
       only: [body, nextBeginOffset]
+    expect: [begun, begun, begun, 0, {code: 0, messages: 1, body: awaited, nextBeginOffset: 2}, {code: 0, messages: 1, body: awaited, nextBeginOffset: 2}, {code: 0, messages: 1, body: awaited, nextBeginOffset: 2}]
   waits-longer-than-others:
     shows: A pull goes on waiting when another pull times out or loses its connection.
     given: [topic, group]
@@ -250,6 +292,7 @@ cases:
     - answer: {of: waiting}
       within: 15000
       only: [body, nextBeginOffset]
+    expect: [begun, begun, 0, {code: 19, nextBeginOffset: 0}, 0, {code: 0, messages: 1, body: message, nextBeginOffset: 1}]
   waits-for-delayed:
     shows: A pull that waits for a tag is answered when a message with @value is due.
     each: [DELAY, TIMER_DELAY_SEC]
@@ -258,6 +301,7 @@ cases:
     - pull: {queue: 1, sysFlag: 6, suspendTimeoutMillis: 30000, subscription: a}
       within: 25000
       only: [body, flag, sysFlag, queueId, nextBeginOffset]
+    expect: [{code: 0, messages: 1, body: hex 789ccbcf4b050002910143, flag: 7, sysFlag: 1, queueId: 1, nextBeginOffset: 1}]
   waits-commits-once:
     shows: A pull that has waited does not commit its offset again.
     given: [topic, group, sendBatch]
@@ -273,6 +317,7 @@ cases:
       only: [queueOffset]
     - offset: {}
       repeatFor: 500
+    expect: [begun, {code: 0, offset: 1}, 0, 0, {code: 0, messages: 1, queueOffset: 3}, {code: 0, offset: 3}]
   commits-not:
     shows: A pull without bit 0 of the flag commits nothing.
     given: [topic, group, sendBatch, commit]
@@ -281,6 +326,7 @@ cases:
       only: [body]
     - offset: {}
       repeatFor: 500
+    expect: [{code: 0, messages: 1, body: three}, {code: 0, offset: 1}]
   sparse:
     shows: Pulls by @name skip no match between long runs of other messages.
     each:
@@ -297,6 +343,7 @@ cases:
       only: [body, queueOffset, nextBeginOffset]
     - pull: {expressionType: "@type", subscription: "@text", offset: 602}
       only: [body, queueOffset, nextBeginOffset]
+    expect: [{code: 0, messages: 1, body: one, nextBeginOffset: 33}, {code: 0, messages: 1, body: three, queueOffset: 634, nextBeginOffset: 635}, {code: 0, messages: 1, body: three, queueOffset: 634, nextBeginOffset: 635}]
   large-between-small:
     shows: A message that does not fit into an answer is the first of the next answer.
     given: [topic, group, {send: {body: {size: 100000}, properties: {TAGS: a}}}, {send: {body: {size: 200000}, properties: {TAGS: a}}}, {send: {properties: {TAGS: a}}}]
@@ -305,6 +352,7 @@ cases:
       only: [body, nextBeginOffset]
     - pull: {subscription: a, offset: 1}
       only: [body, nextBeginOffset]
+    expect: [{code: 0, messages: 1, nextBeginOffset: 1}, {code: 0, messages: 2, nextBeginOffset: 3}]
   tags-unusual:
     shows: Tags are compared whole, also with blanks, capitals, other alphabets or a negative hash code.
     given:
@@ -319,6 +367,7 @@ cases:
       only: [TAGS]
     - pull: {subscription: a|b}
       only: [TAGS]
+    expect: [{code: 0, messages: 3, TAGS: [世界, a b, shipping]}, {code: 0, messages: 1, TAGS: a}, {code: 0, messages: 1, TAGS: a|b}]
   group-changed:
     shows: A change of a group's settings takes effect at once and keeps its offsets.
     given: [topic, group, sendBatch, commit, pull]
@@ -330,6 +379,7 @@ cases:
     - pull: {}
       only: []
     - offset
+    expect: [0, 16, 0, {code: 0, messages: 3}, {code: 0, offset: 1}]
   beyond-one-scan:
     shows: Pulls by @name that follow `nextBeginOffset` find a match behind 16,000 other messages.
     each:
@@ -341,6 +391,7 @@ cases:
       as: last
       until: {fields.nextBeginOffset: "16002"}
       only: [queueOffset, nextBeginOffset]
+    expect: [{code: 0, messages: 1, queueOffset: 16001, nextBeginOffset: 16002}]
   waits-then-forbidden:
     shows: A pull that waits gets no message after its @name was closed for reads.
     each:
@@ -352,6 +403,7 @@ cases:
     - {"@name": "@arguments", client: other, only: []}
     - {send: {}, client: other, only: []}
     - {answer: {of: waiting}, only: []}
+    expect: [begun, 0, 0, 16]
   waits-for-inside-of-batch:
     shows: A pull that waits for a tag is answered by a message in the middle of a batch.
     given: [topic, group]
@@ -359,9 +411,11 @@ cases:
     - {pull: {sysFlag: 6, suspendTimeoutMillis: 30000, subscription: b}, as: waiting, begin: true}
     - {sendBatch: {}, client: other, only: []}
     - {answer: {of: waiting}, within: 15000, raceCode: 20, only: [body]}
+    expect: [begun, 0, {code: 0, messages: 1, body: two}]
   commits-lower:
     shows: A pull can commit a lower offset than the group had.
     given: [topic, group, sendBatch, {commit: {offset: 3}}]
     steps:
     - {pull: {sysFlag: 5, offset: 1, commitOffset: 1}, only: []}
     - {offset: {}, repeatFor: 1000}
+    expect: [{code: 0, messages: 2}, {code: 0, offset: 1}]

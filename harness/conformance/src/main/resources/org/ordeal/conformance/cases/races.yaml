@@ -12,6 +12,7 @@ cases:
     - {send: {}, client: other, as: sent, begin: true}
     - {pull: {offset: $round, sysFlag: 6, suspendTimeoutMillis: 20000}, until: {code: "0"}, within: 15000, only: []}
     - {answer: {of: sent}, only: []}
+    expect: [begun, {code: 0, messages: 1}, 0]
   two-pops:
     shows: One of two pops with `order` @value gets the message.
     each: [false, true]
@@ -24,6 +25,7 @@ cases:
     - {answer: {of: [one, two]}, as: popped, only: []}
     - {answer: {of: [one, two]}, only: []}
     - ack: {offset: $round, extraInfo: $popped.receipt}
+    expect: [0, begun, begun, {code: 0, messages: 1}, 210, 0]
   two-acks:
     shows: Two acknowledgements of an ordered pop both count.
     given: [topic, group]
@@ -35,6 +37,7 @@ cases:
     - {ack: {offset: $first.fields.queueOffset, extraInfo: $popped.receipt}, as: one, begin: true}
     - {ack: {offset: $second.fields.queueOffset, extraInfo: $popped.receipt}, client: other}
     - answer: {of: one}
+    expect: [0, 0, {code: 0, messages: 2}, begun, 0, 0]
   two-locks:
     shows: One of two clients gets a free lock.
     given: [topic, group]
@@ -46,6 +49,7 @@ cases:
     - answer: {of: [one, two]}
     - unlock
     - unlock: {body: {consumerGroup: $group, clientId: other, mqSet: [{topic: $topic, brokerName: $broker, queueId: 0}]}}
+    expect: [begun, begun, 0, {code: 0, lockOKMQSet: []}, 0, 0]
   commits:
     shows: Commits for different queues and groups all count.
     given: [{topic: {read: 2, write: 2}}, group, {group: {body: {groupName: $group-2}}}, commit, {commit: {consumerGroup: $group-2}}]
@@ -60,6 +64,7 @@ cases:
     - {offset: {}, until: {fields.offset: $round}, only: []}
     - {offset: {queue: 1}, until: {fields.offset: $round}, only: []}
     - {offset: {consumerGroup: $group-2}, until: {fields.offset: $round}, only: []}
+    expect: [begun, begun, 0, 0, 0, 0, 0, 0]
   first-sends:
     shows: Two first messages of a topic are both stored.
     given: [group]
@@ -69,6 +74,7 @@ cases:
     - {send: {topic: $topic_$round}, client: other, only: []}
     - {answer: {of: one}, only: []}
     - {pull: {topic: $topic_$round}, until: {messages: "2"}, only: [queueOffset]}
+    expect: [begun, 0, 0, {code: 0, messages: 2, queueOffset: [0, 1]}]
   broken-frames:
     shows: Connections that end within a large frame hold up no others.
     given: [topic]
@@ -77,6 +83,7 @@ cases:
     - {frame: {header: "{}", length: 16777000}, client: broken, begin: true}
     - {disconnect: {}, client: broken}
     - {send: {body: {size: 250000}}, within: 15000, only: []}
+    expect: [0, 0, 0]
   slow-reader:
     shows: A client that reads nothing for seconds misses no message, and is served again.
     given: [topic, group, {send: {body: {size: 250000}}, as: sent}]
@@ -87,6 +94,7 @@ cases:
     - {send: {}, client: other, only: []}
     - {answer: {of: waiting}, only: [nextBeginOffset]}
     - {pull: {offset: 1}, until: {code: "0"}, only: [body]}
+    expect: [begun, 0, {code: 0, offset: 1}, 0, {code: 0, messages: 1, nextBeginOffset: 2}, {code: 0, messages: 1, body: message}]
   among-many:
     shows: A timer and a receipt work while over 10,000 other messages come again.
     given:
@@ -104,3 +112,4 @@ cases:
     - {changeInvisible: {extraInfo: $popped.receipt, invisibleTime: 1000}, only: []}
     - {maxOffset: {topic: $retry_$topic}, until: {fields.offset: "1"}}
     - maxOffset
+    expect: [{code: 0, offset: 2}, 0, {code: 0, offset: 1}, {code: 0, offset: 2}]

@@ -17,6 +17,7 @@ cases:
     - {queryMessage: {key: later, maxNum: 1}, only: [queueOffset]}
     - {viewMessage: {offset: $sent.position}, only: [body, queueOffset]}
     - searchOffset: {timestamp: "$read.message[2].storeTimestamp"}
+    expect: [{code: 0, queueOffset: 4}, 0, {code: 0, queueOffset: 5}, {code: 0, messages: 3, body: [two, tagged, message], queueOffset: [1, 3, 4], flag: [0, 5, 0], mine: é, KEYS: [j k, later], bornTimestamp: [$born, $born, $born], nextBeginOffset: 6}, {code: 0, messages: 6, body: [one, two, three, tagged, message, message], queueOffset: [0, 1, 2, 3, 4, 5]}, {code: 0, messages: 1, body: tagged, queueOffset: 3}, {code: 0, messages: 1, queueOffset: 4}, {code: 0, messages: 1, body: tagged, queueOffset: 3}, {code: 0, offset: 4}]
   topic:
     shows: A topic keeps its last settings, and its route.
     given: [topic, {topic: {read: 300, write: 2, order: true, topicSysFlag: 1, topicFilterType: MULTI_TAG, attributes: +message.type=FIFO}}, restart]
@@ -27,6 +28,7 @@ cases:
     - restart
     - *route
     - showTopic
+    expect: [{code: 0, readQueueNums: 300, writeQueueNums: 2, perm: 6, topicSysFlag: 1}, {code: 0, readQueueNums: 300, writeQueueNums: 2, perm: 6}, 0, 0, {code: 0, readQueueNums: 3, writeQueueNums: 1, perm: 4, topicSysFlag: 0}, {code: 0, readQueueNums: 3, writeQueueNums: 1, perm: 4}]
   created-by-clients:
     shows: Topics that clients have caused keep their routes and messages.
     given: [group, heartbeat, {send: {queue: 3}, as: sent}, {sendBack: {offset: $sent.position, delayLevel: -1}}, restart, restart]
@@ -35,6 +37,7 @@ cases:
     - {route: {topic: $retry}, only: [perm, readQueueNums]}
     - {pull: {queue: 3}, only: [body]}
     - maxOffset: {topic: $dlq}
+    expect: [{code: 0, readQueueNums: 4, writeQueueNums: 4, perm: 6, topicSysFlag: 0}, {code: 0, readQueueNums: 1, perm: 6}, {code: 0, messages: 1, body: message}, {code: 0, offset: 1}]
   unusual-names:
     shows: Queues with unusual names and high numbers stay apart.
     given: [{topic: {name: "$topic|%41", read: 300, write: 300}}, {topic: {name: "$topic|A"}}, group, {send: {topic: "$topic|%41", queue: 256, body: high}}, {send: {topic: "$topic|%41"}}, {sendBatch: {topic: "$topic|A"}}, {commit: {topic: "$topic|%41", queue: 256}}, restart, restart]
@@ -43,6 +46,7 @@ cases:
     - {pull: {topic: "$topic|%41"}, only: [body]}
     - {pull: {topic: "$topic|A"}, only: [body]}
     - offset: {topic: "$topic|%41", queue: 256}
+    expect: [{code: 0, messages: 1, body: high}, {code: 0, messages: 1, body: message}, {code: 0, messages: 3, body: [one, two, three]}, {code: 0, offset: 1}]
   deleted:
     shows: A deleted topic and a deleted group stay deleted.
     given: [topic, {topic: {name: $topic-2}}, group, send, {commit: {topic: $topic-2}}, restart, {deleteTopic: {}, client: follower}, {deleteGroup: {}, client: follower}, forgetTopic, restart]
@@ -51,6 +55,7 @@ cases:
     - route
     - {allGroups: {}, about: $group, only: [groupName]}
     - offset: {topic: $topic-2, setZeroIfNotFound: false}
+    expect: [17, 17, {code: 0, groupName: []}, 22]
   created-again:
     shows: A topic that was created again has only its new messages.
     given: [topic, group, sendBatch, commit, restart, deleteTopic, topic, {send: {body: new}}, restart]
@@ -58,6 +63,7 @@ cases:
     - {pull: {}, only: [body, queueOffset]}
     - offset: {setZeroIfNotFound: false}
     - {send: {}, only: [queueOffset]}
+    expect: [{code: 0, messages: 1, body: new, queueOffset: 0}, 22, {code: 0, queueOffset: 1}]
   group:
     shows: A group keeps its last settings.
     given: [topic, send, {group: {body: {groupName: $group, consumeEnable: false, retryMaxTimes: 0, retryQueueNums: 3}}}]
@@ -71,6 +77,7 @@ cases:
     - restart
     - *pulled
     - *group
+    expect: [16, 0, 0, 16, {code: 0, consumeEnable: false, retryMaxTimes: 0, retryQueueNums: 3}, 0, 0, {code: 0, messages: 1, body: message}, {code: 0, consumeEnable: true, retryMaxTimes: 2, retryQueueNums: 1}]
   offset:
     shows: The last commit counts, also if it is @value and repeats an earlier commit.
     each: [0, 3, 5000000000]
@@ -82,6 +89,10 @@ cases:
     - *offset
     - commit: {offset: "@value"}
     - *offset
+    expect:
+      "0": [{code: 0, offset: 0}, 0, 0, {code: 0, offset: 1}, 0, {code: 0, offset: 0}]
+      "3": [{code: 0, offset: 3}, 0, 0, {code: 0, offset: 1}, 0, {code: 0, offset: 3}]
+      "5000000000": [{code: 0, offset: 5000000000}, 0, 0, {code: 0, offset: 1}, 0, {code: 0, offset: 5000000000}]
   reset:
     shows: An offset that was reset or copied stays.
     given: [topic, group, {group: {body: {groupName: $group-2}}}, sendBatch, {commit: {offset: 3}}, heartbeat, cloneOffsets, restart]
@@ -90,6 +101,7 @@ cases:
     - restart
     - offset
     - offset: {consumerGroup: $group-2}
+    expect: [0, 0, {code: 0, offset: 1}, {code: 0, offset: 3}]
   request-mode:
     shows: A group keeps its last mode.
     given: [topic, group, requestMode, restart, heartbeat]
@@ -99,16 +111,19 @@ cases:
     - restart
     - {heartbeat: {}, only: []}
     - *assigned
+    expect: [{code: 0, queueId: -1, mode: POP}, 0, 0, 0, {code: 0, queueId: 0, mode: PULL}]
   lock:
     shows: The owner of a lock renews it; a released lock stays free.
     given: [topic, group, lock, restart]
     steps: [lock, lockByOther, unlock, restart, lockByOther, lock]
+    expect: [{code: 0, queueId: 0}, {code: 0, queueId: []}, 0, 0, {code: 0, queueId: 0}, {code: 0, queueId: []}]
   subscription:
     shows: A consumer must tell its subscription again.
     given: [topic, group, send, heartbeat, restart, restart]
     steps:
     - members
     - {pull: {sysFlag: 0, subVersion: 1}, only: []}
+    expect: [1, 24]
   # A message with a level may come twice if it is due just at a crash.
   waiting:
     shows: Messages with a @name come, and not early.
@@ -124,6 +139,7 @@ cases:
     - {pull: {subscription: middle, most: 1}, until: {code: "0"}, notBefore: 9000, only: []}
     - {pull: {subscription: short, most: 1}, until: {code: "0"}, only: []}
     - {pull: {subscription: long}, only: []}
+    expect: [0, 0, 0, 0, {code: 0, messages: 1}, {code: 0, messages: 1}, 20]
   delivered:
     shows: Delayed messages that have come do not come again.
     given:
@@ -139,11 +155,13 @@ cases:
     - *settled
     - restart
     steps: [*settled]
+    expect: [{code: 0, offset: 4}]
   large:
     shows: The largest message is kept, and taken again.
     given: [topic, group, &large {send: {body: {size: 262144}}}, restart, *large, restart]
     steps:
     - {pull: {offset: 1}, only: [body]}
+    expect: [{code: 0, messages: 1}]
   recall:
     shows: A recalled message stays recalled.
     given: [topic, group, {send: {properties: {TIMER_DELAY_SEC: 12}}, as: sent}, {send: {body: kept, properties: {TIMER_DELAY_SEC: 14}}}]
@@ -152,11 +170,13 @@ cases:
     - restart
     - restart
     - {pull: {most: 1}, until: {code: "0"}, only: [body]}
+    expect: [0, 0, 0, {code: 0, messages: 1, body: kept}]
   retry:
     shows: A message is given back by the position that it had before.
     given: [topic, group, {send: {}, as: sent}, restart, {sendBack: {offset: $sent.position, delayLevel: 3}}, restart]
     steps:
     - {pull: {topic: $retry, most: 1}, until: {code: "0"}, only: [body, reconsumeTimes, RETRY_TOPIC]}
+    expect: [{code: 0, messages: 1, body: message, reconsumeTimes: 1, RETRY_TOPIC: $topic}]
   transactions:
     shows: The broker still asks about an open transaction, and ends others by their old positions.
     given:
@@ -174,6 +194,7 @@ cases:
     - {request: {code: 39, body: messages}, as: question, only: [body]}
     - endTransaction: {producerGroup: $group, fromTransactionCheck: true, tranStateTableOffset: $question.fields.tranStateTableOffset, commitLogOffset: $question.fields.commitLogOffset}
     - {pull: {}, until: {messages: "2"}, only: [body]}
+    expect: [{code: 39, messages: 1, body: open}, 0, {code: 0, messages: 2, body: [committed, open]}]
   pop:
     shows: Of popped messages, only the unacknowledged one comes again.
     given: [topic, group, sendBatch, {pop: {queue: 0, invisibleTime: 10000}, as: popped}, {ack: {extraInfo: $popped.receipt}}, {changeInvisible: {offset: 1, extraInfo: $popped.receipt, invisibleTime: 3600000}}]
@@ -182,6 +203,7 @@ cases:
     - restart
     - restart
     - {pop: {most: 1}, until: {code: "0"}, only: [body]}
+    expect: [{code: 0, offset: 3}, 0, 0, {code: 0, messages: 1, body: three}]
   pop-receipt:
     shows: A message stays hidden, and its receipt stays valid.
     given: [topic, group, send, {pop: {queue: 0, invisibleTime: 3600000}, as: popped}]
@@ -193,6 +215,7 @@ cases:
     - restart
     - {changeInvisible: {extraInfo: $popped.receipt, invisibleTime: 1000}, only: []}
     - {pop: {}, until: {code: "0"}, only: [body, reconsumeTimes]}
+    expect: [{code: 0, offset: 1}, 0, {code: 0, offset: 0}, 210, 0, 0, {code: 0, messages: 1, body: message, reconsumeTimes: 1}]
   ordered-pop:
     shows: An ordered pop hides its queue until all its messages are acknowledged.
     given: [topic, group, sendBatch, {pop: {queue: 0, most: 2, order: true, invisibleTime: 3600000}, as: popped}, restart]
@@ -203,6 +226,7 @@ cases:
     - *ordered
     - ack: {offset: 0, extraInfo: $popped.receipt}
     - *ordered
+    expect: [210, 0, 0, 210, 0, {code: 0, messages: 1, body: three}]
   values:
     shows: The NameServer keeps the last state of its values.
     given: [putValue, {putValue: {key: gone}}, {putValue: {namespace: $group}}, {putValue: {value: "é \"new\""}}, restart]
@@ -212,16 +236,19 @@ cases:
     - restart
     - listValues
     - getValue: {namespace: $group}
+    expect: [{code: 0, k: é "new", gone: v}, 0, 0, {code: 0, k: é "new"}, {code: 0, value: v}]
   lock-of-another:
-    shows: Another client asks first for a lock that was held.
+    shows: "A restart forgets locks: another client gets the queue at once."
     given: [topic, group, lock, restart]
     steps: [lockByOther, restart, lockByOther]
+    expect: [{code: 0, queueId: 0}, 0, {code: 0, queueId: 0}]
   committed-again:
-    shows: A commit is repeated.
+    shows: A commit that is repeated after a restart delivers the message a second time.
     given: [topic, {send: {properties: *half}, as: half}, &commit {endTransaction: {tranStateTableOffset: $half.fields.queueOffset, commitLogOffset: $half.position}}, restart, restart]
     steps:
     - *commit
     - {maxOffset: {}, repeatFor: 1500}
+    expect: [0, {code: 0, offset: 2}]
   backlog:
     shows: Of many messages with a @name, none is left behind.
     each:
@@ -230,3 +257,4 @@ cases:
     given: [topic, group, {send: {properties: "@properties"}, times: "@count"}, restart, restart]
     steps:
     - {pull: {offset: "@last", most: 1}, until: {code: "0"}, only: []}
+    expect: [{code: 0, messages: 1}]

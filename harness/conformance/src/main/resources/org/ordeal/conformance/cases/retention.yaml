@@ -16,6 +16,7 @@ cases:
     - {send: {}, only: [queueOffset]}
     - *behind
     - {pull: {offset: 3}, only: *places}
+    expect: [{code: 0, offset: 3}, {code: 21, nextBeginOffset: 3, minOffset: 3, maxOffset: 3}, {code: 19, nextBeginOffset: 3, minOffset: 3, maxOffset: 3}, 0, {code: 0, offset: 1}, {code: 0, offset: 3}, {code: 0, queueOffset: 3}, {code: 21, nextBeginOffset: 3, minOffset: 3, maxOffset: 4}, {code: 0, messages: 1, body: message, queueOffset: 3, nextBeginOffset: 4, minOffset: 3, maxOffset: 4}]
   beginning:
     shows: Every search begins at the oldest message that is left.
     given: [topic, group, send, send, {send: {body: old, properties: {KEYS: k}}, as: old}, expire, {send: {body: new, properties: {KEYS: k}}}, send]
@@ -33,6 +34,7 @@ cases:
     - searchOffset
     - {queryMessage: {maxNum: 1}, only: [body]}
     - {topicStats: {}, only: *places}
+    expect: [{code: 0, offset: 3}, {code: 0, offset: 3}, {code: 0, messages: 1, body: new}, 1, 1, 0, {code: 21, nextBeginOffset: 3, minOffset: 3, maxOffset: 5}, {code: 21, nextBeginOffset: 5, minOffset: 3, maxOffset: 5}, {code: 0, messages: 1}, 0, {code: 0, offset: 3}, {code: 0, messages: 1, body: new}, {code: 0, minOffset: 3, maxOffset: 5}]
   queue-files:
     shows: A queue of several files goes on after @value expired messages.
     each: [1199, 1200, 1201]
@@ -43,6 +45,10 @@ cases:
     - {minOffset: {}, until: {fields.offset: "@value"}}
     - restart
     - {pull: {offset: "@value", most: 1}, only: *places}
+    expect:
+      "1199": [{code: 0, offset: 1199}, {code: 0, queueOffset: 1199}, {code: 0, offset: 1199}, 0, {code: 0, messages: 1, body: one, queueOffset: 1199, nextBeginOffset: 1200, minOffset: 1199, maxOffset: 1202}]
+      "1200": [{code: 0, offset: 1200}, {code: 0, queueOffset: 1200}, {code: 0, offset: 1200}, 0, {code: 0, messages: 1, body: one, queueOffset: 1200, nextBeginOffset: 1201, minOffset: 1200, maxOffset: 1203}]
+      "1201": [{code: 0, offset: 1201}, {code: 0, queueOffset: 1201}, {code: 0, offset: 1201}, 0, {code: 0, messages: 1, body: one, queueOffset: 1201, nextBeginOffset: 1202, minOffset: 1201, maxOffset: 1204}]
   new-group:
     shows: A new group has no offset, and a reset leads to the oldest message.
     given: [topic, group, sendBatch, expire, sendBatch]
@@ -53,6 +59,7 @@ cases:
     - commit: {offset: 6}
     - {reset: {timestamp: 1}, only: []}
     - offset
+    expect: [{code: 0, offset: 3}, 0, 22, 0, 0, {code: 0, offset: 3}]
   pop:
     shows: A pop of a group that is @name finds the messages that are left.
     each:
@@ -66,6 +73,9 @@ cases:
     - restart
     - {pop: "@pop", as: popped, until: {code: "0"}, only: [queueOffset]}
     - ack: {offset: 5, extraInfo: $popped.receipt}
+    expect:
+      "new; slow; ordered": [{code: 0, offset: 3}, 0, {code: 0, messages: 3, queueOffset: [3, 4, 5]}, 0]
+      "late": [{code: 0, offset: 3}, 0, {code: 0, messages: 1, queueOffset: 5}, 0]
   settings:
     shows: Topics, groups and modes outlive the files of their time.
     given: [{topic: {read: 3, write: 2, order: true, attributes: +message.type=FIFO}}, {group: {body: {groupName: $group, retryMaxTimes: 2}}}, requestMode, {commit: {offset: 0}}, expire, restart, heartbeat]
@@ -74,6 +84,7 @@ cases:
     - {showGroup: {}, only: [retryMaxTimes]}
     - offset: {setZeroIfNotFound: false}
     - {assignment: {}, until: {"body.messageQueueAssignments[0].messageQueue.topic": $topic}}
+    expect: [{code: 0, readQueueNums: 3, writeQueueNums: 2, perm: 6}, {code: 0, retryMaxTimes: 2}, {code: 0, offset: 0}, {code: 0, queueId: -1, mode: POP}]
   waits:
     shows: A pull that waits is still answered when a message comes.
     given: [topic, group, sendBatch, expire, restart]
@@ -81,6 +92,7 @@ cases:
     - {pull: {offset: 3, sysFlag: 6, suspendTimeoutMillis: 30000}, as: waiting, begin: true}
     - {send: {}, client: other, only: []}
     - {answer: {of: waiting}, within: 15000, only: [queueOffset]}
+    expect: [begun, 0, {code: 0, messages: 1, queueOffset: 3}]
   # Each kind waits in a file of its own, longer than the kind before it, so that none protects
   # another. Apache RocketMQ keeps these files only because it deletes nothing in its first minute.
   held-back:
@@ -110,3 +122,4 @@ cases:
     - {send: {body: later, properties: {TIMER_DELAY_SEC: 2}}, only: []}
     - {request: {code: 39, body: messages}, only: [body]}
     - {pull: {offset: 2}, until: {messages: "2"}, only: [body]}
+    expect: [{code: 0, offset: 2}, {code: 0, offset: 1}, 0, 0, 0, 0, 0, {code: 39, messages: 1, body: later}, {code: 0, messages: 2, body: [later, later]}]

@@ -1,17 +1,17 @@
 title: Timers
 demands: |
-  A message is delayed by a level (`DELAY`, 1 to 18) or, since version 5, until an exact time: `TIMER_DELAY_SEC`, `TIMER_DELAY_MS` or `TIMER_DELIVER_MS`.
-
-  - It is never delivered early. Until then it is not in its topic, whose end does not move.
-  - A level has priority over a time. A time that is over means at once.
-  - The answer to the send has a `recallHandle`, by which a producer can recall the message until it is delivered (request 370), if `recallMessageEnable` allows this.
+  These cases test the rules for [delays](../sequences.md#delays).
 cases:
   level:
-    shows: The delay level @value is valid, has no effect, or is refused.
+    shows: Any number is accepted as a delay level. A word is refused.
     each: [-1, 0, 1, 99, x]
     given: [topic, group]
     steps:
     - send: {properties: {DELAY: "@value"}}
+    expect:
+      "-1; 0": [{code: 0, queueOffset: 0}]
+      "1; 99": [0]
+      "x": [1]
   level-delivered:
     shows: A message with delay level 2 is delivered after five seconds.
     given: [topic, group]
@@ -22,6 +22,7 @@ cases:
       until: {messages: "1"}
       notBefore: 4900
       within: 25000
+    expect: [0, {code: 0, offset: 0}, {code: 0, messages: 1, DELAY: 2}]
   timer:
     shows: A message with @property is delivered at its time.
     each:
@@ -38,6 +39,7 @@ cases:
       notBefore: 3900
       within: 25000
       ignore: ["message.*TIMER_(OUT|ENQUEUE|DEQUEUE|ROLL).*"]
+    expect: [0, {code: 0, offset: 0}, {code: 0, messages: 1, TAGS: a, KEYS: k}]
   timer-order:
     shows: Of two delayed messages, the one with the earlier time comes first.
     given: [topic, group]
@@ -47,6 +49,7 @@ cases:
     - pull: {}
       until: {messages: "2"}
       ignore: ["message.*TIMER_(OUT|ENQUEUE|DEQUEUE|ROLL).*"]
+    expect: [0, 0, {code: 0, messages: 2, body: [sooner, later]}]
   timer-past:
     shows: A message whose time is over is delivered at once.
     given: [topic, group]
@@ -55,21 +58,25 @@ cases:
     - pull: {}
       until: {messages: "1"}
       ignore: ["message.*TIMER_(OUT|ENQUEUE|DEQUEUE|ROLL).*"]
+    expect: [{code: 0, queueOffset: 0}, {code: 0, messages: 1}]
   timer-too-long:
     shows: A delay beyond the largest one is refused.
     given: [topic, group]
     steps:
     - send: {properties: {TIMER_DELAY_SEC: 8640000}}
+    expect: [13]
   timer-no-number:
     shows: A delay that is no number is refused.
     given: [topic, group]
     steps:
     - send: {properties: {TIMER_DELAY_SEC: x}}
+    expect: [13]
   timer-negative:
     shows: A negative delay has no effect.
     given: [topic, group]
     steps:
     - send: {properties: {TIMER_DELAY_SEC: -5}}
+    expect: [{code: 0, queueOffset: 0}]
   timer-and-level:
     shows: Of a level and a time, the level counts.
     given: [topic, group]
@@ -77,6 +84,7 @@ cases:
     - send: {properties: {TIMER_DELAY_SEC: 3600, DELAY: 1}}
     - pull: {}
       until: {messages: "1"}
+    expect: [0, {code: 0, messages: 1, DELAY: 1}]
   recall:
     shows: A message that was recalled with the handle in the answer to its send is not delivered.
     given: [topic, group]
@@ -88,6 +96,7 @@ cases:
     - pull: {}
       until: {messages: "1"}
       ignore: ["message.*TIMER_(OUT|ENQUEUE|DEQUEUE|ROLL).*"]
+    expect: [0, 0, 0, {code: 0, messages: 1, body: kept}]
   recall-late:
     shows: A message that was delivered cannot be recalled.
     given: [topic, group]
@@ -98,6 +107,7 @@ cases:
       until: {messages: "1"}
       ignore: ["message.*TIMER_(OUT|ENQUEUE|DEQUEUE|ROLL).*"]
     - recall: {recallHandle: $sent.fields.recallHandle}
+    expect: [0, {code: 0, messages: 1}, 604]
   recall-other-topic:
     shows: A handle is good for the message's topic only.
     given: [topic, {topic: {name: $topic-2}}]
@@ -105,23 +115,30 @@ cases:
     - send: {properties: {TIMER_DELAY_SEC: 5}}
       as: sent
     - recall: {topic: $topic-2, recallHandle: $sent.fields.recallHandle}
+    expect: [0, 604]
   recall-without-timer:
     shows: A message that is not delayed has no handle.
     given: [topic]
     steps:
     - send: {properties: {TIMER_DELIVER_MS: 0}}
+    expect: [{code: 0, queueOffset: 0, recallHandle: []}]
   recall-handle:
     shows: A recall with the handle "@value" is refused.
     each: [x, "", djEgYSBiIGMgZA==]
     given: [topic]
     steps:
     - recall: {recallHandle: "@value"}
+    expect: [604]
   recall-field-missing:
-    shows: A recall needs the field @value.
+    shows: A recall needs the topic and the handle, but not the producer's group.
     each: [producerGroup, topic, recallHandle]
-    given: [topic]
+    given: [topic, {send: {properties: {TIMER_DELAY_SEC: 3600}}, as: sent}]
     steps:
-    - recall: {"@value": null}
+    - recall: {recallHandle: $sent.fields.recallHandle, "@value": null}
+    expect:
+      "producerGroup": [0]
+      "topic": [1]
+      "recallHandle": [604]
   levels-are-apart:
     shows: A long delay does not hold up shorter delays, and messages of one level keep their order.
     given: [topic, group, {send: {body: last, properties: {DELAY: 18}}}, {send: {body: beyond, properties: {DELAY: 19}}}, {send: {body: tomorrow, properties: {TIMER_DELAY_SEC: 86400}}}, {send: {body: one, properties: {DELAY: 1}}}, {send: {body: two, properties: {DELAY: 1}}}, {send: {body: three, properties: {DELAY: 1}}}]
@@ -130,6 +147,7 @@ cases:
       until: {messages: "3"}
       repeatFor: 2500
       only: [body]
+    expect: [{code: 0, messages: 3, body: [one, two, three]}]
   recall-one-of-equal-times:
     shows: Of messages with the same time, all are delivered that were not recalled.
     given: [{topic: {read: 2, write: 2}}, group, {send: {queue: 1}}]
@@ -151,6 +169,7 @@ cases:
       only: []
     - maxOffset: {}
       repeatFor: 2000
+    expect: [{code: 0, messages: 1}, 0, 0, 0, 0, {code: 0, messages: 1}, {code: 0, offset: 2}]
   behind-deleted-topic:
     shows: A message with a @name comes although the topic of an earlier one was deleted meanwhile.
     each:
@@ -163,6 +182,7 @@ cases:
     - pull: {}
       until: {messages: "1"}
       only: [body]
+    expect: [0, {code: 0, messages: 1, body: message}]
   large-at-once:
     shows: Large messages with the same time are each delivered once.
     given: [topic, group, send]
@@ -176,6 +196,7 @@ cases:
     - *large
     - {maxOffset: {}, until: {fields.offset: "7"}}
     - {maxOffset: {}, repeatFor: 1500}
+    expect: [{code: 0, messages: 1}, 0, 0, 0, 0, 0, 0, {code: 0, offset: 7}, {code: 0, offset: 7}]
   sent-again:
     shows: A message that has waited for its timer does not wait a second time when it is sent again.
     given: [topic, group]
@@ -185,6 +206,7 @@ cases:
     - pull: {}
       until: {messages: "1"}
       only: [body]
+    expect: [0, {code: 0, messages: 1, body: message}]
   forwarded:
     shows: A message with a @name goes where it was sent, although its properties name an earlier place.
     each:
@@ -195,12 +217,14 @@ cases:
     - {send: {queue: 1, properties: {"@property": "@time", REAL_TOPIC: $topic-2, REAL_QID: 0}}, only: []}
     - {pull: {queue: 1}, until: {code: "0"}, only: [body, topic, queueId]}
     - maxOffset: {topic: $topic-2}
+    expect: [0, {code: 0, messages: 1, body: message, topic: $topic, queueId: 1}, {code: 0, offset: 0}]
   timer-and-level-zero:
     shows: The level 0 does not switch a timer off.
     given: [topic, group]
     steps:
     - {send: {properties: {DELAY: 0, TIMER_DELAY_SEC: 3600}}, only: []}
     - {maxOffset: {}, repeatFor: 2000}
+    expect: [0, {code: 0, offset: 0}]
   topic-changed:
     shows: Waiting messages still come when their topic is @name.
     each:
@@ -217,3 +241,4 @@ cases:
     - {maxOffset: {queue: 1}, until: {fields.offset: "1"}}
     - {maxOffset: {queue: 2}, until: {fields.offset: "1"}}
     - {maxOffset: {queue: 3}, until: {fields.offset: "1"}}
+    expect: [{code: 0, offset: 1}, {code: 0, offset: 1}, {code: 0, offset: 1}]
