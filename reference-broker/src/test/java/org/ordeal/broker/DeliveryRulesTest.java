@@ -118,6 +118,7 @@ class DeliveryRulesTest extends PopCalls {
                             call[0].toString().contains("group=g,") && holdNext.getAndSet(false))));
     fill("t", 1, 3);
     for (var group : List.of("g", "source")) {
+      requests.createGroup(leader(), group);
       requests.ask(
           leader(),
           toBeginning(RequestCode.UPDATE_CONSUMER_OFFSET).withField("consumerGroup", group));

@@ -65,6 +65,7 @@ class NewTermTest {
     try (var cluster = TestCluster.withManualClock(directory, 1, 1, "");
         var requests = new Requests()) {
       assertThat(requests.createTopic(cluster.broker(0), "read", 1).code()).isZero();
+      requests.createGroup(cluster.broker(0), "readers");
       var committed =
           requests.ask(
               cluster.broker(0),

@@ -87,7 +87,8 @@ class OwnStateTest {
     var sent = requests.send(cluster.broker(0), "other", "5", Map.of());
     var offset = StoredMessage.offsetOf(sent.fields().getOrDefault("msgId", ""));
 
-    assertThat(ask(code, group, offset).remark()).contains("control characters");
+    assertThat(ask(code, group, offset).code())
+        .isEqualTo(ResponseCode.SUBSCRIPTION_GROUP_NOT_EXIST);
   }
 
   @ParameterizedTest

@@ -10,6 +10,7 @@ import org.ordeal.broker.message.MessageProperties;
 import org.ordeal.remoting.EventLoops;
 import org.ordeal.remoting.Limits;
 import org.ordeal.remoting.RemotingClient;
+import org.ordeal.remoting.protocol.Bodies;
 import org.ordeal.remoting.protocol.Command;
 import org.ordeal.remoting.protocol.RequestCode;
 
@@ -61,6 +62,11 @@ public final class Requests implements AutoCloseable {
         "6",
         "topicFilterType",
         "SINGLE_TAG");
+  }
+
+  public void createGroup(Broker broker, String group) throws Exception {
+    var body = Bodies.write(Bodies.object().put("groupName", group));
+    ask(broker, request(RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP).withBody(body));
   }
 
   /** Sends a message to queue 0. */

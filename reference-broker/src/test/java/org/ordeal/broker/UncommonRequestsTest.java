@@ -2,6 +2,7 @@ package org.ordeal.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -59,6 +60,38 @@ class UncommonRequestsTest {
     }
   }
 
+  /** Code 1 alone proves nothing, so the harness reads the remark. */
+  @Test
+  void shouldSayThatAnUnreadableSendWasNotStored() throws Exception {
+    try (var cluster = TestCluster.withManualClock(directory, 1, 1, "");
+        var requests = new Requests()) {
+      var broker = cluster.broker(0);
+      for (var bad :
+          List.of(
+              send("t").withField("e", "x"),
+              send("t").withBody(null),
+              send("t").withField("m", "true"))) {
+        var answer = requests.ask(broker, bad);
+        assertThat(answer.code()).isEqualTo(ResponseCode.SYSTEM_ERROR);
+        assertThat(answer.remark()).startsWith("[NOT_STORED]");
+      }
+      assertThat(requests.ask(broker, send("t")).fields()).containsEntry("queueOffset", "0");
+    }
+  }
+
+  @Test
+  void shouldNotPretendToChangeASettingOfTheNameServer() throws Exception {
+    try (var cluster = TestCluster.withManualClock(directory, 1, 1, "");
+        var requests = new Requests()) {
+      int port = cluster.nameServer(0).address().getPort();
+      var update = Command.request(RequestCode.UPDATE_NAMESRV_CONFIG);
+      var same = update.withBody("orderMessageEnable=false".getBytes(StandardCharsets.UTF_8));
+      var other = update.withBody("orderMessageEnable=true".getBytes(StandardCharsets.UTF_8));
+      assertThat(requests.ask(port, same).code()).isZero();
+      assertThat(requests.ask(port, other).code()).isEqualTo(ResponseCode.NO_PERMISSION);
+    }
+  }
+
   @Test
   void shouldKeepQueuesInTheRouteThatAreOnlyRead() throws Exception {
     try (var cluster = TestCluster.withManualClock(directory, 1, 1, "");
@@ -109,7 +142,7 @@ class UncommonRequestsTest {
   }
 
   @Test
-  void shouldRefuseABatchWhosePropertiesBecomeTooLong() throws Exception {
+  void shouldAddNoPropertiesToTheMessagesOfABatch() throws Exception {
     try (var cluster = TestCluster.withManualClock(directory, 1, 1, "");
         var requests = new Requests()) {
       var broker = cluster.broker(0);
@@ -117,7 +150,7 @@ class UncommonRequestsTest {
       message.putUserProperty("p", "x".repeat(Short.MAX_VALUE - 20));
       var batch = MessageDecoder.encodeMessages(List.of(message, message));
       var answer = requests.ask(broker, send("t").withField("m", "true").withBody(batch));
-      assertThat(answer.code()).isEqualTo(ResponseCode.MESSAGE_ILLEGAL);
+      assertThat(answer.code()).isZero();
     }
   }
 

@@ -31,6 +31,9 @@ record MembershipHandler(BrokerContext node) {
 
   void add(Exchange exchange) throws BadRequestException {
     var id = exchange.fields().required("member");
+    if (id.isBlank()) {
+      throw new BadRequestException(AppendResponses.NOT_STORED + "A member needs a name.");
+    }
     var address = exchange.fields().required("address");
     try {
       var target = RemotingClient.unresolved(address);

@@ -41,10 +41,7 @@ record ResetHandler(BrokerContext node) {
     int onlyQueue = fields.number("queueId", -1);
     long exact = fields.large("offset", -1);
     SubscriptionGroups.checkChangeable(group);
-    var topic = node.topics().find(name);
-    if (topic == null) {
-      throw AppendResponses.refusal(ResponseCode.TOPIC_NOT_EXIST, "topic[" + name + "] not exist");
-    }
+    var topic = node.topics().require(name);
     node.readAfterCommits(
         exchange,
         () -> {

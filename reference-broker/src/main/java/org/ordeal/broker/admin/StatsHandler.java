@@ -15,7 +15,6 @@ import org.ordeal.remoting.protocol.BadRequestException;
 import org.ordeal.remoting.protocol.Bodies;
 import org.ordeal.remoting.protocol.Command;
 import org.ordeal.remoting.protocol.Fields;
-import org.ordeal.remoting.protocol.ResponseCode;
 import org.ordeal.replication.api.ConsumerOffset;
 import org.ordeal.replication.api.HeldBack;
 import org.ordeal.replication.api.TopicConfig;
@@ -49,10 +48,7 @@ record StatsHandler(BrokerContext node) {
   /** TopicStatsTable. */
   Command topicStats(Fields fields) throws BadRequestException {
     var name = fields.required("topic");
-    var topic = node.topics().find(name);
-    if (topic == null) {
-      return Command.answer(ResponseCode.TOPIC_NOT_EXIST, "topic[" + name + "] not exist");
-    }
+    var topic = node.topics().require(name);
     var table = new LinkedHashMap<ObjectNode, ObjectNode>();
     for (int i = 0; i < Math.max(topic.readQueueNums(), topic.writeQueueNums()); i++) {
       long max = node.replica().maxOffset(name, i);
@@ -209,10 +205,7 @@ record StatsHandler(BrokerContext node) {
   Command timeSpan(Fields fields) throws BadRequestException {
     var name = fields.required("topic");
     var group = fields.required("group");
-    var topic = node.topics().find(name);
-    if (topic == null) {
-      return Command.answer(ResponseCode.TOPIC_NOT_EXIST, "topic[" + name + "] not exist");
-    }
+    var topic = node.topics().require(name);
     var body = Bodies.object();
     var list = body.putArray("consumeTimeSpanSet");
     for (int i = 0; i < topic.writeQueueNums(); i++) {

@@ -190,11 +190,7 @@ record TopicHandler(
   /** One topic: TopicConfigAndQueueMapping. */
   void show(Exchange exchange) throws BadRequestException {
     var name = exchange.fields().required("topic");
-    var topic = node.topics().find(name);
-    if (topic == null) {
-      throw new BadRequestException(
-          ResponseCode.TOPIC_NOT_EXIST, "No topic in this broker. topic: " + name);
-    }
+    var topic = node.topics().require(name);
     exchange.reply(Command.success(Topics.json(topic)));
   }
 
@@ -245,8 +241,7 @@ record TopicHandler(
   private static SubscriptionGroup group(JsonNode body) throws BadRequestException {
     var name = body.path("groupName").asText("");
     if (!SubscriptionGroups.isValid(name)) {
-      throw AppendResponses.refusal(
-          ResponseCode.INVALID_PARAMETER, "A group's name has 1 to 120 letters, digits and %|_-.");
+      throw AppendResponses.refusal(ResponseCode.INVALID_PARAMETER, SubscriptionGroups.NAME_RULE);
     }
     var settings = SubscriptionGroups.json(name);
     body.properties().forEach(setting -> settings.set(setting.getKey(), setting.getValue()));

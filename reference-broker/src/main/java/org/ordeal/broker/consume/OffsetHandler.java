@@ -63,7 +63,8 @@ final class OffsetHandler {
       throw AppendResponses.refusal(
           ResponseCode.INVALID_PARAMETER, "A commit needs a queueId from 0 and a commitOffset.");
     }
-    var committed = new ConsumerOffset(group, topic, queueId, fields.large("commitOffset"));
+    long offset = fields.large("commitOffset");
+    var committed = new ConsumerOffset(group, topic, queueId, offset);
     if (holds(committed)) {
       // By what this member has: a deposed leader must not take for done what others have undone.
       node.confirm(

@@ -37,6 +37,9 @@ public final class SubscriptionGroups {
   public static final String LOCK_PREFIX = "CID_RMQ_SYS_LOCK_";
   public static final String MODE_PREFIX = "CID_RMQ_SYS_MODE_";
 
+  public static final String NAME_RULE = "A group's name has 1 to 120 letters, digits and %|_-.";
+
+
   private final Replica replica;
   private final boolean autoCreate;
 
@@ -78,15 +81,18 @@ public final class SubscriptionGroups {
   private static BadRequestException missing(String group) {
     return AppendResponses.refusal(
         ResponseCode.SUBSCRIPTION_GROUP_NOT_EXIST,
-        "subscription group [" + group + "] does not exist");
+        isValid(group) ? "subscription group [" + group + "] does not exist" : NAME_RULE);
   }
 
   /** Returns the settings of a group, and begins to create it if needed; null if it may not. */
   public @Nullable Settings find(String group) {
+    if (!isValid(group)) {
+      return null;
+    }
     var stored = replica.subscriptionGroups().get(group);
     if (stored == null) {
       var _ = ensure(group);
-      return (autoCreate || isSystem(group)) && isValid(group) ? Settings.DEFAULT : null;
+      return autoCreate || isSystem(group) ? Settings.DEFAULT : null;
     }
     return read.computeIfAbsent(stored, _ -> parse(stored.json()));
   }

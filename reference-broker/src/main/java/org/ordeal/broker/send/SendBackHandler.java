@@ -53,7 +53,6 @@ record SendBackHandler(BrokerContext node, DelayedDelivery delayed) {
           node.counters().traffic().givenBack(message.topic(), group);
           boolean dead = message.reconsumeTimes() >= limit || level < 0;
           var target = (dead ? Topics.DEAD_LETTER_PREFIX : Topics.RETRY_PREFIX) + group;
-          Topics.checkStorable(target);
           int queues = dead ? 1 : settings.retryQueues();
           var _ =
               node.topics()

@@ -99,8 +99,8 @@ class DeliveryLimitsTest {
             "delayLevel",
             "1");
     for (var answer : List.of(pop, back)) {
-      assertThat(answer.code()).isEqualTo(ResponseCode.SYSTEM_ERROR);
-      assertThat(answer.remark()).contains("shorter group name");
+      assertThat(answer.code()).isEqualTo(ResponseCode.SUBSCRIPTION_GROUP_NOT_EXIST);
+      assertThat(answer.remark()).contains("1 to 120");
     }
   }
 

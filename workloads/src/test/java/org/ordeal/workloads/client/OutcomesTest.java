@@ -72,6 +72,10 @@ class OutcomesTest {
 
   @Test
   void shouldTakeTheReferenceBrokersWordForWhatItKnows() {
+    assertThat(Outcomes.ofCode(1, "[NOT_STORED] The header field e is missing.").kind())
+        .isEqualTo(Certainty.FAILED);
+    assertThat(Outcomes.ofCode(1, "The header field e is missing.").kind())
+        .isEqualTo(Certainty.INDETERMINATE);
     assertThat(Outcomes.ofCode(14, "[NOT_STORED] not leader: n1 leads").kind())
         .isEqualTo(Certainty.FAILED);
     assertThat(Outcomes.ofCode(14, "service not available now").kind())
