@@ -59,7 +59,7 @@ meanings:
   unitMode: boolean send false
   batch: boolean whether the body is a [batch](messages.md#a-batch)
   msgId: string the [id of the stored copy](messages.md#the-two-ids)
-  queueOffset: int64 the offset of the message; of the first if there are several
+  queueOffset: int64 the offset of the message; of the first if there are several. For a delayed or half message, it belongs to an internal queue.
   transactionId: string the `UNIQ_KEY` of the message
   recallHandle: string the handle by which request 370 cancels a timer
   MSG_REGION: string the broker's region
@@ -283,7 +283,18 @@ requests:
     does: Returns all brokers, and the clusters that they belong to. The keys of `brokerAddrs` have [no quotes](frames.md#json-bodies).
   200:
     name: UPDATE_AND_CREATE_SUBSCRIPTIONGROUP
-    does: Creates or changes a consumer group. The body may have any setting that request 352 shows; the others get their defaults.
+    does: |-
+      Creates a consumer group, or replaces its settings: a setting that the body leaves out returns to its default. Request 352 shows all settings. These change the answers of a broker:
+
+      | member of the body | default | meaning |
+      |---|---|---|
+      | `groupName` | | the name; required |
+      | `consumeEnable` | `true` | `false` refuses pulls and pops with 16 |
+      | `consumeBroadcastEnable` | `true` | `false` refuses the pulls of broadcasting members with 16 |
+      | `retryQueueNums` | `1` | the number of queues of its retry topic |
+      | `retryMaxTimes` | `16` | the default for `maxReconsumeTimes` |
+      | `notifyConsumerIdsChangedEnable` | `true` | `false` switches request 40 off |
+      | `brokerId`, `whichBrokerWhenConsumeSlowly` | `0`, `1` | the `suggestWhichBrokerId` of pulls, if slaves serve reads |
     example: topics/group
   201:
     name: GET_ALL_SUBSCRIPTIONGROUP_CONFIG
@@ -415,7 +426,7 @@ requests:
     meanings:
       a: string the producer group
       b: string the topic
-      c: string the pattern for creating an unknown topic, `TBW102`
+      c: string `TBW102`; needed, with `d`, to create an unknown topic from this pattern
       d: int32 the number of queues of such a topic; at most that of the pattern, 8
       e: int32 the queue; -1 lets the broker choose
       f: int32 the [system flag](messages.md#the-system-flag); 0 for a plain message
@@ -563,7 +574,7 @@ requests:
     meanings:
       queueId: int32 the queue; -1 for all queues of this broker
       pollTime: int64 the longest wait for a message, counted from `bornTime`; 0 for none
-      bornTime: int64 the present time. If the broker's clock is over 500 ms past `bornTime` + `pollTime`, it answers 210 at once.
+      bornTime: int64 the client's time; 0 or absent for the broker's time. If the broker's clock is over 500 ms past `bornTime` + `pollTime`, it answers 210 at once. The cases send a later time, to allow for a busy machine.
       initMode: int32 where a new group starts; 0 at the oldest message; 1 at the newest, unless offset 0 is still in memory
       exp: *expression
       expType: *type
@@ -591,5 +602,6 @@ requests:
     does: >-
       Acknowledges several popped messages. `acks` has an entry for each pop and queue. `c` is the group, and `t` the original topic.
       `so`, `pt`, `it`, `rq`, `r` and `q` are the values 1 to 5 and 7 of the [receipt](sequences.md#the-receipt).
+      `c`, `t`, `r` and `b` are strings, and the others numbers; the broker also reads quoted numbers. `brokerName` is from the route.
       `b` is a bit set in Base64. For the offset `so` + N, set `1 << N % 8` in byte `N / 8`.
     example: pop/ack-several

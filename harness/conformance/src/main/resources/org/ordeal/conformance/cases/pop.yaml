@@ -256,7 +256,7 @@ cases:
     - pop: {queue: 0, bornTime: 1000}
     expect: [210]
   pop-field-missing:
-    shows: A pop needs its group and topic. A missing number counts as 0.
+    shows: A pop needs its group and topic. A missing number counts as 0, and a `bornTime` of 0 is the broker's time.
     each: [consumerGroup, topic, maxMsgNums, invisibleTime, pollTime, bornTime, initMode]
     given: [topic, group, send]
     steps:
