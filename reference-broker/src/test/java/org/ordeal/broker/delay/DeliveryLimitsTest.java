@@ -123,7 +123,7 @@ class DeliveryLimitsTest {
 
   @Test
   void shouldRefuseAHalfMessageThatCouldNeverCommit() throws Exception {
-    var valid = half("1", "");
+    var valid = half("1", "x");
     var filling = filling(send("half", "x", valid));
     for (var properties : List.of(half("999999999", ""), half("x", ""), half("1", filling))) {
       assertThat(requests.send(broker, "half", "x", properties).code())
@@ -133,7 +133,7 @@ class DeliveryLimitsTest {
 
   @Test
   void shouldEncodeTheCheckOfAHalfMessageWhosePropertiesAreFull() throws Exception {
-    var filling = filling(send("check", "x", half("0", "")));
+    var filling = filling(send("check", "x", half("0", "x")));
     var full = stored(send("check", "x", half("0", filling)));
     var check = StoredMessage.withPlace(full, "check", 0, Map.of("TRANSACTION_CHECK_TIMES", "1"));
     assertThat(StoredMessage.decode(check).properties()).containsEntry("p", filling);
@@ -143,10 +143,10 @@ class DeliveryLimitsTest {
     return Map.of("TRAN_MSG", "true", "TIMER_DELAY_SEC", seconds, "p", filling);
   }
 
-  /** Returns text that would fill the properties of a stored message to the last byte. */
+  /** Returns the text that fills the properties of a stored message, in place of its one letter. */
   private String filling(long offset) throws Exception {
     int used = MessageProperties.encodedBytes(StoredMessage.decode(stored(offset)).properties());
-    return "x".repeat(MessageDraft.MAX_PROPERTIES_BYTES - used);
+    return "x".repeat(MessageDraft.MAX_PROPERTIES_BYTES - used + 1);
   }
 
   /** Sends a message and returns its offset in the commit log. */

@@ -75,7 +75,7 @@ cases:
     - pull
     expect: [16]
   tags:
-    shows: A pull returns the messages with the tags that it names. `*` and an empty text select all; `||` alone is refused.
+    shows: A pull returns the messages with the tags that it names. `*` and an empty text select all; a separator alone is refused.
     each:
     - {name: one, tags: a}
     - {name: two, tags: a || b}
