@@ -165,7 +165,8 @@ class HostileClientsIT {
                 send("p\u0001" + "x".repeat(30_000) + "\u0002", batch)
                     .withField("m", "true")
                     .withCode(RequestCode.SEND_BATCH_MESSAGE)))
-        .isEqualTo(ResponseCode.MESSAGE_ILLEGAL);
+        .as("the properties of the header are not copied into the messages")
+        .isZero();
     assertThat(
             code(send("", batch).withField("m", "true").withCode(RequestCode.SEND_BATCH_MESSAGE)))
         .isZero();

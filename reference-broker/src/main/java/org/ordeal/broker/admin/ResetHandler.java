@@ -45,7 +45,7 @@ record ResetHandler(BrokerContext node) {
     node.readAfterCommits(
         exchange,
         () -> {
-          exchange.reserve((long) topic.readQueueNums() * TopicConfig.QUEUE_BYTES);
+          exchange.reserve((long) topic.queues() * TopicConfig.QUEUE_BYTES);
           node.groups().checkCreated(group);
           var offsets = new ArrayList<ConsumerOffset>();
           for (int i = 0; i < topic.readQueueNums(); i++) {

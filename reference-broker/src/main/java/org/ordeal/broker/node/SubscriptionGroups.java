@@ -39,7 +39,6 @@ public final class SubscriptionGroups {
 
   public static final String NAME_RULE = "A group's name has 1 to 120 letters, digits and %|_-.";
 
-
   private final Replica replica;
   private final boolean autoCreate;
 

@@ -33,7 +33,6 @@ record SendHandler(BrokerContext node, DelayedDelivery delayed) {
   private static final int MULTI_TAGS = 2;
   private static final int TRANSACTION_BITS = 12;
   private static final int DRAFT_BYTES = 256;
-  private static final int MAX_BATCH_OVERHEAD_BYTES = 8 << 20;
 
   /** The header of a send, whichever of its two spellings came. */
   private record Header(
@@ -299,7 +298,7 @@ record SendHandler(BrokerContext node, DelayedDelivery delayed) {
     checkBody(body, header);
     var inner = MessageBatch.read(body);
     var drafts = new ArrayList<MessageDraft>(inner.size());
-    long expanded = 0;
+    exchange.reserve(body.length + (long) inner.size() * DRAFT_BYTES);
     for (var each : inner) {
       var properties = MessageProperties.decode(each.properties());
       drafts.add(
@@ -314,14 +313,7 @@ record SendHandler(BrokerContext node, DelayedDelivery delayed) {
               0,
               each.body(),
               encode(properties)));
-      expanded += drafts.getLast().properties().length() + DRAFT_BYTES;
-      if (expanded > MAX_BATCH_OVERHEAD_BYTES) {
-        throw new BadRequestException(
-            ResponseCode.MESSAGE_ILLEGAL,
-            "The batch is too large once each of its messages has the common properties.");
-      }
     }
-    exchange.reserve(expanded);
     return drafts;
   }
 

@@ -29,4 +29,9 @@ public record TopicConfig(
   public TopicConfig {
     attributes = Map.copyOf(attributes);
   }
+
+  /** Returns the number of queues that can be read or written; 0 if both counts are negative. */
+  public int queues() {
+    return Math.max(0, Math.max(readQueueNums, writeQueueNums));
+  }
 }

@@ -141,9 +141,7 @@ public final class ReplicatedTables {
           ENTRY_BYTES
               + 2L * (one.group().length() + one.topic().length() + one.metadata().length());
       case TopicConfig topic ->
-          8L * topic.toString().length()
-              + (long) TopicConfig.QUEUE_BYTES
-                  * Math.max(topic.readQueueNums(), topic.writeQueueNums());
+          8L * topic.toString().length() + (long) TopicConfig.QUEUE_BYTES * topic.queues();
       default -> 12L * row.toString().length(); // Answers have a group's JSON as a tree.
     };
   }
