@@ -234,7 +234,8 @@ final class Registrar implements AutoCloseable {
         .forEach(
             (name, topic) -> {
               var json = Topics.json(topic);
-              json.put("perm", topic.perm() & (node.settings().permission() | Topics.PERM_INHERIT));
+              int closed = (Topics.PERM_READ | Topics.PERM_WRITE) & ~node.settings().permission();
+              json.put("perm", topic.perm() & ~closed);
               table.set(name, json);
             });
     var body = Bodies.object();

@@ -93,6 +93,24 @@ class UncommonRequestsTest {
   }
 
   @Test
+  void shouldKeepUnknownBitsOfAPermissionInTheRoute() throws Exception {
+    try (var cluster = TestCluster.withManualClock(directory, 1, 1, "");
+        var requests = new Requests()) {
+      var create =
+          Requests.request(RequestCode.UPDATE_AND_CREATE_TOPIC, "topic", "t", "perm", "9")
+              .withField("readQueueNums", "1")
+              .withField("writeQueueNums", "1")
+              .withField("topicFilterType", "SINGLE_TAG");
+      requests.ask(cluster.broker(0), create);
+      var route =
+          requests.ask(
+              cluster.nameServer(0).address().getPort(),
+              create.withCode(RequestCode.GET_ROUTEINFO_BY_TOPIC));
+      assertThat(Bodies.read(route.body()).at("/queueDatas/0/perm").asInt()).isEqualTo(9);
+    }
+  }
+
+  @Test
   void shouldKeepQueuesInTheRouteThatAreOnlyRead() throws Exception {
     try (var cluster = TestCluster.withManualClock(directory, 1, 1, "");
         var requests = new Requests()) {

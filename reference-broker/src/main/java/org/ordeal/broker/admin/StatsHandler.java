@@ -178,7 +178,7 @@ record StatsHandler(BrokerContext node) {
       for (var name : topicsOf(group)) {
         var topic = node.topics().find(name);
         if (topic != null && (!ordered || topic.order())) {
-          rows += topic.readQueueNums();
+          rows += topic.queues();
           requireRows(rows);
           stats.add(groupStats(group, name));
           for (int i = 0; i < topic.readQueueNums(); i++) {
