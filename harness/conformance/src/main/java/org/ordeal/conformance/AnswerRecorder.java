@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.ordeal.conformance.Answers.Variable;
 
 /**
  * Makes expected answers from several passes of a case.
