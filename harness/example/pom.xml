@@ -31,6 +31,14 @@
         <type>pom</type>
         <scope>import</scope>
       </dependency>
+      <dependency>
+        <!-- gRPC names its own parts by version ranges, for which Maven would ask every repository. -->
+        <groupId>io.grpc</groupId>
+        <artifactId>grpc-bom</artifactId>
+        <version>1.53.0</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
     </dependencies>
   </dependencyManagement>
 
@@ -77,6 +85,17 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <!-- There is no main code, and Maven warns about an empty jar. -->
+    <resources>
+      <resource>
+        <directory>../..</directory>
+        <includes><include>LICENSE</include></includes>
+        <targetPath>META-INF</targetPath>
+      </resource>
+    </resources>
+  </build>
 
   <profiles>
     <profile>
