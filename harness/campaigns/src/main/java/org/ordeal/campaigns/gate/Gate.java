@@ -269,7 +269,7 @@ public final class Gate {
             "no run is of this system. There are: %s.".formatted(Build.describe(store.runs()));
         findings = List.of(rule.scope().result("system", false, message));
       } else {
-        List<RuleResult> opinions = secondOpinion.evaluate(rule.scope(), now.runs(rule.scope()));
+        List<RuleResult> opinions = secondOpinion.evaluate(rule, now);
         opinions.forEach(one -> tools.add(rule.scope().id() + ": " + one.message()));
         findings = Stream.concat(rule.evaluate(now, before).stream(), opinions.stream()).toList();
       }

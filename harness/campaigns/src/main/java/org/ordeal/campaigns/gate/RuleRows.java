@@ -1,6 +1,8 @@
 package org.ordeal.campaigns.gate;
 
+import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.mapping;
 import static org.ordeal.history.text.Plurals.counted;
 
 import java.nio.file.Path;
@@ -11,14 +13,14 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.ordeal.campaigns.gate.Gate.RuleResult;
 import org.ordeal.campaigns.gate.Gate.Status;
 import org.ordeal.history.Note;
+import org.ordeal.history.Results.Failure;
 import org.ordeal.history.Verdict;
-import org.ordeal.model.run.RunSpec;
-import org.ordeal.model.store.SpecFile;
 import org.ordeal.reports.html.Figures;
 import org.ordeal.reports.summary.SummaryRow;
 import org.ordeal.reports.summary.SummaryRow.RowStatus;
@@ -49,14 +51,9 @@ final class RuleRows {
     row.findings.addAll(findings);
     row.evidence.addAll(rule.evidence(release));
     row.evidence.forEach(path -> owners.putIfAbsent(path, row));
-    RunSpec planned = rule instanceof RunRule ofRuns ? ofRuns.spec() : null;
-    for (JudgedRun run : release.runs()) {
-      runs.put(run.stored().path(), run);
-      if (planned != null
-          && SpecFile.digest(planned.withSeed(run.info().seed()))
-              .equals(run.stored().job().digest())) {
-        owners.put(run.stored().path(), row);
-      }
+    release.runs().forEach(run -> runs.put(run.stored().path(), run));
+    if (rule instanceof RunRule ofRuns) {
+      ofRuns.ownRuns(release).forEach(run -> owners.put(run.stored().path(), row));
     }
   }
 
@@ -110,7 +107,9 @@ final class RuleRows {
     String text =
         status == RowStatus.NOT_RUN
             ? "This build has no result for it."
-            : worst.held() && !own.isEmpty() ? harm(own) : worst.message();
+            : worst.held() && !own.isEmpty()
+                ? harm(own)
+                : failures(findings).orElse(worst.message());
     // A note that the policy accepts is no finding, but it may say that a broker crashed.
     Stream<Note> notes =
         own.stream().filter(_ -> worst.held()).flatMap(run -> run.results().notes().stream());
@@ -120,6 +119,42 @@ final class RuleRows {
             .distinct()
             .toList();
     return new SummaryRow(row.name, row.scope, status, text, List.of(), details, evidence);
+  }
+
+  /** Names each kind of failure of the runs that closed the gate; the details tell the stories. */
+  private Optional<String> failures(List<RuleResult> findings) {
+    List<JudgedRun> failed =
+        findings.stream()
+            .filter(one -> one.status() == Status.FAIL)
+            .flatMap(one -> Stream.ofNullable(one.run()))
+            .distinct()
+            .map(path -> runs.get(Path.of(path)))
+            .filter(run -> run != null && run.is(Verdict.FAIL) && run.accepted().isEmpty())
+            .toList();
+    String kinds =
+        failed.stream()
+            .flatMap(run -> run.results().failures().stream())
+            .sorted(Comparator.comparing(AcceptedDefect::id))
+            .collect(
+                groupingBy(
+                    one ->
+                        one.known() != null
+                            ? "Known as " + AcceptedDefect.id(one)
+                            : one.isNew() ? "New" : "Forbidden by the rule",
+                    LinkedHashMap::new,
+                    mapping(RuleRows::kindAndCount, joining(", "))))
+            .entrySet()
+            .stream()
+            .map(same -> "%s: %s.".formatted(same.getKey(), same.getValue()))
+            .collect(joining(" "));
+    return Optional.of("A guarantee was violated. " + kinds).filter(_ -> !kinds.isEmpty());
+  }
+
+  private static String kindAndCount(Failure failure) {
+    return failure
+        .kind()
+        .map(kind -> "%s (%s)".formatted(kind.id(), counted(failure.count(), "time")))
+        .orElse("nodes did not recover");
   }
 
   /** Says what the runs of a rule that passed have lost, and which failures were accepted. */

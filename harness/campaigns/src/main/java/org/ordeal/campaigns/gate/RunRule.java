@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.ordeal.campaigns.gate.Gate.Status;
 import org.ordeal.campaigns.gate.Work.OfRun;
 import org.ordeal.history.Verdict;
@@ -24,6 +25,16 @@ interface RunRule extends PolicyRule {
 
   /** Returns the least number of runs that must be added to some runs in the scope. */
   long missing(List<JudgedRun> runs);
+
+  /** Returns the runs that were made for this rule, also those that ended before its last fault. */
+  default Stream<JudgedRun> ownRuns(BuildResults release) {
+    RunSpec planned = spec();
+    return release.runs().stream()
+        .filter(
+            run ->
+                SpecFile.digest(planned.withSeed(run.info().seed()))
+                    .equals(run.stored().job().digest()));
+  }
 
   /** Returns whether the rule needs runs of the baseline even if none fails. */
   default boolean compares() {

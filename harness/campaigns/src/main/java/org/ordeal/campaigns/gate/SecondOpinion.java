@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.campaigns.gate.Gate.RuleResult;
 import org.ordeal.campaigns.gate.Gate.Status;
@@ -57,11 +58,13 @@ final class SecondOpinion {
   }
 
   /** Returns a result for each run that has a verdict; none unless the rule asks for Knossos. */
-  List<RuleResult> evaluate(Scope scope, List<JudgedRun> runs) {
-    if (!scope.entry().flag(KEY).orElse(false)) {
+  List<RuleResult> evaluate(PolicyRule rule, BuildResults release) {
+    Scope scope = rule.scope();
+    if (!(rule instanceof RunRule ofRuns) || !scope.entry().flag(KEY).orElse(false)) {
       return List.of();
     }
-    return runs.stream()
+    return Stream.concat(release.runs(scope).stream(), ofRuns.ownRuns(release))
+        .distinct()
         .filter(run -> !run.is(Verdict.UNKNOWN))
         .map(
             run -> {

@@ -64,6 +64,15 @@ class GateSummaryTest {
   }
 
   @Test
+  void shouldNameNewFailuresFirstAndKnownFailuresToo() throws IOException {
+    Summary summary =
+        summary(new FakeRun().lost(9, 1).known("dledger-unsynced"), new FakeRun().lost(3, 1));
+
+    assertThat(summary.rows().getFirst().text())
+        .containsSubsequence("New: lost", "Known as dledger-unsynced: lost");
+  }
+
+  @Test
   void shouldNameAnAcceptedFailureAndNotCallItGreen() throws IOException {
     Summary summary = summary(new FakeRun(), new FakeRun().lost(3, 1).known("dledger-unsynced"));
 
