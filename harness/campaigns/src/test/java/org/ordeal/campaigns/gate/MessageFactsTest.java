@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.campaigns.gate.Gate.GateResult;
 import org.ordeal.history.format.HistorySource;
 import org.ordeal.history.typed.History;
+import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.verdict.evidence.MissingMessages;
 
@@ -128,6 +129,18 @@ class MessageFactsTest {
         .matches(
             spec ->
                 spec.load().workload().equals("durability") && spec.load().time().toSeconds() > 10);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, KEEPS", "false, DOCUMENTED"})
+  void shouldPlanRunsThatRequireWhatTheRuleSays(boolean keeps, Requirement required)
+      throws IOException {
+    copy(CASES.resolve("dledger-never-syncs"));
+    edit("policy.yaml", text -> text.replace("workload: acknowledgements", "keeps: " + keeps));
+
+    assertThat(decide().lacking().stream().flatMap(work -> Stream.ofNullable(work.run())))
+        .singleElement()
+        .matches(spec -> spec.requirement() == required);
   }
 
   /** Appends what the runner records when it has searched the logs of the first brokers. */
