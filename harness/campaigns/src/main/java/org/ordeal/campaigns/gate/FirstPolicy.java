@@ -54,6 +54,9 @@ import org.yaml.snakeyaml.Yaml;
  * configurations that guarantee less. The static methods are thread-safe.
  */
 public final class FirstPolicy {
+  /** The fault of a run that measures exposure. */
+  static final String SLOW_DISKS = "slow-fsync:all@latency_ms=30";
+
   private static final String LOG_FILES = HarnessSetting.COMMIT_LOG_FILES.key();
   private static final Pattern FINDING = Pattern.compile("(?m)^  - \\{finding: ([\\w-]+).*\\n");
 
@@ -225,7 +228,7 @@ public final class FirstPolicy {
       long interval =
           traits.longerFlushInterval(settings(lazy)).map(Duration::toSeconds).orElse(10L);
       String limit = interval * 3 / 2 + "s";
-      trials("recovery-point", 3, lazy, "durability", Scope.SLOW_DISKS).put("exposure", limit);
+      trials("recovery-point", 3, lazy, "durability", SLOW_DISKS).put("exposure", limit);
       // A busy log is synced whenever four pages are full. This one needs over 20 s for them.
       if (interval <= 10) {
         trials("recovery-point-quiet", 3, lazy, "durability", "slow-syncs")

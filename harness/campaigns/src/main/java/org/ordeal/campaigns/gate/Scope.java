@@ -53,8 +53,6 @@ record Scope(
     RunSize size,
     List<RequiredFault> faults) {
 
-  static final String SLOW_DISKS = "slow-fsync:all@latency_ms=30";
-
   /** The numbers of a run; {@code rate} is in operations a second. */
   record RunSize(Optional<Integer> rate, Optional<Integer> clients, Optional<Integer> nameServers) {
     boolean fits(RunSpec run) {
@@ -118,7 +116,7 @@ record Scope(
 
   /** Returns the same clusters under a steady load, with syncs as slow as those of a hard disk. */
   Scope withoutHolds() {
-    var slow = List.of(RequiredFault.parse(SLOW_DISKS, false));
+    var slow = List.of(RequiredFault.parse(FirstPolicy.SLOW_DISKS, false));
     return new Scope(
         entry,
         Optional.of("durability"),

@@ -154,13 +154,13 @@ class WrongBrokerTest {
         .contains(
             """
             different  reply/reply-field-missing-topic
-                A reply needs the field topic. Differed in 1 of 4 tries.
+                A reply without a topic is refused with 29. Without another field and a receiver, it is an error. Differed in 1 of 4 tries.
             """,
             """
             different  reply/reply-offline
                 A reply to a client that is not connected is refused. Differed in 3 of 3 tries.
             """,
-            "in 0 of 10 cases.");
+            "in 0 of 11 cases.");
     assertThat(topics).hasSizeGreaterThan(3).doesNotHaveDuplicates();
   }
 
@@ -216,7 +216,7 @@ class WrongBrokerTest {
     assertThat(report.write(directory))
         .content()
         .contains("interrupted", "<h2>Breaks a client", "Tried once.");
-    assertThat(directory.resolve("junit.xml")).content().contains("errors=\"10\"");
+    assertThat(directory.resolve("junit.xml")).content().contains("errors=\"11\"");
     assertThat(Documents.read(directory.resolve(ConformanceReport.FILE), ConformanceReport.class))
         .isEqualTo(report);
   }

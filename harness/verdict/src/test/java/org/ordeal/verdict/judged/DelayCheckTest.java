@@ -131,7 +131,7 @@ class DelayCheckTest {
             .nemesis(OperationType.INFO, "clock", Map.of("stage", "healed"));
     CheckResult result = readToEnd(wrong, VALUE, other);
     assertThat(result.verdict()).as(result.reason()).isEqualTo(Verdict.PASS);
-    assertThat(result.reason()).contains("early-delivery=1", "Waived: ", "wall clock");
+    assertThat(result.reason()).contains("1 early-delivery", "Waived: ", "wall clock");
   }
 
   /** A clock that was two seconds ahead comes to where it had been two seconds later. */
