@@ -61,7 +61,7 @@ record Admission(Policy policy, LocalDate today, BuildResults release, BuildResu
     Status status = run.is(Verdict.FAIL) ? failure(run, 0, "").status() : Status.FAIL;
     return status == Status.FAIL
         ? run
-        : new JudgedRun(run.stored(), run.results(), run.unproven(), Optional.of(status));
+        : new JudgedRun(run.stored(), run.results(), run.withoutFact(), Optional.of(status));
   }
 
   private List<RunRule> rules(JudgedRun run) {
@@ -129,7 +129,7 @@ record Admission(Policy policy, LocalDate today, BuildResults release, BuildResu
         .flatMap(failure -> Stream.ofNullable(failure.resembles()))
         .distinct()
         .forEach(id -> against.add("it only resembles " + id));
-    run.unproven()
+    run.withoutFact()
         .forEach(
             (id, count) ->
                 against.add(

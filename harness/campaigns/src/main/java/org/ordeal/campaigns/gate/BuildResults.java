@@ -64,7 +64,7 @@ record BuildResults(
               run.info(),
               results.verdict(),
               results.failures(),
-              judged.unproven(),
+              judged.withoutFact(),
               results.notes(),
               results.inconclusive(),
               results.proven(),

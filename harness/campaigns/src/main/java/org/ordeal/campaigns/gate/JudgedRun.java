@@ -42,11 +42,11 @@ import org.ordeal.verdict.guarantee.Waivers;
 /**
  * A run with the results that the gate has derived from its history.
  *
- * @param unproven see {@link MessageFacts#unproven}
+ * @param withoutFact see {@link MessageFacts#withoutFact}
  * @param accepted {@code KNOWN} or {@code OLD} once {@link Admission} has accepted its failure
  */
 record JudgedRun(
-    StoredRun stored, Results results, Map<String, Long> unproven, Optional<Status> accepted) {
+    StoredRun stored, Results results, Map<String, Long> withoutFact, Optional<Status> accepted) {
 
   private static final Set<InconclusiveReason.Kind> OF_NODES_THAT_STAY_DOWN =
       Set.of(
@@ -76,7 +76,7 @@ record JudgedRun(
   static JudgedRun of(StoredRun stored) {
     RunDirectory run = new RunDirectory(stored.path());
     Results results = Judge.of(run).judge(CheckBudget.standard());
-    return new JudgedRun(stored, results, MessageFacts.unproven(run, results), Optional.empty());
+    return new JudgedRun(stored, results, MessageFacts.withoutFact(run, results), Optional.empty());
   }
 
   /** Returns whether Ordeal has held syncs or links, and so prolonged the exposure itself. */

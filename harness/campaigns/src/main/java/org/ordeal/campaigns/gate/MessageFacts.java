@@ -48,18 +48,18 @@ record MessageFacts(Configuration cluster, History history) {
    *
    * @throws UsageException if a file of the run can no longer be read
    */
-  static Map<String, Long> unproven(RunDirectory run, Results results) {
-    Map<String, Long> unproven = new TreeMap<>();
+  static Map<String, Long> withoutFact(RunDirectory run, Results results) {
+    Map<String, Long> withoutFact = new TreeMap<>();
     MessageFacts facts = null;
     for (Failure failure : results.failures()) {
       KnownDefect defect = KnownDefects.named(AcceptedDefect.id(failure)).orElse(null);
       if (defect != null && failure.kind().filter(MISSING::contains).isPresent()) {
         facts = facts == null ? read(run, results) : facts;
-        unproven.merge(defect.id(), facts.lacking(defect.fact(), failure), Long::sum);
+        withoutFact.merge(defect.id(), facts.lacking(defect.fact(), failure), Long::sum);
       }
     }
-    unproven.values().removeIf(count -> count == 0);
-    return unproven;
+    withoutFact.values().removeIf(count -> count == 0);
+    return withoutFact;
   }
 
   private static MessageFacts read(RunDirectory run, Results results) {

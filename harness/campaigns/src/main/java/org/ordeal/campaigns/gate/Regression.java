@@ -98,7 +98,7 @@ final class Regression {
       failure.anomalies().forEach((kind, count) -> harm.merge(kind.id() + cause, count, Long::sum));
       harm.merge("unrecovered" + cause, (long) failure.unrecovered().size(), Long::sum);
     }
-    run.unproven().forEach((id, count) -> harm.put("messages without the fact of " + id, count));
+    run.withoutFact().forEach((id, count) -> harm.put("messages without the fact of " + id, count));
     run.failedFaults().forEach(fault -> harm.merge("failures under " + fault, 1L, Long::sum));
     harm.put("missing messages", run.results().missingMessages() - run.results().followerOnly());
     harm.put("messages on a slave only", run.results().followerOnly());

@@ -40,7 +40,7 @@ class MessageFactsTest {
 
     assertThat(labels(judged)).contains(id);
     assertThat(judged.results().messages().lost()).isPositive();
-    assertThat(judged.unproven()).isEmpty();
+    assertThat(judged.withoutFact()).isEmpty();
   }
 
   @ParameterizedTest
@@ -56,7 +56,7 @@ class MessageFactsTest {
     copy(FINDINGS.resolve("separated-master"));
     edit(file, text -> text.replaceAll(from, to));
 
-    assertThat(judge(run).unproven()).isEqualTo(Map.of("separated-master", 25L));
+    assertThat(judge(run).withoutFact()).isEqualTo(Map.of("separated-master", 25L));
   }
 
   @Test
@@ -65,7 +65,7 @@ class MessageFactsTest {
     String lost = MissingMessages.in(history()).values().iterator().next();
     edit("durable/n0.log.gz", log -> "linked 1 x\nstored 1 x 0 9 %s\n".formatted(lost) + log);
 
-    assertThat(judge(run).unproven()).isEqualTo(Map.of("failed-sync", 1L));
+    assertThat(judge(run).withoutFact()).isEqualTo(Map.of("failed-sync", 1L));
   }
 
   @Test
@@ -74,18 +74,19 @@ class MessageFactsTest {
     Files.delete(run.resolve("durable/n0.log.gz"));
     JudgedRun judged = judge(run);
 
-    assertThat(judged.unproven()).containsEntry("failed-sync", judged.results().messages().lost());
+    assertThat(judged.withoutFact())
+        .containsEntry("failed-sync", judged.results().messages().lost());
   }
 
   @ParameterizedTest
   @CsvSource({"0, 0, 90", "3, 90, 0", "3, 89, 1", "2, 90, 90"})
-  void shouldAcceptHiddenMessagesOnlyIfEachLogStillHoldsThem(int logs, int found, long unproven)
+  void shouldAcceptHiddenMessagesOnlyIfEachLogStillHoldsThem(int logs, int found, long withoutFact)
       throws IOException {
     copy(CASES.resolve("recovery-cuts-log"));
     findInLogs(logs, found);
 
-    assertThat(judge(run).unproven().getOrDefault("short-queues", 0L)).isEqualTo(unproven);
-    assertThat(decide().open()).isEqualTo(unproven == 0);
+    assertThat(judge(run).withoutFact().getOrDefault("short-queues", 0L)).isEqualTo(withoutFact);
+    assertThat(decide().open()).isEqualTo(withoutFact == 0);
   }
 
   @Test
