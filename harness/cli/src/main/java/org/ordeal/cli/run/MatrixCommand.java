@@ -192,6 +192,9 @@ public final class MatrixCommand extends Subcommand {
             .withFullLoad(trial.fullLoad)
             .withWarmUp(trial.warmUp)
             .withRecovery(trial.recovery);
+    if (kubernetes.prints()) { // It writes no file, and so no policy.
+      return kubernetes.run(spec, console, podWork(directory), _ -> ExitCode.INCONCLUSIVE);
+    }
     Testbed testbed = output.testbed();
     Policy policy =
         new MatrixSpecs(common, hardened, !like.files.isEmpty())
@@ -237,17 +240,21 @@ public final class MatrixCommand extends Subcommand {
     return new Gate(new Gate.Named(null, null, _ -> "")).measure(Policy.read(policy), shards);
   }
 
-  private int inPods(
-      Path directory, Console console, SummaryOutput output, Supplier<GateResult> measured) {
+  private PodWork podWork(Path directory) {
     boolean disks =
         cells().stream()
             .anyMatch(cell -> Testbed.needsFaultDisks(FaultRequest.parse(cell.faultArgs())));
     List<String> arguments = List.of(kubernetes.share(), "--dir=" + PodMain.RESULTS);
+    return new PodWork(List.of(system), disks, directory.resolve("shards"), true, arguments);
+  }
+
+  private int inPods(
+      Path directory, Console console, SummaryOutput output, Supplier<GateResult> measured) {
     // Only runs of this build count, so the share of a failed pod shows as not run.
     return kubernetes.run(
         spec,
         console,
-        new PodWork(List.of(system), disks, directory.resolve("shards"), true, arguments),
+        podWork(directory),
         shards ->
             ShardOptions.merged(
                 shards, print(measured.get(), output), console.interruption().asked()));
