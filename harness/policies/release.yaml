@@ -14,7 +14,7 @@ guarantees:
   - {name: power-losses, faults: [power-loss], trials: 8}
   - {name: stalls, faults: [disk-stall], trials: 3}
   - {name: damaged-replicas, faults: ["bit-flip:majority"], keeps: true, trials: 3}
-  - {name: full-disks, faults: ["disk-full:all"], properties: {cleanFileForciblyEnable: "false"}, trials: 3}
+  - {name: full-disks, faults: ["disk-full:all"], trials: 3}
   - {name: recovery, topology: single, faults: [quiet-queue], trials: 8}
   - {name: all-messages, workload: application, faults: [work-due], trials: 3}
   - {name: linearizable-sync, workload: log, faults: [kill-ahead, cut-off-ahead], trials: 3}

@@ -19,8 +19,9 @@ import org.ordeal.settings.PropertyFile;
 class CleaningTest {
   @ParameterizedTest
   @CsvSource({
-    "diskMaxUsedSpaceRatio=10, 0.85",
-    "diskSpaceCleanForciblyRatio=50, 0.5",
+    "'cleanFileForciblyEnable=true\ndiskMaxUsedSpaceRatio=10', 0.85",
+    "'cleanFileForciblyEnable=true\ndiskSpaceCleanForciblyRatio=50', 0.5",
+    "diskSpaceCleanForciblyRatio=50, 2",
     "cleanFileForciblyEnable=false, 2"
   })
   void shouldDeleteUnexpiredMessagesOnlyFromTheForcedRatioOn(

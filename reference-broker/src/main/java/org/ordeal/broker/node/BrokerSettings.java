@@ -201,7 +201,8 @@ public record BrokerSettings(
     // one never waits.
     file.number("diskMaxUsedSpaceRatio", 75, 10, 95);
     var percent = Math.clamp(file.number("diskSpaceCleanForciblyRatio", 85, 1, 100), 30, 85);
-    return file.flag("cleanFileForciblyEnable", true) ? percent / 100.0 : 2;
+    // Apache's default is true, with which a full disk costs acknowledged messages.
+    return file.flag("cleanFileForciblyEnable", false) ? percent / 100.0 : 2;
   }
 
   private static void rejectRoles(PropertyFile file) {
