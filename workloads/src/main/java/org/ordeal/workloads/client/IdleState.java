@@ -54,7 +54,6 @@ record IdleState(BrokerWire wire, RecordedProcess process, FinalRead cluster) {
       case IDLE_STATE -> record(null, cluster.nodes(), this::ask);
       case LAST_COMMIT -> commit();
       case PROGRESS -> record(LogOperations.PROGRESS, cluster.nodes(), this::askProgress);
-      case MASTER_PROGRESS -> record(LogOperations.PROGRESS, masters(), this::askProgress);
       case COPIED_PROGRESS -> {
         awaitCopies();
         record(Request.Inspect.Part.PROGRESS);

@@ -179,8 +179,6 @@ public sealed interface Request {
       LAST_COMMIT,
       /** The committed offsets, on each broker. */
       PROGRESS,
-      /** The same on the masters only. */
-      MASTER_PROGRESS,
       /** The same on each broker, once it has the offsets of its master or the time is over. */
       COPIED_PROGRESS
     }

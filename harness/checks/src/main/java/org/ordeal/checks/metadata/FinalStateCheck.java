@@ -259,8 +259,10 @@ public final class FinalStateCheck {
   private void scanned(Op op, boolean isFinal) {
     QueueReplica replica = new QueueReplica(op.node(), op.key());
     if (isFinal && restarted) {
-      finalReads.clear(); // a second final read, which the checks of the workload judge
-    } else if (isFinal || restarted) {
+      finalReads.clear(); // The checks of the workload compare two final reads.
+      restarted = false; // The closing restart is yet to come.
+    }
+    if (isFinal || restarted) {
       Map<Long, IndexedMessage> served =
           (isFinal ? finalReads : readAgain).computeIfAbsent(replica, any -> new TreeMap<>());
       op.sightings().forEach(seen -> served.put(seen.offset(), seen.message()));
@@ -292,6 +294,8 @@ public final class FinalStateCheck {
         && history.survived(message)
         && !history.finalPlaces(message).contains(seen.place())) {
       appeared(seen, AnomalyKind.DUPLICATE, "has another offset too");
+    } else if (send.ok() && !send.held() && !history.survived(message)) {
+      appeared(seen, AnomalyKind.UNREADABLE, "no broker had served in the final read");
     } else if (send.delayMillis() >= 0) {
       progress.appeared(seen);
     }

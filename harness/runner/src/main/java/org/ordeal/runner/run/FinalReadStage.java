@@ -68,6 +68,9 @@ record FinalReadStage(
    */
   private static final Duration SECOND_WAIT = Duration.ofSeconds(10);
 
+  /** The slave of a fixed master copies offsets so often; Apache's BrokerController fixes it. */
+  private static final Duration SLAVE_COPY_INTERVAL = Duration.ofSeconds(63);
+
   /**
    * Reads what is new, and returns whether all replicas of each group ended alike.
    *
@@ -116,8 +119,12 @@ record FinalReadStage(
   }
 
   private ReadResult inspect(Set<Part> parts) throws IOException, InterruptedException {
-    long millis = timeout(facts.timedOut()).toMillis();
-    FinalRead everything = new FinalRead(plan.program(), layout, brokers(), millis);
+    return inspect(parts, timeout(facts.timedOut()));
+  }
+
+  private ReadResult inspect(Set<Part> parts, Duration timeout)
+      throws IOException, InterruptedException {
+    FinalRead everything = new FinalRead(plan.program(), layout, brokers(), timeout.toMillis());
     return fleet.inspect(new Request.Inspect(everything, parts));
   }
 
@@ -164,11 +171,7 @@ record FinalReadStage(
     ReadResult first = readOnce(facts.unrecovered(), facts.timedOut());
     facts.finalReadEnded(first);
     // The table of acknowledgements needs neither the inspection nor the closing restart.
-    boolean inspects =
-        !plan.testsAcknowledgements()
-            && first != null
-            && first.complete()
-            && facts.unrecovered().isEmpty();
+    boolean inspects = !plan.testsAcknowledgements() && isWhole(first);
     if (inspects) {
       onEveryReplica(() -> inspect(Set.of(Part.ROUTES, Part.MESSAGES, Part.IDLE_STATE)));
     }
@@ -178,23 +181,42 @@ record FinalReadStage(
 
     Collection<CheckResult> results =
         missing.isEmpty() ? List.of() : checks.judge(history, CheckBudget.standard()).values();
-    if (results.stream().anyMatch(WorkloadChecks::missesMessages)) {
-      progress.detail(
-          "Acknowledged messages are missing: looking into the brokers' files, restarting the brokers"
-              + " and reading once more, since what is on disk and not readable is not lost.");
-      searchFiles(missing);
-      recovery.restartBrokers(false); // consumers still run, and a kill would be a fault to them
-      RecoveryResult back = recovery.await(timeout);
-      facts.recovered(back);
-      facts.finalReadEnded(readOnce(back.unrecovered(), false));
-      return;
+    boolean lacks = results.stream().anyMatch(WorkloadChecks::missesMessages);
+    boolean inLogs =
+        (lacks || results.stream().anyMatch(WorkloadChecks::missesDeliveries))
+            && searchFiles(missing);
+    boolean closes =
+        inspects && plan.timetable().rounds().stream().noneMatch(FaultRound::hidesDamage);
+    // If no log has them, the closing restart suffices to show that they stay missing.
+    if (lacks && (inLogs || !closes || !canSearchFiles())) {
+      closes &= repeatAfterRestart(recovery, timeout);
     }
-    if (results.stream().anyMatch(WorkloadChecks::missesDeliveries)) {
-      searchFiles(missing);
-    }
-    if (inspects && plan.timetable().rounds().stream().noneMatch(FaultRound::hidesDamage)) {
+    if (closes) {
       killAndReadAgain(recovery, timeout);
     }
+  }
+
+  private boolean canSearchFiles() {
+    return cluster.brokerNodes().stream()
+        .allMatch(node -> StoreSearch.firstWith(node.store(), Request.Probe.VALUE).isPresent());
+  }
+
+  private boolean isWhole(@Nullable ReadResult read) {
+    return read != null && read.complete() && facts.unrecovered().isEmpty();
+  }
+
+  /** Repeats the final read, and returns whether every broker served it to the end. */
+  private boolean repeatAfterRestart(Recovery recovery, Duration timeout)
+      throws IOException, InterruptedException {
+    progress.detail(
+        "Acknowledged messages are missing: restarting the brokers and reading once more, since what"
+            + " is on disk and not readable is not lost.");
+    recovery.restartBrokers(false); // consumers still run, and a kill would be a fault to them
+    RecoveryResult back = recovery.await(timeout);
+    facts.recovered(back);
+    ReadResult second = readOnce(back.unrecovered(), false);
+    facts.finalReadEnded(second);
+    return isWhole(second);
   }
 
   /**
@@ -247,8 +269,8 @@ record FinalReadStage(
     progress.detail("waiting for the brokers to store their progress");
     inspect(Set.of(Part.LAST_COMMIT));
     clock.sleep(timeToStore());
-    // A slave that can never take over copies offsets only once a minute, and is not waited for.
-    inspect(Set.of(plan.spec().topology().elects() ? Part.COPIED_PROGRESS : Part.MASTER_PROGRESS));
+    boolean fixed = plan.spec().topology().hasFixedMaster();
+    inspect(Set.of(Part.COPIED_PROGRESS), fixed ? timeout.plus(SLAVE_COPY_INTERVAL) : timeout);
     return true;
   }
 
@@ -259,10 +281,12 @@ record FinalReadStage(
         .orElseThrow();
   }
 
-  /** Searches the brokers' files for missing messages, as evidence beside the final read. */
-  private void searchFiles(Set<String> missing) {
+  /**
+   * Records the missing messages that the brokers' logs have, and returns whether there are any.
+   */
+  private boolean searchFiles(Set<String> missing) {
     if (missing.isEmpty()) {
-      return;
+      return false;
     }
     Map<String, Set<String>> found = new ConcurrentSkipListMap<>();
     cluster.brokerNodes().parallelStream()
@@ -279,6 +303,7 @@ record FinalReadStage(
             facts.found(layout.queues().getFirst().key(), node, values);
           }
         });
+    return !found.values().stream().allMatch(Set::isEmpty);
   }
 
   private List<ServingNode> brokers() {

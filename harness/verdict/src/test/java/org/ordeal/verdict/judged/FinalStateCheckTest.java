@@ -232,6 +232,32 @@ class FinalStateCheckTest {
     assertThat(inspection().result()).isEmpty();
   }
 
+  @ParameterizedTest
+  @CsvSource({"ab, 0", "a, 1"})
+  void shouldCompareTheClosingRestartWithTheSecondDrain(String values, long gone)
+      throws IOException {
+    drainAndRestart();
+    read(LogOperations.FINAL_READ, 0, "ab");
+    add(LogOperations.ROUTES, null, null);
+    add(new BrokersRestarted(true));
+    read(LogOperations.ROUND_READ, 0, values);
+
+    assertThat(result().count(AnomalyKind.GONE_AFTER_RESTART)).isEqualTo(gone);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"abc, 0", "abcd, 1"})
+  void shouldNotTakeForLostWhatTheClosingRestartBringsBack(String values, long unreadable)
+      throws IOException {
+    history.add(new Operation(0, 0, 2, OperationType.INVOKE, "send", "d", "q0", "n0", null));
+    history.add(
+        new Operation(1, 1, 2, OperationType.OK, "send", List.of(3L, "d"), "q0", "n0", null));
+    drainAndRestart();
+    read(LogOperations.ROUND_READ, 0, values);
+
+    assertThat(result().count(AnomalyKind.UNREADABLE)).isEqualTo(unreadable);
+  }
+
   private void drainAndRestart() {
     read(LogOperations.FINAL_READ, 0, "abc");
     add(new BrokersRestarted(false));
