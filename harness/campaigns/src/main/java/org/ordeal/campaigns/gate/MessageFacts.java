@@ -90,12 +90,26 @@ record MessageFacts(Configuration cluster, History history) {
     return send != null
         && switch (fact) {
           case NONE -> false;
-          case ON_NO_DISK ->
-              history.durableTimes() instanceof DurableCopies disks
-                  && disks.nanos(send.message(), 1) == DurableCopies.NEVER;
+          case ON_NO_DISK -> wasNeverOn(1, send);
+          // Raft may elect a leader without the entries of a minority, which then truncates them.
+          case ON_NO_MAJORITY -> wasNeverOn((replicas(send).size() + 1) / 2 + 1, send);
           case IN_LOG -> isInLog(send, one);
           case MASTER_CUT_OFF -> one.fault() != null && wasCutOff(send, one.fault());
         };
+  }
+
+  private boolean wasNeverOn(int disks, SendOp send) {
+    return history.durableTimes() instanceof DurableCopies copies
+        && copies.nanos(send.message(), disks) == DurableCopies.NEVER;
+  }
+
+  /** Returns the other brokers of the group that acknowledged a send. */
+  private List<String> replicas(SendOp send) {
+    Map<String, String> groups = FaultTimeline.of(history).roles().groups();
+    return groups.keySet().stream()
+        .filter(node -> !node.equals(send.node()))
+        .filter(node -> Objects.equals(groups.get(node), groups.get(send.node())))
+        .toList();
   }
 
   private boolean isInLog(SendOp send, Incident one) {
@@ -115,13 +129,7 @@ record MessageFacts(Configuration cluster, History history) {
         MILLISECONDS.toNanos(
             (long) cluster.number("haHousekeepingInterval", 20_000)
                 - cluster.number("haSendHeartbeatInterval", 5_000));
-    Map<String, String> groups = FaultTimeline.of(history).roles().groups();
-    List<String> links =
-        groups.keySet().stream()
-            .filter(node -> !node.equals(send.node()))
-            .filter(node -> Objects.equals(groups.get(node), groups.get(send.node())))
-            .map(replica -> replica + "->" + send.node())
-            .toList();
+    List<String> links = replicas(send).stream().map(one -> one + "->" + send.node()).toList();
     var held = fault.seen(FaultRecord.Fact.LINK_HELD).stream().map(FaultRecord.Evidence::node);
     return !links.isEmpty()
         && held.toList().containsAll(links)

@@ -34,7 +34,7 @@ class MessageFactsTest {
   @TempDir private Path run;
 
   @ParameterizedTest
-  @ValueSource(strings = {"separated-master", "failed-sync"})
+  @ValueSource(strings = {"separated-master", "failed-sync", "dledger-unsynced"})
   void shouldFindTheFactOfEachMessageThatTheRealDefectTook(String id) {
     JudgedRun judged = judge(FINDINGS.resolve(id));
 
@@ -66,6 +66,15 @@ class MessageFactsTest {
     edit("durable/n0.log.gz", log -> "linked 1 x\nstored 1 x 0 9 %s\n".formatted(lost) + log);
 
     assertThat(judge(run).withoutFact()).isEqualTo(Map.of("failed-sync", 1L));
+  }
+
+  /** In the real run, only the disk of n2 had the message 20#1. */
+  @Test
+  void shouldNotAcceptALossOfDledgerThatMostDisksHad() throws IOException {
+    copy(FINDINGS.resolve("dledger-unsynced"));
+    edit("durable/n0.log.gz", log -> "linked 1 x\nstored 1 x 0 9 20#1\n" + log);
+
+    assertThat(judge(run).withoutFact()).isEqualTo(Map.of("dledger-unsynced", 1L));
   }
 
   @Test

@@ -41,6 +41,7 @@ public record KnownDefect(
   public enum MessageFact {
     NONE("this defect is the cause"),
     ON_NO_DISK("no disk had the message"),
+    ON_NO_MAJORITY("no majority of the disks had the message"),
     IN_LOG("the log still holds the message"),
     MASTER_CUT_OFF("the master was cut off from all replicas until its timeout");
 
