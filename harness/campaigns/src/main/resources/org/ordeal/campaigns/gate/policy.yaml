@@ -41,6 +41,7 @@ known:
   - {finding: short-queues, messages: 200, anomalies: 400}
   - {finding: other-queues, anomalies: 200}
   - {finding: revived-queue-entries, anomalies: 100}
+  - {finding: lagging-master, anomalies: 50}
   - {finding: slave-ahead, anomalies: 200}
 
 # None of these weakens a trial: it needs its own fail-over, and its own messages at risk.

@@ -1,6 +1,8 @@
 package org.ordeal.checks.linearizability;
 
 import static java.util.stream.Collectors.toSet;
+import static org.ordeal.history.anomaly.AnomalyDetails.ObservedState.BEHIND_FOLLOWER;
+import static org.ordeal.history.anomaly.AnomalyDetails.ObservedState.STALE;
 
 import java.io.IOException;
 import java.time.temporal.ChronoUnit;
@@ -38,10 +40,10 @@ import org.ordeal.history.OperationStream;
 import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.anomaly.AnomalyDetails;
-import org.ordeal.history.anomaly.AnomalyDetails.ObservedState;
 import org.ordeal.history.format.HistorySource;
 import org.ordeal.history.text.Plurals;
 import org.ordeal.history.typed.History;
+import org.ordeal.history.typed.Op;
 
 /**
  * Checks that a history is linearizable: that it could have been made by an object that does one
@@ -414,12 +416,15 @@ public class LinearizabilityCheck implements HistoryCheck {
         return all;
       }
       StaleReads stale = StaleReads.of(history);
-      CheckResult rest = super.check(history.only(op -> !stale.isOnlyStale(op)), budget);
+      History others = history.only(op -> !stale.isOnlyStale(op) && !stale.isBehindFollower(op));
+      CheckResult rest = super.check(others, budget);
+      var lag = history.all(Op.class).filter(stale::isBehindFollower).map(Op::key).collect(toSet());
       Set<@Nullable String> worse = rest.found().stream().map(Anomaly::key).collect(toSet());
       List<Anomaly> found = new ArrayList<>(rest.found());
       all.found().stream()
           .filter(one -> !worse.contains(one.key()))
-          .forEach(one -> found.add(one.observed(ObservedState.STALE)));
+          .forEach(
+              one -> found.add(one.observed(lag.contains(one.key()) ? BEHIND_FOLLOWER : STALE)));
       var counts = Map.of(Results.STALE_READS, stale.count());
       double took = all.seconds() + rest.seconds();
       String reason = "not linearizable: " + Plurals.counted(stale.count(), "stale read");

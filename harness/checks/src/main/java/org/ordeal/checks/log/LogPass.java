@@ -1,6 +1,7 @@
 package org.ordeal.checks.log;
 
 import static org.ordeal.history.AnomalyKind.INCONSISTENT_OFFSET;
+import static org.ordeal.history.anomaly.AnomalyDetails.ObservedState.BEHIND_FOLLOWER;
 
 import java.util.Arrays;
 import java.util.Collections;
@@ -356,7 +357,7 @@ final class LogPass {
             kind, read.key(), details.with("provenEnd", proof.end()), summary, shown);
     StaleReads answers = StaleReads.of(history);
     if (answers.breaksRule(read)) {
-      anomalies.add(anomaly);
+      anomalies.add(answers.isBehindFollower(read) ? anomaly.observed(BEHIND_FOLLOWER) : anomaly);
       return;
     }
     anomaly = answers.isOnlyStale(read) ? anomaly.observed(ObservedState.STALE) : anomaly;

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.ordeal.checks.explanation.FaultTimeline;
+import org.ordeal.history.FaultProof.NodeRole;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.typed.History;
 import org.ordeal.history.typed.Op;
@@ -37,14 +38,21 @@ public final class StaleReads {
   private final BitSet stale = new BitSet();
   private final BitSet owed = new BitSet();
 
+  /** The answers that break the rule even without the reads from followers. */
+  private final BitSet forgotten;
+
+  private final boolean countsFollowers;
+
   /** Returns the answers that all checks of a history share. */
   public static StaleReads of(History history) {
-    return history.shared(StaleReads.class, StaleReads::new);
+    return history.shared(StaleReads.class, all -> new StaleReads(all, true));
   }
 
-  private StaleReads(History history) {
+  private StaleReads(History history, boolean countsFollowers) {
     this.history = history;
+    this.countsFollowers = countsFollowers;
     history.positions().filter(at -> history.op(at).ok()).forEach(this::take);
+    forgotten = countsFollowers && !owed.isEmpty() ? new StaleReads(history, false).owed : owed;
   }
 
   private void take(int position) {
@@ -90,9 +98,11 @@ public final class StaleReads {
 
   private void seen(Sighting seen) {
     proven.merge(seen.key(), seen.offset() + 1, Math::max);
-    // A follower may fill its queue before its master does.
+    NodeRole role = FaultTimeline.of(history).roles().hit(seen.node(), seen.endNanos()).role();
+    // A poll beside the master is the harness comparing replicas, and no read of a client.
     if (seen.offset() >= read.getOrDefault(seen.key(), 0L)
         && history.survived(seen.message())
+        && (countsFollowers || role != NodeRole.FOLLOWER)
         && !seen.error().startsWith(LogOperations.BESIDE_MASTER)) {
       read = new HashMap<>(read);
       read.put(seen.key(), seen.offset() + 1);
@@ -107,6 +117,11 @@ public final class StaleReads {
   /** Returns whether an answer lacked what its node had to serve. */
   boolean breaksRule(Op op) {
     return owed.get(op.invokedAt());
+  }
+
+  /** Returns whether an answer breaks the rule only by what followers had served. */
+  public boolean isBehindFollower(Op op) {
+    return breaksRule(op) && !forgotten.get(op.invokedAt());
   }
 
   /** Returns the number of all answers that were out of date. */

@@ -65,6 +65,8 @@ public record AnomalyDetails(@JsonValue Map<String, Object> data) {
     PROCESS_ENDED,
     /** An answer was out of date, and lacked nothing that its node had to serve as a master. */
     STALE,
+    /** A master lacked what it had to serve, and only followers had served that. */
+    BEHIND_FOLLOWER,
     /** An offset went with the process or the role of its master, and was never seen on a disk. */
     UNSTORED,
     /** The progress of an idle cluster did not reach a replica, or did not survive a restart. */

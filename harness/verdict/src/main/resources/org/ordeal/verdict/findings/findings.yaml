@@ -93,7 +93,7 @@
         file: dledger-\w+/(data|index)/\d+
       - anomalies: [not-durable]
         lacks: []
-  fact: ON_NO_DISK
+  fact: ON_NO_MAJORITY
   remedy:
     text: No remedy is known. Give each broker its own power supply.
   analysis:
@@ -1576,6 +1576,41 @@
       remedy: 尚无已知对策。消费者可以校验自己的校验和。
       needs: 大消息只有部分页落盘时断电。
       guarantee: *dledger-zh
+
+- id: lagging-master
+  title: A master does not yet serve what its follower has served
+  assessment:
+    harm: MINOR
+    likelihood: OCCASIONAL
+    needs: The master's disk is slow, and a client reads from a follower and then from the master.
+    status: UNREPORTED
+  releases: {since: 5.5.1, orEarlier: true, seen: [5.5.1]}
+  configuration: {topologies: [dledger, controller, sync-master, async-master]}
+  signatures:
+    runs:
+      - anomalies: [stale-read, end-offset-regression, not-linearizable]
+        match: [{observed: behind-follower}]
+  remedy:
+    text: No remedy is known.
+  analysis:
+    effect: A client has read a message from a follower. The master acknowledges later sends, and still says that the queue ends before that message.
+    cause: |-
+      `asyncPutMessage` acknowledges a send when the commit log has it. Reads and the end of a queue come from the consume queue, which one background thread of each broker builds (`ReputMessageService.doReput`). No send and no read waits for that thread, and no follower waits for its master's thread. The master serves the messages once it has caught up. For the harm to a push consumer, see [`moved-offset`](#moved-offset).
+    seen: Seen in two runs in DLedger mode with slaveReadEnable=true, while the master's disk was slow (`disk-link`). A former master, reached by an old route, served offset 90; then the master named 76 as the end.
+    diagram: |
+      Client->>Follower: read 90
+      Follower->>Client: the message
+      Master->>Client: SEND_OK for a later send
+      Client->>Master: end of the queue?
+      Master->>Client: 76
+    chinese:
+      title: Follower 已提供的消息，Master 尚不能提供
+      effect: 客户端已从 Follower 读到某条消息。Master 确认了之后的发送，却仍回答队列在该消息之前结束。
+      cause: |-
+        消息写入 CommitLog 后，`asyncPutMessage` 即确认发送。读取和队列末尾则来自 ConsumeQueue，它由每个 Broker 的一个后台线程构建（`ReputMessageService.doReput`）。发送和读取都不等待该线程，Follower 也不等待 Master 的线程。Master 追上之后就会提供这些消息。对 Push 消费者的危害见 [`moved-offset`](#moved-offset)。
+      seen: 在 DLedger 模式、slaveReadEnable=true 的两次运行中出现，当时 Master 的磁盘很慢（`disk-link`）。客户端经旧路由从原 Master 读到位点 90，随后 Master 回答末尾为 76。
+      remedy: 尚无已知对策。
+      needs: Master 的磁盘很慢，且客户端先从 Follower 读取，再从 Master 读取。
 
 - id: forgotten-keys
   title: A kill takes older messages out of the index of keys
