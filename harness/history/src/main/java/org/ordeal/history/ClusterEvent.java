@@ -174,7 +174,7 @@ public sealed interface ClusterEvent {
      * Returns the starved processes: one thread waited for a processor for half of the time. A
      * process that hangs does not wait. If the sample itself is a whole interval late, the machine
      * has stood still, which no counter shows. None counts while one server takes two thirds of
-     * several processors: a server that spins must not excuse itself.
+     * several processors: a server that spins must not count as starved.
      */
     public List<String> starved() {
       boolean spins =

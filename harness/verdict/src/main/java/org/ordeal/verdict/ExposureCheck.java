@@ -69,7 +69,7 @@ record ExposureCheck(
     }
   }
 
-  /** Stored results excuse nothing, but they can tell that logs were deleted. */
+  /** Stored results waive nothing, but they can tell that logs were deleted. */
   private static boolean hadLogs(RunDirectory run) {
     try {
       return run.durabilityLogs().values().stream().anyMatch(Files::exists)

@@ -83,7 +83,7 @@ final class RunRulings {
   private final List<String> needNoFinalRead;
 
   /**
-   * The gaps of the harness, without stalls: a stall is the cluster's doing, and excuses nothing.
+   * The gaps of the harness, without stalls: a stall is the cluster's doing, and waives nothing.
    */
   private final List<Gap> ofHarness;
 

@@ -62,14 +62,6 @@ public record WorkloadChecks(List<String> names, Map<String, HistoryCheck> known
     }
   }
 
-  /** Returns whether a check found delayed or committed messages that may be in no queue. */
-  public static boolean missesDeliveries(CheckResult result) {
-    return result.count(AnomalyKind.NEVER_DELIVERED) > 0
-        || result.count(AnomalyKind.COMMITTED_MISSING) > 0
-        || result.count(AnomalyKind.NEVER_ASKED) > 0
-        || result.count(AnomalyKind.CONSUMED_THEN_LOST) > 0;
-  }
-
   /** Returns whether a check found acknowledged messages that no final read returned. */
   public static boolean missesMessages(CheckResult result) {
     return result.count(AnomalyKind.LOST) > 0 || result.count(AnomalyKind.UNREADABLE) > 0;

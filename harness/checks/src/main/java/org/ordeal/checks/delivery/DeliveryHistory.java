@@ -1,6 +1,7 @@
 package org.ordeal.checks.delivery;
 
 import static org.ordeal.history.AnomalyKind.UNEXPECTED;
+import static org.ordeal.history.LogOperations.groupOf;
 import static org.ordeal.history.Obligations.ObligationState.EXPIRED;
 
 import java.util.ArrayList;
@@ -24,6 +25,7 @@ import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.checks.log.ReplicaFinalReads;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
+import org.ordeal.history.ClusterEvent.RoleChanged;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.MessageCounts;
 import org.ordeal.history.ObligationLog.ObligationStatus;
@@ -36,6 +38,7 @@ import org.ordeal.history.messaging.Subscription;
 import org.ordeal.history.typed.History;
 import org.ordeal.history.typed.IndexedMessage;
 import org.ordeal.history.typed.Op;
+import org.ordeal.history.typed.Op.NemesisOp;
 import org.ordeal.history.typed.Op.PollOp;
 import org.ordeal.history.typed.Op.SendOp;
 import org.ordeal.history.typed.QueueOffset;
@@ -51,6 +54,7 @@ import org.ordeal.history.typed.Sighting;
 final class DeliveryHistory {
 
   private final History history;
+  private final FaultTimeline faults;
 
   private final ReplicaFinalReads replicas;
   private final AnomalyCollector anomalies;
@@ -70,6 +74,7 @@ final class DeliveryHistory {
   DeliveryHistory(History history, AnomalyCollector anomalies) {
     this.history = history;
     this.anomalies = anomalies;
+    faults = FaultTimeline.of(history);
     receipts = history.shared(Receipts.class, Receipts::new);
     replicas = receipts.replicas;
     received = receipts.received;
@@ -201,16 +206,16 @@ final class DeliveryHistory {
       Sighting first = conflict.getKey();
       Sighting second = conflict.getValue();
       if (unread(first.key()).isPresent() || !received.containsKey(first.message().value())) {
-        undone(
-            AnomalyKind.INCONSISTENT_OFFSET,
+        AnomalyKind kind = AnomalyKind.INCONSISTENT_OFFSET;
+        anomalies.add(
+            kind,
             first.key(),
             "A consumer received %s at offset %d, where %s was read later."
                 .formatted(first.message(), first.offset(), second.message()),
             AnomalyDetails.of(first.message().value()).otherMessage(second.message().value()),
-            replaced(first, second),
-            null,
             first.witness(),
             second.witness());
+        anomalies.explain(kind, faults.explain(kind, first.key(), replaced(first, second)));
       }
     }
   }
@@ -236,6 +241,27 @@ final class DeliveryHistory {
             .max()
             .orElse(-1);
     return new Disappearance(sentAt, storedAt, seenAt, Long.MAX_VALUE, message.value());
+  }
+
+  /**
+   * Returns the disappearance of the retry that a delivery from a queue has left. A fault takes the
+   * end of a log. So if the message that was acknowledged just before is lost, the retry went with
+   * it, and the facts of that message count. Otherwise nothing was measured.
+   */
+  Disappearance retryOf(Op delivery, String queue) {
+    Set<String> groups = Set.copyOf(faults.roles().groups().values());
+    for (int at = delivery.invokedAt(); at >= 0; at--) {
+      Op op = history.op(at);
+      if (op instanceof NemesisOp nemesis && nemesis.event() instanceof RoleChanged) {
+        break;
+      }
+      boolean plain = op instanceof SendOp send && op.ok() && !send.held() && at > op.invokedAt();
+      if (plain && groupOf(op.key(), groups).equals(groupOf(queue, groups))) {
+        IndexedMessage last = ((SendOp) op).message();
+        return history.survived(last) ? Disappearance.of(delivery, Long.MAX_VALUE) : gone(last);
+      }
+    }
+    return Disappearance.of(delivery, Long.MAX_VALUE);
   }
 
   /** Returns whether the history was read to its end. */
@@ -314,21 +340,9 @@ final class DeliveryHistory {
       if (!history.survived(message) && unread(key).isEmpty()) {
         end(message, ObligationStatus.violated(kind, AnomalyKind.LOST.id()));
       }
-      undone(kind, key, summary, details, gone, history.acknowledgement(message), witnesses);
+      anomalies.add(kind, key, summary, details, witnesses);
+      anomalies.explain(kind, faults.explain(kind, key, gone), history.acknowledgement(message));
     }
-  }
-
-  /** Adds an operation of a consumer that was undone, with the faults that explain it. */
-  void undone(
-      AnomalyKind kind,
-      @Nullable String key,
-      String summary,
-      AnomalyDetails details,
-      Disappearance gone,
-      @Nullable Operation violated,
-      @Nullable Operation... witnesses) {
-    anomalies.add(kind, key, summary, details, witnesses);
-    anomalies.explain(kind, FaultTimeline.of(history).explain(kind, key, gone), violated);
   }
 
   /**

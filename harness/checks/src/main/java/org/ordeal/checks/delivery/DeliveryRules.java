@@ -5,7 +5,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.LongPredicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.delivery.GroupModel.ConsumerStep;
@@ -16,6 +18,7 @@ import org.ordeal.checks.delivery.QueuedMessage.QueueOccupant;
 import org.ordeal.checks.explanation.AnomalyCollector;
 import org.ordeal.checks.explanation.Disappearance;
 import org.ordeal.checks.explanation.Disruption;
+import org.ordeal.checks.explanation.Suspects;
 import org.ordeal.checks.explanation.TimeSpans;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.ObligationLog.ObligationStatus;
@@ -87,7 +90,7 @@ final class DeliveryRules {
           QueueProgress queue = queue(message);
           queue.sent.merge(delivery.steps.get(0).nanos(), message.send.startNanos(), Math::max);
           queue.vacated = Math.max(queue.vacated, message.vacated);
-          if (message.offered && message.copies.size() == 1) {
+          if (message.isOfferedOnce()) {
             queue.byOffset.put(message.offset, delivery.steps.get(0).nanos());
           }
         });
@@ -202,7 +205,6 @@ final class DeliveryRules {
   @Nullable String check(DeliveryHistory history, Map<String, Long> sums) {
     model.queued.of(subscription).forEach(message -> check(message, history));
     countFeatures();
-    counts.put("undelivered-dead-letters", (long) group.undeliveredDeadLetters.size());
     counts.forEach((what, count) -> sums.merge(what, count, Long::sum));
     if (counted("finished") == 0) {
       return "No message was consumed by %s, so nothing was tested.".formatted(name);
@@ -211,9 +213,9 @@ final class DeliveryRules {
       return "A queue with new messages gave none to %s, so nobody knows where it began."
           .formatted(name);
     }
-    if (group.undeliveredDeadLetters.size() > counted("finished")) {
-      return "%d messages became dead letters of %s without a delivery, more than it consumed: lost pops may explain some, hardly all."
-          .formatted(group.undeliveredDeadLetters.size(), name);
+    if (!group.undeliveredDeadLetters.isEmpty()) {
+      return "Messages became dead letters of %s without a delivery, and nothing shows that its pops were lost."
+          .formatted(name);
     }
     if (!model.settled) {
       return "The consumers did not come to the end of the queues: the rest may come yet.";
@@ -234,7 +236,7 @@ final class DeliveryRules {
             ? ObligationStatus.SATISFIED
             : ObligationStatus.untested("the group may get it yet");
     if (dead != null) {
-      checkDeadLetter(message, delivery == null ? List.of() : delivery.steps, dead);
+      checkDeadLetter(message, steps(message), dead);
     }
     if (delivery != null) {
       tally(delivery);
@@ -276,6 +278,12 @@ final class DeliveryRules {
         kind, message.queue, group.describe(message, what), details, message.witness(), shown);
   }
 
+  /** Notes the faults that may have caused the anomaly just reported, by taking something. */
+  private void explain(AnomalyKind kind, QueuedMessage message, Disappearance gone) {
+    Suspects faults = model.faults.explain(kind, message.queue, gone);
+    anomalies.explain(kind, faults, message.acknowledgement);
+  }
+
   /** A message must be delivered until the group has finished it, and once more after a reset. */
   private void checkFinished(
       QueuedMessage message, @Nullable Delivery delivery, DeliveryHistory history) {
@@ -292,17 +300,10 @@ final class DeliveryRules {
       undecided++;
     } else {
       ConsumerStep last = delivery.last();
-      status = status.or(ObligationStatus.violated(AnomalyKind.NEVER_DELIVERED));
-      history.undone(
-          AnomalyKind.NEVER_DELIVERED,
-          message.queue,
-          group.describe(
-              message, "was left unfinished by %s, and neither came again nor is a dead letter"),
-          group.details(message).stage(DeliveryStage.RETRY),
-          Disappearance.of(last, Long.MAX_VALUE),
-          message.acknowledgement,
-          message.witness(),
-          last.witness(message));
+      var details = group.details(message).stage(DeliveryStage.RETRY);
+      String what = "was left unfinished by %s, and neither came again nor is a dead letter";
+      report(AnomalyKind.NEVER_DELIVERED, message, details, what, last.witness(message));
+      explain(AnomalyKind.NEVER_DELIVERED, message, history.retryOf(last.op(), message.queue));
     }
   }
 
@@ -310,17 +311,10 @@ final class DeliveryRules {
     AnomalyDetails details = group.details(message).stage(DeliveryStage.FIRST_DELIVERY);
     QueueOccupant former = message.former;
     if (former != null && mayHaveBeenAhead(message)) {
-      AnomalyKind kind = AnomalyKind.SKIPPED;
+      String what = "reuses an offset that %s had passed, and never came to it";
       report(
-          kind,
-          message,
-          details.otherMessage(former.message().value),
-          "reuses an offset that %s had passed, and never came to it",
-          null);
-      anomalies.explain(
-          kind,
-          model.faults.explain(kind, message.queue, message.displacing(former)),
-          message.acknowledgement);
+          AnomalyKind.SKIPPED, message, details.otherMessage(former.message().value), what, null);
+      explain(AnomalyKind.SKIPPED, message, message.displacing(former));
     } else {
       // Later messages overtake one that a pop without a response has hidden.
       AnomalyKind kind =
@@ -375,9 +369,10 @@ final class DeliveryRules {
       return;
     }
     // The broker counts each send-back and each pop as an attempt, with or without a response.
+    // No fault loses enough pops to use up endless retries.
     boolean pops = subscription.kind().pops();
     AnomalyDetails details =
-        pops || failures > 0
+        (pops ? subscription.retries() != Subscription.ENDLESS : failures > 0)
             ? group.details(message).stage(DeliveryStage.DEAD_LETTER)
             : group.details(message);
     // The long poll of a client that is gone, of any age, may have taken one attempt.
@@ -408,31 +403,38 @@ final class DeliveryRules {
     }
   }
 
-  /** An orderly group gets a message only after it has finished the previous message. */
+  /** An orderly group first finishes the previous message of the sender, and that of the queue. */
   private void checkOrder(QueuedMessage message, Delivery delivery) {
-    QueuedMessage before = subscription.kind().isOrderly() ? message.before : null;
-    while (before != null && !wants(before)) {
-      before = before.before;
-    }
-    if (before == null || before.former != null || !isOwed(before)) {
-      return;
-    }
     ConsumerStep first = delivery.steps.get(0);
-    List<ConsumerStep> earlier = group.deliveries.getOrDefault(before, new Delivery()).steps;
-    ConsumerStep done = finishing(earlier);
-    if (done == null || done.completedAt() > first.invokedAt()) {
-      AnomalyDetails details = group.details(message).with("before", before.value);
-      boolean delivered = earlier.stream().anyMatch(step -> step.invokedAt() < first.invokedAt());
-      status = status.or(ObligationStatus.violated(AnomalyKind.ORDER_VIOLATION));
-      anomalies.add(
-          AnomalyKind.ORDER_VIOLATION,
-          first.key(),
-          "Message %s was handed out before %s was consumed, which the same process had sent to the same queue before it."
-              .formatted(message.value, before.value),
-          delivered ? details.observed(ObservedState.UNFINISHED) : details,
-          before.acknowledgement,
-          first.invocation());
+    Stream.of(wanted(message, one -> one.before), wanted(message, one -> one.previous))
+        .flatMap(Optional::stream)
+        .filter(before -> before.former == null && isOwed(before) && !isFinished(before, first))
+        .findFirst()
+        .ifPresent(before -> reportOrder(message, before, first));
+  }
+
+  /** Follows links to the nearest message that an orderly group has subscribed to. */
+  private Optional<QueuedMessage> wanted(
+      QueuedMessage from, Function<QueuedMessage, @Nullable QueuedMessage> link) {
+    QueuedMessage next = subscription.kind().isOrderly() ? link.apply(from) : null;
+    while (next != null && !wants(next)) {
+      next = link.apply(next);
     }
+    return Optional.ofNullable(next);
+  }
+
+  private void reportOrder(QueuedMessage message, QueuedMessage before, ConsumerStep first) {
+    AnomalyDetails details = group.details(message).with("before", before.value);
+    boolean delivered = steps(before).stream().anyMatch(one -> one.invokedAt() < first.invokedAt());
+    status = status.or(ObligationStatus.violated(AnomalyKind.ORDER_VIOLATION));
+    anomalies.add(
+        AnomalyKind.ORDER_VIOLATION,
+        first.key(),
+        "Message %s was handed out before %s was consumed, which was sent to the same queue before it."
+            .formatted(message.value, before.value),
+        delivered ? details.observed(ObservedState.UNFINISHED) : details,
+        before.witness(),
+        first.invocation());
   }
 
   private void tally(Delivery delivery) {
@@ -475,13 +477,15 @@ final class DeliveryRules {
     return counts.getOrDefault(what, 0L);
   }
 
-  /** Returns the first delivery after which no other is due: a success, or the last retry. */
-  private @Nullable ConsumerStep finishing(List<ConsumerStep> steps) {
-    for (int i = 0; i < steps.size(); i++) {
-      if (steps.get(i).ok() || i >= subscription.retries()) {
-        return steps.get(i);
-      }
-    }
-    return null;
+  private List<ConsumerStep> steps(QueuedMessage message) {
+    return group.deliveries.getOrDefault(message, new Delivery()).steps;
+  }
+
+  /** Returns whether a success or the last retry of a message had ended before a step. */
+  private boolean isFinished(QueuedMessage message, ConsumerStep next) {
+    List<ConsumerStep> steps = steps(message);
+    return IntStream.range(0, steps.size())
+        .filter(i -> steps.get(i).ok() || i >= subscription.retries())
+        .anyMatch(i -> steps.get(i).completedAt() < next.invokedAt());
   }
 }

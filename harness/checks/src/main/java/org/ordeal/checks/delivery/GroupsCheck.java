@@ -28,7 +28,7 @@ import org.ordeal.history.typed.History;
  *   <li>{@code unexpected}: a message came that nobody sent or that the group does not want, or is
  *       a dead letter before its last retry;
  *   <li>{@code order-violation}: an orderly group got a message before it had finished the one that
- *       the same process had sent to the same queue before;
+ *       stands before it in its queue, or that its sender had sent there before;
  *   <li>{@code double-ownership}: two of its consumers had messages of one queue in hand, or a lock
  *       had two owners (see {@link Leases}).
  * </ul>

@@ -1,6 +1,7 @@
 package org.ordeal.checks.delivery;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,6 +32,9 @@ final class QueuedMessage {
 
   /** The last message that its sender had got acknowledged for the same queue. */
   @Nullable QueuedMessage before;
+
+  /** The previous message of its queue, of any sender; both are there once. */
+  @Nullable QueuedMessage previous;
 
   /** Its queue; its topic if that is not known. */
   String queue;
@@ -113,7 +117,16 @@ final class QueuedMessage {
     for (QueuedMessage one : all.values()) {
       one.close(read ? history.survived(one.send.message()) : one.isLastIn(queues), stays);
     }
+    Map<String, QueuedMessage> ends = new HashMap<>();
+    all.values().stream()
+        .filter(QueuedMessage::isOfferedOnce)
+        .sorted(Comparator.comparingLong(one -> one.offset))
+        .forEachOrdered(one -> one.previous = ends.put(one.queue, one));
     return all;
+  }
+
+  boolean isOfferedOnce() {
+    return offered && copies.size() == 1;
   }
 
   private boolean isLastIn(Map<String, NavigableMap<Long, QueueOccupant>> queues) {

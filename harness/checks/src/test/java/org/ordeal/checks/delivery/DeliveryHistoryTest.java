@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,13 +15,17 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.HistoryCheck;
+import org.ordeal.checks.explanation.AnomalyCollector;
 import org.ordeal.history.AnomalyKind;
+import org.ordeal.history.BrokerRole;
 import org.ordeal.history.CheckResult;
+import org.ordeal.history.ClusterEvent.RoleChanged;
 import org.ordeal.history.Explanation;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.anomaly.AnomalyDetails.ObservedState;
 import org.ordeal.history.format.HistorySource;
 import org.ordeal.history.typed.History;
+import org.ordeal.history.typed.Op.PopOp;
 import org.ordeal.history.typed.Sighting;
 
 /** Tests what every check of deliveries does with replicas, short histories and little time. */
@@ -68,6 +73,23 @@ class DeliveryHistoryTest {
     Files.writeString(
         file, offsets ? lines : lines.replaceAll("(\"send\",\"value\":)\\[\\d,([^]]*)]", "$1$2"));
     return check.check(HistorySource.of(file), CheckBudget.standard());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"a, false, b", "a, true,", "ab, false,"})
+  void shouldTieARetryOnlyToALostMessageOfTheSameMaster(String kept, boolean elected, String lost)
+      throws IOException {
+    Script script = new Script().sent("a", 0).sent("b", 1);
+    if (elected) {
+      script.event(new RoleChanged("n1", "g0", BrokerRole.LEADER, OptionalLong.empty()));
+    }
+    script.done("pop", 3_000L, List.of(List.of(0L, "a"))).readToEnd(kept.split(""));
+    History history = History.of(script.source());
+    PopOp pop = history.ok(PopOp.class).findFirst().orElseThrow();
+
+    var retry = new DeliveryHistory(history, new AnomalyCollector(history)).retryOf(pop, pop.key());
+
+    assertThat(retry.message()).isEqualTo(lost);
   }
 
   @ParameterizedTest

@@ -99,12 +99,12 @@ class OrderedDeliveryCheckTest {
   }
 
   @Test
-  void shouldLetMessagesOfDifferentProcessesOvertakeEachOther() {
+  void shouldNotLetMessagesOfDifferentProcessesOvertakeEachOther() {
     Script script = new Script().sent("1.0", 0).sent("2.0", 1);
     consumed(script, 1, 1, "2.0");
     consumed(script, 1, 0, "1.0");
 
-    assertThat(settled(script).verdict()).isEqualTo(Verdict.PASS);
+    assertThat(settled(script).verdict()).isEqualTo(Verdict.FAIL);
   }
 
   @Test

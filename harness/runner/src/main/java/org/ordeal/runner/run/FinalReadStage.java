@@ -182,9 +182,7 @@ record FinalReadStage(
     Collection<CheckResult> results =
         missing.isEmpty() ? List.of() : checks.judge(history, CheckBudget.standard()).values();
     boolean lacks = results.stream().anyMatch(WorkloadChecks::missesMessages);
-    boolean inLogs =
-        (lacks || results.stream().anyMatch(WorkloadChecks::missesDeliveries))
-            && searchFiles(missing);
+    boolean inLogs = searchFiles(missing);
     boolean closes =
         inspects && plan.timetable().rounds().stream().noneMatch(FaultRound::hidesDamage);
     // If no log has them, the closing restart suffices to show that they stay missing.

@@ -1,5 +1,6 @@
 package org.ordeal.verdict.guarantee;
 
+import static org.ordeal.history.AnomalyKind.NEVER_DELIVERED;
 import static org.ordeal.history.FaultTraits.Trait.UNKNOWN;
 import static org.ordeal.verdict.guarantee.Ruling.RulingKind.UNDECIDED;
 import static org.ordeal.verdict.guarantee.Ruling.RulingKind.VIOLATED;
@@ -41,12 +42,12 @@ record LossEvidence(
   /** Returns the mildest ruling that one fault allows; the strictest where several are needed. */
   Ruling rule(Explanation explanation) {
     return Stream.concat(Stream.of(explanation.faults()), explanation.alsoNeeded().stream())
-        .map(any -> any.stream().map(this::rule).min(MILDEST).orElseThrow())
+        .map(any -> any.stream().map(one -> rule(explanation, one)).min(MILDEST).orElseThrow())
         .max(MILDEST)
         .orElseThrow();
   }
 
-  private Ruling rule(Suspect candidate) {
+  private Ruling rule(Explanation why, Suspect candidate) {
     Optional<FaultRecord> known = candidate.among(faults).filter(FaultRecord::acted);
     if (known.filter(fault -> fault.traits().has(UNKNOWN)).isPresent()) {
       return new Ruling(
@@ -57,7 +58,12 @@ record LossEvidence(
     if (known.filter(fault -> costly.test(faults.indexOf(fault), candidate.cause())).isEmpty()) {
       return new Ruling(VIOLATED, "");
     }
-    return byCopies(candidate, known.orElseThrow());
+    Ruling ruling = byCopies(candidate, known.orElseThrow());
+    // No message is given up on an assumption, except in an audit, which can measure nothing.
+    boolean assumed = why.anomaly() == NEVER_DELIVERED && candidate.copies().assumed() && !audit;
+    return assumed && ruling.state() == WAIVED
+        ? new Ruling(UNDECIDED, "A fault may have taken the retry, but nothing shows that.")
+        : ruling;
   }
 
   private Ruling byCopies(Suspect candidate, FaultRecord fault) {

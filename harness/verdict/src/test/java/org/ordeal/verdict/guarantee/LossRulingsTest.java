@@ -72,6 +72,17 @@ class LossRulingsTest {
     assertThat(ruled.undecided()).hasSize(1);
   }
 
+  @ParameterizedTest
+  @CsvSource({"false, false, WAIVED", "true, false, UNDECIDED", "true, true, WAIVED"})
+  void shouldNotWaiveARetryOnAnAssumption(boolean assumed, boolean audit, RulingKind ruling) {
+    var copies = new Explanation.Copies("n1", List.of("n1"), List.of(), assumed);
+    var suspect = new Explanation.Suspect(LossCause.UNREPLICATED, "power-loss", 0, copies);
+    var why = new Explanation(AnomalyKind.NEVER_DELIVERED, 1, List.of(suspect), List.of());
+
+    assertThat(new LossEvidence(List.of(CUT), (_, _) -> true, 2, 1, audit).rule(why).state())
+        .isEqualTo(ruling);
+  }
+
   @Test
   void shouldPermitALostTailWhereLossesArePermittedOnly() {
     Map<String, Long> lost = Map.of("lost", 3L, "truncated", 1L, "consumed-then-lost", 2L);

@@ -155,8 +155,8 @@ class GroupsCheckTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"PUSH_POP, true,", "PUSH_POP, false, unexpected", "PUSH, true, unexpected"})
-  void shouldLetOnlyAFaultUseUpTheAttemptsOfAPop(ConsumerKind kind, boolean fault, String anomaly) {
+  @CsvSource({"PUSH_POP, false", "PUSH, true"})
+  void shouldLetOnlyAFaultUseUpTheAttemptsOfAPop(ConsumerKind kind, boolean fault) {
     join(kind, Filter.ALL, false, 1);
     send(1, "a", "b");
     consume(1.5, "b");
@@ -164,16 +164,15 @@ class GroupsCheckTest {
       kill(2, 3);
     }
     bury(30, "a");
-    if (anomaly != null) {
-      consume(31, "a");
-    }
-    assertFinds(anomaly);
+
+    consume(31, "a");
+    assertFinds("unexpected");
   }
 
   @ParameterizedTest
-  @CsvSource({"2, PASS", "1, UNKNOWN"})
-  void shouldNotPassIfMostMessagesAreUndeliveredDeadLetters(int consumed, Verdict verdict) {
-    join(ConsumerKind.PUSH_POP, Filter.ALL, false, 1);
+  @CsvSource({"3, 1, PASS", "2, 1, UNKNOWN", "2, " + Subscription.ENDLESS + ", FAIL"})
+  void shouldNotPassADeadLetterWithoutADelivery(int consumed, int retries, Verdict verdict) {
+    join(ConsumerKind.PUSH_POP, Filter.ALL, false, retries);
     List<String> values = List.of("a", "b", "c");
     send(1, "a", "b", "c");
     values.subList(0, consumed).forEach(value -> consume(1.5, value));
@@ -206,6 +205,24 @@ class GroupsCheckTest {
     List<Object> held = List.of(-1L, "a");
     at(second + 1).on(group.key(QUEUE)).invoke(1, "consume", held).invoke(2, "consume", held);
     script.ok(1, held).ok(2, held);
+    assertFinds(anomaly);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "ORDERLY, a, b,",
+    "ORDERLY, b, a, order-violation",
+    "ORDERLY_POP, b, a, order-violation",
+    "PUSH, b, a,"
+  })
+  void shouldWantTheOrderOfTheQueueAcrossSenders(
+      ConsumerKind kind, String first, String second, String anomaly) {
+    join(kind, Filter.ALL, false, Subscription.ENDLESS);
+    queue.addAll(List.of("a", "b"));
+    at(1).on(QUEUE).invoke(4, "send", "b").invoke(3, "send", "a");
+    script.ok(4, List.of(1L, "b")).ok(3, List.of(0L, "a"));
+    consume(4, first, second);
+
     assertFinds(anomaly);
   }
 

@@ -88,7 +88,7 @@ class LeasesTest {
 
   @ParameterizedTest
   @CsvSource({"n0, 0", "n1, 1"})
-  void shouldNotExcuseANewMasterThatGrantsALockTwice(String first, long found) {
+  void shouldNotWaiveANewMasterThatGrantsALockTwice(String first, long found) {
     script.nemesis(
         OperationType.INVOKE, "power-loss", Map.of("stage", "inject", "nodes", List.of("n0")));
     script.by(first).done("lock", List.of("g", "a"), true).by("n1");

@@ -23,11 +23,8 @@ enum Breach {
   /** A group that pulls never got a message, although it got a later message of the queue. */
   SKIPPED("skipped", "never-delivered"),
   NEVER_DELIVERED("never-delivered", "skipped"),
-  /**
-   * A retry never came, and no client can tell whether a permitted loss took it. Any verdict is
-   * right.
-   */
-  RETRY_GONE_NEAR_LOSS("never-delivered"),
+  /** A message that a group got and did not finish never came again. */
+  NEVER_RETRIED("never-delivered"),
   REPLICAS_DIFFER("divergence", "inconsistent-offset"),
   REPLICA_BEHIND("divergence", "unrecovered"),
   UNRECOVERED("unrecovered", "not-serving"),
@@ -47,10 +44,15 @@ enum Breach {
     return !Collections.disjoint(violations, results.violations());
   }
 
-  /** Returns whether {@code unknown} is right too. A starved process may only have been late. */
-  boolean mayBeUnknownOn(Machine machine) {
+  /**
+   * Returns whether {@code unknown} is right too. A starved process may only have been late, and no
+   * client sees whether a permitted loss took a retry. A pass is never right.
+   */
+  boolean mayBeUnknownIn(Scenario scenario) {
+    Machine machine = scenario.machine();
     return switch (this) {
-      case NO_FAIL_OVER, RETRY_GONE_NEAR_LOSS -> true;
+      case NO_FAIL_OVER -> true;
+      case NEVER_RETRIED -> machine.isSlow() || scenario.mayLose();
       case NEVER_RELEASED, NEVER_DELIVERED, UNRECOVERED -> machine.isSlow();
       case REPLICA_BEHIND, PROGRESS_LOST -> machine == Machine.SLOW_BROKERS;
       default -> false;

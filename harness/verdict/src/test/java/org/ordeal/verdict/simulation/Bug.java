@@ -42,8 +42,10 @@ enum Bug {
   DELIVERS_HALF_MESSAGE(Breach.UNCOMMITTED, with(TRANSACTIONS).and(with(PUSH))),
   COMMITS_ROLLBACK(Breach.UNCOMMITTED, with(TRANSACTIONS)),
   SWAPS_DELIVERIES(Breach.OUT_OF_ORDER, with(FIFO)),
+  SWAPS_SENDERS(Breach.OUT_OF_ORDER, with(FIFO)),
   GRANTS_LOCK_TWICE(Breach.TWO_OWNERS, with(FIFO)),
   DEAD_LETTERS_AT_ONCE(Breach.DEAD_WITHOUT_DELIVERY, with(RETRIES)),
+  POP_DEAD_LETTERS_AT_ONCE(Breach.DEAD_WITHOUT_DELIVERY, with(POP)),
   DROPS_DELAYED_MESSAGE(Breach.NEVER_RELEASED, with(DELAY_LEVELS)),
   DROPS_COMMIT(Breach.NEVER_RELEASED, with(TRANSACTIONS)),
   STOPS_RELEASING(Breach.NEVER_RELEASED, with(DELAY_LEVELS)),
@@ -51,8 +53,8 @@ enum Bug {
   SKIPS_MESSAGE(Breach.SKIPPED, with(PUSH).or(with(FIFO))),
   POP_SKIPS_MESSAGE(Breach.NEVER_DELIVERED, with(POP)),
   RESUMES_AT_END(Breach.SKIPPED, with(PUSH).and(Scenario::hitsLeaderFirst)),
-  DROPS_RETRY(Breach.NEVER_DELIVERED, with(RETRIES)),
-  DROPS_POP_RETRY(Breach.NEVER_DELIVERED, with(POP)),
+  DROPS_RETRY(Breach.NEVER_RETRIED, with(RETRIES)),
+  DROPS_POP_RETRY(Breach.NEVER_RETRIED, with(POP)),
   STOPS_DELIVERING_QUEUE(Breach.NEVER_DELIVERED, with(PUSH)),
   STOPS_POPS(Breach.NEVER_DELIVERED, with(POP)),
   FOLLOWER_SWAPS_MESSAGES(Breach.REPLICAS_DIFFER, Scenario::isReplicated),
@@ -63,7 +65,7 @@ enum Bug {
   WAITS_FOR_FORMER_LEADER(Breach.NO_FAIL_OVER, Scenario::failsOver),
   NEW_LEADER_SAYS_EMPTY(Breach.STALE_READ, s -> s.readsLog() && s.hitsLeaderFirst()),
   NEVER_STORES_OFFSETS(Breach.PROGRESS_LOST, with(PUSH)),
-  NEVER_COPIES_OFFSETS(Breach.PROGRESS_LOST, with(PUSH).and(s -> s.setup().topology().elects())),
+  NEVER_COPIES_OFFSETS(Breach.PROGRESS_LOST, with(PUSH).and(Scenario::isReplicated)),
   NEVER_STORES_DELAY_PROGRESS(Breach.PROGRESS_LOST, with(DELAY_LEVELS));
 
   /** The guarantee that the bug is meant to break; null if it is harmless. */

@@ -109,8 +109,9 @@ final class Inspector {
     return world.scenario.queues().stream().flatMap(queue -> served(queue).stream()).toList();
   }
 
-  /** Records the missing messages that each broker's log holds. */
-  void searchFiles(List<Message> missing) {
+  /** Records the missing messages that each broker's log holds, and returns whether any does. */
+  boolean searchFiles(List<Message> missing) {
+    boolean any = false;
     for (Broker broker : cluster.brokers) {
       List<String> found =
           missing.stream()
@@ -121,18 +122,16 @@ final class Inspector {
         world
             .invoke(process, LogOperations.FOUND_IN_FILES, Queues.PLAIN, broker.name, null)
             .ok(found);
+        any = true;
       }
     }
+    return any;
   }
 
-  /**
-   * Records the offsets of the groups on each broker that can lead, and returns the different
-   * answers.
-   */
+  /** Records the offsets of the groups on each broker, and returns the different answers. */
   Set<Map<String, String>> readProgress() {
-    boolean elects = world.scenario.setup().topology().elects();
     Set<Map<String, String>> answers = new HashSet<>();
-    for (Broker broker : elects ? cluster.brokers : List.of(cluster.leader())) {
+    for (Broker broker : cluster.brokers) {
       Map<String, String> offsets = new TreeMap<>();
       broker.progress.forEach((key, offset) -> offsets.put(key, offset.toString()));
       offsets.keySet().removeIf(Queues::isInternal);

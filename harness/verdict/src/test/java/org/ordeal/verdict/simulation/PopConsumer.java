@@ -63,7 +63,18 @@ record PopConsumer(
           return popped;
         }
         cluster.leader().progress.put(Queues.offsetKey(group.group(), queue), entry.offset() + 1);
-        if (Queues.isInternal(queue) || !world.triggers(Bug.POP_SKIPS_MESSAGE)) {
+        if (!truth.wasDelivered(group, entry.message())
+            && world.triggers(Bug.POP_DEAD_LETTERS_AT_ONCE)) {
+          world
+              .invoke(
+                  process,
+                  DeliveryOperations.DEAD_LETTER,
+                  group.group(),
+                  null,
+                  entry.message().value())
+              .ok();
+          truth.deadLettered(group, entry.message());
+        } else if (Queues.isInternal(queue) || !world.triggers(Bug.POP_SKIPS_MESSAGE)) {
           cluster.append(Queues.POP_CHECKPOINTS, entry.message());
           popped.add(entry);
         }

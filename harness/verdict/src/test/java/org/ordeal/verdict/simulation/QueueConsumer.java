@@ -109,6 +109,9 @@ final class QueueConsumer implements Reader {
   private void pull() {
     List<LogEntry> batch = cluster.read(cluster.leader(), queue, position);
     swaps |= group.kind().isOrderly() && world.triggers(Bug.SWAPS_DELIVERIES);
+    if (group.kind().isOrderly() && world.has(Bug.SWAPS_SENDERS) && batch.size() > 1) {
+      swaps = batch.get(0).message().sender() != batch.get(1).message().sender();
+    }
     if (swaps) {
       if (batch.size() < 2) {
         return;

@@ -147,6 +147,10 @@ record Scenario(
     return features.isEmpty();
   }
 
+  boolean mayLose() {
+    return faults.stream().anyMatch(setup::mayLoseTo);
+  }
+
   boolean isReplicated() {
     return setup.replicas() > 1;
   }

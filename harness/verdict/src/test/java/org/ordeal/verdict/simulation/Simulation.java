@@ -141,7 +141,6 @@ final class Simulation {
     testbed.setRate(SENDS_PER_SECOND);
     if (stalled.isEmpty()) {
       world.write(new ClusterEvent.CaughtUp());
-      truth.caughtUp();
       return true;
     }
     stalled.forEach(
@@ -169,11 +168,13 @@ final class Simulation {
           truth.acknowledged.stream()
               .filter(one -> !one.rollsBack() && !served.contains(one))
               .toList();
-      inspector.searchFiles(missing);
-      if (missing.stream().anyMatch(one -> !Queues.isHeld(one.queue()))) {
+      boolean inLogs = inspector.searchFiles(missing);
+      if (missing.stream().anyMatch(one -> !Queues.isHeld(one.queue()))
+          && (inLogs || !unrecovered.isEmpty())) {
         confirmLoss();
-      } else if (unrecovered.isEmpty()) {
-        restartAndReadAgain(served);
+      }
+      if (unrecovered.isEmpty()) {
+        restartAndReadAgain(inspector.served());
       }
     }
     truth.breachIf(!unrecovered.isEmpty(), Breach.UNRECOVERED, unrecovered);

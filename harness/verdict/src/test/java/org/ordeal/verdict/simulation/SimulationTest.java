@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
@@ -61,10 +60,9 @@ class SimulationTest {
 
     boolean isRight() {
       return switch (verdict) {
-        case PASS -> Set.of(Breach.RETRY_GONE_NEAR_LOSS).containsAll(breaches.keySet());
+        case PASS -> isSound();
         case FAIL -> named;
-        case UNKNOWN ->
-            breaches.keySet().stream().allMatch(one -> one.mayBeUnknownOn(scenario.machine()));
+        case UNKNOWN -> breaches.keySet().stream().allMatch(one -> one.mayBeUnknownIn(scenario));
       };
     }
   }

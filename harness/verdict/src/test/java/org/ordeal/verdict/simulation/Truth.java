@@ -41,13 +41,12 @@ final class Truth {
   private final Set<Message> permittedLosses = new HashSet<>();
   private final Map<Delivery, Long> firstDeliveryMillis = new HashMap<>();
   private final Set<Delivery> finished = new HashSet<>();
-  private final Set<Delivery> openAtLoss = new HashSet<>();
   private final Set<Delivery> permittedSkips = new HashSet<>();
   private final Map<Integer, Long> newestInOrderBySender = new HashMap<>();
+  private final List<LogEntry> orderlyDeliveries = new ArrayList<>();
   private final Map<String, Integer> readEnds = new HashMap<>();
   private final Map<Replica, Integer> owedEnds = new HashMap<>();
   private boolean lossPermitted;
-  private boolean recoversFromLoss;
 
   Truth(World world) {
     this.world = world;
@@ -61,19 +60,6 @@ final class Truth {
 
   void faultBegins(Fault fault) {
     lossPermitted = world.scenario.setup().mayLoseTo(fault);
-  }
-
-  /**
-   * A permitted loss may take a pending retry, or make a later retry reuse an offset. No client
-   * sees either.
-   */
-  void caughtUp() {
-    if (recoversFromLoss) {
-      firstDeliveryMillis.keySet().stream()
-          .filter(one -> !finished.contains(one))
-          .forEach(openAtLoss::add);
-    }
-    recoversFromLoss = false;
   }
 
   void faultsAreOver() {
@@ -90,7 +76,6 @@ final class Truth {
 
   /** Notes the entries that the former leader had committed and the new leader lacks. */
   void takenByFault(List<LogEntry> entries) {
-    recoversFromLoss = lossPermitted;
     for (LogEntry entry : entries.stream().filter(this::mayBeLost).toList()) {
       if (entry.queue().equals(entry.message().firstQueue())) {
         permittedLosses.add(entry.message());
@@ -153,6 +138,7 @@ final class Truth {
     } else if (group.kind().isOrderly() && !permittedSkips.contains(delivery)) {
       long newest = newestInOrderBySender.merge(message.sender(), message.sentMillis(), Math::max);
       breachIf(newest > message.sentMillis(), Breach.OUT_OF_ORDER, delivery);
+      orderlyDeliveries.add(entry);
     }
   }
 
@@ -216,18 +202,23 @@ final class Truth {
 
   /** Looks for the messages of a queue that a group has not finished after a long, idle wait. */
   void checkDelivered(List<Message> queue) {
+    List<Integer> offsets =
+        orderlyDeliveries.stream()
+            .filter(one -> queue.contains(one.message()))
+            .map(LogEntry::offset)
+            .toList();
+    breachIf(!offsets.equals(offsets.stream().sorted().toList()), Breach.OUT_OF_ORDER, offsets);
     for (Subscription group : groups) {
       boolean passed = false;
       for (Message message : queue.reversed()) {
         Delivery delivery = new Delivery(group.group(), message);
         boolean delivered = wasDelivered(group, message);
-        Breach unfinished =
-            openAtLoss.contains(delivery) ? Breach.RETRY_GONE_NEAR_LOSS : Breach.NEVER_DELIVERED;
+        Breach undelivered = passed ? Breach.SKIPPED : Breach.NEVER_DELIVERED;
         breachIf(
             group.covers(message.queue())
                 && !finished.contains(delivery)
                 && !permittedSkips.contains(delivery),
-            passed && !delivered ? Breach.SKIPPED : unfinished,
+            delivered ? Breach.NEVER_RETRIED : undelivered,
             delivery);
         passed |= delivered && group.kind() != ConsumerKind.POP;
       }
