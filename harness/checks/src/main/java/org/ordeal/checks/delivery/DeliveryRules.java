@@ -76,7 +76,8 @@ final class DeliveryRules {
   /** The end of the obligation of the message that is being checked. */
   private ObligationStatus status = ObligationStatus.SATISFIED;
 
-  private long undecided;
+  /** Why some deliveries could not be judged. */
+  private @Nullable String undecided;
 
   DeliveryRules(GroupModel model, Group group, AnomalyCollector anomalies) {
     this.model = model;
@@ -146,12 +147,13 @@ final class DeliveryRules {
 
   /**
    * A send without an answer may be stored at any time, so it counts only if the load saw it, or
-   * the group has pulled a message behind it.
+   * the group got it or has pulled a message behind it.
    */
   private boolean isConsumable(QueuedMessage message) {
     return message.offered
         && wants(message)
         && (message.acknowledgement != null
+            || group.deliveries.containsKey(message)
             || message.visibleNanos < model.lastSendNanos
             || (isOvertaken(message) && !subscription.kind().pops()));
   }
@@ -217,13 +219,9 @@ final class DeliveryRules {
       return "Messages became dead letters of %s without a delivery, and nothing shows that its pops were lost."
           .formatted(name);
     }
-    if (!model.settled) {
-      return "The consumers did not come to the end of the queues: the rest may come yet.";
-    }
-    return undecided == 0
-        ? null
-        : "%d messages never came again, and a clock was wrong while they were held back."
-            .formatted(undecided);
+    return model.settled
+        ? undecided
+        : "The consumers did not come to the end of the queues: the rest may come yet.";
   }
 
   private void check(QueuedMessage message, DeliveryHistory history) {
@@ -297,7 +295,7 @@ final class DeliveryRules {
       ignoredReset(message, delivery).ifPresent(reset -> reportIgnored(message, reset));
     } else if (clockSkew.overlaps(
         model.now - subscription.retryMillis() * 1_000_000, Long.MAX_VALUE)) {
-      undecided++;
+      undecided = "Messages never came again, and a clock was wrong while they were held back.";
     } else {
       ConsumerStep last = delivery.last();
       var details = group.details(message).stage(DeliveryStage.RETRY);
@@ -354,12 +352,8 @@ final class DeliveryRules {
   private void reportIgnored(QueuedMessage message, ResetOp reset) {
     long shown = Math.min(model.now, queue(message).movedOn(reset.endNanos()));
     AnomalyDetails details = group.details(message).stage(DeliveryStage.REPLAY).until(shown);
-    report(
-        AnomalyKind.NEVER_DELIVERED,
-        message,
-        details,
-        "did not come again after the offsets of %s were reset",
-        reset.completion());
+    String what = "did not come again after the offsets of %s were reset";
+    report(AnomalyKind.NEVER_DELIVERED, message, details, what, reset.completion());
   }
 
   /** A message goes to the dead-letter queue when its last retry has failed, not before. */
@@ -408,9 +402,16 @@ final class DeliveryRules {
     ConsumerStep first = delivery.steps.get(0);
     Stream.of(wanted(message, one -> one.before), wanted(message, one -> one.previous))
         .flatMap(Optional::stream)
-        .filter(before -> before.former == null && isOwed(before) && !isFinished(before, first))
+        .filter(before -> isDueBefore(before, message) && !isFinished(before, first))
         .findFirst()
         .ifPresent(before -> reportOrder(message, before, first));
+  }
+
+  /** A message that a loss took later, or whose offset was reused, counts if the group got it. */
+  private boolean isDueBefore(QueuedMessage before, QueuedMessage message) {
+    return group.deliveries.containsKey(before)
+        ? before.offered || (!message.offered && message.former == null)
+        : before.former == null && isOwed(before);
   }
 
   /** Follows links to the nearest message that an orderly group has subscribed to. */
@@ -426,6 +427,10 @@ final class DeliveryRules {
   private void reportOrder(QueuedMessage message, QueuedMessage before, ConsumerStep first) {
     AnomalyDetails details = group.details(message).with("before", before.value);
     boolean delivered = steps(before).stream().anyMatch(one -> one.invokedAt() < first.invokedAt());
+    if (!delivered && before.former != null) {
+      undecided = "Messages came out of order at reused offsets, which the group may have passed.";
+      return;
+    }
     status = status.or(ObligationStatus.violated(AnomalyKind.ORDER_VIOLATION));
     anomalies.add(
         AnomalyKind.ORDER_VIOLATION,

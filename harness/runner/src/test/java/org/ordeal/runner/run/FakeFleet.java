@@ -62,9 +62,13 @@ final class FakeFleet implements Fleet {
 
   @Override
   public void setUp(String workload, Layout layout, Duration timeout) throws IOException {
+    // A restart can bring back only what a log has.
+    boolean hides = world.flaw == FakeWorld.Flaw.SHOWS_MESSAGES_AFTER_A_RESTART;
+    String hidden = hides ? "ordeal:7:%s:".formatted(crc("7")) : "";
     for (ClusterNode node : cluster.nodes()) {
       if (world.flaw != FakeWorld.Flaw.A_LOG_IS_NOT_ON_ITS_DISK || !node.name().equals("n1")) {
-        Files.writeString(node.store().resolve("log"), "ordeal:probe:%s:".formatted(crc("probe")));
+        Files.writeString(
+            node.store().resolve("log"), hidden + "ordeal:probe:%s:".formatted(crc("probe")));
       }
     }
   }

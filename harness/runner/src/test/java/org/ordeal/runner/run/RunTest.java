@@ -229,6 +229,18 @@ class RunTest {
     assertThat(outcome.exitCode().number()).isEqualTo(1);
   }
 
+  @ParameterizedTest
+  @CsvSource({"LOSES_MESSAGES, 1", "SHOWS_MESSAGES_AFTER_A_RESTART, 2"})
+  void shouldEndWithTheClosingRestartThoughMessagesAreMissing(Flaw flaw, int restarts)
+      throws Exception {
+    RunOutcome outcome =
+        run(new FakeWorld(flaw), Conduct.TAKES, KILL, Requirement.DOCUMENTED, Flush.SYNC);
+
+    String[] parts = Files.readString(outcome.directory().history()).split("restart-brokers", -1);
+    assertThat(parts).hasSize(2 * restarts + 1);
+    assertThat(parts[2 * restarts]).contains("review-end");
+  }
+
   @Test
   void shouldLookASecondTimeBeforeItCallsAMessageLost() throws Exception {
     RunOutcome outcome =

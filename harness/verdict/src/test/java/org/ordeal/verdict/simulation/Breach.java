@@ -9,7 +9,7 @@ import org.ordeal.verdict.simulation.Scenario.Machine;
 enum Breach {
   LOST("lost", "unreadable", "consumed-then-lost", "gone-after-restart"),
   NOT_DURABLE("not-durable"),
-  UNREADABLE("unreadable"),
+  UNREADABLE("unreadable", "offset-gap"),
   /** A message is altered or invented, or its send was refused. */
   NOT_SENT("unexpected", "aborted-read"),
   STORED_TWICE("duplicate"),
@@ -46,12 +46,14 @@ enum Breach {
 
   /**
    * Returns whether {@code unknown} is right too. A starved process may only have been late, and no
-   * client sees whether a permitted loss took a retry. A pass is never right.
+   * client sees whether a permitted loss took a retry or moved a group past a reused offset. A pass
+   * is never right.
    */
   boolean mayBeUnknownIn(Scenario scenario) {
     Machine machine = scenario.machine();
     return switch (this) {
       case NO_FAIL_OVER -> true;
+      case OUT_OF_ORDER -> scenario.mayLose();
       case NEVER_RETRIED -> machine.isSlow() || scenario.mayLose();
       case NEVER_RELEASED, NEVER_DELIVERED, UNRECOVERED -> machine.isSlow();
       case REPLICA_BEHIND, PROGRESS_LOST -> machine == Machine.SLOW_BROKERS;

@@ -254,7 +254,9 @@ final class Cluster {
           !broker.up ? BrokerRole.DOWN : leads ? BrokerRole.LEADER : BrokerRole.FOLLOWER;
       if (watched && roles.put(broker, role) != role) {
         OptionalLong told =
-            broker.up && !setup.apache() ? OptionalLong.of(term) : OptionalLong.empty();
+            broker.up && !setup.apache() && setup.topology().elects()
+                ? OptionalLong.of(term)
+                : OptionalLong.empty();
         world.write(new ClusterEvent.RoleChanged(broker.name, Queues.BROKER_GROUP, role, told));
         if (role == BrokerRole.LEADER && term > 1) {
           reportLogs();

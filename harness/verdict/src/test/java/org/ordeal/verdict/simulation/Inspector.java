@@ -71,6 +71,7 @@ final class Inspector {
           .invoke(process, f, queue, broker.name, from)
           .ok(entries.stream().map(LogEntry::pair).toList());
       entries.forEach(truth::seen);
+      truth.breachIf(from + entries.size() <= entries.getLast().offset(), Breach.UNREADABLE, queue);
       marks.put(queue, entries.getLast());
     }
     World.Call end =

@@ -72,6 +72,9 @@ class SimulationTest {
     List<Outcome> all = new ArrayList<>();
     for (long seed = FIRST_SEED; seed < FIRST_SEED + HISTORIES; seed++) {
       all.add(judge(Scenario.of(seed, bugOf(seed))));
+      if (!all.getLast().isRight()) {
+        System.out.println("Wrong: " + all.getLast());
+      }
     }
     List<Outcome> sound = all.stream().filter(Outcome::isSound).toList();
     List<Outcome> broken = all.stream().filter(one -> !one.isSound()).toList();

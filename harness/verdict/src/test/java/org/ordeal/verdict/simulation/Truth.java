@@ -82,8 +82,9 @@ final class Truth {
       } else if (List.of(Queues.SENT_BACK, Queues.DEAD_LETTERS).contains(entry.queue())) {
         permittedSkips.add(new Delivery(PUSH.group(), entry.message()));
       }
-      readEnds.clear();
-      owedEnds.clear();
+      readEnds.computeIfPresent(entry.queue(), (_, end) -> Math.min(end, entry.offset()));
+      owedEnds.replaceAll(
+          (at, end) -> at.queue.equals(entry.queue()) ? Math.min(end, entry.offset()) : end);
     }
   }
 
