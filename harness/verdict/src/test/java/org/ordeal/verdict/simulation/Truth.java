@@ -221,6 +221,8 @@ final class Truth {
                 && !permittedSkips.contains(delivery),
             delivered ? Breach.NEVER_RETRIED : undelivered,
             delivery);
+        boolean leftBehind = passed && delivered && !finished.contains(delivery);
+        breachIf(leftBehind && group.kind().isOrderly(), Breach.OUT_OF_ORDER, delivery);
         passed |= delivered && group.kind() != ConsumerKind.POP;
       }
     }
