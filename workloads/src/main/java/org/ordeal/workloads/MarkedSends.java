@@ -46,16 +46,12 @@ public final class MarkedSends extends QueueTraffic {
 
   /** The way of a message to the cluster. Called by many threads at once. */
   public interface SendPath {
-    /**
-     * Sends a message once, and waits for the answer.
-     *
-     * @param dueNanos when the send was due, on the clock of the operation log
-     */
-    Sent send(Layout.Queue queue, WholeMessage message, long dueNanos);
+    /** Sends a message once, and waits for the answer. */
+    Sent send(Layout.Queue queue, WholeMessage message);
 
     /** Returns the path through Apache's classic client. */
     static SendPath of(Sender sender) {
-      return (queue, message, _) ->
+      return (queue, message) ->
           sender.send(queue, message.to(queue.topic()), SEND_TIMEOUT.toMillis());
     }
   }
@@ -120,8 +116,7 @@ public final class MarkedSends extends QueueTraffic {
 
   private void send(RecordedProcess process, Layout.Queue queue) {
     String value = load.options().get(MARK) + process.uniqueValue();
-    long dueNanos = process.dueNanos();
     process.invoke(LogOperations.SEND, queue.key(), null, value);
-    Operations.complete(process, value, path.send(queue, sizes().message(value), dueNanos));
+    Operations.complete(process, value, path.send(queue, sizes().message(value)));
   }
 }

@@ -72,16 +72,12 @@
     return item;
   }
   function tiles() {
-    const recent = state.samples.slice(-4);
-    const mean = name => recent.length === 0 ? 0 : recent.reduce((sum, s) => sum + s[name], 0) / recent.length;
-    const shown = [["Messages/s", count.format(mean("stored")), "stored, of all clients", ""]];
+    const shown = [];
     const messages = state.messages;
     if (messages) {
-      const timed = recent.filter(s => s.median !== null).pop();
       const outage = messages.outages.at(-1);
       const read = messages.lastRead;
       const open = messages.refused + messages.unknown;
-      shown.push(["Latency", timed ? timed.median.toFixed(timed.median < 10 ? 1 : 0) + " ms" : "\u2013", "median of a send", ""]);
       shown.push(["Last outage", outage ? span((outage.to ?? state.now) - outage.from) : "none",
         outage ? "without an acknowledgement, from " + clock(outage.from) : "every send was answered",
         outage && outage.to === null ? "alarm" : ""]);
@@ -101,8 +97,6 @@
         shown.push([flow.title, count.format(missing) + " missing", flow.lines.join("; "), missing > 0 ? "alarm" : ""]);
       }
     }
-    const lag = state.consumers.reduce((sum, c) => sum + c.lag, 0);
-    shown.push(["Consumer lag", count.format(lag), state.consumers.length === 0 ? "nobody has consumed yet" : "messages to be consumed", ""]);
     fill("tiles", shown, () => shown.map(t => tile(...t)));
   }
 
@@ -201,25 +195,6 @@
       item.append(make("time", "", clock(time)), make("span", tone, text));
       return item;
     }));
-  }
-  function cells(...texts) {
-    const line = make("tr");
-    line.append(...texts.map(([tag, tone, text]) => text instanceof Node ? (() => { const cell = make(tag, tone); cell.append(text); return cell; })() : make(tag, tone, text)));
-    return line;
-  }
-  function tables() {
-    fill("topics", state.topics, () => state.topics.map(topic => {
-      const ends = make("div", "ends");
-      ends.append(...topic.queues.map(q => {
-        const end = make("span", "", count.format(q.end));
-        end.title = "queue " + q.id + " of " + q.group + ": offsets " + q.begin + " to " + q.end;
-        return end;
-      }));
-      return cells(["th", "", topic.name], ["td", "number", count.format(topic.queues.reduce((sum, q) => sum + q.end - q.begin, 0))], ["td", "", ends]);
-    }));
-    at("consumer-panel").hidden = state.consumers.length === 0;
-    fill("consumers", state.consumers, () => state.consumers.map(c => cells(
-      ["th", "", c.name], ["td", "", c.topic], ["td", "number", count.format(c.consumed)], ["td", "number", count.format(c.lag)])));
   }
 
   // ---- commands ---------------------------------------------------------------------------------
@@ -325,7 +300,6 @@
     map();
     at("timeline").replaceChildren(...timeline(state));
     events();
-    tables();
     harms();
     at("clients").hidden = state.nameServer === "";
     set(at("address"), "NAMESRV_ADDR=" + state.nameServer);

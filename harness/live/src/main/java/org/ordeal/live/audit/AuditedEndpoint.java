@@ -118,8 +118,7 @@ final class AuditedEndpoint implements AuditSubject {
     reader = new EndpointReader(endpoint, library, recorder, topic, group, clock, sources);
     reader.join();
     Request.Load load = audit.request().load().sends(layout, clock.startMillis());
-    SendPath counting =
-        (queue, message, _) -> count(message, library.send(queue, List.of(message)));
+    SendPath counting = (queue, message) -> count(message, library.send(queue, List.of(message)));
     sends = client.start(recorder, load, new MarkedSends(load, counting));
     return sends;
   }

@@ -19,9 +19,6 @@ import org.ordeal.verdict.program.ProgramResult;
  * @param links pairs of nodes of which at least one dials the other
  * @param leaders who led which group when, oldest first
  * @param faults every fault so far that is remembered, oldest first
- * @param samples what clients got over time, oldest first
- * @param topics topics that are not the system's own
- * @param consumers consumer groups that have consumed something
  * @param messages what became of the messages of this page; null where it sends none
  */
 public record ClusterState(
@@ -33,9 +30,6 @@ public record ClusterState(
     List<NodeLink> links,
     List<LeaderPeriod> leaders,
     List<FaultStatus> faults,
-    List<Sample> samples,
-    List<TopicView> topics,
-    List<Consumer> consumers,
     @Nullable Messages messages) {
 
   public ClusterState {
@@ -43,9 +37,6 @@ public record ClusterState(
     links = List.copyOf(links);
     leaders = List.copyOf(leaders);
     faults = List.copyOf(faults);
-    samples = List.copyOf(samples);
-    topics = List.copyOf(topics);
-    consumers = List.copyOf(consumers);
   }
 
   /**
@@ -81,35 +72,6 @@ public record ClusterState(
    */
   public record LeaderPeriod(
       String group, String node, @Nullable Long term, long from, @Nullable Long to) {}
-
-  /**
-   * Statistics of half a second, as clients saw it.
-   *
-   * @param at its end
-   * @param stored messages a second that the brokers stored, of all clients
-   * @param refused sends a second of the page's own that were not acknowledged
-   * @param median latency of its acknowledged sends in milliseconds; null where there were none
-   * @param worst their highest latency; null where there were none
-   */
-  public record Sample(
-      long at, double stored, double refused, @Nullable Double median, @Nullable Double worst) {}
-
-  public record TopicView(String name, List<QueueView> queues) {}
-
-  /**
-   * A queue.
-   *
-   * @param begin its first offset
-   * @param end one past its last offset
-   */
-  public record QueueView(String group, int id, long begin, long end) {}
-
-  /**
-   * A consumer group on a topic.
-   *
-   * @param lag messages that it has not consumed yet
-   */
-  public record Consumer(String name, String topic, long consumed, long lag) {}
 
   /**
    * Outcomes of the messages that the page sent.

@@ -117,9 +117,9 @@ final class PageClient implements Closeable {
     statistics.steady(false, recorder.now());
   }
 
-  private Sent sendOne(Layout.Queue queue, WholeMessage message, long dueNanos) {
-    Sent sent = SendPath.of(node.environment().sender()).send(queue, message, dueNanos);
-    statistics.add(sent.outcome(), dueNanos, recorder.now());
+  private Sent sendOne(Layout.Queue queue, WholeMessage message) {
+    Sent sent = SendPath.of(node.environment().sender()).send(queue, message);
+    statistics.add(sent.outcome(), recorder.now());
     return sent;
   }
 

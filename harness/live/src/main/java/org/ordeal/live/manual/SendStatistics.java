@@ -11,8 +11,8 @@ import org.ordeal.workloads.client.SendOutcome;
 import org.ordeal.workloads.client.SendOutcome.Certainty;
 
 /**
- * Counts, latencies and outages of the live page's own sends. Times are in nanoseconds since the
- * cluster was launched. Thread-safe.
+ * Counts and outages of the live page's own sends. Times are in nanoseconds since the cluster was
+ * launched. Thread-safe.
  */
 final class SendStatistics {
   /** Shortest outage: shorter gaps also occur on a busy machine. */
@@ -33,26 +33,22 @@ final class SendStatistics {
   volatile String lastFailure = "none";
 
   private final Deque<Outage> outages = new ArrayDeque<>();
-  private final List<Double> sampleMillis = new ArrayList<>();
-  private long sampleFailures;
   private long acknowledged;
   private long refused;
   private long unknown;
   private boolean steady;
   private long acknowledgedMillis = NEVER;
 
-  synchronized void add(SendOutcome outcome, long dueNanos, long nanos) {
+  synchronized void add(SendOutcome outcome, long nanos) {
     switch (outcome.kind()) {
       case ACKNOWLEDGED -> acknowledged++;
       case FAILED -> refused++;
       case WEAKER, INDETERMINATE -> unknown++;
     }
     if (outcome.kind() != Certainty.ACKNOWLEDGED) {
-      sampleFailures++;
       lastFailure = outcome.reason();
       return;
     }
-    sampleMillis.add((nanos - dueNanos) / 1e6);
     if (isOutage(nanos)) {
       outages.add(new Outage(acknowledgedMillis, nanos / 1_000_000));
       if (outages.size() > MAX_OUTAGES) {
@@ -77,17 +73,6 @@ final class SendStatistics {
     if (perSecond == 0 || !isOutage(nanos)) {
       acknowledgedMillis = NEVER;
     }
-  }
-
-  /** Completes a sample with the sends since the last one, which was so many seconds ago. */
-  synchronized ClusterState.Sample sample(long atMillis, long stored, double seconds) {
-    List<Double> sorted = sampleMillis.stream().sorted().toList();
-    Double median = sorted.isEmpty() ? null : sorted.get(sorted.size() / 2);
-    Double worst = sorted.isEmpty() ? null : sorted.getLast();
-    double failures = sampleFailures / seconds;
-    sampleMillis.clear();
-    sampleFailures = 0;
-    return new ClusterState.Sample(atMillis, stored / seconds, failures, median, worst);
   }
 
   synchronized ClusterState.Messages messages(long nanos) {

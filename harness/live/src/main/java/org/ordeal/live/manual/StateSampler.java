@@ -3,9 +3,7 @@ package org.ordeal.live.manual;
 import eu.rekawek.toxiproxy.model.toxic.SlowClose;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -15,7 +13,6 @@ import java.util.stream.Stream;
 import org.ordeal.cluster.ClusterNode;
 import org.ordeal.cluster.RoleReport;
 import org.ordeal.cluster.RunningCluster;
-import org.ordeal.cluster.runtime.ClusterSecurity;
 import org.ordeal.faults.NetworkLink;
 import org.ordeal.faults.NodeState;
 import org.ordeal.live.manual.ClusterState.NodeLink;
@@ -23,8 +20,6 @@ import org.ordeal.live.manual.ClusterState.NodeView;
 import org.ordeal.runner.clock.RunClock;
 import org.ordeal.runner.nemesis.FaultStatus;
 import org.ordeal.runner.nemesis.RoleWatch;
-import org.ordeal.workloads.client.BrokerWire;
-import org.ordeal.workloads.client.ClusterAccess;
 import org.ordeal.workloads.control.HostPort;
 
 /**
@@ -36,19 +31,12 @@ final class StateSampler implements AutoCloseable {
   private static final Duration ROLES_INTERVAL = Duration.ofMillis(200);
   private static final Duration SAMPLE_INTERVAL = Duration.ofMillis(500);
 
-  /** Samples that are kept: two minutes. */
-  private static final int MAX_SAMPLES = 240;
-
   private final RunningCluster cluster;
   private final Supplier<List<FaultStatus>> faults;
-  private final BrokerWire wire;
   private final RoleHistory history;
   private final RoleWatch roles;
-  private final StoredQueues queues;
-  private final Deque<ClusterState.Sample> samples = new ArrayDeque<>();
   private final RunClock clock = RunClock.startingNow();
   private volatile boolean closed;
-  private long sampledMillis;
   private volatile List<NodeLink> connections;
   private final SendStatistics sent;
 
@@ -59,14 +47,10 @@ final class StateSampler implements AutoCloseable {
    * @param sent the page's own sends
    */
   StateSampler(RunningCluster cluster, Supplier<List<FaultStatus>> faults, SendStatistics sent) {
-    this.wire =
-        new BrokerWire(ClusterAccess.own(false, new ClusterSecurity(cluster.spec()).account()));
-    this.queues = new StoredQueues(wire);
     this.sent = sent;
     this.cluster = cluster;
     this.faults = faults;
     this.connections = connections();
-    this.sampledMillis = now();
     this.history = new RoleHistory(node -> cluster.node(node).state() == NodeState.RUNNING);
     this.roles =
         new RoleWatch(
@@ -74,8 +58,17 @@ final class StateSampler implements AutoCloseable {
             clock,
             () -> ROLES_INTERVAL,
             (_, known) -> cluster.groups().forEach(group -> history.note(known, group, now())));
-    repeat("sample-queues", this::sample);
-    repeat("sample-links", this::sampleLinks);
+    clock.start(
+        "sample-links",
+        () -> {
+          do {
+            try {
+              sampleLinks();
+            } catch (RuntimeException unanswered) {
+              // Probably because of a fault: the next attempt may succeed.
+            }
+          } while (!clock.await(() -> closed, clock.nanos() + SAMPLE_INTERVAL.toNanos()));
+        });
   }
 
   /** Returns each pair of nodes that has links. */
@@ -94,20 +87,6 @@ final class StateSampler implements AutoCloseable {
     List<NetworkLink> both = new ArrayList<>(cluster.links(pair.from(), pair.to()));
     both.addAll(cluster.links(pair.to(), pair.from()));
     return both;
-  }
-
-  private void repeat(String name, RunClock.Task task) {
-    clock.start(
-        name,
-        () -> {
-          do {
-            try {
-              task.run();
-            } catch (RuntimeException unanswered) {
-              // Probably because of a fault: the next attempt may succeed.
-            }
-          } while (!clock.await(() -> closed, clock.nanos() + SAMPLE_INTERVAL.toNanos()));
-        });
   }
 
   /** Returns the direct address of the leader of each group that has one. */
@@ -150,30 +129,12 @@ final class StateSampler implements AutoCloseable {
     }
   }
 
-  private void sample() throws InterruptedException {
-    long stored = queues.sample(leaders(), now());
-    long now = now();
-    double seconds = Math.max(1, now - sampledMillis) / 1e3;
-    sampledMillis = now;
-    synchronized (samples) {
-      samples.add(sent.sample(now, stored, seconds));
-      if (samples.size() > MAX_SAMPLES) {
-        samples.removeFirst();
-      }
-    }
-  }
-
   /**
    * Returns the state of this moment.
    *
    * @param nameServer where clients outside find the cluster; empty where none can
    */
   ClusterState state(String nameServer) {
-    List<ClusterState.Sample> taken;
-    synchronized (samples) {
-      taken = List.copyOf(samples);
-    }
-
     return new ClusterState(
         cluster.system().name(),
         "%s, %s".formatted(cluster.spec().topology().label(), cluster.spec().flush().property()),
@@ -183,9 +144,6 @@ final class StateSampler implements AutoCloseable {
         connections,
         history.periods(),
         faults.get(),
-        taken,
-        queues.topics(),
-        queues.consumers(),
         sent.messages(cluster.nanos()));
   }
 
@@ -207,6 +165,5 @@ final class StateSampler implements AutoCloseable {
     closed = true;
     clock.signal();
     roles.close();
-    wire.close();
   }
 }

@@ -26,9 +26,6 @@ final class FakeView implements LiveView {
         List.of(),
         List.of(new LeaderPeriod("g0", "n0", 3L, 10, null)),
         List.of(),
-        List.of(),
-        List.of(),
-        List.of(),
         null);
   }
 

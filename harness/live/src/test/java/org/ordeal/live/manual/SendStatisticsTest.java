@@ -16,7 +16,7 @@ class SendStatisticsTest {
     sent.perSecond = perSecond;
     sent.steady(perSecond > 0, millis[0] * MILLI);
     for (long at : millis) {
-      sent.add(new SendOutcome(Certainty.ACKNOWLEDGED, "OK"), (at - 2) * MILLI, at * MILLI);
+      sent.add(new SendOutcome(Certainty.ACKNOWLEDGED, "OK"), at * MILLI);
     }
   }
 
@@ -46,13 +46,5 @@ class SendStatisticsTest {
     sent.steady(false, 4_000 * MILLI);
     acknowledge(20, 9_000);
     assertThat(outagesAt(9_000)).containsExactly(new Outage(100, 9_000L));
-  }
-
-  @Test
-  void shouldSampleEachSendOnce() {
-    acknowledge(20, 100);
-    sent.add(new SendOutcome(Certainty.FAILED, "busy"), 0, 0);
-    assertThat(sent.sample(500, 1, 0.5)).isEqualTo(new ClusterState.Sample(500, 2, 2, 2.0, 2.0));
-    assertThat(sent.sample(999, 0, 0.5)).isEqualTo(new ClusterState.Sample(999, 0, 0, null, null));
   }
 }
