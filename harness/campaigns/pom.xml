@@ -12,7 +12,7 @@
 
   <artifactId>ordeal-campaigns</artifactId>
   <name>Ordeal: campaigns</name>
-  <description>Series of runs: matrix, reproduce, and the gate.</description>
+  <description>Series of runs: test, matrix, and the gate.</description>
 
   <dependencies>
     <dependency>

@@ -26,7 +26,6 @@ import org.ordeal.cli.options.Durations;
 import org.ordeal.cli.run.ConformanceCommand;
 import org.ordeal.cli.run.ExploreCommand;
 import org.ordeal.cli.run.MatrixCommand;
-import org.ordeal.cli.run.ReproduceCommand;
 import org.ordeal.cli.run.RunCommand;
 import org.ordeal.cli.run.TestCommand;
 import org.ordeal.faults.disk.MetadataMode;
@@ -78,7 +77,6 @@ public final class Main implements Callable<Integer> {
           GateCommand.class,
           ShowCommand.class,
           CheckCommand.class,
-          ReproduceCommand.class,
           ClusterCommand.class,
           DoctorCommand.class,
           HelpCommand.class,

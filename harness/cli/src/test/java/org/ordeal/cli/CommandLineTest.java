@@ -33,7 +33,6 @@ class CommandLineTest {
         "matrix",
         "check",
         "gate",
-        "reproduce",
         "test",
         "show",
         "cluster",
@@ -127,7 +126,6 @@ class CommandLineTest {
     assertThat(ordeal("run", "durability", "--system", "kafka", "--store", "unused")).isEqualTo(64);
     assertThat(err.toString()).contains("There is no system called 'kafka'.");
     assertThat(ordeal("run", "durability", "--spec", "none.json")).isEqualTo(64);
-    assertThat(ordeal("reproduce", "no/such/run")).isEqualTo(64);
   }
 
   @Test

@@ -24,8 +24,8 @@ public @interface Faults {
   String schedule() default "";
 
   /**
-   * File with the whole run, such as the {@code repro.json} of {@code ordeal reproduce}, in place
-   * of {@link Cluster} and all other attributes; relative like {@link #schedule}. Empty for none.
+   * File with the whole run, such as the {@code spec.json} of a stored run, in place of {@link
+   * Cluster} and all other attributes; relative like {@link #schedule}. Empty for none.
    */
   String spec() default "";
 

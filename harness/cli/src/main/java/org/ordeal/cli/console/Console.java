@@ -162,8 +162,8 @@ public final class Console implements Output {
     lines.println();
     answer(results);
     if (progress.brief && results.failures().stream().anyMatch(Results.Failure::isNew)) {
-      lines.println("What to do: find the cause in the report. This command shrinks the failure:");
-      lines.println("  ordeal reproduce " + shown(run.path()));
+      lines.println("What to do: find the cause in the report. This command repeats the run:");
+      lines.println("  ordeal run --spec " + shown(run.path()));
     }
     lines.println(
         Files.exists(run.report())

@@ -116,7 +116,7 @@ final class ConsoleTest {
     RunDirectory run = new RunDirectory(Path.of("../verdict/src/test/findings/failed-sync"));
     Results known = run.readResults();
     Results fresh = known.withFailures(known.failures().stream().map(one -> one.as(null)).toList());
-    assertThat(outcome(run, fresh, false)).contains("New: ", "ordeal reproduce " + run.path());
+    assertThat(outcome(run, fresh, false)).contains("New: ", "ordeal run --spec " + run.path());
   }
 
   private static String outcome(String recorded) {

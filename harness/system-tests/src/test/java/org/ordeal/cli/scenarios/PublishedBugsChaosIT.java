@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.ordeal.campaigns.reproduce.Signature;
 import org.ordeal.cli.CommandRun;
+import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.verdict.findings.KnownBug;
@@ -62,11 +62,11 @@ class PublishedBugsChaosIT {
     if (bug.answer() != null) {
       return run.output().contains("Like 5.5.0 in 1.") ? Verdict.PASS : Verdict.FAIL;
     }
-    return switch (new Signature(bug.anomaly())
-        .in(RunDirectory.existing(store.resolve("latest")).readResults())) {
-      case FAILED -> Verdict.FAIL;
-      case HELD -> Verdict.PASS;
-      case INCONCLUSIVE -> Verdict.UNKNOWN;
-    };
+    Results results = RunDirectory.existing(store.resolve("latest")).readResults();
+    if (results.violations().contains(bug.anomaly())) {
+      return Verdict.FAIL;
+    }
+    // Another failure may have kept the checks from seeing this bug.
+    return results.inconclusive().isEmpty() ? Verdict.PASS : Verdict.UNKNOWN;
   }
 }

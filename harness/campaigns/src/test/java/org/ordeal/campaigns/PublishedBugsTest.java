@@ -1,4 +1,4 @@
-package org.ordeal.campaigns.reproduce;
+package org.ordeal.campaigns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,7 +7,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.ordeal.campaigns.Testbed;
 import org.ordeal.conformance.ConformanceSuite;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.verdict.findings.KnownBug;
