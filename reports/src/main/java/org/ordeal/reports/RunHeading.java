@@ -37,10 +37,6 @@ record RunHeading(
     machine = Map.copyOf(machine);
     names = names == null ? Map.of() : names;
     changes = changes == null ? List.of() : changes;
-    if (details.get("audit") instanceof Map<?, ?> audit && Map.of().equals(audit.get("groups"))) {
-      topology = "unknown topology"; // an endpoint shows no broker
-      flush = "unknown";
-    }
   }
 
   /** Returns a sentence with the user's names of brokers. */

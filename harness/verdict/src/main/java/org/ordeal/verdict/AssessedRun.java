@@ -223,10 +223,9 @@ final class AssessedRun {
     if (part.verdict() == Verdict.PASS) {
       sentences.add(whole ? waived() : "");
       // A waived loss is the news.
-      boolean unseen = info.audit() != null && info.audit().throughEndpoint();
       sentences.add(
           obligations.count(ObligationState.WAIVED) > 0 ? 2 : 0,
-          seen.proofs.summary(proofs, obligations, unseen));
+          seen.proofs.summary(proofs, obligations));
     } else if (part.verdict() == Verdict.FAIL) {
       sentences.add(facts(VIOLATED));
       sentences.addAll(seen.unrouted.values());

@@ -254,8 +254,7 @@ final class RunRulings {
   /** Adds what the load has not tested. Each gap would cause the later ones too. */
   private void addGapsOfLoad() {
     long minSamples = info.criteria().minSamples();
-    // Behind an endpoint, nobody knows when no fault was active; that audit has its own minimum.
-    if (ofHarness.isEmpty() && (info.audit() == null || !info.audit().throughEndpoint())) {
+    if (ofHarness.isEmpty()) {
       gaps.addAll(
           liveness.inconclusiveReasons(
               minSamples, info.criteria().checks().contains(Feature.OFFSETS.check())));

@@ -94,11 +94,6 @@ public interface ClientLibrary extends AutoCloseable {
     /** Returns the node that served it, if that is known. */
     @Nullable String node();
 
-    /** Returns the broker group that holds the message; empty if the client does not tell. */
-    default String brokers() {
-      return "";
-    }
-
     void acknowledge() throws Exception;
 
     /** Changes the invisible time, counted from now, and keeps the new receipt. */

@@ -7,7 +7,6 @@ import static org.apache.rocketmq.remoting.protocol.RequestCode.GET_ALL_TOPIC_CO
 import static org.apache.rocketmq.remoting.protocol.RequestCode.GET_BROKER_CLUSTER_INFO;
 import static org.apache.rocketmq.remoting.protocol.RequestCode.GET_BROKER_CONFIG;
 import static org.apache.rocketmq.remoting.protocol.RequestCode.GET_BROKER_RUNTIME_INFO;
-import static org.apache.rocketmq.remoting.protocol.RequestCode.GET_CONSUME_STATS;
 import static org.apache.rocketmq.remoting.protocol.RequestCode.GET_CONTROLLER_CONFIG;
 import static org.apache.rocketmq.remoting.protocol.RequestCode.GET_MAX_OFFSET;
 import static org.apache.rocketmq.remoting.protocol.RequestCode.GET_MIN_OFFSET;
@@ -42,8 +41,6 @@ import org.apache.rocketmq.remoting.netty.NettyRemotingClient;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RemotingSerializable;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
-import org.apache.rocketmq.remoting.protocol.admin.ConsumeStats;
-import org.apache.rocketmq.remoting.protocol.admin.OffsetWrapper;
 import org.apache.rocketmq.remoting.protocol.admin.TopicOffset;
 import org.apache.rocketmq.remoting.protocol.admin.TopicStatsTable;
 import org.apache.rocketmq.remoting.protocol.body.ClusterInfo;
@@ -53,7 +50,6 @@ import org.apache.rocketmq.remoting.protocol.body.TopicConfigSerializeWrapper;
 import org.apache.rocketmq.remoting.protocol.header.CreateTopicRequestHeader;
 import org.apache.rocketmq.remoting.protocol.header.DeleteSubscriptionGroupRequestHeader;
 import org.apache.rocketmq.remoting.protocol.header.DeleteTopicRequestHeader;
-import org.apache.rocketmq.remoting.protocol.header.GetConsumeStatsRequestHeader;
 import org.apache.rocketmq.remoting.protocol.header.GetMaxOffsetRequestHeader;
 import org.apache.rocketmq.remoting.protocol.header.GetMaxOffsetResponseHeader;
 import org.apache.rocketmq.remoting.protocol.header.GetMinOffsetRequestHeader;
@@ -277,15 +273,6 @@ public final class BrokerWire implements AutoCloseable {
     GetTopicStatsInfoRequestHeader header = new GetTopicStatsInfoRequestHeader();
     header.setTopic(topic);
     return query(address, GET_TOPIC_STATS_INFO, header, TopicStatsTable.class, timeoutMillis)
-        .getOffsetTable();
-  }
-
-  /** A consumer group's offset and the end of each queue that it has consumed on one node. */
-  public Map<MessageQueue, OffsetWrapper> consumed(String address, String group, long timeoutMillis)
-      throws RemotingException, MQBrokerException, InterruptedException {
-    GetConsumeStatsRequestHeader header = new GetConsumeStatsRequestHeader();
-    header.setConsumerGroup(group);
-    return query(address, GET_CONSUME_STATS, header, ConsumeStats.class, timeoutMillis)
         .getOffsetTable();
   }
 

@@ -15,7 +15,6 @@ import org.ordeal.workloads.client.ClientProgram.LoadStep;
 import org.ordeal.workloads.client.ClientProgram.Traffic;
 import org.ordeal.workloads.control.Reply.LoadProgress;
 import org.ordeal.workloads.control.Request;
-import org.ordeal.workloads.control.RunningLoad;
 import org.ordeal.workloads.recorder.RecordedProcess;
 import org.ordeal.workloads.recorder.Recorder;
 import org.ordeal.workloads.recorder.Tally;
@@ -35,7 +34,7 @@ import org.slf4j.LoggerFactory;
  * <p>A warm-up or a burst is a closed load instead: each process begins its next operation when its
  * last one has ended, so that what ends in a second is what the system carries.
  */
-public final class LoadGenerator implements RunningLoad {
+public final class LoadGenerator {
 
   /** Bound on the delay with which an operation may begin. */
   static final long OVERDUE_MILLIS = 10_000;
@@ -232,13 +231,17 @@ public final class LoadGenerator implements RunningLoad {
     traffic.sweep();
   }
 
-  @Override
+  /** Returns the counts of its operations so far. */
   public LoadProgress progress() {
     long waiting = lanes.stream().mapToLong(BlockingQueue::size).sum();
     return tally.progress(pacing, waiting, skipped.sum());
   }
 
-  @Override
+  /**
+   * Begins no more operations, waits for those under way, and returns the final counts.
+   *
+   * @param graceMillis how long to wait; what has not ended then stays open
+   */
   public LoadProgress stop(long graceMillis) throws InterruptedException {
     stopped = true;
     LockSupport.unpark(pacer);

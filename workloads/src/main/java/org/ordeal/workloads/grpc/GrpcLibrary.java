@@ -277,11 +277,6 @@ public final class GrpcLibrary implements ClientLibrary {
     }
 
     @Override
-    public String brokers() {
-      return groupOf(view);
-    }
-
-    @Override
     public void acknowledge() throws ClientException {
       consumer.ack(view);
     }

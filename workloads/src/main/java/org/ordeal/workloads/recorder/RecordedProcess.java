@@ -47,11 +47,6 @@ public final class RecordedProcess {
     this.intended = intendedNanos;
   }
 
-  /** Returns the time that {@link #due} has set for the next operation; -1 if there is none. */
-  public long dueNanos() {
-    return intended;
-  }
-
   /**
    * Records an invocation. Must have returned before anything of it is sent.
    *

@@ -89,7 +89,7 @@ public final class AuditJobOptions extends JobOptions {
       Console console,
       AuditRequest request,
       Function<Injector, Integer> audit) {
-    refuse(command, "--during", "--fault-log", "--endpoint");
+    refuse(command, "--during", "--fault-log");
     PodTemplate template = template();
     FaultPlan plan =
         new FaultPlan(

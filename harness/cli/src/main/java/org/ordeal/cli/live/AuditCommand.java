@@ -29,7 +29,6 @@ import picocli.CommandLine.Option;
     footer = {
       "  ordeal audit --namesrv rocketmq-namesrv:9876 --time 30m",
       "  ordeal audit --kubernetes rocketmq --faults delete-pod,partition,rolling-restart --time 5m",
-      "  ordeal audit --endpoint rocketmq-proxy:8081 --topic audit --group audit --tls",
       "  ordeal audit resume store/latest"
     },
     subcommands = AuditResumeCommand.class)
@@ -54,13 +53,6 @@ public final class AuditCommand extends Subcommand {
           "Losses that are failures: documented (by the brokers' configuration), keeps (all) or none."
               + " Default: ${DEFAULT-VALUE}.")
   private Requirement require = Requirement.DOCUMENTED;
-
-  @Option(
-      names = "--endpoint",
-      paramLabel = "HOST:PORT",
-      description =
-          "A gRPC endpoint in place of --namesrv, as of a proxy or a cloud service. Needs --topic and --group, which must exist.")
-  private @Nullable String endpoint;
 
   @Option(
       names = "--time",
@@ -103,16 +95,9 @@ public final class AuditCommand extends Subcommand {
         where.request(commandLine(), time, rate, new Breaker(during, faultLog), require);
     ClusterAddress target = request.target();
     boolean asJob = kubernetes.asked(spec);
-    String door = endpoint;
-    if (door != null) {
-      AuditTarget.checkAddress("--endpoint", "rocketmq-proxy:8081", door);
-      if (!target.nameServers().isEmpty() || target.cluster() != null || faultLog != null) {
-        throw new UsageException(
-            "--endpoint shows no brokers, so it cannot be combined with --namesrv, --cluster or --fault-log.");
-      }
-    } else if (target.nameServers().isEmpty() && !asJob) {
+    if (target.nameServers().isEmpty() && !asJob) {
       throw new UsageException(
-          "--namesrv names the cluster to audit, such as --namesrv HOST:9876; or give --endpoint HOST:8081.");
+          "--namesrv names the cluster to audit, such as --namesrv HOST:9876.");
     }
     Path log = faultLog;
     if (log != null && !Files.isWritable(log.toAbsolutePath().getParent())) {
@@ -125,14 +110,8 @@ public final class AuditCommand extends Subcommand {
   }
 
   private int audit(AuditRequest request, Console console) {
-    String door = endpoint;
     return console.interruptible(
         "The audit was interrupted.",
-        () ->
-            console.outcome(
-                door == null
-                    ? Audits.audit(request, console.progress(), console.interruption())
-                    : Audits.throughEndpoint(
-                        door, request, console.progress(), console.interruption())));
+        () -> console.outcome(Audits.audit(request, console.progress(), console.interruption())));
   }
 }

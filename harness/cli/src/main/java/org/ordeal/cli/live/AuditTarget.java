@@ -70,16 +70,16 @@ final class AuditTarget {
    */
   AuditRequest request(
       List<String> command, Duration time, int rate, Breaker breaker, Requirement require) {
-    nameServers.forEach(address -> checkAddress("--namesrv", "rocketmq-namesrv:9876", address));
+    nameServers.forEach(AuditTarget::checkAddress);
     var target = new ClusterAddress(nameServers, cluster, tls, credentials(System.getenv()));
     var load = new AuditLoad(topic, group, time, rate, recovery);
     return new AuditRequest(command, target, load, breaker, require, store.path());
   }
 
-  static void checkAddress(String option, String example, String address) {
+  private static void checkAddress(String address) {
     if (!ADDRESS.matcher(address).matches()) {
       throw new UsageException(
-          "%s takes HOST:PORT, such as %s, not '%s'.".formatted(option, example, address));
+          "--namesrv takes HOST:PORT, such as rocketmq-namesrv:9876, not '%s'.".formatted(address));
     }
   }
 

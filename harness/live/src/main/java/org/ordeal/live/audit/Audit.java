@@ -3,9 +3,9 @@ package org.ordeal.live.audit;
 import java.io.IOException;
 import java.time.Duration;
 import org.ordeal.live.audit.AuditRequest.AuditLoad;
-import org.ordeal.live.audit.AuditSubject.AuditRecord;
-import org.ordeal.live.audit.AuditSubject.AuditedState;
-import org.ordeal.live.audit.AuditSubject.LoadEnd;
+import org.ordeal.live.audit.AuditedBrokers.AuditRecord;
+import org.ordeal.live.audit.AuditedBrokers.AuditedState;
+import org.ordeal.live.audit.AuditedBrokers.LoadEnd;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.runner.clock.RunClock;
@@ -17,7 +17,6 @@ import org.ordeal.workloads.MarkedSends;
 import org.ordeal.workloads.ProcessLog;
 import org.ordeal.workloads.ProcessLog.AutoClosing;
 import org.ordeal.workloads.control.Reply.LoadProgress;
-import org.ordeal.workloads.control.RunningLoad;
 
 /**
  * One audit, from its first message to the report.
@@ -45,7 +44,7 @@ record Audit(AuditRequest request, Progress progress, Interruption interruption,
    * @throws EnvironmentException if the audit's own client or directory fails, or no message goes
    *     through at first
    */
-  RunOutcome execute(AuditSubject subject) {
+  RunOutcome execute(AuditedBrokers subject) {
     RunDirectory run = subject.directory();
     LoadEnd end = LoadEnd.INTERRUPTED;
     try (AutoClosing _ = ProcessLog.to(run.file("harness.log"))) {
@@ -64,14 +63,14 @@ record Audit(AuditRequest request, Progress progress, Interruption interruption,
       return RunResults.of(run, progress).conclude(observed.history(), observed.evidence());
     } catch (IOException ours) {
       throw new EnvironmentException(
-          "The audit was aborted: %s. What was acknowledged is in %s; 'ordeal audit resume' reads it back, except after --endpoint."
+          "The audit was aborted: %s. What was acknowledged is in %s; 'ordeal audit resume' reads it back."
               .formatted(ours.getMessage(), run.path()),
           ours);
     }
   }
 
   /** Sends until the time is over, all faults have ended, and the cluster has recovered. */
-  private LoadEnd load(AuditSubject subject, RunningLoad sends)
+  private LoadEnd load(AuditedBrokers subject, AuditClient sends)
       throws IOException, InterruptedException {
     progress.phase("load");
     AuditLoad load = request.load();
@@ -93,7 +92,6 @@ record Audit(AuditRequest request, Progress progress, Interruption interruption,
         wasHealthy = healthy;
         if (command != null && breaker == null && now.acknowledged() >= MIN_ACKNOWLEDGED) {
           progress.log("run " + command);
-          subject.breakerStarts();
           breaker =
               BreakerCommand.start(
                   command, run.file("during.log"), run.file(FAULT_LOG), System.getenv());
@@ -107,7 +105,7 @@ record Audit(AuditRequest request, Progress progress, Interruption interruption,
         if (last || (done && elapsed.compareTo(load.time()) >= 0)) {
           String failure = breaker == null ? "" : breaker.failure().orElse("");
           long acknowledged = sends.stop(2 * MarkedSends.SEND_TIMEOUT.toMillis()).acknowledged();
-          return new LoadEnd(clock.nanos(), acknowledged, !done, failure);
+          return new LoadEnd(clock.nanos(), acknowledged, failure);
         }
       }
     } finally {

@@ -15,7 +15,6 @@ import org.ordeal.workloads.control.Reply.LoadProgress;
 import org.ordeal.workloads.control.Reply.ReadResult;
 import org.ordeal.workloads.control.Request;
 import org.ordeal.workloads.control.Request.FinalRead;
-import org.ordeal.workloads.control.RunningLoad;
 import org.ordeal.workloads.control.ServingNode;
 
 /**
@@ -23,7 +22,7 @@ import org.ordeal.workloads.control.ServingNode;
  * kills its client. What it has recorded survives a kill of this process too. Methods throw {@link
  * IOException} where the client itself fails; what the cluster does is in the replies.
  */
-record AuditClient(Function<Request, Reply> node, Closeable end) implements RunningLoad, Closeable {
+record AuditClient(Function<Request, Reply> node, Closeable end) implements Closeable {
 
   /** Opens clients. */
   interface Opener {
@@ -47,13 +46,11 @@ record AuditClient(Function<Request, Reply> node, Closeable end) implements Runn
     };
   }
 
-  @Override
-  public LoadProgress progress() throws IOException, InterruptedException {
+  LoadProgress progress() throws IOException, InterruptedException {
     return ask(new Request.GetProgress(), LoadProgress.class);
   }
 
-  @Override
-  public LoadProgress stop(long graceMillis) throws IOException, InterruptedException {
+  LoadProgress stop(long graceMillis) throws IOException, InterruptedException {
     return ask(new Request.Stop(graceMillis), LoadProgress.class);
   }
 

@@ -12,7 +12,6 @@ import org.ordeal.history.FaultRecord;
 import org.ordeal.live.audit.AuditRequest.AuditLoad;
 import org.ordeal.live.audit.ClusterSnapshot.Broker;
 import org.ordeal.model.configuration.Configuration;
-import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.run.AuditInfo;
 import org.ordeal.model.run.AuditInfo.AuditedGroup;
 import org.ordeal.model.run.Guarantee;
@@ -101,12 +100,7 @@ record AuditDescription(
       groups.put(group, new AuditedGroup(brokers, guarantee.reserved(group).toHours()));
     }
     List<String> nameServers = request.target().nameServers();
-    return info(
-        request,
-        startMillis,
-        guarantee.system(),
-        guarantee.weakest(),
-        Criteria.of(known, CHECKS),
+    AuditInfo audit =
         new AuditInfo(
             cluster,
             nameServers,
@@ -114,17 +108,8 @@ record AuditDescription(
             topics.group(),
             groups,
             LiveGuarantee.atRiskBefore(known, faults),
-            null));
-  }
-
-  /** Returns the document of any audit. */
-  static RunInfo info(
-      AuditRequest request,
-      long startMillis,
-      SystemTraits system,
-      Configuration weakest,
-      Criteria criteria,
-      AuditInfo audit) {
+            null);
+    Configuration weakest = guarantee.weakest();
     AuditLoad load = request.load();
     return new RunInfo(
         Origin.here(request.command(), Instant.ofEpochMilli(startMillis)),
@@ -148,9 +133,9 @@ record AuditDescription(
             0,
             null),
         "",
-        system,
+        guarantee.system(),
         RunInfo.Setup.of(settings(weakest)),
-        criteria,
+        Criteria.of(known, CHECKS),
         audit);
   }
 }

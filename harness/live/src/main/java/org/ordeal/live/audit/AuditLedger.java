@@ -59,11 +59,6 @@ record AuditLedger(
       throw new UsageException(
           "%s is no audit: its run.json names no topic.".formatted(run.path()));
     }
-    if (audit.throughEndpoint()) {
-      throw new UsageException(
-          "%s went through an endpoint, where a group gets each message once: it cannot be resumed."
-              .formatted(run.path()));
-    }
     Results results = Files.isRegularFile(run.results()) ? run.readResults() : null;
     if (results != null && results.verdict() == Verdict.PASS) {
       // Its losses were waived, and all other messages were read after the last fault.

@@ -4,6 +4,7 @@ import static org.ordeal.history.InconclusiveReason.Kind.HARNESS;
 import static org.ordeal.history.InconclusiveReason.Kind.INCOMPLETE_READ;
 import static org.ordeal.history.InconclusiveReason.Kind.NOTHING_AT_STAKE;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,7 +52,6 @@ import org.ordeal.workloads.control.Reply;
 import org.ordeal.workloads.control.Reply.LoadProgress;
 import org.ordeal.workloads.control.Reply.NodeRead;
 import org.ordeal.workloads.control.Reply.ReadStatus;
-import org.ordeal.workloads.control.RunningLoad;
 import org.ordeal.workloads.control.ServingNode;
 import org.ordeal.workloads.recorder.HistoryMerge;
 
@@ -59,7 +59,7 @@ import org.ordeal.workloads.recorder.HistoryMerge;
  * A cluster whose brokers an audit can reach. Their settings give the guarantee, their answers show
  * the faults, and every replica is read at the end.
  */
-final class AuditedBrokers implements AuditSubject {
+final class AuditedBrokers implements Closeable {
   /** Age of what a fault is assumed to take: Apache syncs a quiet log only every 10 s. */
   private static final Duration ASSUMED_AT_RISK = Duration.ofSeconds(11);
 
@@ -88,6 +88,28 @@ final class AuditedBrokers implements AuditSubject {
 
   /** The faults that {@code run.json} was last written with. */
   private List<FaultRecord> stored = List.of();
+
+  /** The state of the cluster at one observation. */
+  enum AuditedState {
+    HEALTHY,
+    DISTURBED,
+    /** Every broker answers, but a master is back without the topic: sends cannot succeed. */
+    EMPTIED
+  }
+
+  /**
+   * The end of the load.
+   *
+   * @param nanos since the start of the audit
+   * @param acknowledged sends that the client counted as acknowledged
+   * @param breakerFailure the message of a breaker command that failed; else empty
+   */
+  record LoadEnd(long nanos, long acknowledged, String breakerFailure) {
+    static final LoadEnd INTERRUPTED = new LoadEnd(Long.MAX_VALUE, 0, "");
+  }
+
+  /** The input of the judge. */
+  record AuditRecord(HistoryFile history, RunEvidence evidence) {}
 
   private AuditedBrokers(
       AuditContext context, AuditDescription description, ClusterSnapshot first) {
@@ -148,13 +170,12 @@ final class AuditedBrokers implements AuditSubject {
     return look;
   }
 
-  @Override
-  public RunDirectory directory() {
+  RunDirectory directory() {
     return run;
   }
 
-  @Override
-  public RunningLoad start() throws IOException, InterruptedException {
+  /** Writes {@code run.json}, opens the client and starts the load. */
+  AuditClient start() throws IOException, InterruptedException {
     progress.log(description.describe());
     store(List.of());
     ClusterAccess access =
@@ -164,8 +185,8 @@ final class AuditedBrokers implements AuditSubject {
     return client;
   }
 
-  @Override
-  public AuditedState observe(LoadProgress counts) throws IOException, InterruptedException {
+  /** Observes the cluster once, just after the load had these counts. */
+  AuditedState observe(LoadProgress counts) throws IOException, InterruptedException {
     boolean injecting = injections.injecting();
     watch.take(context.cluster().look(topics.topic()));
     // In case the audit is killed, its ledger says what may have been lost so far.
@@ -179,16 +200,20 @@ final class AuditedBrokers implements AuditSubject {
     return watch.forgetful().isEmpty() ? AuditedState.HEALTHY : AuditedState.EMPTIED;
   }
 
-  @Override
-  public boolean advanceFaults(Duration elapsed, boolean recovered) {
+  /**
+   * Begins the next of the audit's own faults, if it is due and the cluster has recovered.
+   *
+   * @return whether a fault is active or still to come
+   */
+  boolean advanceFaults(Duration elapsed, boolean recovered) {
     if (recovered) {
       injections.advance(watch.last(), elapsed);
     }
     return injections.unfinished();
   }
 
-  @Override
-  public AuditRecord conclude(LoadEnd end) throws IOException {
+  /** Returns everything that was observed. */
+  AuditRecord conclude(LoadEnd end) throws IOException {
     Path operations = run.node(MarkedSends.NODE);
     List<ObservedFault> faults = explain(dated(operations), this::unusable, this::unseen);
     store(faults);
@@ -239,8 +264,8 @@ final class AuditedBrokers implements AuditSubject {
     run.write(description.info(Guarantees.required(request.require(), documented), stored));
   }
 
-  @Override
-  public void finalRead() throws IOException, InterruptedException {
+  /** Reads the messages back into the client's operation log. */
+  void finalRead() throws IOException, InterruptedException {
     injections.close();
     List<String> groups = topics.layout().groups();
     ClusterSnapshot look = context.awaitHealthy(topics.topic(), END_TIMEOUT);
@@ -295,8 +320,8 @@ final class AuditedBrokers implements AuditSubject {
     }
   }
 
-  @Override
-  public void notRead(String message) {
+  /** Records why messages were not read back, which makes the audit inconclusive. */
+  void notRead(String message) {
     inconclusive.add(
         new InconclusiveReason(
             INCOMPLETE_READ,

@@ -1,10 +1,7 @@
 package org.ordeal.live.audit;
 
 import java.io.IOException;
-import java.nio.file.Path;
-import org.ordeal.cluster.systems.RocketmqProvider;
 import org.ordeal.live.audit.AuditRequest.ClusterAddress;
-import org.ordeal.live.audit.AuditedEndpoint.EndpointClient;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.runner.clock.RunClock;
@@ -12,51 +9,12 @@ import org.ordeal.runner.plan.FaultCatalogue;
 import org.ordeal.runner.run.Interruption;
 import org.ordeal.runner.run.Progress;
 import org.ordeal.runner.run.RunOutcome;
-import org.ordeal.workloads.MarkedSends;
-import org.ordeal.workloads.application.ClientLibrary.LocalDecision;
-import org.ordeal.workloads.application.GrpcEndpoint;
 import org.ordeal.workloads.client.BrokerWire;
 
 /** Runs audits of clusters that speak RocketMQ's protocol. */
 public final class Audits {
 
   private Audits() {}
-
-  /**
-   * Audits a cluster through a gRPC endpoint alone.
-   *
-   * @param endpoint {@code host:port}
-   * @param request its target gives TLS and the account
-   * @throws UsageException where the request does not fit such an audit
-   * @throws org.ordeal.model.failure.EnvironmentException where no message goes through at first
-   */
-  public static RunOutcome throughEndpoint(
-      String endpoint, AuditRequest request, Progress progress, Interruption interruption) {
-    if (request.load().topic() == null || request.load().group() == null) {
-      throw new UsageException(
-          "Nothing can be created through an endpoint: create a topic of type NORMAL and a consumer group that nobody else uses, and name them with --topic and --group.");
-    }
-    if (request.load().recovery().compareTo(EndpointReader.REDELIVERY_TIME) < 0) {
-      throw new UsageException(
-          "--recovery must be at least %d s with --endpoint: a message that has not come in that time counts as lost."
-              .formatted(EndpointReader.REDELIVERY_TIME.toSeconds()));
-    }
-    BreakerCommand.check(request.breaker().command());
-    Path jar = RocketmqProvider.grpcClient(progress::log);
-    GrpcEndpoint door =
-        new GrpcEndpoint(
-            endpoint,
-            request.target().tls(),
-            request.target().credentials(),
-            MarkedSends.SEND_TIMEOUT);
-    EndpointClient client =
-        (layout, directory) -> {
-          System.setProperty("rocketmq.log.root", directory.toString()); // else in the home
-          return door.open(jar.toUri().toURL(), layout, _ -> LocalDecision.UNKNOWN);
-        };
-    Audit audit = new Audit(request, progress, interruption, RunClock.startingNow());
-    return audit.execute(new AuditedEndpoint(audit, endpoint, client));
-  }
 
   /**
    * Audits a cluster, from its first message to the verdict.

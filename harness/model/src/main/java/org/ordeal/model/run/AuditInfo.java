@@ -27,11 +27,6 @@ public record AuditInfo(
   /** Name of the runtime of a cluster that the harness did not start. */
   public static final String RUNTIME = "live";
 
-  /** Returns whether the audit had only a gRPC endpoint, and so saw neither brokers nor faults. */
-  public boolean throughEndpoint() {
-    return groups.isEmpty();
-  }
-
   /** Returns the topic to which the messages were sent. */
   public String sentTopic() {
     return resumed == null ? topic : resumed.sentTopic;

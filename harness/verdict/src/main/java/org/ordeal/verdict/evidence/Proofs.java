@@ -468,19 +468,15 @@ public final class Proofs {
     return proofs;
   }
 
-  /**
-   * Says what a run that passed has proven, fault by fault if that is short.
-   *
-   * @param unseen whether failed sends were the only sign of faults
-   */
-  public String summary(List<FaultProof> proven, Obligations all, boolean unseen) {
+  /** Says what a run that passed has proven, fault by fault if that is short. */
+  public String summary(List<FaultProof> proven, Obligations all) {
     if (!proven.isEmpty() && proven.size() <= 2 && all.count(WAIVED) == 0) {
       return String.join(" ", proven.stream().map(FaultProof::message).toList());
     }
     long idle = proven.stream().filter(proof -> proof.verdict() != Verdict.PASS).count();
     long changes = exposures.stream().flatMap(one -> one.takeOver.stream()).distinct().count();
-    String none = unseen ? "After a time in which sends failed" : "With no fault";
-    String under = proven.isEmpty() ? none : "After " + Plurals.counted(proven.size(), "fault");
+    String under =
+        proven.isEmpty() ? "With no fault" : "After " + Plurals.counted(proven.size(), "fault");
     under += idle == 0 ? "" : " (%d of which tested nothing)".formatted(idle);
     under += changes == 0 ? "" : " and %s of master".formatted(Plurals.counted(changes, "change"));
     return under + ", " + outcome(all, roles.sizes(roles.groups().values()));
