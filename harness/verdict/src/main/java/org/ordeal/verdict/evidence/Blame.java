@@ -245,6 +245,7 @@ final class Blame {
 
   /**
    * Places a missing message among the messages of its group that were acknowledged before a time.
+   * A run that ended before its final read has only the reads after its rounds to go by.
    *
    * @param replica the node that lacks it since the closing restart; null if all nodes lack it
    */
@@ -252,7 +253,7 @@ final class Blame {
     String group = group(send.key());
     Predicate<Sighting> keeps =
         replica == null
-            ? Sighting::isFinal
+            ? seen -> finalReadAt < 0 ? seen.path() == ReadPath.ROUND_READ : seen.isFinal()
             : seen -> seen.invokedAt() > finalReadAt && seen.node().equals(replica);
     IntStream positions =
         history
