@@ -17,7 +17,7 @@ import org.ordeal.workloads.control.Layout;
  * Producers and consumers that use a set of features at once. {@code application} has them all; its
  * presets have one or a few.
  */
-public final class ApplicationWorkload extends DescribedWorkload {
+public sealed class ApplicationWorkload extends DescribedWorkload permits RehearsalWorkload {
 
   /** The name of the workload with every feature. */
   public static final String NAME = "application";
@@ -27,13 +27,14 @@ public final class ApplicationWorkload extends DescribedWorkload {
 
   private static final LoadDefaults OF_PRESET = new LoadDefaults(200, 2, 1, 4, 4);
 
-  private final Set<Feature> features;
+  final Set<Feature> features;
 
-  private ApplicationWorkload(String name, String description, Set<Feature> features) {
+  ApplicationWorkload(
+      String name, String description, LoadDefaults defaults, Set<Feature> features) {
     super(
         name,
         description,
-        name.equals(NAME) ? OF_ALL : OF_PRESET,
+        defaults,
         Stream.of(
                 features.stream().sorted().map(Feature::check),
                 features.stream().filter(f -> !f.type().isHeld()).map(_ -> Feature.SENDS.check()),
@@ -50,7 +51,13 @@ public final class ApplicationWorkload extends DescribedWorkload {
         NAME,
         "Uses everything at once: sends of every kind, and consumer groups that filter, fail,"
             + " rebalance and are reset. Each group gets all of its messages.",
+        OF_ALL,
         features);
+  }
+
+  @Override
+  public Workload with(Set<Feature> some) {
+    return of(some);
   }
 
   /** Returns {@code application} and its presets. */
@@ -96,7 +103,7 @@ public final class ApplicationWorkload extends DescribedWorkload {
   }
 
   private static Workload preset(String name, String description, Feature... features) {
-    return new ApplicationWorkload(name, description, EnumSet.copyOf(List.of(features)));
+    return new ApplicationWorkload(name, description, OF_PRESET, EnumSet.copyOf(List.of(features)));
   }
 
   /** Returns whether settings differ from those that the checks of a feature rest on. */
@@ -118,7 +125,9 @@ public final class ApplicationWorkload extends DescribedWorkload {
 
   @Override
   public List<String> features() {
-    return name().equals(NAME) ? features.stream().map(Feature::label).toList() : List.of();
+    return defaults().equals(OF_PRESET)
+        ? List.of()
+        : features.stream().map(Feature::label).toList();
   }
 
   @Override
@@ -162,7 +171,7 @@ public final class ApplicationWorkload extends DescribedWorkload {
 
   @Override
   public boolean speaksGrpc() {
-    return name().equals(NAME) || features.stream().allMatch(Feature::worksWithGrpc);
+    return !features().isEmpty() || features.stream().allMatch(Feature::worksWithGrpc);
   }
 
   @Override

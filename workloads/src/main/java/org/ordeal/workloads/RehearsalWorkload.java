@@ -1,7 +1,6 @@
 package org.ordeal.workloads;
 
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.random.RandomGenerator;
@@ -10,8 +9,6 @@ import org.apache.rocketmq.client.exception.MQClientException;
 import org.apache.rocketmq.common.constant.PermName;
 import org.apache.rocketmq.remoting.exception.RemotingException;
 import org.ordeal.history.messaging.Feature;
-import org.ordeal.workloads.application.ClientLibrary;
-import org.ordeal.workloads.application.Producers;
 import org.ordeal.workloads.client.ClientEnvironment;
 import org.ordeal.workloads.client.ClientProgram;
 import org.ordeal.workloads.client.ClientProgram.Background;
@@ -21,45 +18,57 @@ import org.ordeal.workloads.control.Request;
 import org.ordeal.workloads.recorder.RecordedProcess;
 
 /**
- * The load of {@code ordeal test}: that of {@code durability}, and beside it the clients of an
- * ordinary application, a push consumer and a {@link DefaultProducer}.
+ * The load of {@code ordeal test}: plain and delayed messages, a reader of each queue, a push
+ * consumer, a group with a backlog and a {@link DefaultProducer}. It needs no setting of the
+ * brokers.
  */
-public final class RehearsalWorkload extends DescribedWorkload {
+public final class RehearsalWorkload extends ApplicationWorkload {
 
   /** Name on the command line. */
   public static final String NAME = "rehearsal";
 
   public RehearsalWorkload() {
+    this(
+        Set.of(Feature.SENDS, Feature.DELAY_LEVELS, Feature.TIMERS, Feature.PUSH, Feature.BACKLOG));
+  }
+
+  private RehearsalWorkload(Set<Feature> features) {
     super(
         NAME,
-        "The load of 'ordeal test': durability, with a push consumer and a producer that has Apache's defaults.",
+        "The load of 'ordeal test' on an old store: plain and delayed messages, a push consumer, a backlog, and a producer with Apache's defaults.",
         new LoadDefaults(2_000, 2, 1, 4, 16),
-        List.of(Feature.SENDS.check(), Feature.PUSH.check(), "availability"));
+        features);
   }
 
   @Override
-  public boolean hasConsumers() {
-    return true;
+  public Workload with(Set<Feature> some) {
+    return new RehearsalWorkload(some);
   }
 
   @Override
-  public boolean speaksGrpc() {
+  public Map<String, String> brokerProperties() {
+    return Map.of();
+  }
+
+  @Override
+  public boolean needsOldStore() {
     return true;
   }
 
   @Override
   public ClientProgram program(ClientEnvironment environment) {
-    return new ApplicationProgram(environment, Set.of(Feature.PUSH)) {
+    return new ApplicationProgram(environment, features) {
       @Override
       public Traffic traffic(Request.Load load, RandomGenerator random) throws Exception {
         boolean first = new LoadOptions(load.options()).integer(QueueTraffic.CLIENT_INDEX, 0) == 0;
-        return new RehearsalTraffic(environment, load, random, open(load, first));
+        open(load, first);
+        return new RehearsalTraffic(environment, load, random, super.traffic(load, random));
       }
     };
   }
 
   private static final class RehearsalTraffic extends SendTraffic {
-    private final Producers producers;
+    private final Traffic sends;
     private final DefaultProducer defaults;
     private final String lastGroup = load.layout().groups().getLast();
 
@@ -70,22 +79,22 @@ public final class RehearsalWorkload extends DescribedWorkload {
     private volatile boolean allGroups = load.layout().groups().size() == 1;
 
     RehearsalTraffic(
-        ClientEnvironment environment,
-        Request.Load load,
-        RandomGenerator random,
-        ClientLibrary library)
+        ClientEnvironment environment, Request.Load load, RandomGenerator random, Traffic sends)
         throws MQClientException {
       super(environment, load, random);
-      producers = new Producers(library, environment.recorder(), sizes());
+      this.sends = sends;
       defaults = new DefaultProducer(environment);
     }
 
     @Override
     public LaneStep next() {
-      int lane = nextQueue(queues.size());
-      return allGroups || !queues.get(lane).group().equals(lastGroup)
-          ? new LaneStep(lane, process -> producers.send(process, queues.get(lane)))
-          : next();
+      LaneStep step = sends.next();
+      return allGroups || !queues.get(step.lane()).group().equals(lastGroup) ? step : next();
+    }
+
+    @Override
+    public void sweep() {
+      sends.sweep();
     }
 
     private void findLastGroup(RecordedProcess unused) throws InterruptedException {

@@ -3,6 +3,8 @@ package org.ordeal.workloads;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import org.ordeal.history.messaging.Feature;
 import org.ordeal.workloads.client.ClientEnvironment;
 import org.ordeal.workloads.client.ClientProgram;
 import org.ordeal.workloads.control.Layout;
@@ -38,6 +40,16 @@ public interface Workload {
   /** Returns the labels of the features that it uses, if a run may choose among them. */
   default List<String> features() {
     return List.of();
+  }
+
+  /** Returns the workload with only some of its {@link #features}. */
+  default Workload with(Set<Feature> features) {
+    return this;
+  }
+
+  /** Returns whether files must have rolled and expired before its load, whatever the seed. */
+  default boolean needsOldStore() {
+    return false;
   }
 
   /** Returns its topics, given those that the defaults or the command line ask for. */

@@ -34,9 +34,9 @@ public final class Workloads {
    * @throws IllegalArgumentException if there is none; the message lists those that there are
    */
   public static Workload named(String name) {
-    if (name.startsWith(ApplicationWorkload.NAME + ":")) {
-      return ApplicationWorkload.of(
-          Stream.of(name.split(":")).skip(1).map(Feature::named).collect(toSet()));
+    if (name.contains(":")) {
+      return named(name.substring(0, name.indexOf(':')))
+          .with(Stream.of(name.split(":")).skip(1).map(Feature::named).collect(toSet()));
     }
     List<Workload> all = all();
     return all.stream()

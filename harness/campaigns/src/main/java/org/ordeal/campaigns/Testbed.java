@@ -175,7 +175,7 @@ public class Testbed {
         .forEach(message -> all.add(new Note(NoteKind.SETTING, message)));
     for (Feature feature : Feature.values()) {
       if (!plan.spec().files().isEmpty()
-          && !plan.workload().features().isEmpty()
+          && plan.workload().name().equals(ApplicationWorkload.NAME)
           && ApplicationWorkload.contradicts(plan.request().cluster().settings(), feature)) {
         all.add(
             new Note(

@@ -86,7 +86,8 @@ public final class Consumers implements AutoCloseable {
   private void start(Feature feature, Subscription subscription, boolean first) {
     if (feature == Feature.POP) {
       change(DeliveryOperations.JOIN, subscription, subscription.value(), () -> true);
-    } else if (first || (feature != Feature.RESETS && feature != Feature.START_AT_END)) {
+    } else if (first
+        || !Set.of(Feature.RESETS, Feature.START_AT_END, Feature.BACKLOG).contains(feature)) {
       members.add(
           Thread.ofVirtual()
               .name(subscription.group())
@@ -121,6 +122,13 @@ public final class Consumers implements AutoCloseable {
     starting.acquireUninterruptibly();
     AutoCloseable member = join(subscription, feature.label());
     starting.release();
+    while (feature == Feature.BACKLOG && pause(PAUSE_MILLIS)) {
+      if (loaded.getAsBoolean() && consuming.contains(subscription)) {
+        leave(subscription, member);
+        while (loaded.getAsBoolean() && pause(PAUSE_MILLIS)) {}
+        member = join(subscription, feature.label());
+      }
+    }
     while (resets && !consuming.contains(subscription) && pause(PAUSE_MILLIS)) {}
     for (int turn = 0; pause(resets && turn > 0 ? 3 * STAY_MILLIS : STAY_MILLIS); turn++) {
       if (turn > 0 && !loaded.getAsBoolean()) {

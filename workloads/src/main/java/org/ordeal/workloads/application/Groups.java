@@ -62,7 +62,7 @@ public record Groups(ClientEnvironment environment, Layout layout, Set<Feature> 
       case SQL_FILTERS -> plain(feature, push, normal, Filter.SQL);
       case LITE_PULL -> plain(feature, ConsumerKind.LITE_PULL, normal, Filter.ALL);
       case PUSH_POP -> plain(feature, ConsumerKind.PUSH_POP, normal, Filter.ALL);
-      case REBALANCING, START_AT_END, RESETS -> plain(feature, push, normal, Filter.ALL);
+      case REBALANCING, START_AT_END, RESETS, BACKLOG -> plain(feature, push, normal, Filter.ALL);
       case SENDS,
           BATCHES,
           DELAY_LEVELS,

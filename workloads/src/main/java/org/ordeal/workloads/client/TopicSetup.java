@@ -51,6 +51,7 @@ record TopicSetup(
     Map<String, Integer> topics = new LinkedHashMap<>();
     layout.topics().forEach(topic -> topics.put(topic, layout.queuesPerGroup()));
     topics.put(PROBE_TOPIC, 1);
+    boolean typed = layout.topics().stream().anyMatch(t -> MessageType.of(t) != MessageType.NORMAL);
     for (String group : layout.groups()) {
       // Before the topics: a replica that has copied these has copied the groups too.
       retry(deadline, () -> createReaders(group));
@@ -58,7 +59,7 @@ record TopicSetup(
         retry(deadline, () -> wire.createGroup(master(group), consumer, REQUEST_MILLIS));
       }
       for (Map.Entry<String, Integer> topic : topics.entrySet()) {
-        retry(deadline, () -> create(group, topic.getKey(), topic.getValue()));
+        retry(deadline, () -> create(group, topic.getKey(), topic.getValue(), typed));
       }
       for (String consumer : consumers) {
         retry(deadline, () -> commits(group, consumer));
@@ -77,12 +78,10 @@ record TopicSetup(
     }
   }
 
-  private void create(String group, String topic, int queues)
+  private void create(String group, String topic, int queues, boolean typed)
       throws RemotingException, MQBrokerException, InterruptedException {
-    String master = master(group);
-    MessageType type = MessageType.of(topic);
-    String attributes = type == MessageType.NORMAL ? null : "+message.type=" + type;
-    wire.createTopic(master, topic, queues, attributes, REQUEST_MILLIS);
+    String attributes = typed ? "+message.type=" + MessageType.of(topic) : null;
+    wire.createTopic(master(group), topic, queues, attributes, REQUEST_MILLIS);
   }
 
   /** Creates the group that every read names: not every broker creates groups by itself. */

@@ -162,7 +162,10 @@ public record TestEvent(@JsonValue String name, String title, long millis)
     }
     String fault = step.fault();
     List<String> nodes = List.of();
-    if (equals(POWER_ONE) || equals(POWER_ALL)) {
+    long lasts = millis;
+    if (equals(KILL) && run.cluster().groups() * run.cluster().groupSize() > 1) {
+      lasts = RunPlan.LONG_OUTAGE_MILLIS; // Clients have another broker to move to.
+    } else if (equals(POWER_ONE) || equals(POWER_ALL)) {
       fault += "@setup=durable"; // The user's topics are older than those of a test.
     } else if (equals(CHANGE)) {
       fault += "@%s=%s".formatted(UpgradeFault.TO, run.rolledOut().system());
@@ -174,7 +177,7 @@ public record TestEvent(@JsonValue String name, String title, long millis)
               .toList();
     }
     return new ScriptStep(
-        fault, nodes, step.after(), "0", String.valueOf(millis), step.until(), List.of());
+        fault, nodes, step.after(), "0", String.valueOf(lasts), step.until(), List.of());
   }
 
   @Override

@@ -415,7 +415,7 @@ class EventsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "kill:master, kill:leader, 10000",
+    "kill:master, kill:leader, 45000",
     "rolling-restart, rolling-restart:all, 0",
     "disk-stall, disk-stall:leader, 8000",
     "power-loss, power-loss:leader, 10000",

@@ -168,10 +168,10 @@ public final class TestCommand extends Subcommand {
     Consumer<String> preview = dryRun ? console::summary : console::log;
     preview.accept(subject.title());
     Stream.concat(like.messages().stream(), subject.caveats().stream()).forEach(preview);
-    // On two processors, a cluster's start and final read take about as long as an event. A change
-    // restarts every server twice.
+    // On two processors, a cluster's start, ageing and final read take as long as three events. A
+    // change restarts every server twice.
     long seconds =
-        (events.size() + (cluster.rollout() == null ? 1L : 3L))
+        (events.size() + (cluster.rollout() == null ? 3L : 5L))
             * (30 + 6L * size.groups * servers.groupSize());
     preview.accept(
         "Events: %s. Expect about %d min on two processors%s."
@@ -271,7 +271,12 @@ public final class TestCommand extends Subcommand {
     caveats.add(
         !plan.instances().isEmpty()
             ? programCaveat(plan)
-            : "Only plain messages and one push consumer are tested. For retries, timers and transactions, use 'ordeal run' with --like.");
+            : "Only these features are tested: %s. For the others, use 'ordeal run' with --like."
+                .formatted(String.join(", ", plan.workload().features())));
+    if (plan.store().pastBytes() == 0) {
+      caveats.add(
+          "No file expires in this test: the load is too heavy for small files, or the settings of the store forbid them.");
+    }
     caveats.add("Each event is tried once, so a rare failure may not show.");
     int brokers = size.groups * RunPlan.groups(plan.spec()).getFirst().size();
     return new TestedCluster(

@@ -1,9 +1,11 @@
 package org.ordeal.cluster.wire;
 
 import static org.apache.rocketmq.remoting.protocol.RequestCode.SEND_BATCH_MESSAGE;
+import static org.apache.rocketmq.remoting.protocol.RequestCode.SEND_MESSAGE_V2;
 import static org.apache.rocketmq.remoting.protocol.RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP;
 import static org.apache.rocketmq.remoting.protocol.RequestCode.UPDATE_AND_CREATE_TOPIC;
 import static org.apache.rocketmq.remoting.protocol.RequestCode.UPDATE_CONSUMER_OFFSET;
+import static org.apache.rocketmq.remoting.protocol.ResponseCode.MESSAGE_ILLEGAL;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -44,8 +46,15 @@ public final class OldMessages {
       } else if (number == 2) {
         commit(leader);
       }
-      return WireConnection.call(leader, SEND_BATCH_MESSAGE, header, batch(number), TIMEOUT)
-          .succeeded();
+      WireCommand answer =
+          WireConnection.call(leader, SEND_BATCH_MESSAGE, header, batch(number), TIMEOUT);
+      // DLedger takes no batch before 4.8.0, and maxMessageSize may forbid this batch.
+      int singles = answer.code() == MESSAGE_ILLEGAL ? MESSAGES : 0;
+      header.remove("m");
+      for (int i = 0; i < singles; i++) {
+        answer = WireConnection.call(leader, SEND_MESSAGE_V2, header, body(), TIMEOUT);
+      }
+      return answer.succeeded();
     } catch (IOException silent) {
       return false;
     }
@@ -70,10 +79,13 @@ public final class OldMessages {
     WireConnection.call(leader, UPDATE_CONSUMER_OFFSET, offset, TIMEOUT);
   }
 
-  private static byte[] batch(int number) {
+  private static byte[] body() {
     // No zeros, which a search of the files takes for the end of a log.
-    byte[] body = "x".repeat(BODY_BYTES).getBytes(StandardCharsets.US_ASCII);
-    byte[] message = WireRequests.forBatch(0, body, "KEYS\1past-%06d\2".formatted(number));
+    return "x".repeat(BODY_BYTES).getBytes(StandardCharsets.US_ASCII);
+  }
+
+  private static byte[] batch(int number) {
+    byte[] message = WireRequests.forBatch(0, body(), "KEYS\1past-%06d\2".formatted(number));
     ByteBuffer batch = ByteBuffer.allocate(MESSAGES * message.length);
     while (batch.hasRemaining()) {
       batch.put(message);

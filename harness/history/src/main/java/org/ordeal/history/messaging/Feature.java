@@ -32,7 +32,9 @@ public enum Feature implements Labeled {
   /** A second group on the topic of {@link #FIFO}, which pops in order as a proxy does. */
   FIFO_POP("ordered-delivery"),
   /** A consumer that commits its offsets itself, and asks for them again. */
-  OFFSETS("consumption");
+  OFFSETS("consumption"),
+  /** A group that leaves after its first messages, and gets the rest when the load has ended. */
+  BACKLOG("deliveries");
 
   private final String check;
 

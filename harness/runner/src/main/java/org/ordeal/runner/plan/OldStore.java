@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import org.ordeal.cluster.Systems;
+import org.ordeal.history.NodeKind;
 import org.ordeal.history.Schedule;
 import org.ordeal.history.Schedule.Precondition;
 import org.ordeal.history.settings.HarnessSetting;
@@ -16,6 +17,7 @@ import org.ordeal.model.configuration.StoreChoice;
 import org.ordeal.model.run.RunInfo;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.run.RunSpec.LoadSpec;
+import org.ordeal.workloads.Workloads;
 
 /**
  * The settings of the store that a run's seed generates from the {@link StoreChoice}s of its
@@ -27,10 +29,13 @@ import org.ordeal.model.run.RunSpec.LoadSpec;
  * too many loses messages of the load.
  *
  * @param properties empty where nothing is generated
+ * @param required whether the workload needs an old store. Its few properties then replace the
+ *     user's, and the load waits until files have expired
  */
-public record OldStore(Map<String, String> properties) {
+public record OldStore(Map<String, String> properties, boolean required) {
 
-  private static final int SMALL_FILE_BYTES = 4 << 20;
+  /** Holds the longest message that a user's program can send by default. */
+  private static final int SMALL_FILE_BYTES = 5 << 20;
 
   /** A modest load fills such a file in a few seconds. */
   private static final int ROLLING_FILE_BYTES = 256 << 10;
@@ -39,6 +44,12 @@ public record OldStore(Map<String, String> properties) {
   private static final int MAX_PER_SECOND = 2 * RunPlan.MODEST_RATE;
 
   private static final int MAX_MESSAGE_BYTES = 4096;
+
+  private static final List<String> EXPIRY_KEYS =
+      List.of(
+          HarnessSetting.COMMIT_LOG_FILES.key(),
+          HarnessSetting.DELETES_FOR_ROOM.key(),
+          "deleteWhen");
 
   /** In a shorter run no file would expire. */
   private static final long MIN_MILLIS = 30_000;
@@ -62,19 +73,21 @@ public record OldStore(Map<String, String> properties) {
           Math.max(
               ROLLING_FILE_BYTES, 8 * Objects.requireNonNullElse(load.shape().messageBytes(), 0));
       generated.put(HarnessSetting.COMMIT_LOG_FILES.key(), String.valueOf(bytes));
-      return new OldStore(generated);
+      return new OldStore(generated, false);
     }
+    boolean required =
+        Workloads.all().stream()
+            .anyMatch(one -> one.name().equals(load.workload()) && one.needsOldStore());
     if (load.full()
         || load.measuresSpeed()
-        || !request.cluster().tuned()
-        || schedule.durationMillis() < MIN_MILLIS
+        || (!required && (!request.cluster().tuned() || schedule.durationMillis() < MIN_MILLIS))
         || Objects.requireNonNullElse(load.rate(), 0) > MAX_PER_SECOND
         || Objects.requireNonNullElse(load.shape().messageBytes(), 0) > MAX_MESSAGE_BYTES
         || schedule.faults().stream()
             .anyMatch(fault -> fault.traits().has(DAMAGES_FILES, ROLLS_BACK_FILES))
         || given.containsKey(Configuration.RESERVED_HOURS)
-        || keys(choices).stream().anyMatch(given::containsKey)) {
-      return new OldStore(generated);
+        || (required ? EXPIRY_KEYS : keys(choices)).stream().anyMatch(given::containsKey)) {
+      return new OldStore(generated, false);
     }
     SeededRandom random = new SeededRandom(request.seed()).split("store");
     for (StoreChoice choice : choices) {
@@ -82,7 +95,29 @@ public record OldStore(Map<String, String> properties) {
         generated.putAll(random.pick(choice.alternatives()));
       }
     }
-    return new OldStore(generated);
+    if (required && !generated.isEmpty()) {
+      generated.keySet().retainAll(EXPIRY_KEYS);
+      return forUser(request, generated);
+    }
+    return new OldStore(generated, false);
+  }
+
+  /** Adds small files, unless they would hide a difference between brokers or refuse a message. */
+  private static OldStore forUser(RunSpec request, Map<String, String> generated) {
+    String key = HarnessSetting.COMMIT_LOG_FILES.key();
+    Configuration own =
+        Configuration.of(request.cluster().topology(), request.cluster().settings());
+    generated.put(key, String.valueOf(Math.min(SMALL_FILE_BYTES, own.number(key, 1 << 30))));
+    long variants =
+        request.cluster().files().entrySet().stream()
+            .filter(file -> NodeKind.BROKER.names(file.getKey()))
+            .map(
+                file -> generated.keySet().stream().map(file.getValue().properties()::get).toList())
+            .distinct()
+            .count();
+    boolean tooSmall =
+        request.load().program() != null && own.number("maxMessageSize", 0) > 4 << 20;
+    return variants > 1 || tooSmall ? new OldStore(Map.of(), false) : new OldStore(generated, true);
   }
 
   /**
@@ -105,6 +140,13 @@ public record OldStore(Map<String, String> properties) {
   /** Returns whether a schedule waits for files to roll, and so decides the store, not the seed. */
   public static boolean mustRoll(Schedule schedule) {
     return schedule.preconditions(Precondition.FILE_ROLLED, Precondition.QUIET_QUEUE);
+  }
+
+  /** Returns a run whose servers have the required properties, whatever their files say. */
+  RunSpec imposedOn(RunSpec run) {
+    Map<String, String> all = new TreeMap<>(required ? properties : Map.of());
+    all.putAll(run.cluster().properties());
+    return run.withCluster(run.cluster().withProperties(all));
   }
 
   static List<String> keys(List<StoreChoice> choices) {

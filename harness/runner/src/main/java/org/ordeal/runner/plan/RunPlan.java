@@ -87,6 +87,9 @@ public record RunPlan(
   /** Operations a second that a cluster carries without a warm-up, also on two processors. */
   public static final int MODEST_RATE = 100;
 
+  /** An outage in which clients move: a fail-over, and the 30 s for which they keep a route. */
+  public static final long LONG_OUTAGE_MILLIS = 45_000;
+
   /** Default length of a body in a run that measures speed. */
   private static final int SPEED_MESSAGE_BYTES = 200;
 
@@ -180,7 +183,8 @@ public record RunPlan(
               .formatted(workload.name()));
     }
     boolean mixed = request.faults().mixed();
-    Map<String, String> store = new LinkedHashMap<>(OldStore.of(request, schedule).properties());
+    OldStore old = OldStore.of(request, schedule);
+    Map<String, String> store = new LinkedHashMap<>(old.properties());
     if (schedule.faults().stream()
         .anyMatch(
             entry ->
@@ -194,7 +198,7 @@ public record RunPlan(
     return new RunPlan(
         request,
         workload,
-        spec(request, workload, store),
+        spec(old.imposedOn(request), workload, store),
         timetable,
         Guarantees.required(request.requirement(), documented),
         rate(request.load(), workload),
@@ -295,7 +299,7 @@ public record RunPlan(
   public ClusterSpec upgraded() {
     return request.rollout() == null
         ? spec
-        : spec(request.rolledOut(), workload, store().properties());
+        : spec(store().imposedOn(request.rolledOut()), workload, store().properties());
   }
 
   /** Returns how the system behaves. */

@@ -6,11 +6,13 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import org.ordeal.cluster.Systems;
 import org.ordeal.history.messaging.Feature;
+import org.ordeal.history.settings.HarnessSetting;
 import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.configuration.SystemTraits.Lineage;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.workloads.ApplicationWorkload;
+import org.ordeal.workloads.RehearsalWorkload;
 import org.ordeal.workloads.Workload;
 
 /**
@@ -29,14 +31,14 @@ final class Swarm {
    */
   static Workload of(Workload workload, RunSpec request) {
     String wishes = request.load().shape().features();
-    if (workload.features().isEmpty()) {
+    if (!workload.name().equals(ApplicationWorkload.NAME)) {
       if (wishes != null) {
         throw new UsageException(
             "--features is for the workload application, not for %s.".formatted(workload.name()));
       }
-      return workload;
+      return workload instanceof RehearsalWorkload ? rehearsal(workload, request) : workload;
     }
-    Set<Feature> on = EnumSet.allOf(Feature.class);
+    Set<Feature> on = EnumSet.complementOf(EnumSet.of(Feature.BACKLOG)); // It prolongs a run.
     SplittableRandom random = new SplittableRandom(request.seed());
     on.removeIf(feature -> request.seed() % 2 == 0 && random.nextInt(3) == 0);
     on.removeIf(feature -> lacks(request, feature));
@@ -58,6 +60,18 @@ final class Swarm {
     }
     on.add(Feature.SENDS);
     return ApplicationWorkload.of(on);
+  }
+
+  /** Delays messages by the user's levels if they begin as Apache's do, else by timers. */
+  private static Workload rehearsal(Workload workload, RunSpec request) {
+    Set<Feature> on = EnumSet.of(Feature.SENDS, Feature.PUSH, Feature.BACKLOG);
+    String levels = request.cluster().settings().get(HarnessSetting.DELAY_LEVELS.key());
+    if (request.cluster().proxies() == 0 && (levels == null || levels.startsWith("1s 5s 10s"))) {
+      on.add(Feature.DELAY_LEVELS);
+    } else if (!lacks(request, Feature.TIMERS)) {
+      on.add(Feature.TIMERS);
+    }
+    return workload.with(on);
   }
 
   private static Feature named(String label) {

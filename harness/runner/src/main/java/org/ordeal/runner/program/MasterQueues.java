@@ -43,7 +43,7 @@ public final class MasterQueues implements AutoCloseable {
           "ordeal(\\d+(__\\w+)?|-probe|-live|-past)|(%RETRY%|%DLQ%|rmq_sys_|OrdealCluster).*|DefaultHeartBeatSyncerTopic|");
 
   private static final Set<String> OWN_GROUPS =
-      Set.of(ClusterAccess.OWN.readerGroup(), Feature.PUSH.group());
+      Set.of(ClusterAccess.OWN.readerGroup(), Feature.PUSH.group(), Feature.BACKLOG.group());
 
   private final RunningCluster cluster;
   private final BrokerWire wire;

@@ -3,11 +3,11 @@ package org.ordeal.runner.run;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.ordeal.cluster.ClusterNode;
 import org.ordeal.cluster.RunningCluster;
 import org.ordeal.faults.PlannedNode;
@@ -34,12 +34,18 @@ record Ageing(RunPlan plan, RunningCluster cluster, RunClock clock, Progress pro
   /** Slaves of a fixed master that refuse to be told ask every 60 s. */
   private static final Duration SLAVES_TIMEOUT = Duration.ofSeconds(75);
 
+  private static final Duration EXPIRY_TIMEOUT = Duration.ofSeconds(90);
+
   /** Time for a follower to store the first probe. */
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(10);
 
   /** Begins the logs with the messages that {@link #backdate} makes old. Call it before a probe. */
   void fillLogs() throws InterruptedException {
     long bytes = plan.store().pastBytes();
+    if (plan.store().required() && cluster.fillLogs(1)) {
+      // An empty slave copies only the last file of its master.
+      clock.poll(TOPICS_TIMEOUT, this::emptyReplicas, List::isEmpty);
+    }
     if (bytes > 0 && !cluster.fillLogs(bytes)) {
       progress.log("The brokers accepted no old messages, so perhaps no file will expire.");
     }
@@ -47,27 +53,47 @@ record Ageing(RunPlan plan, RunningCluster cluster, RunClock clock, Progress pro
 
   /**
    * Makes the files of each log before the one with the first probe older than the retention time,
-   * so that brokers delete them during the load.
+   * so that brokers delete them: during the load, or before it if an old store is required.
    */
-  void backdate() throws InterruptedException {
-    Instant old = Instant.now().minus(plan.configuration().retention().multipliedBy(2));
+  void backdate(RunFacts facts) throws InterruptedException {
+    if (plan.store().pastBytes() == 0) {
+      return;
+    }
+    Map<String, List<Path>> old = new TreeMap<>();
     for (ClusterNode node : cluster.brokerNodes()) {
-      if (plan.store().pastBytes() > 0) {
-        Optional<Path> probed =
-            clock.poll(
-                PROBE_TIMEOUT,
-                () -> StoreSearch.firstWith(node.store(), Request.Probe.VALUE),
-                Optional::isPresent);
-        try {
-          for (Path file :
-              probed.isPresent() ? CommitLogTail.before(probed.get()) : List.<Path>of()) {
-            Files.setLastModifiedTime(file, FileTime.from(old));
-          }
-        } catch (IOException refused) {
-          progress.log("No file of %s will expire: %s.".formatted(node.name(), refused));
+      Optional<Path> probed =
+          clock.poll(
+              PROBE_TIMEOUT,
+              () -> StoreSearch.firstWith(node.store(), Request.Probe.VALUE),
+              Optional::isPresent);
+      try {
+        if (probed.isPresent()) { // A replica that copies nothing is reported as such.
+          old.put(node.name(), CommitLogTail.before(probed.get()));
         }
+      } catch (IOException refused) {
+        old.put(node.name(), List.of());
       }
     }
+    if (!expired(old) && plan.store().required()) {
+      progress.log("waiting for old files to expire: Apache deletes none in its first minute");
+      if (!clock.poll(EXPIRY_TIMEOUT, () -> expired(old), done -> done)) {
+        facts.addInconclusive(
+            InconclusiveReason.Kind.NOTHING_AT_STAKE,
+            "No file of %s expired within %d s. To test a new store, add --property deleteWhen=04."
+                .formatted(String.join(", ", old.keySet()), EXPIRY_TIMEOUT.toSeconds()));
+      }
+    }
+  }
+
+  /** Ages the files, again after a late write, and removes each broker that has deleted some. */
+  private boolean expired(Map<String, List<Path>> files) {
+    long old =
+        System.currentTimeMillis() - plan.configuration().retention().plusDays(365).toMillis();
+    files
+        .values()
+        .forEach(log -> log.forEach(file -> file.toFile().setLastModified(Math.max(0, old))));
+    files.values().removeIf(log -> log.stream().anyMatch(Files::notExists));
+    return files.isEmpty();
   }
 
   /**
@@ -105,22 +131,21 @@ record Ageing(RunPlan plan, RunningCluster cluster, RunClock clock, Progress pro
    * start, and an earlier fault would take messages that a long-running cluster keeps.
    */
   void awaitReplication(RunFacts facts) throws InterruptedException {
-    List<String> empty =
-        clock.poll(
-            TOPICS_TIMEOUT,
-            () ->
-                plan.spec().members(NodeKind.BROKER).stream()
-                    .filter(broker -> cluster.logEnd(broker.name()).orElse(-1) == 0)
-                    .filter(broker -> cluster.replicationLag(broker.group()) > 0)
-                    .map(PlannedNode::name)
-                    .toList(),
-            List::isEmpty);
+    List<String> empty = clock.poll(TOPICS_TIMEOUT, this::emptyReplicas, List::isEmpty);
     if (!empty.isEmpty()) {
       facts.addInconclusive(
           InconclusiveReason.Kind.NOT_SERVING,
           "%s had copied no message after %d s, before any fault."
               .formatted(String.join(", ", empty), TOPICS_TIMEOUT.toSeconds()));
     }
+  }
+
+  private List<String> emptyReplicas() {
+    return plan.spec().members(NodeKind.BROKER).stream()
+        .filter(broker -> cluster.logEnd(broker.name()).orElse(-1) == 0)
+        .filter(broker -> cluster.replicationLag(broker.group()) > 0)
+        .map(PlannedNode::name)
+        .toList();
   }
 
   /** Returns whether slaves have to be told of topics. Other replicas must learn unaided. */

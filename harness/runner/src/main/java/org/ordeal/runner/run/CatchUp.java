@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.history.ClusterEvent.CaughtUp;
 import org.ordeal.history.ClusterEvent.RecoveryEnded;
 import org.ordeal.history.messaging.DeliveryOperations;
+import org.ordeal.history.messaging.Feature;
 import org.ordeal.history.messaging.Subscription;
 import org.ordeal.history.typed.Op.JoinOp;
 import org.ordeal.runner.clock.RunClock;
@@ -55,6 +56,7 @@ final class CatchUp {
               .only(line -> line.f().equals(DeliveryOperations.JOIN))
               .ok(JoinOp.class)
               .map(JoinOp::subscription)
+              .filter(group -> !group.group().equals(Feature.BACKLOG.group()))
               .distinct()
               .toList();
     }

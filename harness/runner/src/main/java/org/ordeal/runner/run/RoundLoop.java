@@ -365,6 +365,7 @@ record RoundLoop(
             || faults.getLast().preconditions().contains(Schedule.Precondition.LEADER_AHEAD))
         && faults.getFirst().roles().isEmpty()
         && plan.spec().groups() == 1
+        && (plan.spec().tuned() || faults.getLast().durationMillis() < RunPlan.LONG_OUTAGE_MILLIS)
         && traits.has(ENDS_PROCESS, SILENCES)
         && !(ownTimeouts && traits.has(CUTS_NETWORK));
   }

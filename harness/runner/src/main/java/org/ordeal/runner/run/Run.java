@@ -367,7 +367,7 @@ public final class Run {
     if (!logsAreOnFaultDisks(cluster)) {
       return;
     }
-    ageing.backdate();
+    ageing.backdate(facts);
     ageing.writeBack();
     nemesis.prepare();
     Recovery recovery = new Recovery(cluster, fleet, journal, progress);

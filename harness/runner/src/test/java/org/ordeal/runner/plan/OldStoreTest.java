@@ -9,8 +9,10 @@ import java.util.Map;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.ordeal.cluster.Runtimes;
+import org.ordeal.cluster.Systems;
 import org.ordeal.history.Schedule;
 import org.ordeal.model.configuration.Flush;
+import org.ordeal.model.configuration.NodeFile;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.run.FaultRequest;
 import org.ordeal.model.run.RunInfo;
@@ -100,5 +102,38 @@ class OldStoreTest {
       assertThat(plan(spec).store().properties()).isEmpty();
       assertThat(plan(spec).store().pastBytes()).isZero();
     }
+  }
+
+  private static RunSpec rehearsal(String firstSize, String secondSize) {
+    Map<String, NodeFile> files =
+        Map.of(
+            "n0", new NodeFile("a", "", Map.of(FILES, firstSize, "deleteWhen", "04")),
+            "n1", new NodeFile("b", "", Map.of(FILES, secondSize, "deleteWhen", "04")));
+    return RunSpec.of("rehearsal")
+        .withSystem("rocketmq:5.5.1")
+        .withCluster(Servers.of(Topology.ASYNC_MASTER, Flush.ASYNC).withFiles(files, true));
+  }
+
+  @Test
+  void shouldAgeTheStoreOfATestAndNameEachChange() {
+    RunPlan plan = plan(rehearsal("1073741824", "1073741824"));
+
+    assertThat(plan.store().required()).isTrue();
+    assertThat(plan.store().pastBytes()).isPositive();
+    assertThat(plan.store().properties())
+        .containsOnlyKeys(FILES, "deleteWhen", "cleanFileForciblyEnable");
+    assertThat(plan.spec().brokerProperties()).containsAllEntriesOf(plan.store().properties());
+    assertThat(String.join(" ", plan.changes(Systems.outline("rocketmq:5.5.1").orElseThrow())))
+        .contains("(was 04)", "5242880 (was 1073741824)", "cleanFileForciblyEnable=false");
+  }
+
+  @Test
+  void shouldKeepADifferenceBetweenReplicasAndAGivenProperty() {
+    RunSpec alike = rehearsal("1048576", "1048576");
+    RunSpec given = alike.withCluster(alike.cluster().withProperties(Map.of("deleteWhen", "04")));
+
+    assertThat(plan(alike).store().properties()).containsEntry(FILES, "1048576");
+    assertThat(plan(given).store().properties()).isEmpty();
+    assertThat(plan(rehearsal("1048576", "2097152")).store().properties()).isEmpty();
   }
 }

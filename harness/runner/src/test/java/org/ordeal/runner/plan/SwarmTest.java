@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
@@ -32,10 +33,10 @@ class SwarmTest {
 
   @Test
   void shouldHaveEachFeatureOffInSomeRunsAndOnInMost() {
-    assertThat(chosen(ALL).features()).hasSameSizeAs(Feature.values());
+    assertThat(chosen(ALL).features()).hasSize(Feature.values().length - 1);
     List<List<String>> runs =
         LongStream.range(0, 40).mapToObj(seed -> chosen(ALL.withSeed(seed)).features()).toList();
-    for (Feature feature : Feature.values()) {
+    for (Feature feature : EnumSet.complementOf(EnumSet.of(Feature.BACKLOG))) {
       List<List<String>> with = runs.stream().filter(on -> on.contains(feature.label())).toList();
       assertThat(with.size()).as("%s", feature).isBetween(21, feature == Feature.SENDS ? 40 : 39);
       assertThat(with).allMatch(on -> on.contains(feature.base().label()));
@@ -77,5 +78,18 @@ class SwarmTest {
         .isInstanceOf(UsageException.class)
         .hasMessageContaining("lite-pull");
     assertThatThrownBy(() -> chosen(wishing("pop", "timers"))).isInstanceOf(UsageException.class);
+  }
+
+  @Test
+  void shouldDelayTheMessagesOfATestWithoutChangingASetting() {
+    RunSpec test = RunSpec.of("rehearsal").withSystem("rocketmq:4.4.0");
+    RunSpec ownLevels =
+        test.withCluster(test.cluster().withProperties(Map.of("messageDelayLevel", "1h")));
+
+    assertThat(Workloads.named(Workloads.reference(chosen(test))).features())
+        .containsExactly("sends", "delay-levels", "push", "backlog");
+    assertThat(chosen(test).brokerProperties()).isEmpty();
+    assertThat(chosen(ownLevels).features()).containsExactly("sends", "push", "backlog");
+    assertThat(chosen(ownLevels.withSystem("rocketmq:5.5.1")).features()).contains("timers");
   }
 }

@@ -42,7 +42,7 @@ final class SimulatedLoad {
     SimulatedLoad load = new SimulatedLoad(cluster);
     Runnable end =
         switch (workload) {
-          case "durability", "acknowledgements", "rehearsal" -> load.sendsAndFollowers();
+          case "durability", "acknowledgements" -> load.sendsAndFollowers();
           case "log" -> load.logs();
           case "batch" -> load.batches();
           case "replica-reads" -> load.replicaReads();
