@@ -24,7 +24,7 @@ while read -r id _ command; do
   fi
   report="$(grep -rlE --include=report.html "(findings |\()$id" "$place" | head -n 1 || true)"
   if [ -n "$report" ] && grep -qE "[( ]$id\)" "$place/log"; then
-    echo "$id: shown$(! grep -qE 'New: |\(new\)' "$place/log" || echo ', beside a new failure'); $report"
+    echo "$id: shown$(! grep -qE '[Nn]ot recognised|New: |\(new\)' "$place/log" || echo ', beside a new failure'); $report"
   else
     echo "$id: NOT shown; $place/log"
     missed=1

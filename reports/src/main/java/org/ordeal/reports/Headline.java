@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.ResourceBundle;
@@ -235,7 +236,10 @@ public record Headline(String what, String who, @Nullable Failure failure) {
     if (failure == null) {
       return what;
     }
-    String other = failure.isNew() ? "new" : "allowed without --require keeps";
+    String other =
+        failure.isNew()
+            ? failure.word().toLowerCase(Locale.ROOT)
+            : "allowed without --require keeps";
     return "%s (%s)"
         .formatted(what, failure.known() == null ? other : "known: " + failure.known().id());
   }

@@ -185,6 +185,7 @@ record SampleRun(Verdict verdict, int ratePerSecond, int seconds, String text) {
                     new Failure.Span(20_000_000_000L, 21_000_000_000L),
                     null,
                     null,
+                    null,
                     FailureEvidence.NONE))
             : List.of(),
         List.of(),

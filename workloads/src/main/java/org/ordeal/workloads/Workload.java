@@ -80,11 +80,6 @@ public interface Workload {
     return false;
   }
 
-  /** Returns whether it may have consumer groups, which must catch up after each round. */
-  default boolean hasConsumers() {
-    return holdsMessages();
-  }
-
   /** Returns whether its clients go through the proxies of a cluster that has any. */
   default boolean speaksGrpc() {
     return false;

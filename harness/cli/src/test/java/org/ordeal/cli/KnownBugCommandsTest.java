@@ -8,17 +8,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.ordeal.campaigns.Testbed;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.runner.plan.ScheduleFile;
-import org.ordeal.verdict.findings.KnownBug;
 import org.ordeal.verdict.findings.KnownDefects;
 
 class KnownBugCommandsTest {
 
   static Stream<String> bugs() {
-    return Stream.concat(
-        KnownDefects.bugs().stream().filter(bug -> bug.run() != null).map(KnownBug::name),
-        KnownDefects.all().stream()
-            .filter(one -> one.analysis().run() != null)
-            .map(one -> one.id()));
+    return KnownDefects.all().stream()
+        .filter(one -> one.analysis().run() != null)
+        .map(one -> one.id());
   }
 
   @ParameterizedTest

@@ -36,7 +36,7 @@ class StoredFindingsTest {
 
     assertThat(run.info().system()).isEqualTo("rocketmq:5.5.1");
     assertThat(check.code()).as(check.output()).isOne();
-    assertThat(check.output()).contains("(" + id + ")").doesNotContain("New: ");
+    assertThat(check.output()).contains("(" + id + ")").doesNotContain("New: ", "Not recognised");
     assertThat(show.code()).as(show.output()).isZero();
     assertThat(run.report())
         .content()

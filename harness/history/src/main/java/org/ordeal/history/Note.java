@@ -26,6 +26,8 @@ public record Note(NoteKind kind, @JsonProperty("sentence") String message) {
     OUT_OF_TIME,
     /** The cluster may be safer than the one that the files of {@code --like} describe. */
     UNLIKE_FILES,
+    /** Lint has found a mistake in those files. */
+    LINT,
     /** The groups could have elected other leaders under the faults, and none did. */
     NO_FAIL_OVER,
     /** Mixed faults left the disks alone, since the machine cannot make them fail. */

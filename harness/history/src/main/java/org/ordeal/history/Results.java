@@ -285,6 +285,7 @@ public record Results(
    *     that is not known
    * @param known the defect that it was recognised as, by evidence on every occurrence; else null
    * @param resembles the id of a defect with the same symptoms, if that evidence is lacking
+   * @param suspect advice if an old release or a mistake in the files may be the cause; else null
    * @param evidence the facts about its cause; none in results that were stored without them
    */
   public record Failure(
@@ -294,6 +295,7 @@ public record Results(
       @JsonInclude(NON_NULL) @Nullable Span acknowledged,
       @Nullable DefectMatch known,
       @JsonInclude(NON_NULL) @Nullable String resembles,
+      @JsonInclude(NON_NULL) @Nullable String suspect,
       FailureEvidence evidence) {
 
     /**
@@ -322,17 +324,20 @@ public record Results(
 
     /** Makes one without times. */
     public Failure(String message, Map<AnomalyKind, Long> anomalies, List<String> unrecovered) {
-      this(message, anomalies, unrecovered, null, null, null, FailureEvidence.NONE);
+      this(message, anomalies, unrecovered, null, null, null, null, FailureEvidence.NONE);
     }
 
     /** Returns the same failure as a known defect or, for null, as a new one. */
     public Failure as(@Nullable DefectMatch defect) {
-      return new Failure(message, anomalies, unrecovered, acknowledged, defect, null, evidence);
+      return new Failure(
+          message, anomalies, unrecovered, acknowledged, defect, null, suspect, evidence);
     }
 
-    /** Returns the same failure as a new one that resembles a defect or, for null, none. */
-    public Failure resembling(@Nullable String id) {
-      return new Failure(message, anomalies, unrecovered, acknowledged, null, id, evidence);
+    /**
+     * Returns the same failure as no known defect, with what it resembles and what is suspected.
+     */
+    public Failure unrecognised(@Nullable String id, @Nullable String advice) {
+      return new Failure(message, anomalies, unrecovered, acknowledged, null, id, advice, evidence);
     }
 
     /** Returns the same failure as one that the settings allow, with the advice for the user. */
@@ -340,7 +345,18 @@ public record Results(
       var facts =
           new FailureEvidence(
               evidence.faultNanos, evidence.patterns, evidence.example, evidence.incidents, advice);
-      return new Failure(message, anomalies, unrecovered, acknowledged, known, resembles, facts);
+      return new Failure(
+          message, anomalies, unrecovered, acknowledged, known, resembles, null, facts);
+    }
+
+    /** Returns its label in a few words, such as {@code New}. */
+    public String word() {
+      if (known != null) {
+        return "Known as " + known.id;
+      }
+      return evidence.allowed != null
+          ? "Forbidden by the rule"
+          : suspect == null ? "New" : "Not recognised";
     }
 
     /** Returns whether neither a known defect nor the settings explain it. */
@@ -376,7 +392,8 @@ public record Results(
       if (known == null && evidence.allowed != null) {
         return evidence.allowed;
       }
-      return DefectMatch.message(known)
+      return (known == null && suspect != null ? word() + "." : DefectMatch.message(known))
+          + (suspect == null ? "" : " " + suspect)
           + (resembles == null
               ? ""
               : " It resembles %s, but lacks the evidence of that cause.".formatted(resembles));

@@ -49,6 +49,7 @@ public final class Lint {
    * @param files the names of its files; {@code MANIFEST#KEY} for one in a ConfigMap
    * @param sources the files on disk that contain these files or declare their pods
    * @param issues by file in the given order, then by line
+   * @param defects the known defects of the release; see {@link DefectList}
    * @param cluster a sentence on the cluster; empty where no file is a broker's
    * @param unread sentences on what could not be read; {@code cluster} has them too
    */
@@ -56,6 +57,7 @@ public final class Lint {
       List<String> files,
       List<String> sources,
       List<LintIssue> issues,
+      List<LintIssue> defects,
       Optional<String> cluster,
       List<String> unread) {
     public LintReport {
@@ -100,6 +102,7 @@ public final class Lint {
         };
     Rule.all(cluster.release()).forEach(rule -> rule.check(meant, hidden));
     List<String> order = files.stream().map(PropertyLines::name).toList();
+    Optional<Deployment> deployment = Deployment.of(cluster, cluster.release());
     return new LintReport(
         order,
         Stream.concat(
@@ -113,7 +116,23 @@ public final class Lint {
                 Comparator.comparingInt((LintIssue issue) -> order.indexOf(issue.file()))
                     .thenComparingInt(LintIssue::line))
             .toList(),
-        Deployment.of(cluster, cluster.release()).map(ClusterSummary::of),
+        deployment.map(one -> defects(cluster, one)).orElse(List.of()),
+        deployment.map(ClusterSummary::of),
         cluster.unread());
+  }
+
+  private static List<LintIssue> defects(ClusterFiles cluster, Deployment whole) {
+    var brokers =
+        cluster.files().stream()
+            .filter(file -> file.kind() == KnownKeys.ServerKind.BROKER)
+            .map(
+                file ->
+                    cluster
+                        .release()
+                        .configuration(
+                            file,
+                            whole.alike() ? whole.topology() : file.configuration().topology()));
+    boolean proxy = whole.features().contains(Deployment.Component.PROXY);
+    return DefectList.of(cluster.release().traits(), brokers.toList(), proxy);
   }
 }

@@ -214,7 +214,7 @@ final class AssessedRun {
         seen.acknowledgements,
         exposure.during(span),
         whole ? figures : figures.ofFaults(first, proofs.size()),
-        recognizer.logged());
+        recognizer.logged(part.verdict() == Verdict.FAIL));
   }
 
   private String reason(
@@ -233,7 +233,7 @@ final class AssessedRun {
     if (info.spec().cluster().proxies() > 0) {
       sentences.add("The load used Apache's gRPC client, through Apache's proxy.");
     }
-    sentences.addAll(recognizer.logged());
+    sentences.addAll(recognizer.logged(part.verdict() == Verdict.FAIL));
     sentences.add(features());
     sentences.add("System under test: %s.".formatted(info.traits().title()));
     if (part.failures().stream().anyMatch(one -> !one.unrecovered().isEmpty())) {

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.availability.ClientImpact;
 import org.ordeal.checks.delivery.GroupsCheck.GroupCounts;
@@ -130,7 +131,8 @@ public record EventResult(
               + (round.verdict() == Verdict.FAIL
                   ? "The cluster failed all the same: " + Headline.of(round).line()
                   : round.reason());
-      return open(event, status, why, report).as(status, why, round.recognition(), Map.of());
+      var told = Stream.concat(round.recognition().stream(), round.loggedDefects().stream());
+      return open(event, status, why, report).as(status, why, told.toList(), Map.of());
     }
     if (round.verdict() == Verdict.UNKNOWN) {
       return open(event, EventStatus.UNPROVEN, round.reason(), report);
@@ -197,6 +199,7 @@ public record EventResult(
       }
     }
     List<String> advice = new ArrayList<>(Headline.labels(round));
+    advice.addAll(round.loggedDefects());
     if (event.equals(TestEvent.DISK) && !elects && round.followerOnly() > 0) {
       advice.add(
           "Never start a master with an empty disk: it does not fetch its slave's messages.");

@@ -203,7 +203,7 @@ public record TestReport(
                 SectionStyle.PREFORMATTED,
                 after == null ? List.of() : after.programLines()),
             new SummarySection(
-                "Mistakes in the files, and limits of this test",
+                "Mistakes in the files, known defects, and limits of this test",
                 SectionStyle.LIST,
                 subject.caveats),
             new SummarySection(

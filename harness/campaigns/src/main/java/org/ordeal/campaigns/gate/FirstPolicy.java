@@ -294,7 +294,10 @@ public final class FirstPolicy {
   }
 
   private List<String> defects(Servers cluster) {
-    return KnownDefects.of(traits, settings(cluster)).stream().map(KnownDefect::id).toList();
+    return KnownDefects.of(traits, settings(cluster)).stream()
+        .filter(KnownDefect::isOurs) // A published bug must close the gate.
+        .map(KnownDefect::id)
+        .toList();
   }
 
   private static Configuration settings(Servers cluster) {

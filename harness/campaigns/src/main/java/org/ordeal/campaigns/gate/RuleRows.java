@@ -137,10 +137,7 @@ final class RuleRows {
             .sorted(Comparator.comparing(AcceptedDefect::id))
             .collect(
                 groupingBy(
-                    one ->
-                        one.known() != null
-                            ? "Known as " + AcceptedDefect.id(one)
-                            : one.isNew() ? "New" : "Forbidden by the rule",
+                    Failure::word,
                     LinkedHashMap::new,
                     mapping(RuleRows::kindAndCount, joining(", "))))
             .entrySet()

@@ -374,7 +374,8 @@ class EventsTest {
         new Results.FailureEvidence(
             named ? List.of(1L) : List.of(), List.of("lost"), null, List.of(), null);
     var failure =
-        new Failure("Gone.", Map.of(AnomalyKind.LOST, 1L), List.of(), null, null, null, evidence);
+        new Failure(
+            "Gone.", Map.of(AnomalyKind.LOST, 1L), List.of(), null, null, null, null, evidence);
     Results round = round(Verdict.FAIL, 1).withFailures(List.of(failure));
 
     assertThat(EventResult.of(TestEvent.KILL, round, true, true, "").outcome()).isEqualTo(status);

@@ -271,6 +271,7 @@ final class FakeRun {
             span,
             null,
             null,
+            null,
             new Results.FailureEvidence(List.of(), List.of("the newest"), null, List.of(), null)));
     return this;
   }
@@ -292,6 +293,7 @@ final class FakeRun {
             last.unrecovered(),
             last.acknowledged(),
             defect,
+            null,
             null,
             FailureEvidence.NONE));
     return this;

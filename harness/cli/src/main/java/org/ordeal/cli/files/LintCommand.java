@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.ordeal.cli.console.Subcommand;
 import org.ordeal.cluster.Systems;
 import org.ordeal.history.text.Plurals;
@@ -56,10 +57,11 @@ public final class LintCommand extends Subcommand {
     for (LintReport report : reports) {
       List<String> named =
           reports.size() == 1 ? files.stream().map(Path::toString).toList() : report.sources();
-      for (LintIssue issue : report.issues()) {
+      var issues = Stream.concat(report.defects().stream(), report.issues().stream()).toList();
+      for (LintIssue issue : issues) {
         out.println(json ? Documents.tree(issue).toString() : issue.text());
       }
-      valid &= report.issues().stream().allMatch(f -> f.severity() == Severity.NOTE);
+      valid &= issues.stream().allMatch(f -> f.severity() == Severity.NOTE);
       boolean hasErrors = report.issues().stream().anyMatch(f -> f.severity() == Severity.ERROR);
       if (json || report.cluster().isEmpty()) {
         report.unread().forEach(err()::println);
@@ -68,9 +70,9 @@ public final class LintCommand extends Subcommand {
         out.println(
             "%s, %s, %s in %s."
                 .formatted(
-                    count(report, Severity.ERROR),
-                    count(report, Severity.WARNING),
-                    count(report, Severity.NOTE),
+                    count(issues, Severity.ERROR),
+                    count(issues, Severity.WARNING),
+                    count(issues, Severity.NOTE),
                     Plurals.counted(report.files().size(), "file")));
         report
             .cluster()
@@ -104,8 +106,8 @@ public final class LintCommand extends Subcommand {
             .formatted(system));
   }
 
-  private static String count(LintReport report, Severity severity) {
+  private static String count(List<LintIssue> issues, Severity severity) {
     return Plurals.counted(
-        report.issues().stream().filter(f -> f.severity() == severity).count(), severity.label());
+        issues.stream().filter(f -> f.severity() == severity).count(), severity.label());
   }
 }

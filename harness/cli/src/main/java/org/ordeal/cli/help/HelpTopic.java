@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.HistoryChecks;
 import org.ordeal.cluster.Runtimes;
 import org.ordeal.cluster.Systems;
@@ -18,10 +19,8 @@ import org.ordeal.faults.Selection;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Schedule.Precondition;
 import org.ordeal.model.configuration.Topology;
-import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.run.ScriptStep;
 import org.ordeal.runner.plan.CompoundFault;
-import org.ordeal.verdict.findings.KnownBug;
 import org.ordeal.verdict.findings.KnownDefect;
 import org.ordeal.verdict.findings.KnownDefects;
 import org.ordeal.workloads.Workloads;
@@ -36,8 +35,7 @@ enum HelpTopic {
   RUNTIMES,
   CHECKS,
   ANOMALIES,
-  FINDINGS,
-  BUGS;
+  FINDINGS;
 
   /**
    * One name of a topic.
@@ -51,6 +49,10 @@ enum HelpTopic {
 
     Item(String name, String description) {
       this(name, asSentence(description), new LinkedHashMap<>(), new LinkedHashMap<>());
+    }
+
+    private Item saying(String title, @Nullable String text) {
+      return text == null ? this : with(title, List.of(text.replace("\n\n", " ")));
     }
 
     private Item with(String title, List<?> values) {
@@ -96,7 +98,6 @@ enum HelpTopic {
                               .with("Anomalies", reportedBy(c.getKey())));
           case ANOMALIES -> Arrays.stream(AnomalyKind.values()).map(HelpTopic::anomaly);
           case FINDINGS -> KnownDefects.all().stream().map(HelpTopic::defectItem);
-          case BUGS -> KnownDefects.bugs().stream().map(HelpTopic::bug);
         };
     return items.toList();
   }
@@ -147,22 +148,16 @@ enum HelpTopic {
 
   private static Item defectItem(KnownDefect defect) {
     return new Item(defect.id(), defect.title())
-        .with("Releases", List.of(defect.releases()))
-        .with("Needs", List.of(defect.assessment().needs()))
-        .with("Breaks", Stream.ofNullable(defect.assessment().guarantee()).toList())
-        .with("Upstream", List.of(defect.assessment().describeStatus()))
-        .with("What to do", List.of(defect.remedy().text()))
-        .with(
-            "Shown by", Stream.ofNullable(defect.analysis().run()).map(RunSpec::describe).toList())
-        .with("Account", List.of(defect.report()));
-  }
-
-  private static Item bug(KnownBug bug) {
-    return new Item(bug.name(), (bug.summary() + " " + bug.note()).strip())
-        .with("Affected", List.of(bug.affected()))
-        .with("Not affected", List.of(bug.fixed() == null ? "none known" : bug.fixed()))
-        .with("Shown by", List.of(bug.describe()))
-        .with("Account", List.of(bug.issue()));
+        .saying("Releases", defect.releases() + ". " + defect.releases().evidence())
+        .saying("Needs", defect.assessment().needs())
+        .saying("Breaks", defect.assessment().guarantee())
+        .saying("Upstream", defect.assessment().describeStatus())
+        .saying("What to do", defect.remedy().text())
+        .saying("Shown by", defect.command())
+        .saying("Effect", defect.analysis().effect())
+        .saying("Cause", defect.analysis().cause())
+        .saying("Seen", defect.analysis().seen())
+        .saying("Repair", defect.analysis().repair());
   }
 
   private static List<String> reportedBy(String check) {

@@ -31,6 +31,8 @@ import picocli.CommandLine.ParseResult;
  * @param caveats the reasons why a verdict may not hold for the cluster of the files
  */
 record ConfigDiff(Servers servers, List<String> messages, List<String> caveats) {
+  static final String ERRORS =
+      "Your files have errors, so your cluster may not work where this one does: see 'ordeal lint' on ";
 
   /**
    * Sets the options of a cluster, its system too, to what files describe.
@@ -160,8 +162,6 @@ record ConfigDiff(Servers servers, List<String> messages, List<String> caveats) 
         .map(LintIssue::key)
         .distinct()
         .reduce((some, other) -> some + ", " + other)
-        .map(
-            "Your files have errors, so your cluster may not work where this one does: see 'ordeal lint' on %s."
-                ::formatted);
+        .map(keys -> ERRORS + keys + ".");
   }
 }

@@ -1,5 +1,8 @@
 package org.ordeal.cli.options;
 
+import static org.ordeal.history.Note.NoteKind.LINT;
+import static org.ordeal.history.Note.NoteKind.UNLIKE_FILES;
+
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +16,6 @@ import org.ordeal.cluster.ClusterSpec.JvmProfile;
 import org.ordeal.cluster.Systems;
 import org.ordeal.history.NodeKind;
 import org.ordeal.history.Note;
-import org.ordeal.history.Note.NoteKind;
 import org.ordeal.history.holds.HoldTrial;
 import org.ordeal.history.settings.HarnessSetting;
 import org.ordeal.history.settings.HarnessSetting.Need;
@@ -117,7 +119,9 @@ public final class LikeOption {
   public List<Note> notes() {
     return diff == null
         ? List.of()
-        : diff.caveats().stream().map(message -> new Note(NoteKind.UNLIKE_FILES, message)).toList();
+        : diff.caveats().stream()
+            .map(one -> new Note(one.startsWith(ConfigDiff.ERRORS) ? LINT : UNLIKE_FILES, one))
+            .toList();
   }
 
   /** Returns what lint finds in some files, or in none, for a release that it may not know. */

@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -24,12 +25,16 @@ import org.ordeal.cli.options.SizeOptions;
 import org.ordeal.cli.options.StoreOption;
 import org.ordeal.cli.options.SystemOptions;
 import org.ordeal.cli.options.TrialOptions;
+import org.ordeal.history.NodeKind;
+import org.ordeal.history.Note;
 import org.ordeal.history.settings.HarnessSetting;
 import org.ordeal.history.text.Plurals;
+import org.ordeal.lint.DefectList;
 import org.ordeal.lint.deployment.Deployment;
 import org.ordeal.lint.deployment.Deployment.Component;
 import org.ordeal.lint.rules.LintIssue;
 import org.ordeal.lint.rules.LintIssue.Severity;
+import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.Secrets;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.failure.UsageException;
@@ -163,7 +168,7 @@ public final class TestCommand extends Subcommand {
     }
     RunPlan plan = Testbed.planHere(cluster);
     console.naming(servers.names());
-    Testbed testbed = output.testbed().noting(like.notes());
+    Testbed testbed = output.testbed();
     TestedCluster subject = subject(plan, testbed);
     Consumer<String> preview = dryRun ? console::summary : console::log;
     preview.accept(subject.title());
@@ -248,9 +253,13 @@ public final class TestCommand extends Subcommand {
                 LikeOption.lint(to.files(like.files), next.traits().release()))
             .distinct()
             .filter(issue -> issue.severity() != Severity.NOTE)
+            .sorted(Comparator.comparing(LintIssue::severity))
             .toList();
-    List<String> caveats = new ArrayList<>(mistakes.stream().map(LintIssue::text).toList());
-    testbed.notes(plan).forEach(note -> caveats.add(note.message()));
+    var linted = mistakes.stream().map(one -> new Note(Note.NoteKind.LINT, one.text()));
+    testbed.noting(Stream.concat(linted, like.notes().stream()).toList());
+    List<String> caveats =
+        new ArrayList<>(testbed.notes(plan).stream().map(Note::message).toList());
+    Stream.of(plan, next).flatMap(TestCommand::defects).distinct().forEach(caveats::add);
     caveats.addAll(testbed.changes(plan));
     if (events.contains(TestEvent.ACKS)) {
       HarnessSetting row = HarnessSetting.UNDER_HOLDS;
@@ -296,6 +305,15 @@ public final class TestCommand extends Subcommand {
             .collect(joining(" ")),
         mistakes.stream().anyMatch(issue -> issue.severity() == Severity.ERROR),
         caveats);
+  }
+
+  private static Stream<String> defects(RunPlan plan) {
+    var own =
+        plan.spec().members(NodeKind.BROKER).stream()
+            .map(node -> Configuration.of(plan.spec().topology(), plan.spec().properties(node)));
+    var all = Stream.concat(Stream.of(plan.configuration()), own).toList();
+    return DefectList.of(plan.traits(), all, plan.spec().proxies() > 0).stream()
+        .map(LintIssue::text);
   }
 
   private String programCaveat(RunPlan plan) {

@@ -49,7 +49,7 @@ final class CatchUp {
   HistoryMerge.Tail begin() throws IOException, InterruptedException {
     HistoryMerge.Tail since = HistoryMerge.fromNow(recovery.fleet().directories());
     recovery.fleet().sweep();
-    if (groups.isEmpty() && plan.workload().hasConsumers()) {
+    if (groups.isEmpty() && plan.workload().holdsMessages()) {
       groups =
           facts
               .history(0)

@@ -226,7 +226,7 @@ record FinalReadStage(
       throws IOException, InterruptedException {
     progress.phase("read again");
     fleet.end();
-    boolean idled = plan.workload().hasConsumers() && idle(timeout);
+    boolean idled = plan.workload().holdsMessages() && idle(timeout);
     recovery.restartBrokers(!plan.configuration().forgetsWhenKilled());
     facts.recovered(recovery.await(timeout));
     if (facts.unrecovered().isEmpty()) {
@@ -325,7 +325,7 @@ record FinalReadStage(
     Duration timeout = timeout(dead || waitedInVain);
     try {
       facts.toRead(nodes.stream().map(ServingNode::node).toList());
-      if (!dead && plan.workload().hasConsumers()) {
+      if (!dead && plan.workload().holdsMessages()) {
         fleet.awaitHeld(
             layout,
             facts.history(clock.startMillis()).events(),

@@ -89,14 +89,14 @@ public final class Causes {
     var evidence =
         new FailureEvidence(
             fault.stream().map(FaultRecord::startNanos).toList(), patterns, null, List.of(), null);
-    return List.of(new Failure(message, Map.of(), unrecovered, null, null, null, evidence));
+    return List.of(new Failure(message, Map.of(), unrecovered, null, null, null, null, evidence));
   }
 
   /** Returns a failure without anomalies, for which some faults answer together. */
   public static Failure ofFaults(String message, List<FaultRecord> faults) {
     var starts = faults.stream().filter(FaultRecord::acted).map(FaultRecord::startNanos).toList();
     var evidence = new FailureEvidence(starts, List.of(), null, List.of(), null);
-    return new Failure(message, Map.of(), List.of(), null, null, null, evidence);
+    return new Failure(message, Map.of(), List.of(), null, null, null, null, evidence);
   }
 
   /** Returns a failure for each cause; empty where nothing failed. */
@@ -244,7 +244,7 @@ public final class Causes {
       message += count > 1 ? " (%s: %d times%s.)".formatted(kind.id(), count, under) : "";
     }
     message += count > 1 && unlisted == 0 ? inCommon(alike) : "";
-    return new Failure(message, counts, List.of(), acknowledged, null, null, evidence);
+    return new Failure(message, counts, List.of(), acknowledged, null, null, null, evidence);
   }
 
   /** Moves the skips at the former offsets of some messages into the counts of their failure. */

@@ -47,6 +47,11 @@ public record DefectAssessment(
     }
   }
 
+  /** Returns whether ordinary operation meets it, with more than minor harm. */
+  public boolean isUrgent() {
+    return likelihood == Likelihood.COMMON && harm != DefectHarm.MINOR;
+  }
+
   /** Returns the status as sentences, with the numbers of issues. */
   public String describeStatus() {
     return status.label + "." + (upstream == null ? "" : " " + upstream);

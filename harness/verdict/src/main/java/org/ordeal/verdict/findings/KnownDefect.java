@@ -2,6 +2,7 @@ package org.ordeal.verdict.findings;
 
 import java.lang.module.ModuleDescriptor.Version;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -18,7 +19,8 @@ import org.ordeal.verdict.guarantee.FaultImpact;
 /**
  * A defect of Apache RocketMQ that was traced to its source. Immutable.
  *
- * @param id never changes: policies name it, and it is the anchor in {@code docs/findings.md}
+ * @param id never changes: policies name it, and it is the anchor in {@code docs/findings.md}. A
+ *     bug that others have published is {@code rocketmq-ISSUE}
  * @param title one clause, without a full stop
  * @param fact must be measured for each missing message before a gate accepts it as this defect
  */
@@ -33,7 +35,20 @@ public record KnownDefect(
     Remedy remedy,
     Analysis analysis) {
 
+  /** Sorts by the sum of the grades of harm and likelihood, then by harm. */
+  @SuppressWarnings("EnumOrdinal") // the grades
+  public static final Comparator<KnownDefect> GRAVEST_FIRST =
+      Comparator.comparing(
+          KnownDefect::assessment,
+          Comparator.<DefectAssessment>comparingInt(
+                  one -> one.harm().ordinal() + one.likelihood().ordinal())
+              .thenComparing(DefectAssessment::harm));
+
   public KnownDefect {
+    String upgrade = "Upgrade to %s or later.".formatted(releases.repaired);
+    remedy = remedy == null ? new Remedy(upgrade, Map.of(), false, null) : remedy;
+    signatures = signatures == null ? new Signatures(List.of(), List.of()) : signatures;
+    analysis = analysis == null ? Analysis.NONE : analysis;
     fact = fact == null ? MessageFact.NONE : fact;
   }
 
@@ -63,8 +78,11 @@ public record KnownDefect(
   public record Releases(
       String since, boolean orEarlier, @Nullable String repaired, List<String> seen) {
 
-    private Releases until(@Nullable String earlier) {
-      return earlier == null ? this : new Releases(since, orEarlier, earlier, seen);
+    /** Says whether Ordeal has reproduced the defect, as a sentence. */
+    public String evidence() {
+      return seen.isEmpty()
+          ? "Known from reading its repair."
+          : "Reproduced on %s.".formatted(String.join(", ", seen));
     }
 
     /** A build that names no release, such as a fork, has what no release has repaired. */
@@ -94,6 +112,7 @@ public record KnownDefect(
    * @param topologies null for all
    * @param flush null for both modes
    * @param on a property that must be true; null for none
+   * @param proxy whether only clients of a proxy meet it
    * @param unless each of these properties turns the defective component off
    * @param losesTo the faults under which the defect takes acknowledged messages
    * @param survives one of these faults that a topology makes up for by a fail-over
@@ -103,6 +122,7 @@ public record KnownDefect(
       @Nullable Set<Topology> topologies,
       @Nullable Flush flush,
       @Nullable String on,
+      boolean proxy,
       Map<String, String> unless,
       Set<FaultImpact> losesTo,
       Map<Topology, FaultImpact> survives,
@@ -140,7 +160,7 @@ public record KnownDefect(
   }
 
   /**
-   * The texts about a defect, in Markdown.
+   * The texts about a defect, in Markdown. A published bug has none of them.
    *
    * @param seen how often it was seen, and how much it took
    * @param run repeats it; null where no single run does
@@ -150,14 +170,28 @@ public record KnownDefect(
    * @param chinese the translations, by the name of the English field
    */
   public record Analysis(
-      String effect,
-      String cause,
-      String seen,
+      @Nullable String effect,
+      @Nullable String cause,
+      @Nullable String seen,
       @Nullable RunSpec run,
       @Nullable String command,
       @Nullable String repair,
-      String diagram,
-      Map<String, String> chinese) {}
+      @Nullable String diagram,
+      @Nullable Map<String, String> chinese) {
+    private static final Analysis NONE =
+        new Analysis(null, null, null, null, null, null, null, null);
+  }
+
+  /** Returns the releases that have the defect in a topology. */
+  public Releases releases(Topology topology) {
+    String repaired = configuration.repaired.getOrDefault(topology, releases.repaired);
+    return new Releases(releases.since, releases.orEarlier, repaired, releases.seen);
+  }
+
+  /** Returns whether we have traced it; others have published the rest. */
+  public boolean isOurs() {
+    return analysis.cause != null;
+  }
 
   /** Returns the command that repeats the defect; null where no command fails for it. */
   public @Nullable String command() {
@@ -169,7 +203,7 @@ public record KnownDefect(
   /** Returns whether a system has the defect in a configuration. */
   public boolean affects(SystemTraits system, Configuration cluster) {
     return system.lineage() == Lineage.APACHE
-        && releases.until(configuration.repaired.get(cluster.topology())).contain(system.release())
+        && releases(cluster.topology()).contain(system.release())
         && configuration.contains(cluster)
         && !(remedy.prevents
             && cluster.properties().entrySet().containsAll(remedy.properties.entrySet()));
@@ -178,19 +212,5 @@ public record KnownDefect(
   /** Returns what results say of a failure that is this defect. */
   public DefectMatch known() {
     return new DefectMatch(id, title, remedy.text, remedy.properties);
-  }
-
-  /** Returns a bug report for RocketMQ's maintainers: one paragraph of Markdown. */
-  public String report() {
-    return "%s (%s; run on %s). %s %s %s"
-            .formatted(
-                title,
-                releases,
-                String.join(", ", releases.seen),
-                analysis.effect,
-                analysis.cause.replace("\n\n", " "),
-                analysis.seen)
-        + (command() == null ? "" : " To repeat it: `%s`.".formatted(command()))
-        + (analysis.repair == null ? "" : " Repair: " + analysis.repair);
   }
 }

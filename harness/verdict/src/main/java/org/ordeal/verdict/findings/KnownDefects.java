@@ -3,15 +3,12 @@ package org.ordeal.verdict.findings;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.stream.StreamSupport;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Results.DefectMatch;
 import org.ordeal.history.anomaly.AnomalyDetails;
-import org.ordeal.history.settings.HarnessSetting;
 import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.failure.UsageException;
@@ -24,60 +21,39 @@ import org.yaml.snakeyaml.Yaml;
 /** The one list of known defects. Thread-safe. */
 public final class KnownDefects {
 
-  /** Prefix by which {@code ordeal run --spec} names the run of a defect or a bug. */
+  /** Prefix by which {@code ordeal run --spec} names the run of a defect. */
   public static final String SCHEME = "defect:";
 
-  private static final String FILE = "findings.yaml";
-  private static final List<Object> DOCUMENTS = documents();
-  private static final List<KnownDefect> ALL = read(0, KnownDefect[].class, SpecFile.defaults());
+  private static final List<KnownDefect> ALL =
+      Stream.of("findings.yaml", "track-record.yaml", "repaired.yaml")
+          .flatMap(KnownDefects::read)
+          .toList();
 
   private KnownDefects() {}
 
-  private static List<Object> documents() {
-    String yaml = Documents.resource(KnownDefects.class, FILE);
-    return StreamSupport.stream(new Yaml().loadAll(yaml).spliterator(), false).toList();
-  }
-
-  /** Converts one document of the file, in which each {@code run} may omit some defaults. */
-  private static <T> List<T> read(int document, Class<T[]> type, RunSpec defaults) {
-    JsonNode entries = Documents.tree(DOCUMENTS.get(document));
+  /** Reads one part of the list, in which each {@code run} may omit some defaults. */
+  private static Stream<KnownDefect> read(String file) {
+    JsonNode entries =
+        Documents.tree(new Yaml().load(Documents.resource(KnownDefects.class, file)));
     for (JsonNode owner : entries.findParents("run")) {
       ((ObjectNode) owner)
-          .set("run", SpecFile.withDefaults((ObjectNode) owner.get("run"), defaults));
+          .set("run", SpecFile.withDefaults((ObjectNode) owner.get("run"), SpecFile.defaults()));
     }
-    return List.of(Documents.strict(FILE, entries, type));
-  }
-
-  /** Returns the bugs that others have published, in the order of the file. */
-  public static List<KnownBug> bugs() {
-    RunSpec plain = RunSpec.of("durability");
-    // With this property the seed generates no settings of the store: each bug was reported for
-    // one.
-    HarnessSetting files = HarnessSetting.COMMIT_LOG_FILES;
-    return read(
-        1,
-        KnownBug[].class,
-        plain.withCluster(plain.cluster().withProperties(Map.of(files.key(), files.value()))));
+    return Stream.of(Documents.strict(file, entries, KnownDefect[].class));
   }
 
   /**
-   * Returns the run that shows a defect or a published bug.
+   * Returns the run that shows a defect.
    *
    * @throws UsageException if there is no such id, or no single run shows it
    */
   public static RunSpec run(String id) {
-    Map<String, RunSpec> runs = new TreeMap<>();
-    ALL.forEach(defect -> runs.computeIfAbsent(defect.id(), _ -> defect.analysis().run()));
-    for (KnownBug bug : bugs()) {
-      if (bug.answer() != null && bug.name().equals(id)) {
-        throw new UsageException(
-            "%s is a wrong answer, and needs no run. A build has it unless this case is like 5.5.0: ordeal %s --system %s"
-                .formatted(id, String.join(" ", bug.answer().command()), bug.affected()));
-      }
-      runs.computeIfAbsent(bug.name(), _ -> bug.run());
+    KnownDefect defect = UsageException.named("defect", id, ALL, KnownDefect::id);
+    if (defect.analysis().run() == null) {
+      String other = defect.command() == null ? "ordeal help findings " + id : defect.command();
+      throw new UsageException("No single run shows %s. Use: %s".formatted(id, other));
     }
-    return Optional.ofNullable(runs.get(id))
-        .orElseThrow(() -> UsageException.unknownName("defect with a run", id, runs.keySet()));
+    return defect.analysis().run();
   }
 
   /** Returns all defects, in the order in which their signatures are tried. */

@@ -1,15 +1,20 @@
 package org.ordeal.verdict.findings;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.history.FaultProof;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.Incident;
+import org.ordeal.history.Note;
 import org.ordeal.history.Results;
 import org.ordeal.history.Results.Failure;
+import org.ordeal.model.configuration.KnownKeys;
 import org.ordeal.model.run.RunEvidence;
 import org.ordeal.model.run.RunInfo;
 import org.ordeal.verdict.findings.Signatures.RunFailure;
@@ -29,6 +34,8 @@ public record Recognizer(
     List<FaultProof> proofs,
     RunEvidence.Nodes nodes,
     FaultTimeline timeline) {
+
+  private static final KnownKeys KEYS = KnownKeys.load();
 
   /**
    * Returns the recognizer of a run. With an upgrade it is not known which release has failed, so
@@ -85,16 +92,42 @@ public record Recognizer(
               .allMatch(
                   incident ->
                       fitting.stream().anyMatch(one -> one.match(incident, this).isPresent()))) {
-        return failure.as(defect.known());
+        boolean repaired = defect.releases(info.topology()).repaired() != null;
+        return failure.unrecognised(null, repaired ? suspect(List.of()) : null).as(defect.known());
       }
       resembled = resembled == null && !similar.isEmpty() ? defect.id() : resembled;
     }
-    return failure.resembling(resembled);
+    return failure.unrecognised(resembled, suspect(results.notes()));
   }
 
-  /** Returns a sentence for each defect that a node's log proves, whether or not it did harm. */
-  public List<String> logged() {
-    return possible.stream().flatMap(this::logged).toList();
+  /** Returns what to rule out before a failure counts as new; null for nothing. */
+  private @Nullable String suspect(List<Note> notes) {
+    List<String> advice = new ArrayList<>();
+    notes.stream()
+        .filter(note -> note.kind() == Note.NoteKind.LINT)
+        .limit(1)
+        .forEach(note -> advice.add("Lint may have explained it: " + note.message()));
+    String release = info.traits().release();
+    if (!release.isEmpty() && KEYS.isBefore(release, KEYS.newest())) {
+      advice.add(
+          "%s is an old release: try the same test with --system %s."
+              .formatted(release, KEYS.newest()));
+    }
+    return advice.isEmpty() ? null : String.join(" ", advice);
+  }
+
+  /**
+   * Returns a sentence for each defect that a node's log proves, harmful or not. After a failure,
+   * also quotes each kind of line that a node has marked as a bug.
+   */
+  public List<String> logged(boolean failed) {
+    List<String> all = new ArrayList<>(possible.stream().flatMap(this::logged).toList());
+    for (var node : new TreeMap<>(nodes.traces()).entrySet()) {
+      node.getValue().stream()
+          .filter(line -> failed && Traces.BUG.matcher(line).matches())
+          .forEach(line -> all.add("The log of %s says: \"%s\".".formatted(node.getKey(), line)));
+    }
+    return all;
   }
 
   private Stream<String> logged(KnownDefect defect) {

@@ -20,6 +20,11 @@ import org.ordeal.verdict.findings.Signatures.RunFailure;
 /** The words that known defects leave in the log files of a node. Thread-safe. */
 public final class Traces {
 
+  /**
+   * A line that Apache's broker marks as a bug, without the numbers in which its repeats differ.
+   */
+  static final Pattern BUG = Pattern.compile("\\[BUG](?<words>[a-zA-Z ,.!=']{0,150}[a-zA-Z])");
+
   private static final int MAX_MATCHES = 1000;
 
   private static final int WINDOW_LINES = 1000;
@@ -33,23 +38,24 @@ public final class Traces {
    * @param node its directory
    */
   public static List<String> in(Path node) {
-    return in(node, _ -> true);
+    return in(node, Stream.concat(traces(_ -> true), Stream.of(BUG)));
   }
 
   /** Returns whether the logs of a broker show a defect by which it ends. */
   public static boolean explainEnd(Path node) {
-    return !in(node, RunFailure::endsBroker).isEmpty();
+    return !in(node, traces(RunFailure::endsBroker)).isEmpty();
   }
 
-  private static List<String> in(Path node, Predicate<RunFailure> wanted) {
-    List<Pattern> sought =
-        new ArrayList<>(
-            KnownDefects.all().stream()
-                .flatMap(defect -> defect.signatures().runs().stream())
-                .filter(wanted)
-                .map(RunFailure::trace)
-                .filter(Objects::nonNull)
-                .toList());
+  private static Stream<Pattern> traces(Predicate<RunFailure> wanted) {
+    return KnownDefects.all().stream()
+        .flatMap(defect -> defect.signatures().runs().stream())
+        .filter(wanted)
+        .map(RunFailure::trace)
+        .filter(Objects::nonNull);
+  }
+
+  private static List<String> in(Path node, Stream<Pattern> traces) {
+    List<Pattern> sought = new ArrayList<>(traces.toList());
     Set<String> found = new TreeSet<>();
     try (Stream<Path> files = Files.walk(node.resolve("logs"))) {
       for (Path file : files.filter(path -> path.toString().endsWith(".log")).toList()) {

@@ -13,6 +13,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -32,18 +33,14 @@ class FindingsPageTest {
   /** The findings that are neither deliberate nor fixed come first; the page explains the rest. */
   private static final List<KnownDefect> RANKED =
       KnownDefects.all().stream()
+          .filter(KnownDefect::isOurs)
           .sorted(
               comparing(
-                  KnownDefect::assessment,
-                  comparing((DefectAssessment one) -> one.status() == UpstreamStatus.FIXED)
-                      .thenComparing(one -> one.status() == UpstreamStatus.DELIBERATE)
-                      .thenComparingInt(one -> grade(one.harm()) + grade(one.likelihood()))
-                      .thenComparing(DefectAssessment::harm)))
+                      KnownDefect::assessment,
+                      comparing((DefectAssessment one) -> one.status() == UpstreamStatus.FIXED)
+                          .thenComparing(one -> one.status() == UpstreamStatus.DELIBERATE))
+                  .thenComparing(KnownDefect.GRAVEST_FIRST))
           .toList();
-
-  private static int grade(Enum<?> value) {
-    return List.of(value.getDeclaringClass().getEnumConstants()).indexOf(value);
-  }
 
   enum Language {
     ENGLISH,
@@ -82,7 +79,7 @@ class FindingsPageTest {
 
     Map<String, String> texts(KnownDefect defect) {
       if (this == CHINESE) {
-        return defect.analysis().chinese();
+        return Objects.requireNonNull(defect.analysis().chinese());
       }
       Map<String, String> texts = new HashMap<>();
       texts.put("title", defect.title());
@@ -262,7 +259,7 @@ class FindingsPageTest {
 
   @Test
   void shouldHaveTranslatedEveryText() {
-    for (KnownDefect defect : KnownDefects.all()) {
+    for (KnownDefect defect : RANKED) {
       assertThat(Language.CHINESE.texts(defect))
           .as(defect.id())
           .containsOnlyKeys(Language.ENGLISH.texts(defect).keySet());

@@ -2,6 +2,7 @@ package org.ordeal.verdict.findings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -151,7 +152,7 @@ class RecognitionTest {
         });
     var evidence = new Results.FailureEvidence(List.of(), List.of("stored"), null, incidents, null);
     return new Failure(
-        failure.message(), failure.anomalies(), List.of(), lost, null, null, evidence);
+        failure.message(), failure.anomalies(), List.of(), lost, null, null, null, evidence);
   }
 
   private static List<String> ids(Path run, Results results) {
@@ -230,7 +231,7 @@ class RecognitionTest {
 
       assertThat(ids(RUNS.resolve(run), results)).containsExactly(id(run), "new");
       assertThat(recognise(RUNS.resolve(run), results).recognition().getFirst())
-          .startsWith("New: ");
+          .matches("(New:|Not recognised).*");
     }
   }
 
@@ -417,6 +418,7 @@ class RecognitionTest {
             lastSecond,
             null,
             null,
+            null,
             FailureEvidence.NONE);
     String info = Files.readString(RUNS.resolve("epoch-file/run.json"));
     String results = Documents.text(cut.withFailures(List.of(lost)));
@@ -459,7 +461,10 @@ class RecognitionTest {
     assertThat(KnownDefects.all()).extracting(KnownDefect::id).doesNotHaveDuplicates();
     for (KnownDefect defect : KnownDefects.all()) {
       KnownDefect.Remedy remedy = defect.remedy();
-      assertThat(remedy.trial() != null || remedy.text().startsWith("No remedy is known"))
+      assertThat(
+              !defect.isOurs()
+                  || remedy.trial() != null
+                  || remedy.text().startsWith("No remedy is known"))
           .as(defect.id())
           .isTrue();
       assertThat(remedy.prevents() && remedy.properties().isEmpty()).as(defect.id()).isFalse();
@@ -467,7 +472,7 @@ class RecognitionTest {
           .properties()
           .forEach((key, value) -> assertThat(remedy.text()).contains(key + "=" + value));
       assertThat(defect.releases().seen()).allMatch(defect.releases()::contain);
-      assertThat(defect.report()).startsWith(defect.title()).doesNotContain("null");
+      assertThat(defect.isOurs() || defect.releases().repaired() != null).isTrue();
     }
   }
 
@@ -492,7 +497,7 @@ class RecognitionTest {
     assertThat(
             new Recognizer(
                     info, KnownDefects.all(), List.of(), List.of(), nodes, new FaultTimeline())
-                .logged())
+                .logged(false))
         .singleElement()
         .asString()
         .contains("n1", "(slow-demotion)");
@@ -522,5 +527,53 @@ class RecognitionTest {
     assertThat(
             run.match(new Incident("tags", skipped, 0, Long.MAX_VALUE, Map.of(), null)).isPresent())
         .isEqualTo(known);
+  }
+
+  private static Recognizer onRelease(String release, Path node) throws IOException {
+    String stored = Files.readString(RUNS.resolve("other-queues.excerpt/run.json"));
+    Path file =
+        Files.writeString(node.resolve("run.json"), stored.replaceAll("5\\.5\\.[01]", release));
+    Nodes nodes =
+        new Nodes(List.of(), List.of(), List.of(), Map.of("n1", Traces.in(node)), Map.of());
+    return Recognizer.of(
+        Documents.read(file, RunInfo.class), List.of(), List.of(), nodes, new FaultTimeline());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "5.5.1, setting, New:",
+    "4.9.7, setting, --system 5.5.1",
+    "5.5.0, setting, --system 5.5.1",
+    "5.5.1, lint, a mistake"
+  })
+  void shouldCallNewOnlyWhatNeitherAgeNorLintMayExplain(
+      String release, String note, String said, @TempDir Path node) throws IOException {
+    var stored = (ObjectNode) Documents.tree(results("unsynced-queues"));
+    stored.putArray("notes").addObject().put("kind", note).put("sentence", "a mistake");
+    Results results =
+        Documents.read(
+                Files.writeString(node.resolve("results.json"), stored.toString()), Results.class)
+            .withFailures(List.of(new Failure("", Map.of())));
+
+    String label = onRelease(release, node).label(results).recognition().getFirst();
+
+    assertThat(label).contains(said);
+    assertThat(label.contains("New")).isEqualTo(said.equals("New:"));
+  }
+
+  @Test
+  void shouldQuoteEachKindOfBugLineOnceAfterAFailure(@TempDir Path node) throws IOException {
+    Files.write(
+        Files.createDirectory(node.resolve("logs")).resolve("store.log"),
+        List.of(
+            "WARN - [BUG]first kind, offset: 1",
+            "WARN - [BUG]first kind, offset: 2",
+            "DEBUG - fine",
+            "ERROR - [BUG]second kind"));
+
+    assertThat(onRelease("5.5.1", node).logged(true))
+        .hasSize(2)
+        .allMatch(line -> line.contains("n1") && line.contains("[BUG]"));
+    assertThat(onRelease("5.5.1", node).logged(false)).isEmpty();
   }
 }

@@ -1,0 +1,59 @@
+package org.ordeal.lint;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.ordeal.lint.rules.LintIssue;
+import org.ordeal.lint.rules.LintIssue.Severity;
+import org.ordeal.model.configuration.Configuration;
+import org.ordeal.model.configuration.SystemTraits;
+import org.ordeal.verdict.findings.KnownDefect;
+import org.ordeal.verdict.findings.KnownDefects;
+
+/** Names the known defects that fit a release and its brokers' settings. Thread-safe. */
+public final class DefectList {
+  private static final int DESCRIBED = 3;
+
+  private DefectList() {}
+
+  /**
+   * Describes the gravest defects and those that deserve a warning, and then names the others by
+   * the release that repairs them. Empty if the release is not known.
+   */
+  public static List<LintIssue> of(
+      SystemTraits system, List<Configuration> brokers, boolean proxy) {
+    String release = "RocketMQ " + system.release();
+    List<LintIssue> issues = new ArrayList<>();
+    Map<String, String> others = new TreeMap<>();
+    for (KnownDefect one : KnownDefects.all().stream().sorted(KnownDefect.GRAVEST_FIRST).toList()) {
+      List<Configuration> hit = brokers.stream().filter(own -> one.affects(system, own)).toList();
+      if (system.release().isEmpty() || hit.isEmpty() || (one.configuration().proxy() && !proxy)) {
+        continue;
+      }
+      String repaired = one.releases(hit.getFirst().topology()).repaired();
+      String repair =
+          repaired == null ? "No release has a repair." : "Repaired in " + repaired + ".";
+      boolean warns = repaired != null && one.assessment().isUrgent();
+      if (warns || issues.size() < DESCRIBED) {
+        String what = "%s. %s".formatted(one.title(), one.releases().evidence());
+        issues.add(
+            new LintIssue(
+                warns ? Severity.WARNING : Severity.NOTE, release, 0, one.id(), what, repair));
+      } else {
+        others.merge(repair, one.id(), (some, next) -> some + ", " + next);
+      }
+    }
+    others.forEach(
+        (repair, ids) ->
+            issues.add(
+                new LintIssue(
+                    Severity.NOTE,
+                    release,
+                    0,
+                    "more in 'ordeal help findings'",
+                    ids + ".",
+                    repair)));
+    return issues;
+  }
+}
