@@ -39,6 +39,7 @@ record RunPage(RunFiles run) {
           "results.json",
           "run.json",
           "evidence.json",
+          "stores.json",
           "history.jsonl",
           "history.jsonl.gz",
           "schedule.json",

@@ -34,6 +34,9 @@ public final class MessageRecords {
   /** The flags that make the producer's and the broker's address 12 bytes longer. */
   private static final int IPV6_HOSTS = 0x30;
 
+  private static final int IPV6_PRODUCER = 0x10;
+  private static final int UNCOMMITTED = 0x4;
+
   /** The key of each message of the load. Clients may compress a body, but never a key. */
   private static final Pattern KEY = Pattern.compile("ordeal:([^:\\s]{1,256}):[0-9a-f]{8}:");
 
@@ -45,7 +48,7 @@ public final class MessageRecords {
     List<Integer> starts = new ArrayList<>();
     for (int at = 0; at + HEADER_BYTES <= bytes.length; at++) {
       if (bytes[at + 4] == (byte) (MAGIC >> 24)
-          && (in.getInt(at + 4) == MAGIC || in.getInt(at + 4) == MAGIC_OF_LONG_TOPIC)
+          && isMagic(in.getInt(at + 4))
           && size(bytes, at) >= MIN_BYTES
           && size(bytes, at) <= MAX_BYTES
           && in.getShort(at + 12) == 0) { // A random body has the magic number once in 2 GiB.
@@ -65,21 +68,75 @@ public final class MessageRecords {
    * is missing: the body must match its checksum, and the rest must have no zeros.
    */
   public static Optional<String> value(byte[] bytes, int start) {
+    return parse(ByteBuffer.wrap(bytes).slice(start, bytes.length - start))
+        .flatMap(ParsedRecord::value);
+  }
+
+  /** Returns whether a number is the second field of a record. */
+  public static boolean isMagic(int number) {
+    return number == MAGIC || number == MAGIC_OF_LONG_TOPIC;
+  }
+
+  /**
+   * A record without its body.
+   *
+   * @param size in bytes
+   * @param offset in its queue; -1 for the transaction records of old releases, which are in no
+   *     queue
+   * @param storedMillis by the clock of the broker that wrote it
+   */
+  public record ParsedRecord(
+      int size, String topic, int queue, long offset, long storedMillis, String properties) {
+    /** Returns a property; empty if there is none. */
+    public String property(String name) {
+      for (int at = properties.indexOf(name); at >= 0; at = properties.indexOf(name, at + 1)) {
+        if ((at == 0 || properties.charAt(at - 1) == 2)
+            && properties.startsWith("\1", at + name.length())) {
+          int end = properties.indexOf(2, at);
+          return properties.substring(at + name.length() + 1, end < 0 ? properties.length() : end);
+        }
+      }
+      return "";
+    }
+
+    /** Returns the value of the load's message; empty for another one, or if it is torn. */
+    public Optional<String> value() {
+      Matcher key = KEY.matcher(properties);
+      return properties.indexOf(0) < 0 && key.find() ? Optional.of(key.group(1)) : Optional.empty();
+    }
+  }
+
+  /**
+   * Parses the record at index 0. Empty unless its lengths add up and its body has its checksum.
+   */
+  public static Optional<ParsedRecord> parse(ByteBuffer in) {
     try {
-      ByteBuffer in = ByteBuffer.wrap(bytes, start, size(bytes, start)).slice();
-      int body = 88 + 12 * Integer.bitCount(in.getInt(36) & IPV6_HOSTS);
+      int flags = in.getInt(36);
+      int body = 88 + 12 * Integer.bitCount(flags & IPV6_HOSTS);
+      int bodyEnd = body + in.getInt(body - 4);
       CRC32 crc = new CRC32();
-      crc.update(in.slice(body, in.getInt(body - 4)));
-      int topic = body + in.getInt(body - 4);
-      int properties =
-          topic + 2 + (in.getInt(4) == MAGIC ? 1 + (in.get(topic) & 0xff) : 2 + in.getShort(topic));
-      String text =
-          new String(bytes, start + properties, in.limit() - properties, StandardCharsets.UTF_8);
-      Matcher key = KEY.matcher(text);
-      boolean whole = (crc.getValue() & Integer.MAX_VALUE) == in.getInt(8) && text.indexOf(0) < 0;
-      return whole && key.find() ? Optional.of(key.group(1)) : Optional.empty();
+      crc.update(in.slice(body, bodyEnd - body));
+      boolean brief = in.getInt(4) == MAGIC;
+      int topic = bodyEnd + (brief ? 1 : 2);
+      int topicEnd = topic + (brief ? in.get(bodyEnd) & 0xff : in.getChar(bodyEnd));
+      int size = topicEnd + 2 + in.getChar(topicEnd);
+      if (size != in.getInt(0) || (crc.getValue() & Integer.MAX_VALUE) != in.getInt(8)) {
+        return Optional.empty();
+      }
+      long offset = (flags & UNCOMMITTED) == 0 ? in.getLong(20) : -1;
+      long stored = in.getLong((flags & IPV6_PRODUCER) == 0 ? 56 : 68);
+      String properties = text(in, topicEnd + 2, size);
+      return Optional.of(
+          new ParsedRecord(
+              size, text(in, topic, topicEnd), in.getInt(12), offset, stored, properties));
     } catch (IndexOutOfBoundsException torn) {
       return Optional.empty();
     }
+  }
+
+  private static String text(ByteBuffer in, int from, int to) {
+    byte[] bytes = new byte[to - from];
+    in.get(from, bytes);
+    return new String(bytes, StandardCharsets.UTF_8);
   }
 }

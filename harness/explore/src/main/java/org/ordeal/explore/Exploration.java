@@ -302,7 +302,10 @@ public final class Exploration {
 
   private BrokerProcess process(ClusterNode broker, Ledger ledger, ExplorationFixture fixture) {
     return new BrokerProcess(
-        broker, new ImageCheck(ledger, waivers), fixture.scratch().resolve("image"));
+        broker,
+        new ImageCheck(ledger, waivers),
+        fixture.scratch().resolve("image"),
+        traits.lineage());
   }
 
   /**
@@ -312,7 +315,11 @@ public final class Exploration {
   private Ledger calibrated(Ledger ledger, ClusterNode broker, ExplorationFixture fixture)
       throws InterruptedException {
     ImageResult intact =
-        new BrokerProcess(broker, new ImageCheck(ledger, waivers.strict()), fixture.scratch())
+        new BrokerProcess(
+                broker,
+                new ImageCheck(ledger, waivers.strict()),
+                fixture.scratch(),
+                traits.lineage())
             .inspect(Moment.END);
     Set<AnomalyKind> lacking = intact.lackingFeatures();
     for (ImageAnomaly anomaly : intact.anomalies()) {

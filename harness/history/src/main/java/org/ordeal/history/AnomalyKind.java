@@ -93,6 +93,8 @@ public enum AnomalyKind {
   NOT_DURABLE(
       "A message that was acknowledged before it was on the disks that its guarantee needs."),
 
+  /** Found in the files that the brokers of Apache RocketMQ leave. */
+  DAMAGED_STORE("The files of a broker contradict each other, and no start repairs that."),
   /** Found in crash images only, as are the next two. */
   DOES_NOT_START("A broker ends when it is started on a crash image."),
   HANGS("A broker that was started on a crash image does not answer."),
@@ -163,6 +165,7 @@ public enum AnomalyKind {
       case TORN_BATCH -> check.equals("batches");
       case UNSERVED_READS -> check.equals("read-availability");
       case NOT_DURABLE -> check.equals("exposure");
+      case DAMAGED_STORE -> check.equals("stores");
       case SKIPPED_BY_TAG -> check.equals("tags");
       case NOT_FOUND, NOT_FOUND_BY_KEY, GONE_AFTER_RESTART, FORGOTTEN -> check.equals("inspection");
       case NOT_SERVING, DOES_NOT_START, HANGS, STORED_ELSEWHERE, OTHER -> false;
@@ -173,7 +176,7 @@ public enum AnomalyKind {
   public List<String> suspects() {
     return switch (this) {
       case LOST -> List.of("the flush mode", "a power loss of the master that acknowledged");
-      case UNREADABLE, OFFSET_GAP, POLL_SKIP, NONMONOTONIC_POLL, SKIPPED_BY_TAG ->
+      case UNREADABLE, OFFSET_GAP, POLL_SKIP, NONMONOTONIC_POLL, SKIPPED_BY_TAG, DAMAGED_STORE ->
           List.of("the consume queue and its recovery");
       case NOT_FOUND, NOT_FOUND_BY_KEY -> List.of("the index and its recovery");
       case TRUNCATED, DIVERGENCE, TORN_BATCH ->

@@ -35,9 +35,9 @@ import org.ordeal.verdict.program.QueueReading;
 
 /**
  * Reaches the verdict of a run or an audit from its directory alone: {@code run.json} has the
- * criteria, {@code history.jsonl}, {@code evidence.json} and {@code durable/} have what happened.
- * So the verdict is the same when the run ends and whenever it is asked for again. Writes nothing.
- * Immutable.
+ * criteria, {@code history.jsonl}, {@code evidence.json}, {@code stores.json} and {@code durable/}
+ * have what happened. So the verdict is the same when the run ends and whenever it is asked for
+ * again. Writes nothing. Immutable.
  */
 public final class Judge {
 
@@ -163,6 +163,7 @@ public final class Judge {
               : checks.judgeOrUnknown(name, history, budget));
     }
     exposure.result().ifPresent(found::add);
+    Optional.ofNullable(run).flatMap(RunDirectory::readStores).ifPresent(found::add);
     int rounds = info.spec().load().program() == null ? 0 : RoundSpan.of(evidence).size();
     Path program = run == null ? Path.of("") : run.file(QueueReading.DIRECTORY);
     var ofProgram =

@@ -27,8 +27,11 @@ import org.ordeal.history.Verdict;
 import org.ordeal.history.text.Labeled;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.UsageException;
+import org.ordeal.model.store.Documents;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.reports.Headline;
+import org.ordeal.runner.store.StoreCheck;
+import org.ordeal.runner.store.StoreReport;
 import org.ordeal.verdict.Judge;
 import org.ordeal.verdict.file.CheckRequest;
 import org.ordeal.verdict.file.CheckRequest.CheckEngine;
@@ -42,12 +45,14 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "check",
     description = {
-      "Checks stored runs again, or any history for linearizability.",
+      "Checks a broker's store for damage, a stored run again, or any history.",
+      "A store is the storePathRootDir of Apache RocketMQ, or a copy. Give the replicas of one group together, the master first. Nothing is written. Exit code 1 means damage; see the how-to 'After an incident'.",
       "A history is a file in JSON lines, in Jepsen's EDN or its history.txt, plain or gzip, or a"
           + " directory with one, such as a run or a store of Jepsen's. Without --model, a run is checked again by the checks of its workload, and its"
           + " verdict is derived again."
     },
     footer = {
+      "  ordeal check master/store slave/store",
       "  ordeal check history.jsonl --model register",
       "  ordeal check store/latest",
       "  ordeal check store/latest --model log --json",
@@ -55,7 +60,10 @@ import picocli.CommandLine.Parameters;
     })
 public final class CheckCommand extends Subcommand {
 
-  @Parameters(arity = "1..*", paramLabel = "FILE|RUN", description = "Histories or runs.")
+  @Parameters(
+      arity = "1..*",
+      paramLabel = "STORE|RUN|FILE",
+      description = "Stores, runs or histories.")
   private List<Path> inputs = List.of();
 
   @Option(
@@ -100,7 +108,7 @@ public final class CheckCommand extends Subcommand {
   @Option(
       names = "--json",
       description =
-          "Print one JSON object for each history, or for each check of a run and its verdict.")
+          "Print one JSON object for each store or history, or for each check of a run and its verdict.")
   private boolean json;
 
   @Override
@@ -111,6 +119,9 @@ public final class CheckCommand extends Subcommand {
       throw UsageException.unknownName("model", named, Models.names());
     }
     try {
+      if (named == null && inputs.stream().anyMatch(StoreCheck::isStore)) {
+        return checkStores(out).exitCode();
+      }
       if (named == null) {
         return recheck(out).exitCode();
       }
@@ -160,6 +171,22 @@ public final class CheckCommand extends Subcommand {
           default -> text;
         };
     return message.endsWith(".") ? message : message + ".";
+  }
+
+  private Verdict checkStores(PrintWriter out) throws IOException {
+    refuse(
+        "is for histories, not for stores",
+        "--initial",
+        "--independent",
+        "--unrecorded-reads",
+        "--engine",
+        "--budget");
+    List<StoreReport> reports = StoreCheck.of(inputs, true, Path::toString, err()::println);
+    for (StoreReport report : reports) {
+      (json ? List.of(Documents.tree(report).toString()) : report.lines()).forEach(out::println);
+    }
+    out.flush();
+    return Verdict.of(reports.stream().anyMatch(one -> !one.damages().isEmpty()), false);
   }
 
   /** Checks runs again, each with the checks of its workload. */

@@ -38,6 +38,7 @@ public record ImageAnomaly(
     EFFECTS.put(AnomalyKind.UNCOMMITTED_VISIBLE, "an uncommitted half message is delivered");
     EFFECTS.put(AnomalyKind.VANISHED, "a topic is gone whose creation was acknowledged");
     EFFECTS.put(AnomalyKind.GROUP_OFFSET_REGRESSION, "a group's offset is not the committed one");
+    EFFECTS.put(AnomalyKind.DAMAGED_STORE, "the recovery leaves damage in the store");
     EFFECTS.put(AnomalyKind.NOT_FOUND_BY_KEY, "an acknowledged message is not found by its key");
     EFFECTS.put(AnomalyKind.NOT_DURABLE, "a message is acknowledged before it is durable");
     EFFECTS.put(AnomalyKind.STORED_ELSEWHERE, "a message is served that was sent after the crash");
@@ -90,6 +91,7 @@ public record ImageAnomaly(
   public boolean resembles(ImageAnomaly other) {
     return kind == other.kind
         && waived == other.waived
+        && details.damage() == other.details.damage()
         && details.damagedParts().equals(other.details.damagedParts());
   }
 

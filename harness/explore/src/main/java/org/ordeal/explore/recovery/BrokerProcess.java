@@ -8,9 +8,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.ordeal.cluster.ClusterNode;
 import org.ordeal.cluster.runtime.LogTail;
 import org.ordeal.cluster.runtime.Polling;
+import org.ordeal.explore.check.ImageAnomaly;
 import org.ordeal.explore.check.ImageCheck;
 import org.ordeal.explore.check.ImageResult;
 import org.ordeal.explore.check.Moment;
@@ -18,8 +20,12 @@ import org.ordeal.explore.check.WireBroker;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.NodeState;
 import org.ordeal.history.AnomalyKind;
+import org.ordeal.history.CheckResult;
+import org.ordeal.history.Verdict;
 import org.ordeal.history.anomaly.AnomalyDetails;
+import org.ordeal.model.configuration.SystemTraits.Lineage;
 import org.ordeal.model.store.FileTree;
+import org.ordeal.runner.store.StoreVerdict;
 
 /**
  * Recovers a store by starting the broker of a running cluster on it. The node's store is a
@@ -27,7 +33,7 @@ import org.ordeal.model.store.FileTree;
  *
  * @param directory where each image is written
  */
-public record BrokerProcess(ClusterNode node, ImageCheck check, Path directory)
+public record BrokerProcess(ClusterNode node, ImageCheck check, Path directory, Lineage lineage)
     implements Recoverer {
 
   /** Time for the start, and for each answer: ample on a busy machine, since it fails an image. */
@@ -67,12 +73,27 @@ public record BrokerProcess(ClusterNode node, ImageCheck check, Path directory)
         return silent("It did not open its ports within %d s.".formatted(TIMEOUT.toSeconds()));
       }
       started.run();
-      return inspect(crash);
+      ImageResult served = inspect(crash);
+      kill();
+      return lineage == Lineage.APACHE ? withDamage(served) : served;
     } catch (FaultException e) {
       throw new IOException(e.getMessage(), e);
     } finally {
       kill();
     }
+  }
+
+  /** Adds the damage that the recovery has left in the store. */
+  private ImageResult withDamage(ImageResult served) throws IOException {
+    CheckResult store = StoreVerdict.of(List.of(List.of(node.store())));
+    if (store.verdict() == Verdict.UNKNOWN && served.passed()) {
+      throw new IOException(store.reason());
+    }
+    Stream<ImageAnomaly> damage =
+        store.found().stream()
+            .map(one -> new ImageAnomaly(one.kind(), false, one.summary(), -1, one.details()));
+    return new ImageResult(
+        Stream.concat(served.anomalies().stream(), damage).toList(), served.obligations());
   }
 
   /** Inspects the broker as it runs. */

@@ -201,6 +201,10 @@ public record AnomalyDetails(@JsonValue Map<String, Object> data) {
     return with("observed", state);
   }
 
+  public @Nullable DamageKind damage() {
+    return Labeled.find(DamageKind.values(), text("damage")).orElse(null);
+  }
+
   public @Nullable MetadataKind metadata() {
     return Labeled.find(MetadataKind.values(), text("metadata")).orElse(null);
   }

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.ordeal.history.CheckResult;
 import org.ordeal.history.NodeKind;
 import org.ordeal.history.Results;
 import org.ordeal.model.failure.EnvironmentException;
@@ -193,6 +194,17 @@ public record RunDirectory(Path path) {
     return Optional.of(file("evidence.json"))
         .filter(Files::exists)
         .map(file -> Documents.read(file, RunEvidence.class));
+  }
+
+  public Path stores() {
+    return file("stores.json");
+  }
+
+  /** Reads the check of the brokers' stores; empty unless a run on Apache came to its end. */
+  public Optional<CheckResult> readStores() {
+    return Optional.of(stores())
+        .filter(Files::exists)
+        .map(file -> Documents.read(file, CheckResult.class));
   }
 
   /** Reads {@code results.json}. */

@@ -1,6 +1,7 @@
 package org.ordeal.runner.run;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -25,6 +26,7 @@ import org.ordeal.history.Operation;
 import org.ordeal.history.messaging.MessageType;
 import org.ordeal.history.messaging.Subscription;
 import org.ordeal.history.typed.History;
+import org.ordeal.model.configuration.SystemTraits.Lineage;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.runner.clock.RunClock;
 import org.ordeal.runner.clock.RunClock.ClusterQuery;
@@ -33,11 +35,13 @@ import org.ordeal.runner.load.StoreSearch;
 import org.ordeal.runner.plan.FaultRound;
 import org.ordeal.runner.plan.RunPlan;
 import org.ordeal.runner.run.Recovery.RecoveryResult;
+import org.ordeal.runner.store.StoreCheck;
 import org.ordeal.verdict.Judge;
 import org.ordeal.verdict.WorkloadChecks;
 import org.ordeal.verdict.evidence.MissingMessages;
 import org.ordeal.verdict.findings.KnownDefects;
 import org.ordeal.verdict.guarantee.RuledCheck;
+import org.ordeal.workloads.client.ClusterAccess;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Reply.ReadResult;
 import org.ordeal.workloads.control.Request;
@@ -288,10 +292,7 @@ record FinalReadStage(
     }
     Map<String, Set<String>> found = new ConcurrentSkipListMap<>();
     cluster.brokerNodes().parallelStream()
-        .forEach(
-            node ->
-                found.put(
-                    node.name(), StoreSearch.find(node.store(), missing, Request.Probe.VALUE)));
+        .forEach(node -> found.put(node.name(), held(node.store(), missing)));
     found.forEach(
         (node, values) -> {
           if (!values.isEmpty()) {
@@ -302,6 +303,13 @@ record FinalReadStage(
           }
         });
     return !found.values().stream().allMatch(Set::isEmpty);
+  }
+
+  /** Reads the records of Apache's log; the formats of other brokers can only be searched. */
+  private Set<String> held(Path store, Set<String> missing) {
+    return plan.traits().lineage() == Lineage.APACHE
+        ? StoreCheck.held(store, missing, ClusterAccess.OWN.probeTopic())
+        : StoreSearch.find(store, missing, Request.Probe.VALUE);
   }
 
   private List<ServingNode> brokers() {

@@ -3,9 +3,13 @@ package org.ordeal.runner.run;
 import static org.ordeal.history.InconclusiveReason.Kind.NOTHING_AT_STAKE;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.ClusterException;
 import org.ordeal.cluster.ClusterNode;
@@ -26,6 +30,7 @@ import org.ordeal.history.Note.NoteKind;
 import org.ordeal.history.Schedule.Precondition;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.configuration.Secrets;
+import org.ordeal.model.configuration.SystemTraits.Lineage;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.OrdealException;
 import org.ordeal.model.failure.UsageException;
@@ -50,6 +55,7 @@ import org.ordeal.runner.nemesis.RoleWatch;
 import org.ordeal.runner.nemesis.RunEvents;
 import org.ordeal.runner.plan.RunPlan;
 import org.ordeal.runner.program.RunningProgram;
+import org.ordeal.runner.store.StoreVerdict;
 import org.ordeal.verdict.guarantee.Guarantees;
 import org.ordeal.verdict.program.QueueReading;
 import org.ordeal.workloads.ProcessLog;
@@ -202,6 +208,7 @@ public final class Run {
       HostDisk disk = HostDisk.of(run.path());
       try (var _ = disk.watch(clock)) {
         onCluster(run, context.runtime().launch(launch(run)));
+        checkStores(run);
       } catch (InterruptedException ended) {
         facts.addInconclusive(ENDED);
       } catch (ClusterException failed) {
@@ -230,6 +237,19 @@ public final class Run {
     // Files cannot be written by a thread that is interrupted.
     Thread.interrupted();
     return results.conclude(facts.history(clock.startMillis()), facts.evidence());
+  }
+
+  /** Checks the stores that the brokers of Apache RocketMQ have left. */
+  private void checkStores(RunDirectory run) throws IOException {
+    if (plan.traits().lineage() == Lineage.APACHE && facts.hasFinalRead()) {
+      Map<String, List<Path>> groups = new TreeMap<>();
+      for (PlannedNode node : plan.spec().members(NodeKind.BROKER)) {
+        groups
+            .computeIfAbsent(node.group(), _ -> new ArrayList<>())
+            .add(run.node(node.name()).resolve("store"));
+      }
+      Documents.write(run.stores(), StoreVerdict.of(groups.values()));
+    }
   }
 
   private ClusterRuntime.Launch launch(RunDirectory run) {

@@ -255,6 +255,11 @@ final class RunFacts {
     return timedOut;
   }
 
+  /** Returns whether the run has come as far as its final read. */
+  boolean hasFinalRead() {
+    return !toRead.isEmpty();
+  }
+
   /** Names the nodes that the next final read must read. */
   void toRead(List<String> nodes) {
     toRead = List.copyOf(nodes);

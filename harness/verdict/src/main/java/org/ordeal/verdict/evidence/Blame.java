@@ -147,7 +147,8 @@ final class Blame {
         facts.put(Aspect.LOG_PART, LogPart.SHADOWED.label());
       }
     }
-    FaultRecord fault = isOfRestart(anomaly) ? null : cause(anomaly, from, to);
+    FaultRecord fault =
+        isOfRestart(anomaly) || kind == AnomalyKind.DAMAGED_STORE ? null : cause(anomaly, from, to);
     if (send != null && send.ok() && !send.held()) {
       to = Math.min(to, place(anomaly, send, fault, facts));
     }

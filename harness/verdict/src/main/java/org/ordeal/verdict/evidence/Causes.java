@@ -306,6 +306,9 @@ public final class Causes {
 
   /** Says which fault can have caused an anomaly, and when it showed. */
   private String circumstances(Incident example) {
+    if (example.kind() == AnomalyKind.DAMAGED_STORE) {
+      return opening(example.fault());
+    }
     boolean inTheEnd =
         example.toNanos() == Long.MAX_VALUE
             || example.anomaly().operations().stream()

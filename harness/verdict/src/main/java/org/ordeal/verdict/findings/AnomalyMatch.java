@@ -8,6 +8,7 @@ import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.history.anomaly.AnomalyDetails.DeliveryStage;
 import org.ordeal.history.anomaly.AnomalyDetails.MetadataKind;
 import org.ordeal.history.anomaly.AnomalyDetails.ObservedState;
+import org.ordeal.history.anomaly.DamageKind;
 import org.ordeal.history.holds.Awaited;
 import org.ordeal.history.messaging.Subscription.ConsumerKind;
 
@@ -25,6 +26,7 @@ public record AnomalyMatch(
     @Nullable DeliveryStage stage,
     @Nullable ObservedState observed,
     @Nullable MetadataKind metadata,
+    @Nullable DamageKind store,
     @Nullable Awaited awaited,
     @Nullable ConsumerKind consumer,
     @Nullable Boolean misplaced,
@@ -40,6 +42,7 @@ public record AnomalyMatch(
         && is(stage, fields.stage())
         && is(observed, fields.observed())
         && is(metadata, fields.metadata())
+        && is(store, fields.damage())
         && is(awaited, fields.awaited())
         && is(misplaced, fields.misplaced())
         && is(offset, fields.offset())

@@ -47,7 +47,7 @@ public record KnownDefect(
   public KnownDefect {
     String upgrade = "Upgrade to %s or later.".formatted(releases.repaired);
     remedy = remedy == null ? new Remedy(upgrade, Map.of(), false, null) : remedy;
-    signatures = signatures == null ? new Signatures(List.of(), List.of()) : signatures;
+    signatures = signatures == null ? new Signatures(List.of(), List.of(), Set.of()) : signatures;
     analysis = analysis == null ? Analysis.NONE : analysis;
     fact = fact == null ? MessageFact.NONE : fact;
   }

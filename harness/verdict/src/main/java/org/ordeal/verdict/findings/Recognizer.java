@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.explanation.FaultTimeline;
+import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.FaultProof;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.Incident;
@@ -70,8 +71,26 @@ public record Recognizer(
 
   /** Returns the same results, in which each failure is known, resembles a defect, or is new. */
   public Results label(Results results) {
-    return results.withFailures(
-        results.failures().stream().map(one -> label(one, results)).toList());
+    List<Failure> all = results.failures().stream().map(one -> label(one, results)).toList();
+    return results.withFailures(all.stream().filter(one -> !isLeftBy(one, all)).toList());
+  }
+
+  /** Damage to stores is no further failure if the clients have seen a defect that leaves it. */
+  private boolean isLeftBy(Failure failure, List<Failure> all) {
+    var seen =
+        all.stream()
+            .filter(one -> !one.anomalies().containsKey(AnomalyKind.DAMAGED_STORE))
+            .flatMap(one -> Stream.ofNullable(one.known()))
+            .map(known -> known.id())
+            .toList();
+    var left =
+        possible.stream()
+            .filter(one -> seen.contains(one.id()))
+            .flatMap(one -> one.signatures().stores().stream())
+            .toList();
+    List<Incident> found = failure.evidence().incidents();
+    return !found.isEmpty()
+        && found.stream().allMatch(one -> left.contains(one.anomaly().details().damage()));
   }
 
   private Failure label(Failure failure, Results results) {

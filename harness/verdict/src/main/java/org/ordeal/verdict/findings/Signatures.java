@@ -31,6 +31,7 @@ import org.ordeal.history.LogOperations;
 import org.ordeal.history.Results;
 import org.ordeal.history.Results.Failure;
 import org.ordeal.history.anomaly.AnomalyDetails;
+import org.ordeal.history.anomaly.DamageKind;
 import org.ordeal.history.anomaly.LostWrite;
 import org.ordeal.history.anomaly.LostWrite.WriteDamage;
 import org.ordeal.model.configuration.Flush;
@@ -39,8 +40,10 @@ import org.ordeal.model.configuration.NodeFile;
 /**
  * The ways in which a defect shows. They give a label, and open no gate. One signature must fit
  * with all its conditions; a condition that is null always holds. Immutable.
+ *
+ * @param stores the kinds of damage that the defect can leave in a store
  */
-public record Signatures(List<RunFailure> runs, List<ImageFailure> images) {
+public record Signatures(List<RunFailure> runs, List<ImageFailure> images, Set<DamageKind> stores) {
 
   /** The key of a queue: topic, group of brokers, number. */
   private static final Pattern QUEUE = Pattern.compile(".+-(g\\d+)-\\d+$");
@@ -48,6 +51,7 @@ public record Signatures(List<RunFailure> runs, List<ImageFailure> images) {
   public Signatures {
     runs = runs == null ? List.of() : List.copyOf(runs);
     images = images == null ? List.of() : List.copyOf(images);
+    stores = stores == null ? Set.of() : Set.copyOf(stores);
   }
 
   /**
@@ -420,7 +424,8 @@ public record Signatures(List<RunFailure> runs, List<ImageFailure> images) {
    *
    * @param anomalies one of them is the image's
    * @param match the anomaly satisfies it
-   * @param lacks the image lacks no other kinds of write; see {@link ImageEvidence}
+   * @param lacks the image lacks no other kinds of write (see {@link ImageEvidence}); null if it
+   *     must lack some write of any kind
    * @param file matches the path of a lost write
    * @param damage one of these is the damage of that write
    * @param emptyFile matches the path of an empty file
@@ -428,7 +433,7 @@ public record Signatures(List<RunFailure> runs, List<ImageFailure> images) {
   public record ImageFailure(
       Set<AnomalyKind> anomalies,
       @Nullable AnomalyMatch match,
-      Set<String> lacks,
+      @Nullable Set<String> lacks,
       @Nullable Pattern file,
       @Nullable Set<WriteDamage> damage,
       @Nullable Pattern emptyFile) {
@@ -440,7 +445,7 @@ public record Signatures(List<RunFailure> runs, List<ImageFailure> images) {
               .map(LostWrite::path);
       return anomalies.contains(kind)
           && (match == null || match.matches(kind, details))
-          && lacks.containsAll(image.lacks())
+          && (lacks == null ? !image.lacks().isEmpty() : lacks.containsAll(image.lacks()))
           && (file == null || lost.anyMatch(file.asMatchPredicate()))
           && (emptyFile == null
               || image.emptyFiles().stream().anyMatch(emptyFile.asMatchPredicate()));

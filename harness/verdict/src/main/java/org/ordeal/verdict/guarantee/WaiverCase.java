@@ -12,6 +12,7 @@ import static org.ordeal.checks.explanation.Disruption.MASTER_LOSS;
 import static org.ordeal.checks.explanation.Disruption.UNDECLARED_FAULT;
 import static org.ordeal.checks.explanation.Disruption.UNRECOVERED;
 import static org.ordeal.history.AnomalyKind.CONSUMED_THEN_LOST;
+import static org.ordeal.history.AnomalyKind.DAMAGED_STORE;
 import static org.ordeal.history.AnomalyKind.DOUBLE_OWNERSHIP;
 import static org.ordeal.history.AnomalyKind.EARLY_DELIVERY;
 import static org.ordeal.history.AnomalyKind.FORGOTTEN;
@@ -22,6 +23,7 @@ import static org.ordeal.history.AnomalyKind.NOT_LINEARIZABLE;
 import static org.ordeal.history.AnomalyKind.SKIPPED;
 import static org.ordeal.history.AnomalyKind.TRUNCATED;
 import static org.ordeal.history.AnomalyKind.UNREADABLE;
+import static org.ordeal.history.FaultTraits.Trait.FAILS_SYNCS;
 
 import java.util.EnumSet;
 import java.util.List;
@@ -53,7 +55,7 @@ record WaiverCase(Waivers run, String check, Anomaly anomaly, CauseProof proof) 
     return switch (row) {
       case UNGUARANTEED_LOSS -> false; // LossEvidence rules on it.
       case NOTHING_REQUIRED -> run.guarantee().waived() && isMissing();
-      case UNGUARANTEED_STATE -> isDroppedState();
+      case UNGUARANTEED_STATE -> isDroppedState() || isInjectedDamage();
       case REBUILT_REPLICA -> isRebuiltQueue();
       case UNORDERED_TIMES ->
           isLookupByTime() && between(0, until(), null, CLOCK_SKEW, UNDECLARED_FAULT);
@@ -68,7 +70,7 @@ record WaiverCase(Waivers run, String check, Anomaly anomaly, CauseProof proof) 
   }
 
   private boolean isMissing() {
-    return is(LOST, UNREADABLE, TRUNCATED, CONSUMED_THEN_LOST, FORGOTTEN)
+    return is(LOST, UNREADABLE, TRUNCATED, CONSUMED_THEN_LOST, FORGOTTEN, DAMAGED_STORE)
         || is(ObservedState.ONLY_IN_LOG)
         || (is(SKIPPED) && details().otherMessage() != null);
   }
@@ -79,6 +81,15 @@ record WaiverCase(Waivers run, String check, Anomaly anomaly, CauseProof proof) 
     return (is(DOUBLE_OWNERSHIP) && after(queue(), DATA_LOSS) && followsMasterLoss())
         || isForgottenAfter(
             fault -> fault.traits().takes(LossCause.DAMAGED) || (!synced && mayBeUnsynced(fault)));
+  }
+
+  /** The fault itself has changed the files, and replicas may have copied them. */
+  private boolean isInjectedDamage() {
+    return is(DAMAGED_STORE)
+        && (after(null, FILE_DAMAGE)
+            || (!run.guarantee().keeps()
+                && run.faults().stream()
+                    .anyMatch(one -> one.acted() && one.traits().has(FAILS_SYNCS))));
   }
 
   /** A broker writes its files of settings anew while it recovers. */

@@ -267,6 +267,7 @@
   releases: {since: 4.1.0, orEarlier: true, seen: [5.1.0, 5.5.0, 5.5.1]}
   configuration: {topologies: [single, async-master, sync-master, controller], flush: sync, losesTo: [DISK_ERROR, DISK_ERROR_MANY], survives: {controller: DISK_ERROR}}
   signatures:
+    stores: [broken-log]
     runs:
       - anomalies: [lost]
         fault: {effects: [fails-syncs], hits: LEADER, fact: dropped-by-failed-sync, sinceSeconds: 1}
@@ -278,6 +279,9 @@
       - anomalies: [acknowledged-under-hold] # older releases do not even try the sync again
         match: [{observed: sync-failed}]
         repaired: 5.4.0
+      - anomalies: [damaged-store]
+        match: [{store: broken-log}]
+        fault: {effects: [fails-syncs], hits: BROKER, lasts: true, onNode: true}
   fact: ON_NO_DISK
   remedy:
     text: From 5.4.0, set enableRunningFlagsInFlush=true and writeWithoutMmap=true. The broker then refuses writes after the error.
@@ -463,6 +467,7 @@
   releases: {since: 5.0.0, seen: [5.5.1]}
   configuration: {unless: {timerWheelEnable: "false"}}
   signatures:
+    stores: [broken-timers]
     runs:
       - anomalies: [never-delivered]
         message: TIMER
@@ -472,6 +477,12 @@
         match: [{observed: process-ended}]
         trace: *long-slot
         fault: {effects: [drops-unsynced], hits: BROKER, lasts: true}
+      - anomalies: [damaged-store]
+        match: [{store: broken-timers}]
+        fault: {effects: [drops-unsynced], hits: BROKER, lasts: true, onNode: true}
+    images:
+      - anomalies: [damaged-store]
+        match: {store: broken-timers}
   fact: IN_LOG
   remedy:
     text: From 5.4.0, set timerWheelSnapshotFlush=true beforehand.
@@ -561,6 +572,7 @@
   releases: {since: 5.5.1, orEarlier: true, seen: [5.5.1]}
   configuration: {topologies: [dledger, controller, sync-master, async-master]}
   signatures:
+    stores: [progress-ahead]
     runs:
       - anomalies: [never-delivered]
         check: deliveries
@@ -608,6 +620,7 @@
   releases: {since: 5.4.0, seen: [5.5.1]}
   configuration: {}
   signatures:
+    stores: [broken-config, missing-topic]
     runs:
       - anomalies: [vanished]
         trace: AdminBrokerThread_\d+ - Failed to persist
@@ -663,11 +676,16 @@
   releases: {since: 4.1.0, orEarlier: true, seen: [5.5.1]}
   configuration: {topologies: [single, async-master, sync-master, controller]}
   signatures:
+    stores: [hidden-message, moved-message, reused-offset]
     runs:
       - anomalies: [unreadable, skipped-by-tag, offset-gap, inconsistent-offset, nonmonotonic-offset, truncated]
         beside: unreadable
         trace: main - \[BUG]logic queue order maybe wrong
         fault: {effects: [drops-unsynced], hits: BROKER, afterKillSeconds: 35, lasts: true}
+      - anomalies: [damaged-store]
+        match: [{store: hidden-message}, {store: moved-message}, {store: reused-offset}]
+        trace: main - \[BUG]logic queue order maybe wrong
+        fault: {effects: [drops-unsynced], hits: BROKER, lasts: true, afterKillSeconds: 35}
   fact: IN_LOG
   remedy:
     text: No remedy is known. By the source, running sync before the start avoids it.
@@ -736,10 +754,14 @@
   releases: {since: 4.1.0, orEarlier: true, seen: [5.5.0, 5.5.1]}
   configuration: {unless: {storeType: defaultRocksDB}}
   signatures:
+    stores: [torn-entry]
     runs:
       - anomalies: [skipped-by-tag]
         message: TORN_ENTRY
         fault: {effects: [drops-unsynced], hits: BROKER, onNode: true}
+      - anomalies: [damaged-store]
+        match: [{store: torn-entry}]
+        fault: {effects: [drops-unsynced], hits: BROKER, lasts: true, onNode: true}
     images:
       - anomalies: [skipped-by-tag]
         lacks: ['page:queue']
@@ -749,6 +771,8 @@
         lacks: ['page:queue']
         file: consumequeue/.+
         damage: [torn-head]
+      - anomalies: [damaged-store]
+        match: {store: torn-entry}
   remedy:
     text: Subscribe to * and filter in the consumer.
     trial: Such consumers got the message.
@@ -942,6 +966,7 @@
   releases: {since: 4.1.0, orEarlier: true, seen: [5.5.0, 5.5.1]}
   configuration: {topologies: [async-master, sync-master]}
   signatures:
+    stores: [diverged-log, longer-replica]
     runs:
       - anomalies: [inconsistent-offset, nonmonotonic-offset]
         beside: divergence
@@ -968,6 +993,9 @@
         beside: divergence
         trace: transfer message to slave timeout
         fault: {effects: [drops-unsynced, loses-disk], hits: LEADER}
+      - anomalies: [damaged-store]
+        match: [{store: diverged-log}, {store: longer-replica}]
+        fault: {effects: [drops-unsynced, loses-disk], hits: LEADER, lasts: true}
   remedy:
     text: "To notice it, run `mqadmin brokerStatus`: the slave's commitLogMaxOffset exceeds the master's, or its dispatchBehindBytes keeps growing. Stop both brokers, move the slave's store aside, and give the slave a copy of the master's store. To save the slave's messages, start its old store as a master with a separate NameServer, and read it with `mqadmin printMsg`."
     trial: In one try on 4.9.7, all 30 messages were read from the old store, and the rebuilt slave followed its master again.
@@ -1007,6 +1035,7 @@
   releases: {since: 5.2.0, seen: [5.5.1]}
   configuration: {topologies: [dledger]}
   signatures:
+    stores: [reused-offset]
     runs:
       - anomalies: [unreadable]
         message: SHADOWED
@@ -1050,6 +1079,7 @@
   releases: {since: 5.2.0, seen: [5.5.0, 5.5.1]}
   configuration: {topologies: [dledger]}
   signatures:
+    stores: [wrong-entry]
     runs:
       - anomalies: [divergence, inconsistent-offset, unexpected, skipped-by-tag]
         match: [{misplaced: true}]
@@ -1067,6 +1097,12 @@
       - anomalies: [divergence] # the stale entries take the place of later messages
         match: [{observed: absent}, {observed: short-queue}]
         fault: {effects: [ends-process], hits: BROKER, sinceSeconds: 0, lasts: true, onNode: true}
+      - anomalies: [damaged-store]
+        match: [{store: wrong-entry}]
+        fault: {effects: [ends-process], hits: BROKER, lasts: true, onNode: true}
+      - anomalies: [damaged-store]
+        match: [{store: wrong-entry}]
+        trace: this is usually happened on the old leader
   remedy:
     text: The only known remedy is a release older than 5.2.0.
     trial: Release 5.1.0 passed the same test.
@@ -1114,6 +1150,7 @@
   releases: {since: 5.2.0, seen: [5.5.1]}
   configuration: {topologies: [dledger]}
   signatures:
+    stores: [hidden-message, moved-message, reused-offset]
     runs:
       - anomalies: [divergence]
         beside: gone-after-restart
@@ -1135,6 +1172,9 @@
         beside: offset-gap
         trace: dledger maxPhyOffsetOfConsumeQueue
         fault: {effects: [ends-process], hits: BROKER}
+      - anomalies: [damaged-store]
+        match: [{store: hidden-message}, {store: moved-message}, {store: reused-offset}]
+        trace: dledger maxPhyOffsetOfConsumeQueue
   fact: IN_LOG
   remedy:
     text: Set recheckReputOffsetFromCq=true.
@@ -1184,10 +1224,13 @@
   releases: {since: 5.5.0, seen: [5.5.1]}
   configuration: {topologies: [dledger]}
   signatures:
+    stores: [wrong-entry]
     images:
       - anomalies: [not-serving]
         lacks: ['page:commit-log']
         match: {observed: absent}
+      - anomalies: [damaged-store]
+        match: {store: wrong-entry}
   remedy:
     text: No remedy is known.
   analysis:
@@ -1220,12 +1263,19 @@
   releases: {since: 5.0.0, seen: [5.5.1]}
   configuration: {topologies: [controller]}
   signatures:
+    stores: [wrong-entry]
     runs:
       - anomalies: [divergence, inconsistent-offset, unexpected]
         match: [{misplaced: true}, {anomaly: divergence, observed: absent}]
         most: 500
         trace: Build consume queue repeatedly
         fault: {effects: [ends-process], hits: FAIL_OVER, lasts: true}
+      - anomalies: [damaged-store]
+        match: [{store: wrong-entry}]
+        fault: {effects: [ends-process, deposes-leader, cuts-network, silences], hits: FAIL_OVER, lasts: true}
+    images:
+      - anomalies: [damaged-store]
+        match: {store: wrong-entry}
   remedy:
     text: No remedy is known. Avoid restarting a former master soon after a fail-over.
   analysis:
@@ -1267,6 +1317,7 @@
   releases: {since: 5.0.0, seen: [5.5.0, 5.5.1]}
   configuration: {topologies: [controller]}
   signatures:
+    stores: [broken-epochs]
     runs:
       - anomalies: []
         log: (?s)NumberFormatException.*CheckpointFile\.read
@@ -1312,6 +1363,7 @@
   releases: {since: 4.5.0, seen: [5.5.1]}
   configuration: {topologies: [dledger]}
   signatures:
+    stores: [empty-file]
     images:
       - anomalies: [does-not-start]
         lacks: ['metadata:commit-log']
@@ -1391,6 +1443,7 @@
   releases: {since: 4.5.0, seen: [5.1.0, 5.5.0, 5.5.1]}
   configuration: {topologies: [dledger, controller]}
   signatures:
+    stores: [missing-topic]
     runs:
       - anomalies: [vanished, resurrected]
         fault: {effects: [ends-process, deposes-leader, cuts-network, silences], hits: FAIL_OVER, sinceSeconds: 30}
@@ -1472,6 +1525,7 @@
   releases: {since: 4.9.7, orEarlier: true, seen: [5.5.1]}
   configuration: {unless: {storeType: defaultRocksDB}}
   signatures:
+    stores: [hidden-message, moved-message, reused-offset]
     images:
       - anomalies: [lost]
         lacks: ['page:queue']
@@ -1510,15 +1564,21 @@
   releases: {since: 4.1.0, orEarlier: true, seen: [5.5.0, 5.5.1]}
   configuration: {}
   signatures:
+    stores: [torn-message]
     runs:
       - anomalies: [unexpected]
         match: [{damaged: 'KEYS|TAGS|flag|ordeal_\w+'}]
         most: 10
         fault: {effects: [drops-unsynced], hits: BROKER, sinceSeconds: 30}
+      - anomalies: [damaged-store]
+        match: [{store: torn-message}]
+        fault: {effects: [drops-unsynced], hits: BROKER, lasts: true}
     images:
       - anomalies: [unexpected]
         lacks: ['page:commit-log']
         match: {damaged: keys|properties}
+      - anomalies: [damaged-store]
+        match: {store: torn-message}
   remedy:
     text: From 5.2.0, set enabledAppendPropCRC=true. Add forceVerifyPropCRC=true only after all older messages have expired, or a recovery cuts the log at them.
     properties: {enabledAppendPropCRC: "true", forceVerifyPropCRC: "true"}
@@ -1553,11 +1613,18 @@
   releases: {since: 5.5.1, orEarlier: true, seen: [5.5.1]}
   configuration: {topologies: [dledger]}
   signatures:
+    stores: [broken-log]
+    runs:
+      - anomalies: [damaged-store]
+        match: [{store: broken-log}]
+        fault: {effects: [drops-unsynced, fails-syncs], hits: BROKER, lasts: true}
     images:
       - anomalies: [unexpected]
         lacks: ['page:commit-log']
         file: dledger-\w+/data/\d+
         match: {damaged: body|keys|properties}
+      - anomalies: [damaged-store]
+        match: {store: broken-log}
   remedy:
     text: No remedy is known. A consumer can verify a checksum of its own.
   analysis:

@@ -1,0 +1,26 @@
+package org.ordeal.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class StoreCommandTest {
+  @TempDir Path store;
+
+  @Test
+  void shouldTellSoundDamagedAndMissingStoresByExitCode() throws IOException {
+    Files.createDirectory(store.resolve("commitlog"));
+    assertThat(CommandRun.of("check", store.toString()).code()).isZero();
+    assertThat(CommandRun.of("check", store.toString(), "nowhere").code()).isEqualTo(64);
+    Files.createFile(store.resolve("epochFileCheckpoint"));
+    CommandRun damaged = CommandRun.of("check", store.toString(), "--json");
+    assertThat(damaged.code()).isEqualTo(1);
+    assertThat(damaged.output().strip())
+        .hasLineCount(1)
+        .contains("\"broken-epochs\"", "\"epoch-file\"");
+  }
+}

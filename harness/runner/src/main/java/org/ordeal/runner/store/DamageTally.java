@@ -1,0 +1,56 @@
+package org.ordeal.runner.store;
+
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.ordeal.faults.disk.MessageRecords.ParsedRecord;
+import org.ordeal.history.anomaly.DamageKind;
+import org.ordeal.runner.store.StoreReport.StoredAt;
+
+/** Collects what is found in one store, in memory that does not grow with its log. */
+final class DamageTally {
+  private static final int MAX_LISTED = 1_000;
+  private static final int MAX_LISTED_IN_STORE = 50_000;
+  private static final int MAX_ID_LENGTH = 64;
+
+  /** The messages of one queue that have one kind of damage. */
+  static final class Affected {
+    final List<StoredAt> messages = new ArrayList<>();
+    long count;
+  }
+
+  final Map<DamageKind, Map<String, Affected>> damages = new EnumMap<>(DamageKind.class);
+  final Set<String> notes = new TreeSet<>();
+  final Set<String> unread = new TreeSet<>();
+  private long listed;
+
+  Affected add(DamageKind kind, String subject) {
+    return damages
+        .computeIfAbsent(kind, _ -> new LinkedHashMap<>())
+        .computeIfAbsent(subject, _ -> new Affected());
+  }
+
+  void add(DamageKind kind, ParsedRecord message, long position) {
+    String id = message.property("UNIQ_KEY");
+    add(
+        kind,
+        queueOf(message),
+        new StoredAt(message.offset(), position, id.length() > MAX_ID_LENGTH ? "" : id));
+  }
+
+  void add(DamageKind kind, String queue, StoredAt message) {
+    Affected all = add(kind, queue);
+    if (++all.count > 2 && (all.count > MAX_LISTED + 1 || ++listed > MAX_LISTED_IN_STORE)) {
+      all.messages.removeLast();
+    }
+    all.messages.add(message);
+  }
+
+  static String queueOf(ParsedRecord message) {
+    return message.topic() + "/" + message.queue();
+  }
+}

@@ -1,0 +1,67 @@
+package org.ordeal.runner.store;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.ordeal.history.Anomaly;
+import org.ordeal.history.AnomalyKind;
+import org.ordeal.history.CheckResult;
+import org.ordeal.history.Verdict;
+import org.ordeal.history.anomaly.AnomalyDetails;
+import org.ordeal.history.anomaly.DamageKind;
+import org.ordeal.model.failure.UsageException;
+import org.ordeal.runner.store.StoreReport.StoreDamage;
+
+/** The {@link StoreCheck} of brokers that the harness has stopped, as a result for the judge. */
+public final class StoreVerdict {
+  private static final String NAME = "stores";
+
+  private StoreVerdict() {}
+
+  /**
+   * Returns one anomaly for each cause in each store, and all reports as details. Progress beyond a
+   * queue is no anomaly: a load may commit any offset, and its history shows what was skipped.
+   *
+   * @param groups the stores of each group, each within the directory of its node
+   */
+  public static CheckResult of(Collection<List<Path>> groups) {
+    List<StoreReport> reports = new ArrayList<>();
+    try {
+      for (List<Path> group : groups) {
+        reports.addAll(
+            StoreCheck.of(
+                group, false, store -> NumberedFiles.name(store.resolveSibling("")), _ -> {}));
+      }
+    } catch (IOException | UsageException unread) {
+      String why = "A store could not be read: " + unread.getMessage();
+      return new CheckResult(NAME, Verdict.UNKNOWN, why, 0, 0, Map.of(), List.of(), Map.of());
+    }
+    List<Anomaly> found = new ArrayList<>();
+    for (StoreReport report : reports) {
+      Set<DamageKind> told = new HashSet<>(Set.of(DamageKind.PROGRESS_AHEAD));
+      for (StoreDamage one : report.damages()) {
+        if (told.add(one.cause())) {
+          String summary =
+              "The store of %s is damaged. %s %s"
+                  .formatted(report.store(), one.kind().meaning, one.describe());
+          var details = AnomalyDetails.NONE.node(report.store()).with("damage", one.cause());
+          found.add(new Anomaly(AnomalyKind.DAMAGED_STORE, null, summary, List.of(), details));
+        }
+      }
+    }
+    return new CheckResult(
+        NAME,
+        Verdict.of(!found.isEmpty(), false),
+        found.isEmpty() ? "The files of each broker agree." : found.getFirst().summary(),
+        reports.stream().mapToLong(StoreReport::messages).sum(),
+        0,
+        Map.of(AnomalyKind.DAMAGED_STORE.id(), (long) found.size()),
+        found,
+        Map.of("report", reports.stream().flatMap(one -> one.lines().stream()).toList()));
+  }
+}

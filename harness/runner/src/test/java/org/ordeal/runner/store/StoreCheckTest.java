@@ -1,0 +1,262 @@
+package org.ordeal.runner.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.ordeal.history.Verdict;
+import org.ordeal.history.anomaly.DamageKind;
+import org.ordeal.model.failure.UsageException;
+import org.ordeal.model.store.Documents;
+import org.ordeal.model.store.FileTree;
+import org.ordeal.runner.store.StoreReport.StoreDamage;
+
+class StoreCheckTest {
+  @TempDir Path directory;
+
+  private WrittenStore sound(String name, boolean dledger) throws IOException {
+    return new WrittenStore(directory.resolve(name).resolve("store"), dledger)
+        .send(60, true)
+        .checkpoint();
+  }
+
+  private static List<StoreReport> reports(WrittenStore... stores) throws IOException {
+    return StoreCheck.of(
+        Stream.of(stores).map(one -> one.root).toList(), true, Path::toString, _ -> {});
+  }
+
+  private static List<StoreDamage> damages(WrittenStore... stores) throws IOException {
+    return reports(stores).stream().flatMap(one -> one.damages().stream()).toList();
+  }
+
+  private static List<String> counts(WrittenStore... stores) throws IOException {
+    return damages(stores).stream().map(one -> one.kind().label() + " " + one.count()).toList();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldPassSoundReplicasOfWhichOneLagsAndOneHasExpiredFiles(boolean dledger)
+      throws IOException {
+    WrittenStore master = sound("n0", dledger).send(5, true);
+    Files.delete(master.logFile(0));
+    WrittenStore slave = sound("n1", dledger);
+    assertThat(counts(master, slave)).isEmpty();
+    assertThat(reports(slave).getFirst().messages()).isEqualTo(60);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldLeaveUndispatchedMessagesAndUnsyncedPagesToTheNextStart(boolean dledger)
+      throws IOException {
+    WrittenStore store = sound("n0", dledger).send(4, true).send(6, false).text("abort", "");
+    assertThat(counts(store)).isEmpty();
+    store.entry(0, 30, 0, new byte[20]);
+    store.overwrite(store.positions.get(62) - (dledger ? 48 : 0), new byte[100]);
+    assertThat(counts(store)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldNameTheReplicaThatHasABrokenRecord(boolean dledger) throws IOException {
+    for (int number : List.of(3, 58, 59)) {
+      WrittenStore store = sound("a" + number, dledger).text("abort", "");
+      WrittenStore replica = sound("b" + number, dledger);
+      store.overwrite(store.positions.get(number) + 90, new byte[1]);
+      assertThat(counts(replica, store)).containsExactly("broken-log 0", "broken-log 1");
+      assertThat(damages(replica, store).getLast().intactIn())
+          .containsExactly(replica.root.toString());
+      assertThat(Documents.text(reports(store))).contains("remedy").doesNotContain("secret");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldFindMissingAndShortFiles(boolean dledger) throws IOException {
+    WrittenStore store = sound("n0", dledger);
+    Files.delete(store.logFile(1));
+    assertThat(damages(store)).hasSize(3).allMatch(one -> one.kind() == DamageKind.BROKEN_LOG);
+    Files.write(store.logFile(1), new byte[7]);
+    assertThat(counts(store)).contains("wrong-file-size 0");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldRefuseAnEmptyLastFileOnlyOfDledger(boolean dledger) throws IOException {
+    WrittenStore store = sound("n0", dledger);
+    Files.createFile(store.logFile((int) store.end / WrittenStore.FILE_BYTES + 1));
+    assertThat(counts(store)).isEqualTo(dledger ? List.of("empty-file 0") : List.of());
+  }
+
+  @Test
+  void shouldNameTornEntriesAndMessages() throws IOException {
+    WrittenStore store = sound("n0", false);
+    store.entry(0, 4, 12, new byte[8]);
+    store.entry(0, 9, 0, new byte[8]);
+    store.overwrite(store.end - 20, new byte[20]);
+    assertThat(counts(store)).containsExactly("torn-message 1", "torn-entry 2");
+    assertThat(damages(store).getLast().defects()).containsExactly("torn-queue-entry");
+  }
+
+  @Test
+  void shouldNameAnEntryOfAnotherQueue() throws IOException {
+    WrittenStore store = sound("n0", true);
+    store.entry(0, 10, 0, ByteBuffer.allocate(8).putLong(store.positions.get(21)).array());
+    assertThat(counts(store)).containsExactly("wrong-entry 1");
+    assertThat(damages(store).getFirst().defects()).contains("other-queues");
+  }
+
+  @Test
+  void shouldNameQueuesThatWereCutAndOffsetsThatWereGivenOutAgain() throws IOException {
+    WrittenStore store = sound("n0", true).send(4, false).checkpoint();
+    assertThat(counts(store)).containsExactly("hidden-message 2", "hidden-message 2");
+    Arrays.fill(store.offsets, 30);
+    assertThat(counts(store.send(4, true))).containsExactly("reused-offset 2", "reused-offset 2");
+    assertThat(damages(store)).allMatch(one -> one.defects().contains("short-queues"));
+  }
+
+  @Test
+  void shouldTellDeletedQueuesFromADeletedTopic() throws IOException {
+    WrittenStore store = sound("n0", false);
+    FileTree.delete(store.root.resolve("consumequeue/T"));
+    assertThat(counts(store)).containsExactly("hidden-message 30", "hidden-message 30");
+    assertThat(
+            counts(store.text("config/topics.json", WrittenStore.TOPICS.replace("\"T\"", "\"U\""))))
+        .isEmpty();
+    assertThat(
+            counts(
+                store.text(
+                    "config/topics.json", WrittenStore.TOPICS.replace("stateVersion", "counter"))))
+        .as("4.x rebuilds them")
+        .isEmpty();
+    Arrays.fill(store.offsets, 0);
+    assertThat(counts(store.text("config/topics.json", WrittenStore.TOPICS).send(2, true)))
+        .as("created again")
+        .isEmpty();
+  }
+
+  @Test
+  void shouldNameASlaveThatIsOrWasAhead() throws IOException {
+    WrittenStore master = sound("n0", false);
+    WrittenStore slave = sound("n1", false).send(1, true);
+    assertThat(counts(master, slave)).containsExactly("longer-replica 1");
+    master.body = "another";
+    assertThat(counts(master.send(3, true), slave)).containsExactly("diverged-log 1");
+    assertThat(damages(master, slave).getFirst().defects()).containsExactly("slave-ahead");
+    assertThat(damages(master, slave).getFirst().intactIn()).containsExactly(slave.root.toString());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldLeaveTheTailOfAFormerLeaderToItsSuccessor(boolean dledger) throws IOException {
+    WrittenStore former =
+        sound("n0", dledger).send(1, false).text("epochFileCheckpoint", "1\n0\n1-0\n");
+    WrittenStore leader = sound("n1", dledger);
+    leader.text("epochFileCheckpoint", "2\n0\n1-0\n2-" + leader.end + "\n");
+    leader.term++;
+    leader.body = "another";
+    assertThat(counts(former, leader.send(3, true).checkpoint())).isEmpty();
+    former.checkpoint().text("epochFileCheckpoint", "2\n0\n1-0\n2-1\n");
+    assertThat(counts(former, leader)).contains("diverged-log 1", "broken-epochs 0");
+  }
+
+  @Test
+  void shouldCompareProgressWithTheLongestReplica() throws IOException {
+    WrittenStore slave =
+        sound("n1", false)
+            .text("config/consumerOffset.json", "{\"offsetTable\":{\"T@G\":{0:31,1:30}}}");
+    slave.text("config/delayOffset.json", "{\"offsetTable\":{3:5}}");
+    assertThat(counts(slave)).containsExactly("progress-ahead 0");
+    assertThat(counts(sound("n0", false).send(1, true), slave)).isEmpty();
+    assertThat(
+            counts(
+                slave.text(
+                    "config/topics.json", WrittenStore.TOPICS.replace("stateVersion", "counter"))))
+        .hasSize(2);
+  }
+
+  @Test
+  void shouldTakeBackupsAsABrokerDoes() throws IOException {
+    WrittenStore store = sound("n0", false).text("config/topics.json", "[".repeat(100_000));
+    assertThat(counts(store)).containsExactly("broken-config 0", "missing-topic 0");
+    store
+        .text("config/topics.json.bak", WrittenStore.TOPICS)
+        .text("epochFileCheckpoint.bak", "1\n0\n1-0\n");
+    assertThat(counts(store.text("epochFileCheckpoint", "1\n7\n1-0\n"))).isEmpty();
+    assertThat(counts(store.text("epochFileCheckpoint", ""))).containsExactly("broken-epochs 0");
+  }
+
+  @Test
+  void shouldFindTimersThatLoopOrLackTheirEntries() throws IOException {
+    WrittenStore store = sound("n0", false);
+    Files.write(
+        store.root.resolve("timerwheel"), ByteBuffer.allocate(32).putLong(9).putInt(24, 1).array());
+    assertThat(counts(store)).containsExactly("broken-timers 0");
+    store.write("timerlog", 520, 0, ByteBuffer.allocate(12).putInt(52).putLong(-1).array());
+    assertThat(counts(store)).isEmpty();
+    store.write("timerlog", 520, 52, ByteBuffer.allocate(12).putInt(52).putLong(52).array());
+    assertThat(counts(store)).containsExactly("broken-timers 0");
+  }
+
+  @Test
+  void shouldLeaveOutTheEndOfARunningBroker() throws IOException {
+    WrittenStore store = sound("n0", false).send(2, false).text("lock", "").text("abort", "");
+    store.overwrite(store.end - 20, new byte[20]);
+    try (FileChannel lock = FileChannel.open(store.root.resolve("lock"), StandardOpenOption.WRITE);
+        var _ = lock.lock()) {
+      assertThat(counts(store)).isEmpty();
+    }
+    assertThat(counts(store)).containsExactly("torn-message 1");
+  }
+
+  @Test
+  void shouldNameWhatItDoesNotRead() throws IOException {
+    WrittenStore store =
+        new WrittenStore(directory, false).send(9, false).text("consumequeue_rocksdb/CURRENT", "");
+    assertThat(counts(store)).isEmpty();
+    assertThat(reports(store).getFirst().unread())
+        .containsExactly("consumequeue_rocksdb (RocksDB)");
+  }
+
+  @Test
+  void shouldNotPassAStoreWithoutItsLog() throws IOException {
+    WrittenStore store = sound("n0", false);
+    FileTree.delete(store.root.resolve("commitlog"));
+    assertThatThrownBy(() -> reports(store)).isInstanceOf(UsageException.class);
+    assertThat(StoreVerdict.of(List.of(List.of(store.root))).verdict()).isEqualTo(Verdict.UNKNOWN);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldTellWhichMessagesALogHolds(boolean dledger) throws IOException {
+    WrittenStore store = sound("n0", dledger);
+    store.overwrite(store.positions.get(3) + 90, new byte[1]);
+    assertThat(StoreCheck.held(store.root, Set.of("m3", "m4", "m59", "m60"), "T"))
+        .containsExactly("m4", "m59");
+    assertThat(StoreCheck.held(store.root, Set.of("m4"), "no probe")).isEmpty();
+  }
+
+  @Test
+  void shouldSurviveRandomChanges() throws IOException {
+    StoreFuzzer fuzzer = new StoreFuzzer(directory);
+    Random random = new Random(1);
+    for (int i = 0; i < 100; i++) {
+      byte[] input = new byte[400];
+      random.nextBytes(input);
+      assertThat(fuzzer.check(input)).hasSize(4);
+    }
+  }
+}

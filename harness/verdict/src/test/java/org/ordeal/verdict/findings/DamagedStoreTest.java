@@ -1,0 +1,72 @@
+package org.ordeal.verdict.findings;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.ordeal.checks.CheckBudget;
+import org.ordeal.history.Anomaly;
+import org.ordeal.history.AnomalyKind;
+import org.ordeal.history.CheckResult;
+import org.ordeal.history.Verdict;
+import org.ordeal.history.anomaly.AnomalyDetails;
+import org.ordeal.history.anomaly.DamageKind;
+import org.ordeal.model.store.Documents;
+import org.ordeal.model.store.FileTree;
+import org.ordeal.model.store.RunDirectory;
+import org.ordeal.verdict.Judge;
+
+/** Real runs, judged with damage in the stores that they have left. */
+class DamagedStoreTest {
+  @TempDir private Path directory;
+
+  private RunDirectory damaged(String stored, DamageKind kind) throws IOException {
+    RunDirectory run = new RunDirectory(Files.createTempDirectory(directory, "run"));
+    FileTree.copy(Path.of("src/test", stored), run.path());
+    var details = AnomalyDetails.NONE.node("n1").with("damage", kind);
+    var anomaly = new Anomaly(AnomalyKind.DAMAGED_STORE, null, "Damaged.", List.of(), details);
+    Documents.write(
+        run.stores(),
+        new CheckResult(
+            "stores",
+            Verdict.FAIL,
+            "",
+            1,
+            0,
+            Map.of("damaged-store", 1L),
+            List.of(anomaly),
+            Map.of()));
+    return run;
+  }
+
+  private static List<String> labels(RunDirectory run) {
+    return Judge.of(run).judge(CheckBudget.standard()).failures().stream()
+        .map(one -> one.known() == null ? "new" : one.known().id())
+        .toList();
+  }
+
+  @Test
+  void shouldNotHideOtherDamageBehindAKnownDefect() throws IOException {
+    assertThat(labels(damaged("findings/short-queues", DamageKind.REUSED_OFFSET)))
+        .containsExactly("short-queues");
+    assertThat(labels(damaged("findings/short-queues", DamageKind.BROKEN_LOG)))
+        .containsExactly("short-queues", "new");
+  }
+
+  @Test
+  void shouldWaiveDamageAfterFailedSyncsButNotAfterAPowerLoss() throws IOException {
+    RunDirectory run = damaged("runs/waived-power-loss", DamageKind.BROKEN_LOG);
+    assertThat(labels(run)).hasSize(1);
+    Path evidence = run.file("evidence.json");
+    Files.writeString(
+        evidence,
+        Files.readString(evidence)
+            .replace("\"drops-unsynced\"", "\"drops-unsynced\",\"fails-syncs\""));
+    assertThat(labels(run)).isEmpty();
+  }
+}
