@@ -39,6 +39,7 @@ import org.ordeal.runner.clock.RunClock;
 import org.ordeal.runner.nemesis.PreconditionWatch.FaultPreconditions;
 import org.ordeal.runner.plan.FaultCatalogue;
 import org.ordeal.runner.plan.FaultRound;
+import org.ordeal.runner.plan.RunPlan;
 import org.ordeal.runner.plan.SeededRandom;
 
 /**
@@ -304,12 +305,14 @@ public final class Nemesis {
   }
 
   /**
-   * Waits as long again as was planned. Starved time does not count, up to the timeout of events.
+   * Waits as long again as was planned; after a long outage, for one more fail-over. Starved time
+   * does not count, up to the timeout of events.
    */
   private void awaitSuccessor(FaultAction action) throws InterruptedException {
     Schedule.Entry entry = action.entry;
     boolean deposes = entry.target().aimsAtLeader() && entry.traits().has(ENDS_PROCESS, SILENCES);
     long left = deposes && entry.durationMillis() >= failOverMillis ? entry.durationMillis() : 0;
+    left = left < RunPlan.LONG_OUTAGE_MILLIS ? left : failOverMillis;
     long deadline = clock.nanos() + eventTimeout.toNanos();
     while (left > 0
         && clock.nanos() < deadline
