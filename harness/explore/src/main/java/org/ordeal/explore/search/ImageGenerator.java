@@ -60,7 +60,7 @@ public final class ImageGenerator {
           FileClass.OTHER);
 
   /** The ways to damage a store around one write. */
-  private enum DamageKind {
+  private enum WriteLoss {
     LOSE_IT,
     TEAR_IT,
     LOSE_ITS_CLASS,
@@ -72,13 +72,13 @@ public final class ImageGenerator {
     LOSE_NOTHING
   }
 
-  private static final List<DamageKind> HEAVY =
+  private static final List<WriteLoss> HEAVY =
       List.of(
-          DamageKind.LOSE_IT,
-          DamageKind.LOSE_ITS_CLASS,
-          DamageKind.LOSE_ALL,
-          DamageKind.KEEP_ITS_CLASS,
-          DamageKind.LOSE_HALF);
+          WriteLoss.LOSE_IT,
+          WriteLoss.LOSE_ITS_CLASS,
+          WriteLoss.LOSE_ALL,
+          WriteLoss.KEEP_ITS_CLASS,
+          WriteLoss.LOSE_HALF);
 
   private record TracePoint(Recording recording, int number) {}
 
@@ -226,8 +226,8 @@ public final class ImageGenerator {
             generate(
                 operations,
                 hole
-                    ? DamageKind.TEAR_IT
-                    : DamageKind.values()[random.nextInt(DamageKind.values().length)]);
+                    ? WriteLoss.TEAR_IT
+                    : WriteLoss.values()[random.nextInt(WriteLoss.values().length)]);
         int point = generated.image.moment().point();
         if (seen.getOrDefault(generated.hash, -1) < point) {
           seen.put(generated.hash, point);
@@ -264,7 +264,7 @@ public final class ImageGenerator {
     }
   }
 
-  private Generated generate(WriteClass operations, DamageKind damage) {
+  private Generated generate(WriteClass operations, WriteLoss damage) {
     TracePoint event = operations.events.get(random.nextInt(operations.events.size()));
     Recording recording = event.recording;
     List<DiskEvent> events = recording.events();
@@ -276,8 +276,8 @@ public final class ImageGenerator {
     }
     CrashPoint point = recording.record.at(at);
     if (events.get(event.number).kind() == EventType.WRITE
-        && damage != DamageKind.LOSE_ALL
-        && damage != DamageKind.LOSE_NOTHING
+        && damage != WriteLoss.LOSE_ALL
+        && damage != WriteLoss.LOSE_NOTHING
         && select(point, write -> write.event() == event.number).isEmpty()) {
       // The write has been synced since: crash while it can still be damaged.
       at = event.number + 1;

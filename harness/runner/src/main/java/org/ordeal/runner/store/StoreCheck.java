@@ -35,9 +35,11 @@ public final class StoreCheck {
 
   private final List<StoreScan> stores = new ArrayList<>();
 
+  private final boolean masterFirst;
   private final Function<Path, String> names;
 
-  private StoreCheck(Function<Path, String> names) {
+  private StoreCheck(boolean masterFirst, Function<Path, String> names) {
+    this.masterFirst = masterFirst;
     this.names = names;
   }
 
@@ -61,7 +63,7 @@ public final class StoreCheck {
       Function<Path, String> names,
       Consumer<String> progress)
       throws IOException {
-    StoreCheck check = new StoreCheck(names);
+    StoreCheck check = new StoreCheck(masterFirst, names);
     try {
       for (Path root : replicas) {
         // Only the reference broker has a file of this name.
@@ -72,7 +74,7 @@ public final class StoreCheck {
         }
       }
       for (Path root : replicas) {
-        check.read(new StoreScan(root), masterFirst, progress);
+        check.read(new StoreScan(root), progress);
       }
       return check.stores.stream().map(check::report).toList();
     } catch (UncheckedIOException unreadable) {
@@ -104,16 +106,13 @@ public final class StoreCheck {
     return held;
   }
 
-  private void read(StoreScan store, boolean masterFirst, Consumer<String> progress) {
-    boolean isSlave =
-        masterFirst
-            && !stores.isEmpty()
-            && !stores.getFirst().running
-            && store.topology().hasFixedMaster();
+  private void read(StoreScan store, Consumer<String> progress) {
+    long masterEnd =
+        isSlave(store) && !stores.getFirst().running ? stores.getFirst().end : Long.MAX_VALUE;
     long[] shown = {0};
     store.read(
         (message, position) -> {
-          if (isSlave && position >= stores.getFirst().end) {
+          if (position >= masterEnd) {
             store.found.add(DamageKind.LONGER_REPLICA, message, position);
           } else {
             compare(store, message, position);
@@ -131,6 +130,13 @@ public final class StoreCheck {
     TimerScan.check(store);
     stores.forEach(other -> compareFiles(store, other));
     stores.add(store);
+  }
+
+  private boolean isSlave(StoreScan store) {
+    return masterFirst
+        && !stores.isEmpty()
+        && stores.indexOf(store) != 0
+        && store.topology().hasFixedMaster();
   }
 
   /** Compares a record with the earlier stores, until one has the same. */
@@ -201,7 +207,8 @@ public final class StoreCheck {
         if (List.of(StoreMetadata.DELAYS, TimerScan.TOPIC).contains(one.topic())
             && !store.metadata.before5
             && !store.running) {
-          store.found.notes.add(what + ". The next start corrects that.");
+          store.found.notes.add(
+              what + ". The next start corrects that; for timers, from 5.3.2 on.");
         } else {
           store.found.add(DamageKind.PROGRESS_AHEAD, what);
         }
@@ -219,7 +226,9 @@ public final class StoreCheck {
         boolean exists =
             store.metadata.topics.isEmpty()
                 || stores.stream().anyMatch(one -> one.metadata.knows(queue.topic));
-        if (exists && store.newestMillis - queue.firstMillis > TOPIC_COPY_MILLIS) {
+        if (exists
+            && !isSlave(store)
+            && store.newestMillis - queue.firstMillis > TOPIC_COPY_MILLIS) {
           store.found.add(
               DamageKind.MISSING_TOPIC,
               "config/topics.json lacks %s; the log keeps its messages".formatted(queue.topic));

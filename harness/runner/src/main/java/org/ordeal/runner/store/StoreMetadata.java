@@ -48,7 +48,7 @@ final class StoreMetadata {
   /** The position up to which the queues are synced; 0 before 5.5.0. */
   final long queuedPosition;
 
-  final long confirmed;
+  private final long confirmed;
   long committedIndex = -1;
   final Set<Object> topics;
   final List<StoredProgress> progress = new ArrayList<>();
@@ -200,6 +200,11 @@ final class StoreMetadata {
     if (!files.isEmpty()) {
       found.add(DamageKind.BROKEN_EPOCHS, "epochFileCheckpoint cannot be read");
     }
+  }
+
+  /** Returns false for the end of a log that a broker with a controller may truncate. */
+  boolean isConfirmed(long position) {
+    return epochs.isEmpty() || position < confirmed;
   }
 
   /** Returns the epoch in which a position was written; 0 without a controller. */

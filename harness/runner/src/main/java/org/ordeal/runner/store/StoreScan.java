@@ -93,7 +93,7 @@ final class StoreScan {
   }
 
   /**
-   * Checks the sizes of files. From 5.1.4, a start deletes an empty last file, except one of
+   * Checks the sizes of files. From 5.1.3, a start deletes an empty last file, except one of
    * DLedger.
    */
   private NumberedFiles sized(NumberedFiles all, boolean ofDledger) {
@@ -105,7 +105,7 @@ final class StoreScan {
               found.add(DamageKind.EMPTY_FILE, root.relativize(file).toString());
             } else if (!running) {
               found.notes.add(
-                  root.relativize(file) + " is empty. Before 5.1.4, delete it yourself.");
+                  root.relativize(file) + " is empty. Before 5.1.3, delete it yourself.");
             }
           } else if ((size == 0 || size != all.fileBytes) && Files.exists(file)) {
             found.add(
@@ -141,10 +141,7 @@ final class StoreScan {
    * Returns whether the record being read gets an entry at the end of its queue, and notes that.
    */
   boolean willDispatch(long position) {
-    boolean unconfirmed =
-        log.header > 0
-            ? position >= committed
-            : !metadata.epochs.isEmpty() && position >= metadata.confirmed;
+    boolean unconfirmed = log.header > 0 ? position >= committed : !metadata.isConfirmed(position);
     boolean recovered = position >= recoveredFrom;
     boolean resumed =
         metadata.before5
@@ -263,7 +260,9 @@ final class StoreScan {
           .isPresent();
     }
     long millis = log.record(position).map(ParsedRecord::storedMillis).orElse(0L);
-    return millis >= newestMillis && (!metadata.crashed || newestMillis < metadata.syncedMillis);
+    return millis >= newestMillis
+        && metadata.isConfirmed(end)
+        && (!metadata.crashed || newestMillis < metadata.syncedMillis);
   }
 
   private void addHole(long to) {
@@ -281,7 +280,7 @@ final class StoreScan {
         log.header > 0
             ? lastEntry == null || lastEntry.index() < metadata.committedIndex
             : newestMillis < metadata.syncedMillis;
-    boolean cut = !running && dispatched > end && synced;
+    boolean cut = !running && dispatched > end && synced && metadata.isConfirmed(end);
     if (cut) {
       addHole(dispatched);
     }

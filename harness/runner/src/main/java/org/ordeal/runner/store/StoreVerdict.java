@@ -24,8 +24,8 @@ public final class StoreVerdict {
   private StoreVerdict() {}
 
   /**
-   * Returns one anomaly for each cause in each store, and all reports as details. Progress beyond a
-   * queue is no anomaly: a load may commit any offset, and its history shows what was skipped.
+   * Returns one anomaly for each cause in each store, and all reports as details. Offsets and
+   * topics are judged by the history: only it tells what a load has committed or deleted.
    *
    * @param groups the stores of each group, each within the directory of its node
    */
@@ -43,7 +43,8 @@ public final class StoreVerdict {
     }
     List<Anomaly> found = new ArrayList<>();
     for (StoreReport report : reports) {
-      Set<DamageKind> told = new HashSet<>(Set.of(DamageKind.PROGRESS_AHEAD));
+      Set<DamageKind> told =
+          new HashSet<>(Set.of(DamageKind.PROGRESS_AHEAD, DamageKind.MISSING_TOPIC));
       for (StoreDamage one : report.damages()) {
         if (told.add(one.cause())) {
           String summary =

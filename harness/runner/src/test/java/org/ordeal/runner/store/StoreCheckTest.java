@@ -192,6 +192,7 @@ class StoreCheckTest {
   void shouldTakeBackupsAsABrokerDoes() throws IOException {
     WrittenStore store = sound("n0", false).text("config/topics.json", "[".repeat(100_000));
     assertThat(counts(store)).containsExactly("broken-config 0", "missing-topic 0");
+    assertThat(counts(sound("master", false), store)).as("a slave copies topics").hasSize(1);
     store
         .text("config/topics.json.bak", WrittenStore.TOPICS)
         .text("epochFileCheckpoint.bak", "1\n0\n1-0\n");

@@ -116,7 +116,9 @@ public record Recognizer(
       }
       resembled = resembled == null && !similar.isEmpty() ? defect.id() : resembled;
     }
-    return failure.unrecognised(resembled, suspect(results.notes()));
+    // All damage to stores is one kind of anomaly, so it resembles any defect that leaves some.
+    boolean ofStore = failure.anomalies().containsKey(AnomalyKind.DAMAGED_STORE);
+    return failure.unrecognised(ofStore ? null : resembled, suspect(results.notes()));
   }
 
   /** Returns what to rule out before a failure counts as new; null for nothing. */

@@ -12,6 +12,7 @@
     status: FIXED
     upstream: "See #1164."
   releases: {since: 4.5.0, repaired: 4.5.1, seen: []}
+  signatures: {stores: [hidden-message, moved-message]}
   configuration: {topologies: [async-master, sync-master]}
 
 - id: rocketmq-598
@@ -67,6 +68,7 @@
     status: FIXED
     upstream: "See #1869."
   releases: {since: 4.2.0, orEarlier: true, repaired: 4.9.2, seen: []}
+  signatures: {stores: [progress-ahead]}
   configuration: {}
 
 - id: rocketmq-3449
@@ -89,6 +91,7 @@
     status: FIXED
     upstream: "See #3467. 4.4.0 and earlier behave in the same way."
   releases: {since: 4.9.2, repaired: 4.9.3, seen: []}
+  signatures: {stores: [wrong-file-size]}
   configuration: {}
 
 - id: rocketmq-3476
@@ -111,6 +114,7 @@
     status: FIXED
     upstream: "See #4004."
   releases: {since: 4.9.0, repaired: 4.9.4, seen: []}
+  signatures: {stores: [progress-ahead]}
   configuration: {topologies: [dledger]}
 
 - id: rocketmq-5967
@@ -166,6 +170,7 @@
     status: FIXED
     upstream: "See #6344."
   releases: {since: 5.0.0, repaired: 5.1.1, seen: []}
+  signatures: {stores: [reused-offset]}
   configuration: {topologies: [controller]}
 
 - id: rocketmq-6508
@@ -188,6 +193,7 @@
     status: FIXED
     upstream: "See #6518."
   releases: {since: 5.1.0, repaired: 5.1.1, seen: []}
+  signatures: {stores: [hidden-message, moved-message]}
   configuration: {"on": enableBuildConsumeQueueConcurrently}
 
 - id: rocketmq-6609
@@ -199,6 +205,7 @@
     status: FIXED
     upstream: "See #6609."
   releases: {since: 5.0.0, repaired: 5.1.1, seen: []}
+  signatures: {stores: [wrong-entry]}
   configuration: {topologies: [controller]}
 
 - id: rocketmq-6662
@@ -221,6 +228,7 @@
     status: FIXED
     upstream: "See #7355. Its repair, #7599, brought the finding other-queues."
   releases: {since: 4.5.0, repaired: 5.2.0, seen: []}
+  signatures: {stores: [hidden-message, moved-message]}
   configuration: {topologies: [dledger]}
 
 - id: rocketmq-7412
@@ -265,6 +273,7 @@
     status: FIXED
     upstream: "See #7689."
   releases: {since: 5.0.0, repaired: 5.2.0, seen: []}
+  signatures: {stores: [reused-offset]}
   configuration: {topologies: [controller]}
 
 - id: rocketmq-7902
@@ -320,6 +329,7 @@
     status: FIXED
     upstream: "See #7480."
   releases: {since: 5.0.0, repaired: 5.3.2, seen: []}
+  signatures: {stores: [progress-ahead]}
   configuration: {unless: {timerWheelEnable: "false"}}
 
 - id: rocketmq-9121

@@ -93,6 +93,7 @@
     status: FIXED
     upstream: "See #6570."
   releases: {since: 5.0.0, repaired: 5.1.1, seen: [5.1.0]}
+  signatures: {stores: [moved-message]}
   configuration: {}
   analysis:
     command: ordeal conformance --case=sending/after-a-refusal --system=5.1.0
@@ -106,6 +107,7 @@
     status: FIXED
     upstream: "See #6904. 4.5.0 to 4.9.1 have the same check."
   releases: {since: 4.9.3, repaired: 5.1.3, seen: [5.1.1]}
+  signatures: {stores: [empty-file]}
   configuration: {}
   analysis:
     run:
@@ -181,6 +183,7 @@
   releases: {since: 5.3.2, repaired: 5.3.4, seen: [5.3.3]}
   configuration: {topologies: [async-master, sync-master, dledger, controller]}
   signatures:
+    stores: [missing-topic]
     runs:
       - anomalies: []
         trace: 'only add attribute is supported while creating topic'
