@@ -44,6 +44,7 @@ public final class KeyIndex implements Closeable {
   private static final int ENTRY_BYTES = 16;
   private static final int BLOCK_BYTES = 256 * ENTRY_BYTES;
   private static final int FILTER_HASHES = 3;
+  private static final int CHAINS = 1024;
 
   /** Only the newest runs keep their filter, which takes up to 64 KiB. */
   private static final int FILTERED_RUNS = 128;
@@ -136,16 +137,24 @@ public final class KeyIndex implements Closeable {
     private long[] positions = new long[1024];
     private int count;
 
+    /** Hash chains, newest first: each link is the number of an entry plus one, or 0 at the end. */
+    private final int[] chains = new int[CHAINS];
+
+    private int[] earlier = new int[hashes.length];
+
     void add(long hash, long position) {
       if (count == hashes.length) {
         hashes = Arrays.copyOf(hashes, count * 2);
         positions = Arrays.copyOf(positions, count * 2);
+        earlier = Arrays.copyOf(earlier, count * 2);
       }
       hashes[count] = hash;
       positions[count] = position;
-      count++;
+      earlier[count] = chains[Math.floorMod(hash, CHAINS)];
+      chains[Math.floorMod(hash, CHAINS)] = ++count;
     }
 
+    /** Returns a copy for {@link #encode}. */
     Active copy() {
       var copy = new Active();
       copy.hashes = Arrays.copyOf(hashes, Math.max(count, 1));
@@ -391,7 +400,7 @@ public final class KeyIndex implements Closeable {
   }
 
   private static void collect(Active run, long hash, List<Long> found) {
-    for (var i = run.count - 1; i >= 0; i--) {
+    for (var i = run.chains[Math.floorMod(hash, CHAINS)] - 1; i >= 0; i = run.earlier[i] - 1) {
       if (run.hashes[i] == hash) {
         found.add(run.positions[i]);
       }
