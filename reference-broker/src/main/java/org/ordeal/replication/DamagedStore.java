@@ -13,7 +13,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Opens the store of a member of a group. A member that has lost its vote file or the end of its
+ * Opens the store of a member of a group. A member that has lost both vote files or the end of its
  * log does not know what it has promised, and its vote could elect a leader without acknowledged
  * entries. It takes another incarnation before recovery removes the evidence, and comes back as a
  * new member ({@link Admission}). It keeps the rest of its log, which may be the last good copy.
@@ -43,7 +43,7 @@ final class DamagedStore {
           return store;
         }
         store.close();
-        throw new DamagedLogException(vote + " is missing, damaged, or an old copy.");
+        throw new DamagedLogException(vote + " and its copy are missing, damaged or outdated.");
       } catch (DamagedLogException e) {
         LOG.error("{} The group is asked to take {} in anew.", e.getMessage(), config.self());
         identity.renew();
@@ -56,9 +56,7 @@ final class DamagedStore {
       ReplicaStore.setAside(disk, config);
       store = opener.open(CommitLog.OnDamage.SET_ASIDE);
     }
-    var votes = new VoteFile(disk, vote, store.log().lastTerm(), true);
-    votes.load();
-    votes.shutdown();
+    new VoteFile(disk, vote, store.log().lastTerm(), true).load();
     return store;
   }
 }

@@ -183,9 +183,9 @@ final class Identity {
     return UUID.randomUUID().toString().replace("-", "");
   }
 
-  /** Moves on, durably; the vote file is made first, so that its absence tells of a loss. */
+  /** Moves on, durably. */
   synchronized void become(Standing next) throws IOException {
-    VoteFile.create(disk, config.directory().resolve(VoteFile.NAME));
+
     var before = standing;
     standing = next;
     try {

@@ -12,10 +12,11 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.store.Checksums;
 import org.ordeal.store.Disk;
-import org.ordeal.store.DiskFile;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,29 +25,28 @@ import org.slf4j.LoggerFactory;
  *
  * <pre>
  *   0        4        8                16               24       28            4096
- *   +--------+--------+----------------+----------------+--------+-------------+-------------
- *   | magic  | crc32c | sequence       | term           | length | vote (text) | second slot, the same
- *   +--------+--------+----------------+----------------+--------+-------------+-------------
+ *   +--------+--------+----------------+----------------+--------+-------------+
+ *   | magic  | crc32c | sequence       | term           | length | vote (text) |
+ *   +--------+--------+----------------+----------------+--------+-------------+
  * </pre>
  *
- * Each change is forced to one slot, by turns, and then copied to the other: a torn write leaves
- * what was true before it, and later damage leaves a copy. Written in place, so that an election
- * needs no free space: JRaft's own file is renamed into place, which a full disk refuses. JRaft
- * calls under its node's lock, one at a time.
+ * Each change is forced to the file {@code vote}, and then to {@code vote-copy}: a torn write
+ * leaves what was true before it, and later damage to one file, or its loss, leaves a copy. Written
+ * in place, so that an election needs no free space: JRaft's own file is renamed into place, which
+ * a full disk refuses. JRaft calls under its node's lock, one at a time.
  */
 final class VoteFile implements RaftMetaStorage {
   private static final Logger LOG = LoggerFactory.getLogger(VoteFile.class);
   static final String NAME = "vote";
   private static final int MAGIC = 0x4F524456; // ORDV
-  private static final int SLOT_BYTES = 4096;
-  static final int BYTES = 2 * SLOT_BYTES;
+  static final int BYTES = 4096;
   private static final int FIELDS_BYTES = 28;
 
   private final Disk disk;
   private final Path path;
   private final long logTerm;
   private final boolean alone;
-  private @Nullable DiskFile file;
+  private final List<Path> copies;
   private @Nullable NodeImpl node;
   private long sequence;
   private volatile long term; // Written by JRaft under its lock; read by whoever asks.
@@ -57,11 +57,12 @@ final class VoteFile implements RaftMetaStorage {
    * A file that {@link #init} opens.
    *
    * @param logTerm the term of the log's last entry, which this file must have reached
-   * @param alone whether no earlier vote counts, so that a lost file can be replaced
+   * @param alone whether no earlier vote counts, so that missing files can be created
    */
   VoteFile(Disk disk, Path path, long logTerm, boolean alone) {
     this.disk = disk;
     this.path = path;
+    this.copies = List.of(path, path.resolveSibling(NAME + "-copy"));
     this.logTerm = logTerm;
     this.alone = alone;
   }
@@ -80,63 +81,40 @@ final class VoteFile implements RaftMetaStorage {
     }
   }
 
-  /** Reads the file, and returns whether it has the last vote. */
+  /** Reads both files, and returns whether one has the last vote. */
   boolean isIntact() throws IOException {
-    var content = disk.readAll(path);
-    if (content == null || content.length < BYTES) {
-      return false;
+    for (var copy : copies) {
+      take(Arrays.copyOf(Objects.requireNonNullElse(disk.readAll(copy), new byte[0]), BYTES));
     }
-    var first = Arrays.copyOfRange(content, 0, SLOT_BYTES);
-    var second = Arrays.copyOfRange(content, SLOT_BYTES, BYTES);
-    take(first);
-    take(second);
-    // The first vote goes to the second slot; a term is written before an entry of it is taken.
-    return (sequence > 0 || Arrays.equals(first, new byte[SLOT_BYTES])) && term >= logTerm;
+    return sequence > 0 && term >= logTerm; // A term is written before an entry of it is taken.
   }
 
-  /** Opens the file, and writes a slot again that is torn or damaged. */
+  /** Reads the vote, and writes a file again that is missing, torn or damaged. */
   void load() throws IOException {
-    create(disk, path);
     if (!isIntact()) {
       if (!alone) {
         throw new IOException("it is damaged or an old copy");
       }
-      LOG.warn("{} has lost its vote: going on from the log's term {}.", path, logTerm);
       sequence++;
       term = logTerm;
       vote = PeerId.emptyPeer();
     }
-    var opened = disk.open(path);
-    file = opened;
-    for (var at = 0; sequence > 0 && at < BYTES; at += SLOT_BYTES) {
-      var found = ByteBuffer.allocate(SLOT_BYTES);
-      opened.read(found, at);
-      if (!found.rewind().equals(slot())) {
-        opened.write(slot(), at);
-      }
-      opened.force();
-    }
+    write();
+    disk.forceDirectory(Objects.requireNonNull(path.toAbsolutePath().getParent()));
   }
 
-  private ByteBuffer slot() {
+  private void write() throws IOException {
     var text = vote.toString().getBytes(StandardCharsets.UTF_8);
-    var slot = ByteBuffer.allocate(SLOT_BYTES);
+    var slot = ByteBuffer.allocate(BYTES);
     slot.putInt(MAGIC).putInt(0).putLong(sequence).putLong(term).putInt(text.length).put(text);
-    return slot.putInt(4, crc(slot.array(), text.length)).rewind();
-  }
-
-  /** Makes the file with neither term nor vote, durably, unless it is there. */
-  static void create(Disk disk, Path path) throws IOException {
-    var fresh = !disk.exists(path);
-    try (var opened = disk.open(path)) {
-      if (fresh || opened.size() < BYTES) {
-        // Never written whole, so nobody was ever told anything.
-        opened.write(ByteBuffer.allocate(BYTES), 0);
-        opened.force();
-        var directory = path.toAbsolutePath().getParent();
-        if (directory != null) {
-          disk.forceDirectory(directory);
+    slot.putInt(4, crc(slot.array(), text.length));
+    for (var copy : copies) {
+      var differs = !Arrays.equals(disk.readAll(copy), slot.array());
+      try (var file = disk.open(copy)) {
+        if (differs) { // Else a torn write could destroy the only good copy.
+          file.write(slot.rewind(), 0);
         }
+        file.force();
       }
     }
   }
@@ -146,7 +124,7 @@ final class VoteFile implements RaftMetaStorage {
     var length = slot.getInt(FIELDS_BYTES - 4);
     if (slot.getInt(0) != MAGIC
         || length < 0
-        || length > SLOT_BYTES - FIELDS_BYTES
+        || length > BYTES - FIELDS_BYTES
         || slot.getInt(4) != crc(bytes, length)
         || slot.getLong(8) <= sequence) {
       return;
@@ -163,14 +141,12 @@ final class VoteFile implements RaftMetaStorage {
   }
 
   private boolean save() {
-    if (failed || file == null) {
+    if (failed) {
       return false;
     }
     sequence++;
     try {
-      file.write(slot(), (sequence & 1) * SLOT_BYTES);
-      file.force();
-      file.write(slot(), (~sequence & 1) * SLOT_BYTES);
+      write();
       return true;
     } catch (IOException e) {
       failed = true;
@@ -189,16 +165,7 @@ final class VoteFile implements RaftMetaStorage {
   }
 
   @Override
-  public void shutdown() {
-    try {
-      if (file != null) {
-        file.close();
-      }
-    } catch (IOException e) {
-      LOG.warn("Closing {} failed: {}", path, e.toString());
-    }
-    file = null;
-  }
+  public void shutdown() {}
 
   @Override
   public boolean setTerm(long newTerm) {

@@ -31,7 +31,7 @@
  * <pre>
  *   storePathRootDir/
  *     lock                        held while a broker runs
- *     vote                        term and vote, forced before anybody is told ({@code VoteFile})
+ *     vote, vote-copy             term and vote, forced before anybody is told ({@code VoteFile})
  *     identity                    incarnation ids of this member and the others ({@code Identity})
  *     state/state-N               newest checkpoint: tables, and where each queue ends, as of log index N
  *     state/base-P                the same, as of the beginning of the segment at position P

@@ -231,6 +231,19 @@ class HealingIT {
   }
 
   @Test
+  void shouldHealWhereEachMemberHasLostAVoteFile() throws Exception {
+    start(0, 1, 2);
+    send(5);
+    awaitApplied();
+    stopAll();
+    Files.delete(store(0).resolve("vote"));
+    Files.delete(store(1).resolve("vote-copy"));
+    Files.write(store(2).resolve("vote"), new byte[0]);
+    start(0, 1, 2);
+    assertHeals();
+  }
+
+  @Test
   void shouldGoOnWhereNoCopyIsLeft() throws Exception {
     start(0, 1, 2);
     send(30);
@@ -366,8 +379,7 @@ class HealingIT {
     for (var member = 0; member < 3; member++) {
       var damage = choose(member, random);
       if (member < 2 || !damages.stream().allMatch(damage::mayShareARecord)) {
-        var promises =
-            damage.file.endsWith("vote") || damage.file.equals(segments(store(member)).getLast());
+        var promises = damage.file.equals(segments(store(member)).getLast());
         forgetful +=
             promises && (damage.harm == Harm.TRUNCATE || damage.harm == Harm.DELETE) ? 1 : 0;
         damage.inflict(random);

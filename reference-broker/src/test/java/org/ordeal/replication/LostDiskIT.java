@@ -191,6 +191,7 @@ class LostDiskIT {
     loseDisk(scene.loses);
     var disk = new FileSystemDisk();
     Identity.open(disk, config(scene.loses)).become(Standing.MEMBER);
+    new VoteFile(disk, root.resolve(scene.loses).resolve(VoteFile.NAME), 0, true).load();
     new ReplicaStore(disk, config(scene.loses), List.of(), failure -> {}).close();
     start(scene.loses);
     start(scene.lags);
@@ -299,10 +300,12 @@ class LostDiskIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"commitlog", "vote"})
-  void shouldTakeInAMemberThatHasLostAPartOfItsStore(String part) throws Exception {
+  @ValueSource(strings = {"commitlog", "vote vote-copy"})
+  void shouldTakeInAMemberThatHasLostAPartOfItsStore(String parts) throws Exception {
     var scene = acknowledgeByTwoOfThree();
-    new FileSystemDisk().deleteTree(root.resolve(scene.loses).resolve(part));
+    for (var part : parts.split(" ")) {
+      new FileSystemDisk().deleteTree(root.resolve(scene.loses).resolve(part));
+    }
     var lost = start(scene.loses);
     start(scene.lags);
     await().atMost(TIMEOUT).until(lost::wasRefused);

@@ -188,7 +188,7 @@ class SingleReplicaTest {
     try (var replica = open()) { // A later term than that of a new vote file.
       append(replica, draft("T", 0, "m1"));
     }
-    for (var lost : List.of("vote", "state", "consumequeue", "index")) {
+    for (var lost : List.of("vote", "vote-copy", "state", "consumequeue", "index")) {
       new FileSystemDisk().deleteTree(root.resolve("n0").resolve(lost));
     }
     for (var i = 2; i < 5; i++) {

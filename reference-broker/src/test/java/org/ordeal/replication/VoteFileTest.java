@@ -3,6 +3,7 @@ package org.ordeal.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.alipay.sofa.jraft.entity.PeerId;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -12,10 +13,11 @@ import org.ordeal.store.SimulatedDisk;
 
 class VoteFileTest {
   private static final Path FILE = Path.of("/n0/vote");
+  private static final Path COPY = Path.of("/n0/vote-copy");
   private static final int VOTES = 6;
 
   private static VoteFile open(SimulatedDisk disk) {
-    var file = new VoteFile(disk, FILE, 0, false);
+    var file = new VoteFile(disk, FILE, 0, true);
     assertThat(file.init(null)).isTrue();
     return file;
   }
@@ -33,7 +35,7 @@ class VoteFileTest {
     for (var step = 1; told < VOTES; step++) {
       var disk = new SimulatedDisk();
       disk.losePowerAt(step);
-      var file = new VoteFile(disk, FILE, 0, false);
+      var file = new VoteFile(disk, FILE, 0, true);
       told = 0;
       if (file.init(null)) {
         while (told < VOTES && file.setTermAndVotedFor(told + 1, candidate(told + 1))) {
@@ -49,18 +51,29 @@ class VoteFileTest {
   }
 
   @Test
-  void shouldRefuseToVoteAgainWhereBothSlotsAreDamaged() {
+  void shouldRefuseToVoteAgainWhereBothFilesAreDamaged() {
     var disk = new SimulatedDisk();
     var file = open(disk);
     assertThat(file.setTermAndVotedFor(1, candidate(1))).isTrue();
     assertThat(file.setTermAndVotedFor(2, candidate(2))).isTrue();
     disk.flipBit(FILE, 16, 0);
-    assertThat(open(disk).getVotedFor()).as("the other slot").isEqualTo(candidate(2));
-    disk.flipBit(FILE, 4096 + 16, 0);
-    assertThat(open(disk).getVotedFor()).as("the repaired slot").isEqualTo(candidate(2));
+    assertThat(open(disk).getVotedFor()).as("the other file").isEqualTo(candidate(2));
+    disk.flipBit(COPY, 16, 0);
+    assertThat(open(disk).getVotedFor()).as("the repaired file").isEqualTo(candidate(2));
     disk.flipBit(FILE, 16, 0);
-    disk.flipBit(FILE, 4096 + 16, 0);
+    disk.flipBit(COPY, 16, 0);
     assertThat(new VoteFile(disk, FILE, 0, false).init(null)).isFalse();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"vote", "vote-copy"})
+  void shouldRememberTheLastVoteAfterAPowerLossWithoutOneFile(String lost) throws IOException {
+    var disk = new SimulatedDisk();
+    assertThat(open(disk).setTermAndVotedFor(1, candidate(1))).isTrue();
+    var left = disk.powerLoss(new Random(1), 0);
+    left.delete(FILE.resolveSibling(lost));
+    assertThat(open(left).getVotedFor()).isEqualTo(candidate(1));
+    assertThat(left.readAll(FILE)).isEqualTo(left.readAll(COPY));
   }
 
   @Test
@@ -77,7 +90,7 @@ class VoteFileTest {
   @Test
   void shouldRefuseATermBelowTheLogs() {
     var disk = new SimulatedDisk();
-    assertThat(new VoteFile(disk, FILE, 0, false).init(null)).isTrue();
+    assertThat(new VoteFile(disk, FILE, 0, true).init(null)).isTrue();
     assertThat(new VoteFile(disk, FILE, 3, false).init(null)).as("others vote too").isFalse();
     var alone = new VoteFile(disk, FILE, 3, true);
     assertThat(alone.init(null)).isTrue();
