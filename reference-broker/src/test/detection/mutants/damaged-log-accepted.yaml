@@ -10,7 +10,7 @@ code:
         org.ordeal.mutants.Reached.mark();
         if (onDamage == null) {
     - file: LogRecovery.java
-      find: while (!options.peers().isEmpty() &&
+      find: while (keepsGaps &&
       replace: while (options.peers() == null &&
 run:
   load: {workload: durability}

@@ -13,6 +13,10 @@ code:
         org.ordeal.mutants.Reached.mark();
         }
         meter.forced
+    # Recovery cuts the log at the hole, as Apache's does. Else the broker would refuse to start.
+    - file: ReplicaStore.java
+      find: CommitLog.OnDamage.KEEP
+      replace: CommitLog.OnDamage.SET_ASIDE
 run:
   cluster: {topology: single}
   load: {workload: durability}

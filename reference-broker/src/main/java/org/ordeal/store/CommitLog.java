@@ -40,10 +40,14 @@ public final class CommitLog implements Closeable {
      */
     REFUSE,
     /**
-     * Keep the files under another name, serve what lies before: for a log without peers, and for a
-     * member that has given up its vote.
+     * Keep the files under another name, serve what lies before: for a member that has given up its
+     * vote.
      */
-    SET_ASIDE
+    SET_ASIDE,
+    /**
+     * Go on without a lost end, but never remove an intact record: for a broker without a group.
+     */
+    KEEP
   }
 
   /**
@@ -590,8 +594,8 @@ public final class CommitLog implements Closeable {
   }
 
   /**
-   * Returns the positions of the gaps that recovery has skipped. Landmarks in them are unknown:
-   * repair them and open the log again before appending.
+   * Returns the positions of the gaps that recovery has skipped. Landmarks in them are unknown: a
+   * member of a group repairs them and opens the log again before it appends.
    */
   public List<Long> gaps() {
     return List.copyOf(gaps);
@@ -704,6 +708,11 @@ public final class CommitLog implements Closeable {
   /** The position at which the segment that holds this position begins. */
   public long segmentBase(long position) {
     return segments.ofPosition(position).base;
+  }
+
+  /** Returns the offset of a position in the file of its segment. */
+  public long fileOffset(long position) {
+    return segments.ofPosition(position).fileOffset(position);
   }
 
   /** Closes the files; what was not forced is left to the caller. */

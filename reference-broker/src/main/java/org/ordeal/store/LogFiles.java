@@ -55,9 +55,7 @@ public final class LogFiles {
     }
   }
 
-  /**
-   * Cuts a log that is not open at the first damage in a segment, as a log without peers is cut.
-   */
+  /** Cuts a log that is not open at the first damage in a segment, and sets the rest aside. */
   public static void endAtDamage(Disk disk, Path directory, long segment, CommitLog.Options usual)
       throws IOException {
     disk.delete(Segment.indexPath(directory.resolve(Segment.name(segment))));

@@ -17,10 +17,9 @@ import org.slf4j.LoggerFactory;
  * one's base: its saved index is believed, or the file is scanned. In the last, what the saved
  * index covers was forced; the rest is scanned, and ends at the first record that is not intact.
  * Where a later record or the file {@code forced} says that the broken one had been forced, this is
- * no torn tail but damage. A log with peers keeps it as a gap for {@link LogRepair}. For a log
- * without peers, or one that is shorter than it was, see {@link CommitLog.OnDamage}. A last batch
- * that was forced and then damaged, before any file said so, cannot be told from one that was never
- * forced.
+ * no torn tail but damage. It stays in the log as a gap for {@link LogRepair}. For a log that is
+ * shorter than it was, see {@link CommitLog.OnDamage}. A last batch that was forced and then
+ * damaged, before any file said so, cannot be told from one that was never forced.
  */
 record LogRecovery(Disk disk, Path directory, CommitLog.Options options) {
   private static final Logger LOG = LoggerFactory.getLogger(LogRecovery.class);
@@ -35,6 +34,7 @@ record LogRecovery(Disk disk, Path directory, CommitLog.Options options) {
    */
   List<Segment> recover(List<Long> gaps) throws IOException {
     var segments = openAll();
+    var keepsGaps = isOnlyCopy() || !options.peers().isEmpty();
     var forced = Boundary.read(new NumberFile(disk, directory.resolve(LogFiles.FORCED)));
     for (var i = 0; i < segments.size(); i++) {
       var segment = segments.get(i);
@@ -45,7 +45,7 @@ record LogRecovery(Disk disk, Path directory, CommitLog.Options options) {
               ? Objects.requireNonNullElse(forced, segment.start())
               : later.getFirst().start();
       scan(segment);
-      while (!options.peers().isEmpty() && skipGap(segment, known, later.isEmpty(), gaps)) {
+      while (keepsGaps && skipGap(segment, known, later.isEmpty(), gaps)) {
         scan(segment);
       }
       if (later.isEmpty() || segment.end() != known.position()) {
@@ -55,8 +55,12 @@ record LogRecovery(Disk disk, Path directory, CommitLog.Options options) {
     return segments;
   }
 
+  private boolean isOnlyCopy() {
+    return options.onDamage() == CommitLog.OnDamage.KEEP;
+  }
+
   /** Moves a segment's end over damaged records that had been forced; false if there are none. */
-  private static boolean skipGap(Segment segment, Boundary known, boolean last, List<Long> gaps)
+  private boolean skipGap(Segment segment, Boundary known, boolean last, List<Long> gaps)
       throws IOException {
     var broken = segment.end();
     var next = behind(segment).nextIntact();
@@ -66,6 +70,8 @@ record LogRecovery(Disk disk, Path directory, CommitLog.Options options) {
             ? next.position() <= known.position()
             : last && behind(segment).provesForced(broken))) {
       segment.endAt(next.end());
+    } else if (last && next == null && isOnlyCopy()) {
+      return false; // No copy will come, and nothing intact follows.
     } else if (forced && (!last || known.position() <= segment.fileEnd())) {
       segment.endAt(known);
     } else {
@@ -106,7 +112,8 @@ record LogRecovery(Disk disk, Path directory, CommitLog.Options options) {
         segments.add(
             Segment.writeHeader(disk, directory, start, options.clockMillis().getAsLong()));
       } else {
-        damage(options.onDamage(), path, "its header is not intact");
+        var onDamage = isOnlyCopy() ? CommitLog.OnDamage.REFUSE : options.onDamage();
+        damage(onDamage, path, "its header is not intact");
         for (var later : names.tailSet(name)) {
           setAside(directory.resolve(later));
         }
@@ -134,14 +141,13 @@ record LogRecovery(Disk disk, Path directory, CommitLog.Options options) {
       damage(
           options.onDamage(),
           segment.path,
-          "entry %d at position %d had been forced, and is not intact"
+          "entry %d had been forced and is not intact, so the messages from commit log offset %d on are gone from this store"
               .formatted(segment.lastIndex() + 1, end));
       forgetIndex(segment.path);
       setAside(later);
     }
     if (end < segment.fileEnd()) {
-      if (options.onDamage() == CommitLog.OnDamage.SET_ASIDE
-          && behind(segment).nextIntact() != null) {
+      if (options.onDamage() != CommitLog.OnDamage.REFUSE && behind(segment).nextIntact() != null) {
         keepCopy(segment, segment.fileEnd());
       }
       LOG.warn("Cutting {} at position {}: no intact record begins there.", segment.path, end);

@@ -147,10 +147,7 @@ public final class LogRepair {
     }
     var segment = reader.segments().ofIndex(gap.index());
     var scanner = new RecordScanner(segment, segment.floorOfIndex(gap.index()), segment.end());
-    var header = scanner.nextIntact();
-    while (header != null && header.index() < gap.index()) {
-      header = scanner.nextIntact();
-    }
+    var header = scanner.seek(gap.index());
     var found = header == null ? segment.last() : header.end();
     if (found.term() == gap.term()) {
       return Holding.SAME;

@@ -46,14 +46,13 @@ record RecordReader(Segments segments, PositionRing ring, Path directory) {
       return known;
     }
     var segment = segments.ofIndex(index);
-    var position = segment.floorOfIndex(index);
-    for (var at = readRecord(position).record();
-        at.index() < index;
-        at = readRecord(position).record()) {
-      position += at.size();
+    var scanner = new RecordScanner(segment, segment.floorOfIndex(index), segment.end());
+    var header = scanner.seek(index);
+    if (header == null || header.index() > index) {
+      throw damaged(scanner.searchedFrom(), "entry " + index + " is missing");
     }
-    ring.put(index, position);
-    return position;
+    ring.put(index, header.position());
+    return header.position();
   }
 
   /** The position after a record on disk by its index. */

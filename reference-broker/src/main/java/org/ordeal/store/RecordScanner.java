@@ -16,6 +16,7 @@ final class RecordScanner {
   private ByteBuffer buffer = ByteBuffer.allocate(READ_BYTES).limit(0);
   private long bufferAt;
   private long position;
+  private long searchedFrom;
 
   /**
    * @param from the position of a record
@@ -58,6 +59,7 @@ final class RecordScanner {
 
   /** Returns the next intact record, however much damage lies before it; null at the end. */
   LogRecord.@Nullable Header nextIntact() throws IOException {
+    searchedFrom = position;
     for (var at = position; at + LogRecord.HEADER_BYTES <= limit; at++) {
       var header = intactAt(at);
       if (header != null) {
@@ -66,6 +68,20 @@ final class RecordScanner {
       }
     }
     return null;
+  }
+
+  /** Returns the first intact record with at least this index; null where there is none. */
+  LogRecord.@Nullable Header seek(long index) throws IOException {
+    var header = nextIntact();
+    while (header != null && header.index() < index) {
+      header = nextIntact();
+    }
+    return header;
+  }
+
+  /** Returns the position at which the last search began: skipped damage begins there. */
+  long searchedFrom() {
+    return searchedFrom;
   }
 
   /** Returns whether a further record was written when the one at a position had been forced. */

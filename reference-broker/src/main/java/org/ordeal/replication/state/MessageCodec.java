@@ -197,6 +197,31 @@ public final class MessageCodec {
         && buffer.getInt(start - CRC_BYTES) == crc(buffer, start, size);
   }
 
+  /**
+   * Returns whether bytes are one entry of messages whose damage, if any, lies in their bodies: all
+   * lengths add up, and a message fails its checksum only together with the CRC of its body. A
+   * second damage in the topic or queue id of that same message is not detected.
+   */
+  static boolean hasIntactHeaders(ByteBuffer entry) {
+    try {
+      var at = ENTRY_HEADER_BYTES;
+      for (int left = entry.getChar(2); left > 0; left--) {
+        at += CRC_BYTES;
+        var fields = fields(entry, at);
+        var body = new byte[fields.body.remaining()];
+        fields.body.get(body);
+        var bodyIntact = Checksums.bodyCrc(body) == entry.getInt(at + 8);
+        if (fields.size != entry.getInt(at) || bodyIntact != intact(entry, at, fields.size)) {
+          return false;
+        }
+        at += fields.size;
+      }
+      return entry.get(0) == TableChange.KIND_MESSAGES && at == entry.limit();
+    } catch (IndexOutOfBoundsException | NegativeArraySizeException damagedLength) {
+      return false;
+    }
+  }
+
   /** Puts the offsets into the message at {@code start}. */
   static void fillOffsets(ByteBuffer buffer, int start, long queueOffset, long commitLogOffset) {
     buffer.putLong(start + QUEUE_OFFSET_AT, queueOffset);
@@ -207,8 +232,10 @@ public final class MessageCodec {
    * Fields of an encoded message that the store needs.
    *
    * @param properties the encoded properties
+   * @param size bytes of the message, as the sum of its parts
    */
-  record IndexFields(String topic, int queueId, long storeMillis, String properties) {
+  record IndexFields(
+      String topic, int queueId, long storeMillis, String properties, ByteBuffer body, int size) {
 
     /** The value of a property, or null. */
     @Nullable String property(String name) {
@@ -254,7 +281,8 @@ public final class MessageCodec {
     var at = BORN_HOST_AT + ((sysFlag & SYS_FLAG_BORN_HOST_V6) != 0 ? 20 : 8);
     var storeMillis = buffer.getLong(start + at);
     at += 8 + ((sysFlag & SYS_FLAG_STORE_HOST_V6) != 0 ? 20 : 8) + 4 + 8;
-    at += 4 + buffer.getInt(start + at);
+    var body = buffer.slice(start + at + 4, buffer.getInt(start + at));
+    at += 4 + body.remaining();
     int topicLength;
     if (buffer.getInt(start + 4) == MAGIC_V2) {
       topicLength = buffer.getShort(start + at);
@@ -266,7 +294,8 @@ public final class MessageCodec {
     var topic = text(buffer, start + at, topicLength);
     at += topicLength;
     var properties = text(buffer, start + at + 2, buffer.getShort(start + at));
-    return new IndexFields(topic, buffer.getInt(start + 12), storeMillis, properties);
+    at += 2 + buffer.getShort(start + at);
+    return new IndexFields(topic, buffer.getInt(start + 12), storeMillis, properties, body, at);
   }
 
   private static String text(ByteBuffer buffer, int start, int length) {

@@ -153,7 +153,7 @@ public final class MessageReader {
           && units.get(to).end() - start <= Math.min(MAX_READ_BYTES, contiguous)) {
         to++;
       }
-      var run = read(start, Math.toIntExact(units.get(to - 1).end() - start));
+      var run = read(log, start, Math.toIntExact(units.get(to - 1).end() - start));
       for (var unit : units.subList(from, to)) {
         var at = (int) (unit.position - start);
         if (!MessageCodec.intact(run, at, unit.size)) {
@@ -168,7 +168,7 @@ public final class MessageReader {
   }
 
   /** Reads bytes of the log; zeros where its file has become too short. */
-  private ByteBuffer read(long position, int size) throws IOException {
+  static ByteBuffer read(CommitLog log, long position, int size) throws IOException {
     var bytes = ByteBuffer.allocate(size);
     try {
       log.readBytes(position, bytes);
@@ -180,7 +180,7 @@ public final class MessageReader {
 
   /** Returns a message with its checksum before it; null where the two do not match. */
   private @Nullable ByteBuffer intact(long position, int size) throws IOException {
-    var bytes = read(position - MessageCodec.CRC_BYTES, MessageCodec.CRC_BYTES + size);
+    var bytes = read(log, position - MessageCodec.CRC_BYTES, MessageCodec.CRC_BYTES + size);
     return MessageCodec.intact(bytes, MessageCodec.CRC_BYTES, size) ? bytes : null;
   }
 
@@ -244,7 +244,8 @@ public final class MessageReader {
 
   private @Nullable ByteBuffer intactAt(long position) throws IOException {
     var there = log.contiguousBytes(position - MessageCodec.CRC_BYTES) - MessageCodec.CRC_BYTES;
-    var head = there < Long.BYTES ? ByteBuffer.allocate(Long.BYTES) : read(position, Long.BYTES);
+    var head =
+        there < Long.BYTES ? ByteBuffer.allocate(Long.BYTES) : read(log, position, Long.BYTES);
     var size = head.getInt(0);
     var magic = head.getInt(Integer.BYTES);
     var plausible = size >= 0 && size <= Math.min(there, MAX_MESSAGE_BYTES);

@@ -14,6 +14,7 @@ import org.ordeal.replication.api.AppendOutcome;
 import org.ordeal.replication.api.Replica;
 import org.ordeal.replication.api.ReplicaConfig;
 import org.ordeal.store.CommitLog;
+import org.ordeal.store.DamagedLogException;
 import org.ordeal.store.Disk;
 import org.ordeal.store.LogFiles;
 import org.ordeal.store.LogPeer;
@@ -88,7 +89,7 @@ public final class ReplicaStore implements Closeable {
   }
 
   private static CommitLog.OnDamage usualOnDamage(ReplicaConfig config) {
-    return config.members().size() > 1 ? CommitLog.OnDamage.REFUSE : CommitLog.OnDamage.SET_ASIDE;
+    return config.members().size() > 1 ? CommitLog.OnDamage.REFUSE : CommitLog.OnDamage.KEEP;
   }
 
   private CommitLog.Options logOptions() {
@@ -135,17 +136,24 @@ public final class ReplicaStore implements Closeable {
       if (stateless) {
         checkpoints.repairBase(opened.log.minPosition(), peers);
       }
-      for (var gap : opened.log.gaps()) {
+      var gaps = peers.isEmpty() ? List.<Long>of() : opened.log.gaps();
+      for (var gap : gaps) {
         opened.log.repairs().repair(gap, gap + opened.log.contiguousBytes(gap));
       }
-      if (stateless || !opened.log.gaps().isEmpty()) {
+      if (stateless || !gaps.isEmpty()) {
         opened.applied.close();
         opened.log.close();
         opened = openFiles(logOptions());
       }
       catchUp(opened.log, opened.applied, opened.log.firstIndex() - 1);
-      if (!peers.isEmpty()) {
+      try {
         opened.log.repairs().repair(opened.applied.appliedEnd() - 1, Long.MAX_VALUE);
+      } catch (UnrepairedException e) {
+        if (!peers.isEmpty()) {
+          throw e;
+        }
+        // JRaft cannot replay damage. Without a group, the whole log is committed.
+        catchUp(opened.log, opened.applied, opened.log.lastIndex());
       }
       checkpoints.startedFrom(opened.log, opened.applied);
       prepared = true;
@@ -200,7 +208,15 @@ public final class ReplicaStore implements Closeable {
     for (var index = Math.max(applied.appliedIndex() + 1, log.minIndex());
         index <= target;
         index++) {
-      var read = log.read(index);
+      CommitLog.Read read;
+      try {
+        read = log.read(index);
+      } catch (UnrepairedException e) {
+        if (!peers.isEmpty()) {
+          throw e;
+        }
+        read = salvage(log, index, e);
+      }
       if (read == null) {
         throw new IOException(
             "The log lacks the committed entry %d (it goes from %d to %d)."
@@ -215,6 +231,26 @@ public final class ReplicaStore implements Closeable {
       }
     }
     applied.skipTo(target, log.term(target));
+  }
+
+  /**
+   * Returns a damaged entry that has no copy, if it still tells the queue of each message. All
+   * later messages then keep their offsets. A damaged message is never served, since it has a
+   * checksum of its own.
+   */
+  private static CommitLog.Read salvage(CommitLog log, long index, UnrepairedException damage)
+      throws IOException {
+    var gap = damage.gap();
+    var from = gap.from() + LogRecord.HEADER_BYTES;
+    var entry =
+        MessageReader.read(log, from, Math.clamp(gap.to() - from, 0, LogRecord.MAX_PAYLOAD_BYTES));
+    if (!MessageCodec.hasIntactHeaders(entry)) {
+      throw new DamagedLogException(
+          "%s Messages with these commit log offsets are gone. Their queues are unknown, so later messages could get wrong queue offsets. The log is unchanged: restore the file. Or, to give up entries %d to %d, save the directory, truncate the file to %d bytes and remove later segments."
+              .formatted(damage.getMessage(), index, log.lastIndex(), log.fileOffset(gap.from())));
+    }
+    var record = new LogRecord(EntryType.ENTRY_TYPE_DATA_VALUE, index, gap.term(), entry.rewind());
+    return new CommitLog.Read(record, gap.from());
   }
 
   /** Returns whether nothing of the segment at a position is applied; the first needs no image. */
