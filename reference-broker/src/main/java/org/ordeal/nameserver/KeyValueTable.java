@@ -5,11 +5,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.remoting.protocol.BadRequestException;
 import org.ordeal.remoting.protocol.Bodies;
+import org.ordeal.remoting.protocol.ResponseCode;
 import org.ordeal.store.FileSystemDisk;
 
 /**
@@ -20,72 +20,61 @@ import org.ordeal.store.FileSystemDisk;
 final class KeyValueTable {
   static final String ORDER_TOPICS = "ORDER_TOPIC_CONFIG";
 
+  /** Largest size of the file. */
+  static final int MAX_BYTES = 1 << 20;
+
   private final Path file;
-  private final Map<String, TreeMap<String, String>> namespaces = new TreeMap<>();
+
+  /** Replaced by each change, so that readers may keep parts of it. */
+  private volatile ObjectNode namespaces;
 
   /**
    * @throws IOException when the file is there but cannot be read
    */
   KeyValueTable(Path file) throws IOException {
-    this.file = file;
+    this.file = file.toAbsolutePath();
     try {
-      var tree = Bodies.read(Files.readAllBytes(file));
-      for (var namespace : tree.path("configTable").properties()) {
-        var values = new TreeMap<String, String>();
-        namespace
-            .getValue()
-            .properties()
-            .forEach(e -> values.put(e.getKey(), e.getValue().asText()));
-        namespaces.put(namespace.getKey(), values);
-      }
+      namespaces = Bodies.read(Files.readAllBytes(file)).withObjectProperty("configTable");
     } catch (NoSuchFileException e) {
-      // Nothing was ever set.
-    } catch (BadRequestException e) {
+      namespaces = Bodies.object();
+    } catch (BadRequestException | UnsupportedOperationException e) {
       throw new IOException(
           "The key-value file %s cannot be read: %s Repair or remove it."
-              .formatted(file, e.message()),
+              .formatted(file, e.getMessage()),
           e);
     }
   }
 
-  synchronized @Nullable String get(String namespace, String key) {
-    var values = namespaces.get(namespace);
-    return values == null ? null : values.get(key);
+  @Nullable String get(String namespace, String key) {
+    return namespaces.path(namespace).path(key).asText(null);
   }
 
-  synchronized void put(String namespace, String key, String value) throws IOException {
-    namespaces.computeIfAbsent(namespace, _ -> new TreeMap<>()).put(key, value);
-    save();
+  synchronized void put(String namespace, String key, String value)
+      throws IOException, BadRequestException {
+    var changed = namespaces.deepCopy();
+    changed.withObjectProperty(namespace).put(key, value);
+    if (Bodies.write(changed).length > MAX_BYTES) {
+      throw new BadRequestException(ResponseCode.SYSTEM_BUSY, "Too many keys and values.");
+    }
+    save(changed);
   }
 
   synchronized void delete(String namespace, String key) throws IOException {
-    var values = namespaces.get(namespace);
-    if (values != null && values.remove(key) != null) {
-      save();
+    var changed = namespaces.deepCopy();
+    if (changed.get(namespace) instanceof ObjectNode values && values.remove(key) != null) {
+      save(changed);
     }
   }
 
   /** {@code {"table":{..}}} of a namespace, null where nothing was set. */
-  synchronized @Nullable ObjectNode namespace(String namespace) {
+  @Nullable ObjectNode namespace(String namespace) {
     var values = namespaces.get(namespace);
-    if (values == null) {
-      return null;
-    }
-    var node = Bodies.object();
-    var table = node.putObject("table");
-    values.forEach(table::put);
-    return node;
+    return values == null ? null : Bodies.object().set("table", values);
   }
 
-  private void save() throws IOException {
-    var tree = Bodies.object();
-    var table = tree.putObject("configTable");
-    namespaces.forEach((name, values) -> values.forEach(table.withObjectProperty(name)::put));
-    var directory = file.toAbsolutePath().getParent();
-    if (directory == null) {
-      throw new IOException("The key-value file " + file + " has no directory.");
-    }
-    Files.createDirectories(directory);
-    new FileSystemDisk().replace(file.toAbsolutePath(), Bodies.write(tree));
+  private void save(ObjectNode changed) throws IOException {
+    Files.createDirectories(Objects.requireNonNull(file.getParent()));
+    new FileSystemDisk().replace(file, Bodies.write(Bodies.object().set("configTable", changed)));
+    namespaces = changed;
   }
 }

@@ -312,7 +312,10 @@ public final class NameServer implements AutoCloseable {
   }
 
   /** Ignores unknown settings, like Apache RocketMQ, and refuses to change a known setting. */
-  private Command configure(byte @Nullable [] body) throws IOException {
+  private Command configure(byte @Nullable [] body) throws IOException, BadRequestException {
+    if (body != null && body.length > KeyValueTable.MAX_BYTES) {
+      throw new BadRequestException("Settings may take at most 1 MiB.");
+    }
     var wanted = new Properties();
     wanted.load(new StringReader(body == null ? "" : new String(body, StandardCharsets.UTF_8)));
     return settings.effective().entrySet().stream()

@@ -1,5 +1,6 @@
 package org.ordeal.nameserver;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +35,17 @@ record Registration(
   Registration {
     topics = Map.copyOf(topics);
     filterServers = List.copyOf(filterServers);
+  }
+
+  /** Returns the estimated bytes of this record, and of its texts in an answer. */
+  long bytes() {
+    var names = List.of(cluster, brokerName, brokerAddr, haServerAddr, String.valueOf(zoneName));
+    return bytes(names) + bytes(filterServers) + bytes(topics.keySet()) / 2;
+  }
+
+  /** Returns the estimated bytes of table rows with these names; JSON may escape each character. */
+  static long bytes(Collection<String> names) {
+    return names.stream().mapToLong(name -> 160 + 8L * name.length()).sum();
   }
 
   /** Version of a broker's topics; {@code stateVersion} is the term of its leader. */

@@ -36,7 +36,10 @@ final class RegistrationReader {
   private static final int V3_0_11 = 37;
 
   /** A body of this size, unpacked, is more topics than a broker can have. */
-  private static final int MAX_UNPACKED_BYTES = 64 << 20;
+  private static final int MAX_UNPACKED_BYTES = 16 << 20;
+
+  /** Counted for each topic besides its text. */
+  private static final int TOPIC_BYTES = 128;
 
   private RegistrationReader() {}
 
@@ -113,7 +116,7 @@ final class RegistrationReader {
       var topics = new HashMap<String, TopicQueues>();
       for (int i = 0; i < count; i++) {
         var bytes = block(in, left);
-        left -= bytes.length;
+        left -= bytes.length + TOPIC_BYTES;
         topic(new String(bytes, StandardCharsets.UTF_8), topics);
       }
       var filters = block(in, left);
@@ -137,7 +140,7 @@ final class RegistrationReader {
   }
 
   private static void topic(String text, Map<String, TopicQueues> topics) throws IOException {
-    var words = text.split(" ", -1);
+    var words = text.split(" ", 5);
     if (words.length < 5) {
       throw new IOException("a topic has " + words.length + " words where 5 are needed");
     }
@@ -150,7 +153,7 @@ final class RegistrationReader {
               Integer.parseInt(words[3]),
               0));
     } catch (NumberFormatException e) {
-      throw new IOException("a topic's numbers cannot be read: " + text, e);
+      throw new IOException("a topic's numbers cannot be read", e);
     }
   }
 }

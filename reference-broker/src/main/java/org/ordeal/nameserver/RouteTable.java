@@ -15,6 +15,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.nameserver.Registration.TopicQueues;
 import org.ordeal.nameserver.Registration.Version;
+import org.ordeal.remoting.TableBudget;
+import org.ordeal.remoting.protocol.BadRequestException;
 
 /**
  * Registrations of brokers, and the topics of their masters.
@@ -33,6 +35,9 @@ final class RouteTable {
 
     /** Highest term in which a master has registered. */
     long masterTerm;
+
+    /** Version of the topics whose write permission was wiped. */
+    @Nullable Version wiped;
 
     Group(String cluster) {
       this.cluster = cluster;
@@ -65,6 +70,8 @@ final class RouteTable {
   private final LongSupplier nanos;
   private final Map<String, Group> groups = new TreeMap<>();
   private final Map<Address, Live> live = new HashMap<>();
+  private final TableBudget budget =
+      new TableBudget("brokers and topics", Runtime.getRuntime().maxMemory() / 8, this::totalBytes);
 
   /**
    * @param nanos a clock that only goes forward, in nanoseconds
@@ -73,19 +80,25 @@ final class RouteTable {
     this.nanos = nanos;
   }
 
+  private long totalBytes() {
+    var sum = live.values().stream().mapToLong(entry -> entry.registration.bytes()).sum();
+    for (var group : groups.values()) {
+      sum += Registration.bytes(List.of(group.cluster, String.valueOf(group.zoneName)));
+      sum += Registration.bytes(group.topics.keySet());
+    }
+    return sum;
+  }
+
   /** Takes a registration; it replaces what the same address told before. */
-  synchronized Registered register(Registration told, Object connection) {
-    var group = groups.computeIfAbsent(told.brokerName(), _ -> new Group(told.cluster()));
+  synchronized Registered register(Registration told, Object connection)
+      throws BadRequestException {
+    var group = groups.getOrDefault(told.brokerName(), new Group(told.cluster()));
     boolean master = told.brokerId() == 0;
     var holder = group.addresses.get(told.brokerId());
-    if (master && told.version().stateVersion() < group.masterTerm) {
-      var current = group.addresses.get(0L);
-      if (current != null && !current.equals(told.brokerAddr())) {
-        forgetIfEmpty(told.brokerName());
-        return new Registered(false, current, "");
-      }
-    }
     if (holder != null && !holder.equals(told.brokerAddr())) {
+      if (master && told.version().stateVersion() < group.masterTerm) {
+        return new Registered(false, holder, "");
+      }
       var old = live.get(new Address(told.cluster(), holder));
       if (old != null
           && old.registration.version().stateVersion() > told.version().stateVersion()) {
@@ -95,9 +108,16 @@ final class RouteTable {
     if (holder == null && told.topics().size() == 1) {
       // A broker of Apache's tells a new topic alone, under the version of all its topics. Taken
       // from a broker not known here, it would hide the others from then on.
-      forgetIfEmpty(told.brokerName());
       return new Registered(false, "", "");
     }
+    var before = live.get(new Address(told.cluster(), told.brokerAddr()));
+    var added = told.topics().keySet().stream().filter(t -> !group.topics.containsKey(t)).toList();
+    var freed = before == null ? 0 : before.registration.bytes();
+    budget.reserve(told.bytes() - freed + Registration.bytes(added));
+    if (before != null && !before.registration.brokerName().equals(told.brokerName())) {
+      remove(before.registration); // Nothing else would end its routes under the former name.
+    }
+    groups.put(told.brokerName(), group);
     // One address has one id only: a slave that became master leaves its old place.
     group.addresses.values().removeIf(told.brokerAddr()::equals);
     group.addresses.put(told.brokerId(), told.brokerAddr());
@@ -120,8 +140,11 @@ final class RouteTable {
                 boolean wipe = !master && group.enableActingMaster;
                 group.topics.put(topic, wipe ? queues.readOnly() : queues);
               });
-      if (master) {
-        keepWipes(group, told);
+      // A wiped write permission stays wiped until the broker's topics change, as in Apache's.
+      if (master && told.version().equals(group.wiped)) {
+        group.topics.replaceAll((_, queues) -> queues.readOnly());
+      } else if (master) {
+        group.wiped = null;
       }
     }
     live.put(
@@ -135,29 +158,16 @@ final class RouteTable {
             true, Objects.requireNonNull(masterAddr), masterLive.registration.haServerAddr());
   }
 
-  private final Map<String, Version> wiped = new HashMap<>();
-
-  /** A wiped write permission stays wiped until the broker's topics change, as in Apache's. */
-  private void keepWipes(Group group, Registration told) {
-    var version = wiped.get(told.brokerName());
-    if (version == null) {
-      return;
-    }
-    if (version.equals(told.version())) {
-      group.topics.replaceAll((_, queues) -> queues.readOnly());
-    } else {
-      wiped.remove(told.brokerName());
-    }
-  }
-
   private static boolean isPrimeSlave(Group group, Registration told) {
     return group.enableActingMaster && group.addresses.firstKey() == told.brokerId();
   }
 
   /** Adds one topic to what a broker has told, without a new version. */
-  synchronized void registerTopic(String topic, String brokerName, TopicQueues queues) {
+  synchronized void registerTopic(String topic, String brokerName, TopicQueues queues)
+      throws BadRequestException {
     var group = groups.get(brokerName);
     if (group != null) {
+      budget.reserve(group.topics.containsKey(topic) ? 0 : Registration.bytes(List.of(topic)));
       group.topics.put(topic, queues);
     }
   }
@@ -239,15 +249,9 @@ final class RouteTable {
       if (group.enableActingMaster && !group.addresses.containsKey(0L)) {
         group.topics.replaceAll((_, queues) -> queues.readOnly());
       }
-      forgetIfEmpty(registration.brokerName());
-    }
-  }
-
-  private void forgetIfEmpty(String brokerName) {
-    var group = groups.get(brokerName);
-    if (group != null && group.addresses.isEmpty()) {
-      groups.remove(brokerName);
-      wiped.remove(brokerName);
+      if (group.addresses.isEmpty()) {
+        groups.remove(registration.brokerName());
+      }
     }
   }
 
@@ -328,9 +332,9 @@ final class RouteTable {
     var master = group.addresses.get(0L);
     var entry = master == null ? null : live.get(new Address(group.cluster, master));
     if (give) {
-      wiped.remove(brokerName);
+      group.wiped = null;
     } else if (entry != null) {
-      wiped.put(brokerName, entry.registration.version());
+      group.wiped = entry.registration.version();
     }
     return group.topics.size();
   }

@@ -12,7 +12,6 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Future;
 import org.ordeal.remoting.protocol.Command;
 import org.ordeal.remoting.protocol.ResponseCode;
 
@@ -48,18 +47,14 @@ public final class RemotingClient implements AutoCloseable {
 
   /** The connection to a server, made now where there is none. */
   public CompletableFuture<Peer> connect(String address) {
-    while (!closed) {
-      var future = peers.computeIfAbsent(address, this::dial);
-      if (future.isCompletedExceptionally()) {
-        peers.remove(address, future);
-        return future;
-      }
-      if (future.state() != Future.State.SUCCESS || future.join().isOpen()) {
-        return future;
-      }
-      peers.remove(address, future);
-    }
-    return CompletableFuture.failedFuture(new IOException("This client is closed."));
+    peers.values().removeIf(RemotingClient::hasEnded);
+    return closed
+        ? CompletableFuture.failedFuture(new IOException("This client is closed."))
+        : peers.computeIfAbsent(address, this::dial);
+  }
+
+  private static boolean hasEnded(CompletableFuture<Peer> peer) {
+    return peer.isDone() && (peer.isCompletedExceptionally() || !peer.join().isOpen());
   }
 
   private CompletableFuture<Peer> dial(String address) {

@@ -3,6 +3,8 @@ package org.ordeal.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.Unpooled;
+import java.io.ByteArrayInputStream;
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -14,22 +16,29 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.zip.Deflater;
+import java.util.zip.DeflaterInputStream;
 import org.apache.rocketmq.common.message.Message;
 import org.apache.rocketmq.common.message.MessageDecoder;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
+import org.ordeal.nameserver.NameServerMain;
 import org.ordeal.remoting.protocol.Command;
 import org.ordeal.remoting.protocol.HeaderCodec;
+import org.ordeal.remoting.protocol.HeaderFormat;
 import org.ordeal.remoting.protocol.RequestCode;
 import org.ordeal.remoting.protocol.ResponseCode;
 import org.ordeal.replication.FreePorts;
 import org.ordeal.timing.Polling;
 
 /**
- * Floods a broker process that has the default heap. It must refuse in time, and serve afterwards.
+ * Floods a server process that has the default heap. It must refuse in time, and serve afterwards.
  */
 class HostileClientsIT {
   @TempDir Path root;
@@ -121,14 +130,133 @@ class HostileClientsIT {
   }
 
   @Test
-  void shouldOutliveRequestsThatGrowInMemory() throws Exception {
+  void shouldOutliveRequestsThatGrowInMemory() throws Throwable {
+    flood(
+        BrokerMain.class,
+        "brokerIP1=127.0.0.1\nstorePathRootDir=" + root.resolve("store"),
+        () -> {
+          Polling.await().ignoreExceptions().until(() -> code(send("", new byte[4_000_000])) == 0);
+          expandingRequests();
+          unreadAnswers();
+          waitingPulls();
+          largeAnswersOfClients();
+          growingTables();
+          assertServes();
+        });
+  }
+
+  @Test
+  void shouldBoundTheTablesOfANameServer() throws Throwable {
+    flood(
+        NameServerMain.class,
+        "bindAddress=127.0.0.1\nkvConfigPath=" + root.resolve("kv"),
+        () -> {
+          Polling.await().ignoreExceptions().until(() -> code(registration(0, 0)) == 0);
+          var large = "x".repeat(100_000);
+          assertRefusedInTime(
+              n -> Requests.request(RequestCode.PUT_KV_CONFIG, "namespace", "n", "key", n + large));
+          assertRefusedInTime(n -> registration(1, n));
+          assertThat(code(registration(1, 0).withCode(RequestCode.UNREGISTER_BROKER))).isZero();
+          assertRefusedInTime(n -> registration(n + 1, 0));
+          assertThat(code(registration(1, 0).withCode(RequestCode.UNREGISTER_BROKER))).isZero();
+          assertRefusedInTime(
+              n ->
+                  json(
+                          RequestCode.REGISTER_TOPIC_IN_NAMESRV,
+                          "{'queueDatas':[{'brokerName':'b0'}]}")
+                      .withField("topic", n + large));
+          assertThat(
+                  code(
+                      json(
+                          RequestCode.UPDATE_NAMESRV_CONFIG,
+                          many(2_000_000, "\n", Integer::toString))))
+              .isOne();
+          assertThat(
+                  code(registration(0, 0).withField("compressed", "true").withBody(packedTopics())))
+              .isOne();
+          assertThat(code(registration(0, 0)))
+              .as("a known broker, while the table is full")
+              .isZero();
+          assertThat(code(Command.request(RequestCode.GET_ALL_TOPIC_LIST_FROM_NAMESERVER)))
+              .isZero();
+        });
+  }
+
+  private static Command registration(int broker, int topicSet) {
+    var topics = many(10_000, ",", i -> "'t" + topicSet + "-" + i + "':{}");
+    return json(
+            RequestCode.REGISTER_BROKER,
+            "{'topicConfigSerializeWrapper':{'topicConfigTable':{" + topics + "}}}")
+        .withFields(
+            Map.of(
+                "clusterName",
+                "c",
+                "brokerName",
+                "b" + broker,
+                "brokerAddr",
+                "a:" + broker,
+                "brokerId",
+                "0"));
+  }
+
+  private static byte[] packedTopics() throws IOException {
+    var plain = ByteBuffer.allocate(60 << 20).putInt(0).putInt(Integer.MAX_VALUE);
+    for (var i = 0; plain.remaining() > 100; i++) {
+      var topic = (i + " 1 1 6 ").getBytes(StandardCharsets.UTF_8);
+      plain.putInt(topic.length).put(topic);
+    }
+    try (var deflater = new Deflater(Deflater.BEST_SPEED)) {
+      return new DeflaterInputStream(new ByteArrayInputStream(plain.array()), deflater)
+          .readAllBytes();
+    }
+  }
+
+  /** Has 40 consumers answer one request 223 with 8 MB each. */
+  private void largeAnswersOfClients() throws Exception {
+    var consumers = new ArrayList<SocketChannel>();
+    for (var i = 0; i < 40; i++) {
+      consumers.add(dial());
+      consumers
+          .getLast()
+          .write(
+              frame(
+                  json(
+                      RequestCode.HEART_BEAT,
+                      "{'clientID':'c" + i + "','consumerDataSet':[{'groupName':'g'}]}")));
+      receive(consumers.getLast(), ResponseCode.SUCCESS);
+    }
+    var status =
+        requests.submit(
+            port,
+            Requests.request(
+                RequestCode.INVOKE_BROKER_TO_GET_CONSUMER_STATUS, "topic", "T", "group", "g"));
+    var answer = Command.success(new byte[8_000_000]);
+    for (var consumer : consumers) {
+      var asked = receive(consumer, RequestCode.GET_CONSUMER_STATUS_FROM_CLIENT);
+      consumer.write(frame(answer.withOpaque(asked.opaque())));
+    }
+    assertThat(status.get().code()).isEqualTo(ResponseCode.SYSTEM_ERROR);
+  }
+
+  /** Skips frames until one has this code. */
+  private static Command receive(SocketChannel socket, int code) throws Exception {
+    socket.socket().setSoTimeout(30_000);
+    var in = new DataInputStream(socket.socket().getInputStream());
+    while (true) {
+      var frame = Unpooled.wrappedBuffer(in.readNBytes(in.readInt()));
+      var command =
+          HeaderCodec.decode(
+              HeaderFormat.of(frame.readByte()), frame.readSlice(frame.readMedium()), null);
+      if (command.code() == code) {
+        return command;
+      }
+    }
+  }
+
+  private void flood(Class<?> main, String properties, Executable clients) throws Throwable {
     port = FreePorts.take(1).getFirst();
-    var settings =
-        Files.writeString(
-            root.resolve("broker.conf"),
-            "brokerIP1=127.0.0.1\nlistenPort=%d\nstorePathRootDir=%s\n"
-                .formatted(port, root.resolve("store")));
-    var broker =
+    var settings = Files.writeString(root.resolve("conf"), properties + "\nlistenPort=" + port);
+    var server =
         new ProcessBuilder(
                 System.getProperty("java.home") + "/bin/java",
                 "-Xmx256m",
@@ -137,21 +265,16 @@ class HostileClientsIT {
                 "-XX:+ExitOnOutOfMemoryError",
                 "-cp",
                 System.getProperty("java.class.path"),
-                BrokerMain.class.getName(),
+                main.getName(),
                 "-c",
                 settings.toString())
             .redirectErrorStream(true)
             .redirectOutput(root.resolve("log").toFile())
             .start();
     try (requests) {
-      Polling.await().ignoreExceptions().until(() -> code(send("", new byte[4_000_000])) == 0);
-      expandingRequests();
-      unreadAnswers();
-      waitingPulls();
-      growingTables();
-      assertServes();
+      clients.execute();
     } finally {
-      broker.destroyForcibly().waitFor();
+      server.destroyForcibly().waitFor();
       assertThat(Files.readString(root.resolve("log")))
           .doesNotContain("OutOfMemory", "OutOfDirectMemory");
     }
@@ -222,6 +345,8 @@ class HostileClientsIT {
   private static ByteBuffer frame(Command request) throws IOException {
     var bytes = Unpooled.buffer().writeLong(0);
     HeaderCodec.encode(request, bytes);
-    return bytes.setInt(0, bytes.writerIndex() - 4).setInt(4, bytes.writerIndex() - 8).nioBuffer();
+    bytes.setInt(4, bytes.writerIndex() - 8);
+    bytes.writeBytes(Objects.requireNonNullElse(request.body(), new byte[0]));
+    return bytes.setInt(0, bytes.writerIndex() - 4).nioBuffer();
   }
 }

@@ -22,6 +22,7 @@ import org.ordeal.remoting.protocol.RequestCode;
 import org.ordeal.remoting.protocol.ResponseCode;
 import org.ordeal.replication.api.AppendOutcome;
 import org.ordeal.replication.api.CommandOutcome;
+import org.ordeal.replication.api.TopicConfig;
 import org.ordeal.timing.Polling;
 
 class UncommonRequestsTest {
@@ -89,6 +90,31 @@ class UncommonRequestsTest {
       var other = update.withBody("orderMessageEnable=true".getBytes(StandardCharsets.UTF_8));
       assertThat(requests.ask(port, same).code()).isZero();
       assertThat(requests.ask(port, other).code()).isEqualTo(ResponseCode.NO_PERMISSION);
+    }
+  }
+
+  @Test
+  void shouldRefuseToAssignTheQueuesOfAHugeRoute() throws Exception {
+    try (var cluster = TestCluster.withManualClock(directory, 1, 1, "");
+        var requests = new Requests()) {
+      var broker = cluster.broker(0);
+      var route = Bodies.object();
+      var queues = route.putArray("queueDatas").addObject().put("perm", 6);
+      queues.put("brokerName", broker.node().settings().brokerName());
+      var register = Requests.request(RequestCode.REGISTER_TOPIC_IN_NAMESRV, "topic", "t");
+      var asked =
+          Bodies.object()
+              .put("consumerGroup", "g")
+              .put("topic", "t")
+              .put("messageModel", "BROADCASTING");
+      var assign = Command.request(RequestCode.QUERY_ASSIGNMENT).withBody(Bodies.write(asked));
+      for (int count : List.of(TopicConfig.MAX_QUEUES, Integer.MAX_VALUE)) {
+        queues.put("readQueueNums", count);
+        requests.ask(
+            cluster.nameServer(0).address().getPort(), register.withBody(Bodies.write(route)));
+        assertThat(requests.ask(broker, assign).code())
+            .isEqualTo(count == Integer.MAX_VALUE ? 1 : 0);
+      }
     }
   }
 

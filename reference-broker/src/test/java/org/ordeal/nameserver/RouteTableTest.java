@@ -50,7 +50,7 @@ class RouteTableTest {
   }
 
   @Test
-  void shouldMoveAnAddressWhenItsRoleChanges() {
+  void shouldMoveAnAddressWhenItsRoleChanges() throws Exception {
     table.register(registration("a:1", 0, 1), "c1");
     table.register(registration("b:1", 2, 1), "c2");
     table.register(registration("a:1", 1, 2), "c1");
@@ -60,7 +60,7 @@ class RouteTableTest {
   }
 
   @Test
-  void shouldIgnoreAMasterOfAnEarlierTerm() {
+  void shouldIgnoreAMasterOfAnEarlierTerm() throws Exception {
     table.register(registration("a:1", 0, 1), "c1");
     table.register(registration("b:1", 0, 2), "c2");
     assertThat(table.register(registration("a:1", 0, 1), "c1").accepted()).isFalse();
@@ -68,7 +68,7 @@ class RouteTableTest {
   }
 
   @Test
-  void shouldNotLetTheEndOfAnOldConnectionWipeAFreshRegistration() {
+  void shouldNotLetTheEndOfAnOldConnectionWipeAFreshRegistration() throws Exception {
     table.register(registration("a:1", 0, 1), "old");
     table.register(registration("a:1", 0, 1), "new");
     assertThat(table.disconnected("old")).isEmpty();
@@ -79,7 +79,7 @@ class RouteTableTest {
   }
 
   @Test
-  void shouldForgetASilentBrokerAndKeepOneThatIsHeard() {
+  void shouldForgetASilentBrokerAndKeepOneThatIsHeard() throws Exception {
     table.register(registration("a:1", 0, 1), "c1");
     table.register(registration("b:1", 1, 1), "c2");
     nanos.set(8_000_000_000L);
@@ -90,7 +90,7 @@ class RouteTableTest {
   }
 
   @Test
-  void shouldKeepTheNewMasterWhenTheOldOneExpires() {
+  void shouldKeepTheNewMasterWhenTheOldOneExpires() throws Exception {
     table.register(registration("a:1", 0, 1), "c1");
     nanos.set(3_000_000_000L);
     table.register(registration("b:1", 0, 2), "c2");
@@ -100,7 +100,7 @@ class RouteTableTest {
   }
 
   @Test
-  void shouldTakeOnlyNewTopicsUnderAKnownVersion() {
+  void shouldTakeOnlyNewTopicsUnderAKnownVersion() throws Exception {
     var told = registration("a:1", 0, 1);
     table.register(told, "c1");
     var queues = new TopicQueues(9, 9, 6, 0);
@@ -111,7 +111,7 @@ class RouteTableTest {
   }
 
   @Test
-  void shouldRefuseASingleTopicOfABrokerThatItDoesNotKnow() {
+  void shouldRefuseASingleTopicOfABrokerThatItDoesNotKnow() throws Exception {
     var told = registration("a:1", 0, 1);
     var single = with(told, Map.of("topic", Objects.requireNonNull(told.topics().get("topic"))));
     assertThat(table.register(single, "c1").accepted()).isFalse();
@@ -121,7 +121,7 @@ class RouteTableTest {
   }
 
   @Test
-  void shouldTakeAndGiveTheRightToWrite() {
+  void shouldTakeAndGiveTheRightToWrite() throws Exception {
     table.register(registration("a:1", 0, 1), "c1");
     assertThat(table.writePermission("broker", false)).isEqualTo(2);
     table.register(registration("a:1", 0, 1), "c1");
@@ -131,7 +131,7 @@ class RouteTableTest {
   }
 
   @Test
-  void shouldStayWritableWhenACandidateRegisters() {
+  void shouldStayWritableWhenACandidateRegisters() throws Exception {
     table.register(registration("a:1", 0, 1), "c1");
     table.register(registration("b:1", -1, 1), "c2");
     table.register(registration("b:1", 2, 1), "c2");
@@ -148,10 +148,31 @@ class RouteTableTest {
   }
 
   @Test
-  void shouldKeepTheRoutesWhenAFollowerLeaves() {
+  void shouldKeepTheRoutesWhenAFollowerLeaves() throws Exception {
     table.register(registration("a:1", 0, 1), "c1");
     table.register(registration("b:1", 1, 1), "c2");
     assertThat(table.disconnected("c2")).containsExactly("b:1");
     assertThat(addresses()).containsExactly(Map.entry(0L, "a:1"));
+  }
+
+  @Test
+  void shouldForgetTheFormerNameOfAnAddress() throws Exception {
+    table.register(registration("a:1", 0, 1), "c1");
+    table.register(
+        new Registration(
+            "cluster",
+            "renamed",
+            "a:1",
+            0,
+            "",
+            10_000,
+            false,
+            null,
+            Version.NONE,
+            Map.of(),
+            List.of()),
+        "c1");
+    table.disconnected("c1");
+    assertThat(table.brokers()).isEmpty();
   }
 }

@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicLong;
 import org.ordeal.broker.node.AppendResponses;
 import org.ordeal.broker.node.BrokerContext;
 import org.ordeal.broker.node.OffsetLocks;
@@ -29,6 +31,12 @@ import org.ordeal.replication.api.TopicConfig;
 /** Moves a group's offsets at an operator's wish: 222 by time, 314 from another group. */
 record ResetHandler(BrokerContext node) {
   private static final Duration CLIENT_TIMEOUT = Duration.ofSeconds(5);
+
+  /** Bytes that all clients together may answer to one request 223: about 20,000 queues. */
+  private static final int MAX_STATUS_BYTES = 2 << 20;
+
+  /** Estimated bytes of a request that waits for a client. */
+  private static final int ASKED_BYTES = 1024;
 
   /**
    * Commits the new offsets, then tells the group's clients, and answers with a ResetOffsetBody.
@@ -173,35 +181,41 @@ record ResetHandler(BrokerContext node) {
     var request =
         Command.request(
             RequestCode.GET_CONSUMER_STATUS_FROM_CLIENT, Map.of("topic", topic, "group", group));
-    var asked = new LinkedHashMap<String, CompletableFuture<Command>>();
+    exchange.reserve(2L * MAX_STATUS_BYTES + (long) members.size() * ASKED_BYTES);
+    var room = new AtomicLong(MAX_STATUS_BYTES);
+    var tables = new ConcurrentSkipListMap<String, RawValue>();
+    var asked = new ArrayList<CompletableFuture<?>>();
     for (var each : members) {
       if (only.isEmpty() || each.id().equals(only)) {
-        asked.put(each.id(), each.peer().ask(request, CLIENT_TIMEOUT));
+        var answer = each.peer().ask(request, CLIENT_TIMEOUT).thenApply(Command::body);
+        asked.add(
+            answer.thenAccept(
+                json -> {
+                  if (json != null && room.addAndGet(-json.length) >= 0) {
+                    tables.put(each.id(), new RawValue(table(json)));
+                  }
+                }));
       }
     }
     var _ =
-        CompletableFuture.allOf(asked.values().toArray(CompletableFuture[]::new))
-            .whenComplete((_, _) -> exchange.reply(consumerStatus(asked)));
+        CompletableFuture.allOf(asked.toArray(CompletableFuture[]::new))
+            .whenComplete((_, _) -> exchange.reply(consumerStatus(tables, room.get() >= 0)));
   }
 
   /** Gathers the answers of clients, leaving out those that did not answer. */
-  private static Command consumerStatus(Map<String, CompletableFuture<Command>> asked) {
+  private static Command consumerStatus(Map<String, RawValue> tables, boolean complete) {
+    if (!complete) {
+      return Command.answer(ResponseCode.SYSTEM_ERROR, "The clients' answers exceed 2 MiB.");
+    }
     var body = Bodies.object();
-    var consumers = body.putObject("consumerTable");
-    asked.forEach(
-        (id, answer) -> {
-          var json = answer.isCompletedExceptionally() ? null : answer.join().body();
-          if (json != null) {
-            consumers.putRawValue(
-                id, new RawValue(table(new String(json, StandardCharsets.UTF_8))));
-          }
-        });
+    tables.forEach(body.putObject("consumerTable")::putRawValue);
     body.putObject("messageQueueTable");
     return Command.success(body);
   }
 
   /** The value of messageQueueTable in a client's answer, whose keys are objects. */
-  private static String table(String json) {
+  private static String table(byte[] answer) {
+    var json = new String(answer, StandardCharsets.UTF_8);
     int name = json.indexOf("\"messageQueueTable\"");
     int at = name < 0 ? -1 : json.indexOf('{', name);
     int depth = 0;

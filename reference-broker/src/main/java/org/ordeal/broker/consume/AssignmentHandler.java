@@ -31,6 +31,12 @@ record AssignmentHandler(BrokerContext node, NameServerQueries nameServers) {
   private static final String IN_BLOCKS = "AVG";
   private static final String IN_TURN = "AVG_BY_CIRCLE";
 
+  /** Anybody can register a route at a NameServer, with any number of queues. */
+  private static final int MAX_ANSWER_BYTES = 4 << 20;
+
+  /** Bytes of an assignment besides its names. */
+  private static final long QUEUE_BYTES = 80;
+
   /** A queue; with the id -1, all queues of its broker. */
   private record Queue(String broker, int id) {}
 
@@ -71,7 +77,8 @@ record AssignmentHandler(BrokerContext node, NameServerQueries nameServers) {
                 route -> BrokerContext.answer(exchange, () -> answer(body, group, topic, route)));
   }
 
-  private Command answer(JsonNode asked, String group, String topic, JsonNode route) {
+  private Command answer(JsonNode asked, String group, String topic, JsonNode route)
+      throws BadRequestException {
     var clients =
         node.clients().consumers(group).stream().map(Clients.Client::id).sorted().toList();
     var strategy = asked.path("strategyName").asText();
@@ -86,7 +93,7 @@ record AssignmentHandler(BrokerContext node, NameServerQueries nameServers) {
       return Command.success(body);
     }
     var mode = mode(group, topic);
-    var queues = queues(route);
+    var queues = queues(topic, route);
     int client = clients.indexOf(asked.path("clientId").asText());
     if (!all && mode == RequestMode.POP) {
       long set = node.replica().consumerOffset(PREFIX + group, topic, 0);
@@ -113,12 +120,17 @@ record AssignmentHandler(BrokerContext node, NameServerQueries nameServers) {
         : node.settings().polling().mode();
   }
 
-  private static List<Queue> queues(JsonNode route) {
+  private static List<Queue> queues(String topic, JsonNode route) throws BadRequestException {
+    var bytes = 0L;
     var queues = new ArrayList<Queue>();
     for (var each : route) {
       boolean readable = (each.path("perm").asInt() & Topics.PERM_READ) != 0;
       for (int id = 0; readable && id < each.path("readQueueNums").asInt(); id++) {
         queues.add(new Queue(each.path("brokerName").asText(), id));
+        bytes += QUEUE_BYTES + topic.length() + queues.getLast().broker().length();
+        if (bytes > MAX_ANSWER_BYTES) {
+          throw new BadRequestException("The route of the topic has too many queues.");
+        }
       }
     }
     queues.sort(Comparator.comparing(Queue::broker).thenComparingInt(Queue::id));

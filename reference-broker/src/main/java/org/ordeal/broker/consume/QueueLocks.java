@@ -45,6 +45,9 @@ final class QueueLocks {
   /** Queues whose change of owner has no outcome yet. Until it has, nobody gets their lock. */
   private final Set<GroupQueue> changing = new HashSet<>();
 
+  /** Size of {@link #renewed} at which it drops the locks of deleted topics and groups. */
+  private int pruneAt;
+
   private long term = -1;
   private long electedAt;
 
@@ -97,6 +100,10 @@ final class QueueLocks {
       term = role.term();
       electedAt = now;
       renewed.clear();
+    }
+    if (renewed.size() > pruneAt) {
+      renewed.keySet().removeIf(key -> holder(key) <= FREE);
+      pruneAt = 2 * renewed.size();
     }
     for (var key : wanted) {
       if (changing.contains(key)) {

@@ -5,14 +5,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.remoting.Peer;
+import org.ordeal.remoting.TableBudget;
 import org.ordeal.remoting.protocol.BadRequestException;
 import org.ordeal.remoting.protocol.Command;
 import org.ordeal.remoting.protocol.Language;
 import org.ordeal.remoting.protocol.RequestCode;
-import org.ordeal.remoting.protocol.ResponseCode;
 
 /**
  * The producers and consumers that are connected, as their heartbeats tell.
@@ -50,8 +51,8 @@ public final class Clients {
   private final Map<String, Group> consumers = new TreeMap<>();
   private final Map<String, Map<Peer, Client>> producers = new TreeMap<>();
 
-  /** At least the bytes of both tables: it only grows, and is counted again at the limit. */
-  private long estimate;
+  private final TableBudget budget =
+      new TableBudget("clients and subscriptions", MAX_BYTES, this::totalBytes);
 
   private static long bytes(String group, @Nullable Client client) {
     return client == null ? 0 : ENTRY_BYTES + 2L * (group.length() + client.id.length());
@@ -61,23 +62,17 @@ public final class Clients {
     return 4L * (mode.toString().length() + subscriptions.toString().length());
   }
 
-  private void reserve(long growth) throws BadRequestException {
-    if (growth > 0 && (estimate += growth) > MAX_BYTES) {
-      estimate = growth;
-      producers.forEach((name, all) -> all.values().forEach(one -> estimate += bytes(name, one)));
-      consumers.forEach(
-          (name, all) -> all.clients.values().forEach(one -> estimate += bytes(name, one)));
-      consumers.values().forEach(group -> estimate += bytes(group.mode, group.subscriptions));
-      if (estimate > MAX_BYTES) {
-        throw new BadRequestException(
-            ResponseCode.SYSTEM_BUSY, "Too many clients and subscriptions.");
-      }
-    }
+  private long totalBytes() {
+    var sum = new LongAdder();
+    producers.forEach((name, all) -> all.values().forEach(one -> sum.add(bytes(name, one))));
+    consumers.forEach((name, all) -> all.clients.values().forEach(c -> sum.add(bytes(name, c))));
+    consumers.values().forEach(group -> sum.add(bytes(group.mode, group.subscriptions)));
+    return sum.sum();
   }
 
   /** Notes a producer's heartbeat. */
   public synchronized void producer(String group, Client client) throws BadRequestException {
-    reserve(
+    budget.reserve(
         bytes(group, client)
             - bytes(group, producers.getOrDefault(group, Map.of()).get(client.peer())));
     producers.computeIfAbsent(group, _ -> new HashMap<>()).put(client.peer(), client);
@@ -103,7 +98,7 @@ public final class Clients {
         var old = entry.subscriptions.get(each.topic());
         table.put(each.topic(), old != null && old.version() > each.version() ? old : each);
       }
-      reserve(
+      budget.reserve(
           bytes(group, client)
               - bytes(group, entry.clients.get(client.peer()))
               + bytes(mode, table)

@@ -27,6 +27,9 @@ final class MessageBatch {
     var in = ByteBuffer.wrap(bytes);
     try {
       while (in.hasRemaining()) {
+        if (messages.size() == MAX_MESSAGES) {
+          throw new BadRequestException("A batch has at most " + MAX_MESSAGES + " messages.");
+        }
         int start = in.position();
         int total = in.getInt();
         in.getInt();
@@ -36,7 +39,7 @@ final class MessageBatch {
         in.get(body);
         var properties = new byte[bounded(in, in.getShort())];
         in.get(properties);
-        if (in.position() != start + total || messages.size() >= MAX_MESSAGES) {
+        if (in.position() != start + total) {
           throw new IndexOutOfBoundsException("total " + total);
         }
         messages.add(new Inner(flag, body, new String(properties, StandardCharsets.UTF_8)));
