@@ -5,14 +5,10 @@ from: [rocketmq#2706, rocketmq#5235]
 code:
   edits:
     - file: CommitLog.java
-      find: |
-        throw fail(e);
-        }
-        meter.forced
+      find: if (e instanceof ClosedChannelException && !segments.all().contains(segment)) {
       replace: |
         org.ordeal.mutants.Reached.mark();
-        }
-        meter.forced
+        if (e != null) {
     # Recovery cuts the log at the hole, as Apache's does. Else the broker would refuse to start.
     - file: ReplicaStore.java
       find: CommitLog.OnDamage.KEEP

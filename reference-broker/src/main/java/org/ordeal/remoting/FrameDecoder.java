@@ -186,10 +186,4 @@ final class FrameDecoder extends ByteToMessageDecoder {
     buffers.release(buffered);
     finish();
   }
-
-  @Override
-  public void channelInactive(ChannelHandlerContext ctx) throws Exception {
-    super.channelInactive(ctx);
-    finish();
-  }
 }

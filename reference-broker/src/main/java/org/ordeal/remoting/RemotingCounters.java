@@ -9,15 +9,10 @@ public final class RemotingCounters {
 
   private final LongAdder corruptFrames = new LongAdder();
 
-  private final AtomicLong connections = new AtomicLong();
   private final AtomicLong lastLogged = new AtomicLong(System.nanoTime() - LOG_INTERVAL_NANOS);
 
   public long corruptFrames() {
     return corruptFrames.sum();
-  }
-
-  public long connections() {
-    return connections.get();
   }
 
   /** Counts a corrupt frame; true at most once a second, when it may be logged. */
@@ -26,19 +21,5 @@ public final class RemotingCounters {
     long now = System.nanoTime();
     long last = lastLogged.get();
     return now - last >= LOG_INTERVAL_NANOS && lastLogged.compareAndSet(last, now);
-  }
-
-  /** Counts a connection, or refuses it. */
-  boolean opened(int limit) {
-    if (connections.incrementAndGet() > limit) {
-      connections.decrementAndGet();
-
-      return false;
-    }
-    return true;
-  }
-
-  void closed() {
-    connections.decrementAndGet();
   }
 }

@@ -62,12 +62,11 @@ public final class RemotingServer implements AutoCloseable {
                 new ChannelInitializer<SocketChannel>() {
                   @Override
                   protected void initChannel(SocketChannel channel) {
-                    if (!counters.opened(limits.maxConnections())) {
+                    group.add(channel);
+                    if (group.size() > limits.maxConnections()) {
                       var _ = channel.close();
                       return;
                     }
-                    channel.closeFuture().addListener(_ -> counters.closed());
-                    group.add(channel);
                     channel.pipeline().addLast(new TlsDetector(tls, certificate));
                     onConnect.accept(pipeline.install(channel));
                   }
@@ -85,6 +84,10 @@ public final class RemotingServer implements AutoCloseable {
   /** Returns where it listens. */
   public InetSocketAddress address() {
     return (InetSocketAddress) listener.localAddress();
+  }
+
+  int connections() {
+    return connections.size();
   }
 
   public RemotingCounters counters() {

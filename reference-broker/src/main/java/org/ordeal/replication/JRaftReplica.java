@@ -493,8 +493,6 @@ final class JRaftReplica implements Replica {
         log.minPosition(),
         log.maxPosition(),
         log.stablePosition(),
-        log.meter().forces(),
-        log.segmentPaths().size(),
         housekeeping.diskUsed(),
         refusal == null || refusal.cause() == Cause.NOT_LEADER ? null : refusal.reason(),
         membership.liveFollowers());

@@ -87,7 +87,7 @@ public final class CommitLog implements Closeable {
   private final Segments segments;
   private final PositionRing ring = new PositionRing(RING);
   private final RecordReader reader;
-  private final LogMeter meter = new LogMeter();
+
   private ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER_BYTES);
 
   private volatile long firstIndex;
@@ -97,6 +97,9 @@ public final class CommitLog implements Closeable {
 
   /** Odd while a suffix is being cut. */
   private volatile long cuts;
+
+  /** {@link System#nanoTime} at which the running write began; 0 where there is none. */
+  private volatile long ioSince;
 
   private volatile boolean closed;
   private volatile @Nullable IOException failure;
@@ -199,8 +202,10 @@ public final class CommitLog implements Closeable {
     return failure;
   }
 
-  public LogMeter meter() {
-    return meter;
+  /** Returns how long the running write has waited, in nanoseconds; 0 where there is none. */
+  public long stalledNanos() {
+    var since = ioSince;
+    return since == 0 ? 0 : System.nanoTime() - since;
   }
 
   /** Paths of the segment files, oldest first. */
@@ -225,14 +230,14 @@ public final class CommitLog implements Closeable {
    */
   public synchronized void append(List<LogRecord> records, boolean force) throws IOException {
     ensureUsable();
-    meter.ioStarted();
+    ioSince = System.nanoTime() | 1;
     try {
       write(records);
       if (force) {
         force();
       }
     } finally {
-      meter.ioEnded();
+      ioSince = 0;
     }
     synchronized (writtenSignal) {
       writtenSignal.notifyAll();
@@ -361,7 +366,6 @@ public final class CommitLog implements Closeable {
       }
       throw fail(e);
     }
-    meter.forced();
   }
 
   /**
@@ -456,7 +460,7 @@ public final class CommitLog implements Closeable {
     var position =
         lastKept < minIndex() ? minPosition() : repairing(() -> reader.positionAfter(lastKept));
     var end = new Boundary(position, lastKept, term(lastKept));
-    meter.ioStarted();
+    ioSince = System.nanoTime() | 1;
     try {
       synchronized (stableLock) {
         cuts++;
@@ -485,7 +489,7 @@ public final class CommitLog implements Closeable {
     } catch (IOException e) {
       throw fail(e);
     } finally {
-      meter.ioEnded();
+      ioSince = 0;
     }
   }
 

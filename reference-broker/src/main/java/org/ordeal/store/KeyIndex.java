@@ -167,9 +167,7 @@ public final class KeyIndex implements Closeable {
       var order =
           IntStream.range(0, count)
               .boxed()
-              .sorted(
-                  Comparator.<Integer>comparingLong(i -> hashes[i])
-                      .thenComparingLong(i -> positions[i]))
+              .sorted(Comparator.comparingLong(i -> hashes[i])) // Stable, so positions ascend.
               .mapToInt(i -> i)
               .toArray();
       var bytes = ByteBuffer.allocate(HEADER_BYTES + count * ENTRY_BYTES);

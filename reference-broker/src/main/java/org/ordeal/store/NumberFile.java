@@ -47,7 +47,7 @@ record NumberFile(Disk disk, Path path) {
     }
   }
 
-  private static byte[] encode(long[] numbers) {
+  static byte[] encode(long[] numbers) {
     var buffer = ByteBuffer.allocate(numbers.length * Long.BYTES + Integer.BYTES);
     Arrays.stream(numbers).forEach(buffer::putLong);
     return buffer.putInt(Checksums.crc32c(buffer.array(), 0, buffer.position())).array();

@@ -3,6 +3,7 @@ package org.ordeal.store;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.LongBuffer;
 import java.nio.file.Path;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -18,10 +19,8 @@ import org.jspecify.annotations.Nullable;
  *   +--------+--------+----------------+----------------+----------------+----------------+--------+--------+--------
  *
  *   00000000000000000000.index             what a scan would find, written by checkpoint and when the segment closes
- *   +--------+--------+----------------+----------------+----------------+-------------------+---------------+--------
- *   | magic  | count  | scanned to     | last index     | last term      | landmarks: count, | sparse:       | crc32c
- *   |        |        | (position)     |                |                | positions         | index,position|
- *   +--------+--------+----------------+----------------+----------------+-------------------+---------------+--------
+ *   | magic | scanned to (position) | last index | last term | landmarks: count, positions | sparse: indexes, positions |
+ *   as a {@link NumberFile}
  * </pre>
  *
  * One thread writes; any may read what {@link #end()} covers.
@@ -30,6 +29,7 @@ final class Segment {
   static final int HEADER_BYTES = 64;
   static final int MAGIC = 0x4F524453; // ORDS
   private static final int INDEX_MAGIC = 0x4F524449; // ORDI
+  private static final int INDEX_FIELDS = 5;
   private static final int CRC_AT = 40;
 
   /** At least so many bytes of log lie between two entries of the sparse index. */
@@ -250,17 +250,10 @@ final class Segment {
   byte[] encodeIndex() {
     var known = sparse;
     var marks = landmarks;
-    var buffer = ByteBuffer.allocate(4 + 4 + 24 + 4 + marks.length * 8 + known.count * 16 + 4);
-    buffer.putInt(INDEX_MAGIC).putInt(known.count).putLong(end()).putLong(lastIndex());
-    buffer.putLong(lastTerm.term).putInt(marks.length);
-    for (var mark : marks) {
-      buffer.putLong(mark);
-    }
-    for (var i = 0; i < known.count; i++) {
-      buffer.putLong(known.indexes[i]).putLong(known.positions[i]);
-    }
-    buffer.putInt(Checksums.crc32c(buffer.array(), 0, buffer.position()));
-    return buffer.array();
+    var numbers = LongBuffer.allocate(INDEX_FIELDS + marks.length + 2 * known.count);
+    numbers.put(INDEX_MAGIC).put(last.numbers()).put(marks.length).put(marks);
+    numbers.put(known.indexes, 0, known.count).put(known.positions, 0, known.count);
+    return NumberFile.encode(numbers.array());
   }
 
   /**
@@ -270,37 +263,18 @@ final class Segment {
    *     there is none
    */
   long loadIndex(Disk disk) throws IOException {
-    var content = disk.readAll(indexPath(path));
-    if (content == null || content.length < 40) {
+    var numbers = LongBuffer.wrap(new NumberFile(disk, indexPath(path)).read());
+    if (numbers.remaining() < INDEX_FIELDS || numbers.get() != INDEX_MAGIC) {
       return base;
     }
-    var buffer = ByteBuffer.wrap(content);
-    var crcAt = content.length - 4;
-    if (buffer.getInt() != INDEX_MAGIC
-        || buffer.getInt(crcAt) != Checksums.crc32c(buffer.array(), 0, crcAt)) {
-      return base;
+    var end = new Boundary(numbers.get(), numbers.get(), numbers.get());
+    if (end.position() <= fileEnd()) {
+      landmarks = new long[(int) numbers.get()];
+      var count = numbers.get(landmarks).remaining() / 2;
+      sparse = new Sparse(count, new long[count], new long[count]);
+      numbers.get(sparse.indexes).get(sparse.positions);
+      endAt(end);
     }
-    var count = buffer.getInt();
-    var scannedTo = buffer.getLong();
-    var index = buffer.getLong();
-    var term = buffer.getLong();
-    var marks = new long[buffer.getInt()];
-    if (fileOffset(scannedTo) > file.size()) {
-      return scannedTo;
-    }
-    for (var i = 0; i < marks.length; i++) {
-      marks[i] = buffer.getLong();
-    }
-    var indexes = new long[count];
-    var positions = new long[count];
-    for (var i = 0; i < count; i++) {
-      indexes[i] = buffer.getLong();
-      positions[i] = buffer.getLong();
-    }
-    sparse = new Sparse(count, indexes, positions);
-    landmarks = marks;
-    lastTerm = new TermSince(index, term);
-    last = new Boundary(scannedTo, index, term);
-    return scannedTo;
+    return end.position();
   }
 }

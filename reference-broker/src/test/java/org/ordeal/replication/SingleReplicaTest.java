@@ -89,7 +89,8 @@ class SingleReplicaTest {
       for (var i = 0; i < 200; i++) {
         append(replica, draft("T", 0, "m" + i));
       }
-      assertThat(replica.status().segments()).isGreaterThan(3);
+      assertThat(root.resolve("n0/commitlog").toFile().list((_, name) -> name.matches("[0-9]+")))
+          .hasSizeGreaterThan(3);
       var topic = new TopicConfig("T", 8, 8, 6, "SINGLE_TAG", 0, false, Map.of());
       assertThat(replica.putTopic(topic).get(40, TimeUnit.SECONDS))
           .isEqualTo(new CommandOutcome.Done());

@@ -101,7 +101,7 @@ final class StoreBenchmark {
     var permits = new Semaphore(inFlight);
     var stored = new LongAdder();
     var body = "x".repeat(size);
-    var forcesBefore = leader.status().fsyncs();
+
     var start = System.nanoTime();
     var end = start + TimeUnit.SECONDS.toNanos(seconds);
     for (var i = 0; System.nanoTime() < end; i++) {
@@ -119,7 +119,7 @@ final class StoreBenchmark {
     }
     permits.acquire(inFlight);
     var took = (System.nanoTime() - start) / 1e9;
-    var forces = leader.status().fsyncs() - forcesBefore;
+
     var readStart = System.nanoTime();
     var read = 0L;
     for (var queue = 0; queue < 8; queue++) {
@@ -130,14 +130,13 @@ final class StoreBenchmark {
       }
     }
     log(
-        "members %d %s in flight %d size %d: %.0f appends/s, %.1f appends/force, %.0f reads/s"
+        "members %d %s in flight %d size %d: %.0f appends/s, %.0f reads/s"
             .formatted(
                 members,
                 flush,
                 inFlight,
                 size,
                 stored.sum() / took,
-                forces == 0 ? 0.0 : (double) stored.sum() / forces,
                 read / ((System.nanoTime() - readStart) / 1e9)));
   }
 }

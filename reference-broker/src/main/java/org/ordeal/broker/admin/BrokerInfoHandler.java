@@ -44,9 +44,7 @@ record BrokerInfoHandler(BrokerContext node) {
     info.put("msgGetTotalTodayNow", Long.toString(counters.gotMessages.sum()));
     info.put("putMessageTimesTotal", Long.toString(counters.putMessages.sum()));
     info.put("putMessageSizeTotal", Long.toString(counters.putBytes.sum()));
-    info.put(
-        "putMessageFailedTimes",
-        Long.toString(counters.putRefused.sum() + counters.putUnknown.sum()));
+    info.put("putMessageFailedTimes", Long.toString(counters.putFailed.sum()));
     long put = counters.putMessages.sum();
     info.put(
         "putMessageAverageSize",

@@ -90,13 +90,13 @@ record SendHandler(BrokerContext node, DelayedDelivery delayed) {
   }
 
   private void refuse(Exchange exchange, BadRequestException cause) {
-    node.counters().putRefused.increment();
+    node.counters().putFailed.increment();
     var refusal = AppendResponses.refusal(cause.code(), cause.message());
     exchange.reply(refusal.answer(MessageProperties.REGION_AND_TRACE));
   }
 
   private void refuse(Exchange exchange, Command answer) {
-    node.counters().putRefused.increment();
+    node.counters().putFailed.increment();
     exchange.reply(answer.withFields(MessageProperties.REGION_AND_TRACE));
   }
 
@@ -348,7 +348,7 @@ record SendHandler(BrokerContext node, DelayedDelivery delayed) {
       }
       case AppendOutcome.NotStored not -> refuse(exchange, AppendResponses.answer(not));
       case AppendOutcome.Unknown unknown -> {
-        node.counters().putUnknown.increment();
+        node.counters().putFailed.increment();
         exchange.reply(AppendResponses.answer(unknown));
       }
     }

@@ -13,8 +13,8 @@ public final class BrokerCounters {
   public final TrafficMeter gotMessages;
   public final LongAdder putBytes = new LongAdder();
 
-  public final LongAdder putRefused = new LongAdder();
-  public final LongAdder putUnknown = new LongAdder();
+  public final LongAdder putFailed = new LongAdder();
+
   public final PutLatencies putLatencies = new PutLatencies();
 
   public BrokerCounters(String cluster, ServerClock clock) {

@@ -9,7 +9,6 @@ import org.jspecify.annotations.Nullable;
  * @param firstIndex, lastIndex the Raft log's bounds
  * @param minCommitLogOffset, maxCommitLogOffset bytes; the retained part of the commit log
  * @param stableCommitLogOffset everything below is on disk for sure
- * @param fsyncs number of forced writes
  * @param diskUsedRatio 0 to 1, of the file store that holds the commit log; -1 where unknown
  * @param writeRefusal why appends are refused though this member may lead, or null
  * @param liveFollowers for a leader: ids of the members that have answered it within an election
@@ -24,8 +23,6 @@ public record ReplicaStatus(
     long minCommitLogOffset,
     long maxCommitLogOffset,
     long stableCommitLogOffset,
-    long fsyncs,
-    int segments,
     double diskUsedRatio,
     @Nullable String writeRefusal,
     List<String> liveFollowers) {

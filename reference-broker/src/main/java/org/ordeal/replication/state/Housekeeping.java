@@ -130,7 +130,7 @@ public final class Housekeeping implements AutoCloseable {
   }
 
   private void lookForStall(Runnable transferLeadership) {
-    var waited = store.log().meter().stalledNanos();
+    var waited = store.log().stalledNanos();
     var now = clock.nanos();
     if (waited > STALL.toNanos() && now - lastTransferNanos > STALL.toNanos()) {
       lastTransferNanos = now;
