@@ -31,6 +31,9 @@ A client is one member of its group, however often it connects.:
 A late request cannot remove a live broker from the routes. Only the connection of a registration can end it.:
   apache: Request 104 removes the broker, over whichever connection it comes.
   cases: [nameserver/unregister-reconnected]
-A client that does not read cannot fill the broker's memory. Its pull is answered with 20.:
-  apache: The messages are added to the answers that wait for this client.
+No client can fill the broker's memory. The pull of a client that does not read is answered with 20. A topic has at most 8,192 queues (else 29), a batch at most 10,000 messages (else 1); see [all limits](../developers/reference-broker.md#expiry-and-limits).:
+  apache: The messages are added to the answers that wait for this client. The number of queues has no limit, and a batch is limited only by its bytes.
   cases: [races/slow-reader]
+A full disk costs no message that has not expired, because `cleanFileForciblyEnable` is `false` by default.:
+  apache: The default is `true`. Above 85 % of the disk, the oldest files of the commit log are deleted, whether or not they were consumed.
+  cases: []
