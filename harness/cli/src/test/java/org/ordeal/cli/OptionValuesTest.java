@@ -106,7 +106,6 @@ class OptionValuesTest {
       imagePullSecrets: [{name: registry}]
       nodeSelector: {pool: tests}
       containers:
-        - {name: tools, image: my-busybox}
         - name: ordeal
           image: my-harness
           env: [{name: TZ, value: UTC}]
@@ -114,8 +113,8 @@ class OptionValuesTest {
     """);
     assertThat(run.code()).as(run.output()).isZero();
     assertThat(run.output())
-        .contains("0.5", "3Gi", "pool:", "TZ", "POD_IP", "my-harness", "maxMessageSize=9999")
+        .contains("0.5", "3Gi", "pool:", "TZ", "PodMain", "my-harness", "maxMessageSize=9999")
         .containsOnlyOnce("registry")
-        .doesNotContain("my-busybox", "pod.yaml");
+        .doesNotContain("pod.yaml");
   }
 }

@@ -3,7 +3,6 @@ package org.ordeal.cli.kubernetes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -15,7 +14,6 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.cli.console.Console;
 import org.ordeal.kubernetes.audit.FaultPlan;
 import org.ordeal.kubernetes.audit.PodFault;
-import org.ordeal.kubernetes.audit.PodFault.PodAction;
 import org.ordeal.kubernetes.audit.PodInjector;
 import org.ordeal.kubernetes.audit.Survey;
 import org.ordeal.kubernetes.job.JobPlan;
@@ -44,7 +42,7 @@ public final class AuditJobOptions extends JobOptions {
       paramLabel = "FAULT[:TARGET]",
       split = ",",
       description =
-          "With --kubernetes: delete-pod, kill, partition, rolling-restart, upgrade, disk-loss; each"
+          "With --kubernetes: delete-pod, rolling-restart; each"
               + " once, in this order. Targets: leader, follower, one, all, nameserver(s),"
               + " controller(s), proxy, proxies.")
   private List<String> faults = List.of();
@@ -55,28 +53,12 @@ public final class AuditJobOptions extends JobOptions {
       description = "The pods of the cluster, if the namespace has several clusters.")
   private @Nullable String selector;
 
-  @Option(
-      names = "--to",
-      paramLabel = "IMAGE",
-      description = "The image of the fault upgrade. The pods keep it.")
-  private @Nullable String upgrade;
-
-  @Option(
-      names = "--partition-time",
-      paramLabel = "TIME",
-      defaultValue = "20s",
-      description = "Length of a partition. Default: ${DEFAULT-VALUE}.")
-  private Duration partition;
-
-  @Option(names = "--allow-disk-loss", description = "Let disk-loss delete a broker's volumes.")
-  private boolean allowDiskLoss;
-
   @Option(names = "--yes", description = "Do not ask before faults are injected.")
   private boolean yes;
 
-  /** In the Job's pod, which has no template: the image of BusyBox, then the pull secrets. */
+  /** True in the Job's pod. */
   @Option(names = IN_POD, hidden = true)
-  private List<String> inPod = List.of();
+  private boolean inPod;
 
   /**
    * Runs an audit as a Job, or, in the Job's pod, with the faults.
@@ -95,19 +77,9 @@ public final class AuditJobOptions extends JobOptions {
         new FaultPlan(
             FaultRequest.parse(faults).stream().map(PodFault::of).toList(),
             selector,
-            inPod.isEmpty()
-                ? template.image(PodTemplate.TOOLS).orElse("busybox:1.37")
-                : inPod.getFirst(),
-            upgrade,
-            partition,
             request.load().recovery());
-    if (plan.has(PodAction.DISK_LOSS) && !allowDiskLoss) {
-      throw new UsageException(
-          "disk-loss deletes a broker's volumes with all their data: add --allow-disk-loss.");
-    }
-    try (Namespace where =
-        open(inPod.isEmpty() ? template.pullSecrets() : inPod.subList(1, inPod.size()))) {
-      return !inPod.isEmpty()
+    try (Namespace where = open()) {
+      return inPod
           ? audit.apply(new PodInjector(where, plan))
           : where.translated(() -> launch(command, console, request, where, plan, template));
     }
@@ -126,8 +98,7 @@ public final class AuditJobOptions extends JobOptions {
     if (request.target().nameServers().isEmpty()) {
       arguments.add("--namesrv=" + String.join(",", survey.nameServers()));
     }
-    arguments.add(IN_POD + "=" + plan.toolsImage());
-    template.pullSecrets().forEach(name -> arguments.add(IN_POD + "=" + name));
+    arguments.add(IN_POD);
     arguments.add("--store=" + PodMain.RESULTS);
     JobPlan job =
         new JobPlan(
@@ -148,7 +119,7 @@ public final class AuditJobOptions extends JobOptions {
         new JobRun(
             where,
             job,
-            new Uploads(Map.of(), account, survey.images(), _ -> store, false),
+            new Uploads(Map.of(), account, _ -> store, false),
             terminal(command, console, true));
     console.log(where.describe());
     survey.describe().forEach(console::log);

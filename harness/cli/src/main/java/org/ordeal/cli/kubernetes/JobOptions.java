@@ -74,8 +74,8 @@ abstract class JobOptions {
     return print;
   }
 
-  Namespace open(List<String> pullSecrets) {
-    return Namespace.open(Objects.requireNonNull(namespace), context, pullSecrets);
+  Namespace open() {
+    return Namespace.open(Objects.requireNonNull(namespace), context);
   }
 
   PodTemplate template() {
@@ -85,7 +85,7 @@ abstract class JobOptions {
   // No default: whoever owns such a name in a public registry would get the Job's rights.
   static String image(PodTemplate template) {
     return template
-        .image(PodTemplate.HARNESS)
+        .image()
         .or(() -> Optional.ofNullable(System.getenv("ORDEAL_HARNESS_IMAGE")))
         .orElseThrow(
             () ->

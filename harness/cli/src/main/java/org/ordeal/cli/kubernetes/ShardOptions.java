@@ -92,7 +92,7 @@ public final class ShardOptions extends JobOptions {
     PodTemplate template = template();
     JobPlan job = new JobPlan(image(template), arguments, shards, needs, List.of(), template);
     IntFunction<Path> folder = shard -> campaign.folder().resolve(shard + "-of-" + shards);
-    try (Namespace where = open(template.pullSecrets())) {
+    try (Namespace where = open()) {
       if (print) {
         console.result(job.print(where).stripTrailing());
         return ExitCode.PASS.number();
@@ -104,7 +104,7 @@ public final class ShardOptions extends JobOptions {
             new JobRun(
                 where,
                 job,
-                new Uploads(files, Map.of(), List.of(), folder, campaign.resumes()),
+                new Uploads(files, Map.of(), folder, campaign.resumes()),
                 terminal(command, console, false));
         console.log(
             "%s in %s%s"

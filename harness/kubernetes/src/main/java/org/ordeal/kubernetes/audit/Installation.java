@@ -25,9 +25,6 @@ import org.ordeal.kubernetes.job.Namespace;
  */
 record Installation(List<ServerPod> servers, List<Service> services) {
 
-  /** Prefix of the name of a partition's ephemeral container. */
-  static final String PARTITION = "ordeal-partition-";
-
   /** The programs of RocketMQ. A broker may have a proxy inside, a NameServer a controller. */
   enum PodRole {
     BROKER("brokers", 10911, "mqbroker|BrokerStartup"),
@@ -80,22 +77,6 @@ record Installation(List<ServerPod> servers, List<Service> services) {
       return owner()
           .filter(one -> one.getKind().equals("StatefulSet"))
           .map(OwnerReference::getName);
-    }
-
-    /** Returns the claims that its StatefulSet has made for it alone, and would make again. */
-    List<String> claims() {
-      return pod.getSpec().getVolumes().stream()
-          .filter(volume -> statefulSet().isPresent() && volume.getPersistentVolumeClaim() != null)
-          .map(volume -> volume.getPersistentVolumeClaim().getClaimName())
-          .filter(claim -> claim.endsWith("-" + name()))
-          .toList();
-    }
-
-    /** Returns whether a partition's container is about to cut it off, or does. */
-    boolean partitioned() {
-      return pod.getStatus().getEphemeralContainerStatuses().stream()
-          .anyMatch(
-              one -> one.getName().startsWith(PARTITION) && one.getState().getTerminated() == null);
     }
 
     boolean onHostNetwork() {
@@ -184,18 +165,6 @@ record Installation(List<ServerPod> servers, List<Service> services) {
       }
     }
     return host + ":" + port;
-  }
-
-  /** Returns every address at which the other pods are reached, also through a Service. */
-  List<String> addressesBeside(List<ServerPod> some) {
-    return Stream.concat(
-            servers.stream()
-                .filter(server -> !some.contains(server))
-                .map(server -> server.pod().getStatus().getPodIP()),
-            services.stream().map(service -> service.getSpec().getClusterIP()))
-        .filter(address -> address != null && address.matches("[0-9a-f.:]+"))
-        .distinct()
-        .toList();
   }
 
   /** Returns a line for each role that has pods. */

@@ -7,12 +7,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.ordeal.faults.Fault;
-import org.ordeal.faults.network.PartitionFault;
-import org.ordeal.faults.process.DiskLossFault;
-import org.ordeal.faults.process.KillFault;
 import org.ordeal.faults.process.RestartFault;
 import org.ordeal.faults.process.RollingRestartFault;
-import org.ordeal.faults.process.UpgradeFault;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.FaultTraits;
 import org.ordeal.kubernetes.audit.Installation.PodRole;
@@ -32,11 +28,7 @@ public record PodFault(String name, PodAction kind, FaultTarget target) {
   @SuppressWarnings("ImmutableEnumChecker") // faults hold no state
   public enum PodAction {
     DELETE_POD(new RestartFault()),
-    KILL(new KillFault()),
-    PARTITION(new PartitionFault()),
-    ROLLING_RESTART(new RollingRestartFault()),
-    UPGRADE(new UpgradeFault()),
-    DISK_LOSS(new DiskLossFault());
+    ROLLING_RESTART(new RollingRestartFault());
 
     private final Fault fault;
 
@@ -50,12 +42,7 @@ public record PodFault(String name, PodAction kind, FaultTarget target) {
     }
 
     private boolean reaches(FaultTarget target) {
-      return switch (this) {
-        case ROLLING_RESTART, UPGRADE -> target.selectsAll();
-        case PARTITION -> !target.selectsAll();
-        case DISK_LOSS -> !target.selectsAll() && target.hitsBrokers();
-        case DELETE_POD, KILL -> true;
-      };
+      return !rolls() || target.selectsAll();
     }
   }
 

@@ -5,12 +5,9 @@ import static org.ordeal.kubernetes.job.Namespace.rule;
 import io.fabric8.kubernetes.api.model.rbac.PolicyRule;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.ordeal.kubernetes.audit.Installation.PodRole;
 import org.ordeal.kubernetes.audit.Installation.ServerPod;
-import org.ordeal.kubernetes.audit.PodFault.PodAction;
 import org.ordeal.kubernetes.job.Namespace;
 import org.ordeal.model.failure.UsageException;
 
@@ -37,20 +34,13 @@ public final class Survey {
           "No broker runs in %s: no pod starts mqbroker or has the port 10911."
               .formatted(namespace.describe()));
     }
-    // It outlasts a killed command, and with a second fault it could cost a group its majority.
-    List<ServerPod> cut = found.servers().stream().filter(ServerPod::partitioned).toList();
-    if (!cut.isEmpty() && !plan.faults().isEmpty()) {
-      throw new UsageException(
-          "The partition of an earlier audit still cuts %s off. It ends by itself: try again then."
-              .formatted(Installation.names(cut)));
-    }
     for (PodFault fault : plan.faults()) {
       if (candidates(fault).isEmpty()) {
         throw new UsageException(
             "%s hits nobody: the namespace has no %s.".formatted(fault, fault.role().plural));
       }
       for (ServerPod server : candidates(fault)) {
-        Optional<String> why = refusal(fault.kind(), server);
+        Optional<String> why = refusal(server);
         if (why.isPresent()) {
           throw new UsageException(
               "%s is refused, since %s %s.".formatted(fault, server.name(), why.get()));
@@ -63,24 +53,9 @@ public final class Survey {
     return found.of(fault.role());
   }
 
-  private Optional<String> refusal(PodAction kind, ServerPod server) {
-    if (kind == PodAction.PARTITION) {
-      return Optional.of("uses the network of its node: the whole node would be cut off")
-          .filter(_ -> server.onHostNetwork());
-    } else if (kind == PodAction.KILL) {
-      return Optional.of("would not be started again: its restartPolicy is Never")
-          .filter(_ -> "Never".equals(server.pod().getSpec().getRestartPolicy()));
-    } else if (server.owner().isEmpty()) {
+  private Optional<String> refusal(ServerPod server) {
+    if (server.owner().isEmpty()) {
       return Optional.of("would not come back: no StatefulSet or Deployment owns it");
-    } else if (kind == PodAction.DISK_LOSS && server.claims().isEmpty()) {
-      return Optional.of("has no claim that a StatefulSet would make again");
-    } else if (kind == PodAction.UPGRADE && !PodInjector.rollsByItself(namespace, server)) {
-      return Optional.of(
-          "is of no StatefulSet that may be patched, as under an operator. Upgrade it your own way"
-              + " during an audit without this fault");
-    } else if (kind == PodAction.UPGRADE
-        && server.container().getImage().equals(plan.upgradeImage())) {
-      return Optional.of("has that image already");
     }
     String own = server.pod().getStatus().getPodIP() + ":";
     return Optional.of("has no Service: the brokers would not find it at its next address")
@@ -105,30 +80,14 @@ public final class Survey {
   public List<String> describe() {
     List<String> lines = new ArrayList<>(found.describe());
     for (PodFault fault : plan.faults()) {
-      String lasting =
-          switch (fault.kind()) {
-            case UPGRADE -> "; they KEEP the image " + plan.upgradeImage();
-            case DISK_LOSS -> ", and DELETES ITS VOLUMES with all their data";
-            case PARTITION -> ", for %d s".formatted(plan.partition().toSeconds());
-            case DELETE_POD, KILL, ROLLING_RESTART -> "";
-          };
       lines.add(
-          "%s hits %s %s%s"
+          "%s hits %s %s"
               .formatted(
                   fault,
                   fault.target().selectsAll() ? "each of" : "one of",
-                  Installation.names(candidates(fault)),
-                  lasting));
+                  Installation.names(candidates(fault))));
     }
     return lines;
-  }
-
-  /** Returns the images that the faults start. */
-  public List<String> images() {
-    boolean tools = plan.has(PodAction.KILL) || plan.has(PodAction.PARTITION);
-    return Stream.of(tools ? plan.toolsImage() : null, plan.upgradeImage())
-        .filter(Objects::nonNull)
-        .toList();
   }
 
   /** Returns the least rights of the audit's pod. They name the pods whose names are stable. */
@@ -143,26 +102,7 @@ public final class Survey {
           sets.size() == servers.size()
               ? servers.stream().map(ServerPod::name).toList()
               : List.of();
-      List<String> named = sets.stream().distinct().toList();
-      boolean patches =
-          fault.kind().rolls()
-              && servers.stream().allMatch(one -> PodInjector.rollsByItself(namespace, one));
-      if (fault.kind().rolls() && !named.isEmpty()) {
-        rules.add(rule("apps", "statefulsets", named, "get"));
-      }
-      if (fault.kind() == PodAction.DISK_LOSS) {
-        List<String> claims = servers.stream().flatMap(one -> one.claims().stream()).toList();
-        rules.add(rule("", "persistentvolumeclaims", claims, "get", "delete"));
-      }
-      rules.add(
-          switch (fault.kind()) {
-            case KILL -> rule("", "pods", List.of(), "create");
-            case PARTITION -> rule("", "pods/ephemeralcontainers", pods, "patch");
-            case DELETE_POD, DISK_LOSS, ROLLING_RESTART, UPGRADE ->
-                patches
-                    ? rule("apps", "statefulsets", named, "patch")
-                    : rule("", "pods", pods, "delete");
-          });
+      rules.add(rule("", "pods", pods, "delete"));
     }
     return rules.stream().distinct().toList();
   }
@@ -173,7 +113,9 @@ public final class Survey {
    * @throws io.fabric8.kubernetes.client.KubernetesClientException where one would be refused
    */
   public void rehearse() {
-    PodInjector injector = new PodInjector(namespace, plan);
-    plan.faults().forEach(fault -> injector.rehearse(fault, candidates(fault)));
+    for (PodFault fault : plan.faults()) {
+      candidates(fault)
+          .forEach(server -> namespace.client().resource(server.pod()).dryRun().delete());
+    }
   }
 }

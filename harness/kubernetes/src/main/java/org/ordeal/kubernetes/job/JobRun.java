@@ -56,14 +56,12 @@ public final class JobRun {
    *
    * @param files by their names below {@link PodMain#INPUT}
    * @param environment variables of the command; no manifest has them
-   * @param images that faults will need, and that the cluster must be able to pull
    * @param folder of each shard, from 1
    * @param resumes whether a pod first gets what the folder of its shard has
    */
   public record Uploads(
       Map<String, Path> files,
       Map<String, String> environment,
-      List<String> images,
       IntFunction<Path> folder,
       boolean resumes) {}
 
@@ -158,7 +156,6 @@ public final class JobRun {
         part.addOwnerReference(job);
         client.resource(part).create();
       }
-      pullImages(job);
       client
           .resource(job)
           .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\": {\"suspend\": false}}");
@@ -229,25 +226,6 @@ public final class JobRun {
           .delete();
     } catch (KubernetesClientException failed) {
       log("  %s is not gone yet; it ends by itself".formatted(job.getMetadata().getName()));
-    }
-  }
-
-  private void pullImages(Job job) throws InterruptedException {
-    for (String image : uploads.images()) {
-      Pod probe = namespace.manifest("image", Pod.class, Map.of("image", image));
-      probe.getMetadata().setNamespace(namespace.name());
-      probe.addOwnerReference(job).setBlockOwnerDeletion(false);
-      Pod pod = client.resource(probe).create();
-      String output = "";
-      while (pod.getStatus().getPhase().equals("Pending")) {
-        output = explain(pod, output);
-        if (terminal.interrupted().getAsBoolean()) {
-          throw new InterruptedException();
-        }
-        requireTimeLeft(output);
-        Thread.sleep(POLL.dividedBy(2));
-        pod = client.resource(pod).require();
-      }
     }
   }
 

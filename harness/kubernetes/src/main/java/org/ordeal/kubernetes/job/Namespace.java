@@ -3,7 +3,6 @@ package org.ordeal.kubernetes.job;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
-import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodCondition;
 import io.fabric8.kubernetes.api.model.rbac.PolicyRule;
@@ -33,10 +32,8 @@ import org.ordeal.model.store.Documents;
  * The one namespace that a command touches. Thread-safe.
  *
  * @param client whose default namespace it is
- * @param pullSecrets names of the Secrets with which Ordeal's own pods pull images
  */
-public record Namespace(KubernetesClient client, List<String> pullSecrets)
-    implements AutoCloseable {
+public record Namespace(KubernetesClient client) implements AutoCloseable {
 
   /** Labels of everything that Ordeal creates. */
   public static final Map<String, String> LABELS = Map.of("app.kubernetes.io/managed-by", "ordeal");
@@ -51,7 +48,7 @@ public record Namespace(KubernetesClient client, List<String> pullSecrets)
    * @param context of the kubeconfig; null for the current one
    * @throws UsageException where the name is invalid, or the context unknown
    */
-  public static Namespace open(String name, @Nullable String context, List<String> pullSecrets) {
+  public static Namespace open(String name, @Nullable String context) {
     if (!name.matches("[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?")) {
       throw new UsageException("--kubernetes takes a namespace, not '%s'.".formatted(name));
     }
@@ -63,7 +60,7 @@ public record Namespace(KubernetesClient client, List<String> pullSecrets)
     }
     config.setNamespace(name);
     config.setRequestRetryBackoffLimit(4);
-    return new Namespace(new KubernetesClientBuilder().withConfig(config).build(), pullSecrets);
+    return new Namespace(new KubernetesClientBuilder().withConfig(config).build());
   }
 
   private static String contextOf(Config config) {
@@ -108,7 +105,6 @@ public record Namespace(KubernetesClient client, List<String> pullSecrets)
     Map<String, Object> values = new HashMap<>(own);
     values.put("labels", LABELS);
     values.put("namespace", name());
-    values.put("pullSecrets", pullSecrets.stream().map(LocalObjectReference::new).toList());
 
     JsonNode json = new ObjectMapper().valueToTree(values);
     return PLACEHOLDER

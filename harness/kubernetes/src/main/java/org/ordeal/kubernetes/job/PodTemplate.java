@@ -23,9 +23,6 @@ public final class PodTemplate {
   /** Name of the container that runs Ordeal. */
   public static final String HARNESS = "ordeal";
 
-  /** Name of a container that only gives the image of BusyBox, for faults. */
-  public static final String TOOLS = "tools";
-
   /** Changes nothing. */
   public static final PodTemplate NONE = new PodTemplate(JsonNodeFactory.instance.objectNode());
 
@@ -68,7 +65,7 @@ public final class PodTemplate {
       UsageException.named(
           "container for " + file,
           container.path("name").asText(),
-          List.of(HARNESS, TOOLS),
+          List.of(HARNESS),
           String::valueOf);
       for (JsonNode quantity : container.at("/resources/requests")) {
         if (!POSITIVE_QUANTITY.matcher(quantity.asText()).matches()) {
@@ -81,22 +78,14 @@ public final class PodTemplate {
     return new PodTemplate(pod);
   }
 
-  /** Returns the image of {@link #HARNESS} or {@link #TOOLS}, if the template has one. */
-  public Optional<String> image(String container) {
-    return named(pod.at("/spec/containers"), container).map(one -> one.path("image").textValue());
-  }
-
-  /** Returns the names of the Secrets with which images are pulled. */
-  public List<String> pullSecrets() {
-    return pod.at("/spec/imagePullSecrets").findValuesAsText("name");
+  /** Returns the image of {@link #HARNESS}, if the template has one. */
+  public Optional<String> image() {
+    return named(pod.at("/spec/containers"), HARNESS).map(one -> one.path("image").textValue());
   }
 
   PodTemplateSpec over(PodTemplateSpec own) {
-    PodTemplateSpec both =
-        YAML.convertValue(
-            merge(YAML.convertValue(own, JsonNode.class), pod.deepCopy()), PodTemplateSpec.class);
-    both.getSpec().getContainers().removeIf(one -> one.getName().equals(TOOLS));
-    return both;
+    return YAML.convertValue(
+        merge(YAML.convertValue(own, JsonNode.class), pod.deepCopy()), PodTemplateSpec.class);
   }
 
   private static JsonNode merge(JsonNode own, JsonNode given) {

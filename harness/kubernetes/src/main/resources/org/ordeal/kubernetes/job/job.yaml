@@ -21,7 +21,6 @@ spec:
       restartPolicy: Never
       automountServiceAccountToken: false
       enableServiceLinks: false
-      imagePullSecrets: {{pullSecrets}}
       securityContext:
         runAsNonRoot: true
         runAsUser: 1000
@@ -32,10 +31,6 @@ spec:
           image: {{image}}
           command: [/opt/jre/bin/java, -Xmx48m, "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1",
                     -cp, /app/lib/*, org.ordeal.kubernetes.job.PodMain]
-          env:
-            - {name: POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
-            - {name: POD_JOB, valueFrom: {fieldRef: {fieldPath: "metadata.labels['batch.kubernetes.io/job-name']"}}}
-            - {name: POD_JOB_UID, valueFrom: {fieldRef: {fieldPath: "metadata.labels['batch.kubernetes.io/controller-uid']"}}}
           # Without a request, a pod gets next to no processor time beside one that has a request.
           resources:
             requests: {cpu: {{cpu}}, memory: {{memory}}}

@@ -20,12 +20,11 @@ class PodFaultTest {
 
   @ParameterizedTest
   @CsvSource({
-    "kill:master, kill:leader, KILL, BROKER",
-    "partition:slave, partition:follower, PARTITION, BROKER",
+    "restart:master, restart:leader, DELETE_POD, BROKER",
+    "restart:slave, restart:follower, DELETE_POD, BROKER",
     "delete-pod, delete-pod:leader, DELETE_POD, BROKER",
     "restart:nameserver, restart:nameserver, DELETE_POD, NAMESERVER",
-    "upgrade, upgrade:all, UPGRADE, BROKER",
-    "kill:proxies, kill:proxies, KILL, PROXY",
+    "restart:proxies, restart:proxies, DELETE_POD, PROXY",
     "rolling-restart:controllers, rolling-restart:controllers, ROLLING_RESTART, CONTROLLER"
   })
   void shouldReadAFaultAsARunDoes(String text, String meant, PodAction kind, PodRole role) {
@@ -38,13 +37,13 @@ class PodFaultTest {
   @ParameterizedTest
   @CsvSource({
     "power-loss, fault of pods",
+    "kill, fault of pods",
     "mixed, fault of pods",
-    "kill:majority, target of kill",
-    "kill:told, target of kill",
+    "restart:majority, target of restart",
+    "restart:told, target of restart",
     "rolling-restart:master, target of rolling-restart",
-    "disk-loss:controller, target of disk-loss",
-    "kill:, is not a fault",
-    "kill@operation=sync, no attributes"
+    "restart:, is not a fault",
+    "restart@operation=sync, no attributes"
   })
   void shouldRefuseWhatPodsCannotHave(String text, String why) {
     assertThatThrownBy(() -> fault(text))
@@ -53,7 +52,7 @@ class PodFaultTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"restart", "kill", "partition", "rolling-restart", "upgrade", "disk-loss"})
+  @CsvSource({"restart", "rolling-restart"})
   void shouldHaveTheEffectsThatTheCatalogueDeclares(String name) {
     assertThat(fault(name).traits().effects())
         .isEqualTo(FaultCatalogue.ofClassPath().named(name).traits(Map.of()).effects());

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.server.mock.EnableKubernetesMockClient;
-import io.fabric8.kubernetes.client.server.mock.KubernetesMockServer;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -26,7 +25,6 @@ class SurveyTest {
   private static final String BY_OPERATOR = "ports: [{containerPort: 10911}]";
 
   KubernetesClient client;
-  KubernetesMockServer server;
   private int addresses;
 
   private void pod(String name, String metadata, String container, String spec) {
@@ -46,14 +44,11 @@ class SurveyTest {
     return new FaultPlan(
         FaultRequest.parse(List.of(faults)).stream().map(PodFault::of).toList(),
         null,
-        "busybox",
-        List.of(faults).contains("upgrade") ? "new" : null,
-        Duration.ofSeconds(20),
         Duration.ofMinutes(1));
   }
 
   private Namespace namespace() {
-    return new Namespace(client, List.of());
+    return new Namespace(client);
   }
 
   private Survey survey(String... faults) {
@@ -75,13 +70,13 @@ class SurveyTest {
     pod("p-0", "", "command: [mqproxy]", "");
     pod("web", "", "ports: [{containerPort: 8081}]", "");
 
-    assertThat(survey("kill:all").describe())
+    assertThat(survey("delete-pod:all").describe())
         .containsExactly(
             "brokers      b-0, b-1",
             "NameServers  n-0",
             "controllers  c-0",
             "proxies      p-0",
-            "kill:all hits each of b-0, b-1");
+            "delete-pod:all hits each of b-0, b-1");
     assertThat(survey().nameServers()).containsExactly("10.0.0.3:9876");
 
     client
@@ -93,79 +88,20 @@ class SurveyTest {
 
   @Test
   void shouldRefuseWhatWouldNotWorkOrNotEnd() {
-    refused("kill", "No broker runs");
-    pod("b-0", "", BY_CHART, "hostNetwork: true, restartPolicy: Never");
+    refused("delete-pod", "No broker runs");
+    pod("b-0", "", BY_CHART, "");
 
-    refused("partition", "the whole node would be cut off");
     refused("delete-pod", "would not come back");
-    refused("kill", "would not be started again");
-    refused("kill:nameserver", "hits nobody");
-    refused("disk-loss:all", "target of disk-loss");
-  }
-
-  @Test
-  void shouldRefuseToLoseNoClaimAndToUpgradeWhatCannotBePatched() {
-    pod("b-0", OWNED, BY_OPERATOR, "");
-
-    refused("disk-loss", "has no claim");
-    refused("upgrade", "under an operator");
+    refused("delete-pod:nameserver", "hits nobody");
+    refused("rolling-restart:leader", "target of rolling-restart");
   }
 
   @Test
   void shouldSpreadTheFaultsOverTheLoadInTheirOrder() {
-    PodInjector injector = new PodInjector(namespace(), plan("delete-pod", "partition:slave"));
+    PodInjector injector = new PodInjector(namespace(), plan("delete-pod", "restart:slave"));
     assertThat(injector.timetable(Duration.ofMinutes(1)).schedule().faults())
         .map(step -> step.atMillis() + " " + step.fault() + ":" + step.target())
-        .containsExactly("0 delete-pod:leader", "30000 partition:follower");
-  }
-
-  @Test
-  void shouldNotLoseASecondDisk() {
-    assertThatThrownBy(() -> plan("disk-loss", "disk-loss:follower")).hasMessageContaining("once");
-  }
-
-  @Test
-  void shouldNotInjectUntilAnEarlierPartitionHasEnded() {
-    String text =
-        """
-        apiVersion: v1
-        kind: Pod
-        metadata: {name: b-0, labels: {app: b}}
-        spec: {containers: [{name: main, args: [mqbroker]}]}
-        status:
-          phase: Running
-          ephemeralContainerStatuses: [{name: ordeal-partition-1, state: {%s: {}}}]
-        """;
-    client.resource(text.formatted("running")).create();
-    refused("kill", "still cuts b-0 off");
-
-    client.pods().withName("b-0").delete();
-    client.resource(text.formatted("terminated")).create();
-    assertThat(survey("kill").describe()).contains("kill:leader hits one of b-0");
-  }
-
-  @Test
-  void shouldNotRollPodsThatItHasNotNamed() {
-    client
-        .resource(
-            """
-            apiVersion: apps/v1
-            kind: StatefulSet
-            metadata: {name: b}
-            spec: {replicas: 2, updateStrategy: {type: RollingUpdate}}
-            """)
-        .create();
-    pod("b-0", OWNED, BY_CHART, "");
-    assertThatThrownBy(survey("rolling-restart")::rehearse).hasMessageContaining("also replace");
-
-    pod("b-1", OWNED, BY_CHART, "");
-    server
-        .expect()
-        .patch()
-        .withPath("/apis/apps/v1/namespaces/test/statefulsets/b?dryRun=All")
-        .andReturn(200, client.apps().statefulSets().withName("b").require())
-        .always();
-    survey("rolling-restart").rehearse();
+        .containsExactly("0 delete-pod:leader", "30000 restart:follower");
   }
 
   @Test
@@ -188,27 +124,25 @@ class SurveyTest {
 
     assertThat(
             Installation.names(
-                PodInjector.victims(plan("kill:all").faults().getFirst(), now, brokers)))
+                PodInjector.victims(plan("delete-pod:all").faults().getFirst(), now, brokers)))
         .isEqualTo("b-0, b-1");
     assertThat(
             Installation.names(
-                PodInjector.victims(plan("kill:leader").faults().getFirst(), now, brokers)))
+                PodInjector.victims(plan("delete-pod:leader").faults().getFirst(), now, brokers)))
         .isEqualTo("b-1");
     assertThat(
             Installation.names(
-                PodInjector.victims(plan("kill:follower").faults().getFirst(), now, brokers)))
+                PodInjector.victims(plan("delete-pod:follower").faults().getFirst(), now, brokers)))
         .isEqualTo("b-0");
   }
 
   @Test
-  void shouldNameBrokersAndNeverDeleteTheOnlyCopy() throws InterruptedException {
+  void shouldNameBrokersByTheirPods() throws InterruptedException {
     pod("b-0", OWNED, BY_CHART, "");
-    PodInjector injector = new PodInjector(namespace(), plan("disk-loss"));
+    PodInjector injector = new PodInjector(namespace(), plan("delete-pod"));
     injector.lookUp(List.of("10.0.0.1", "b-0.brokers.test.svc"));
 
     assertThat(injector.name("10.0.0.1")).isEqualTo("b-0");
     assertThat(injector.name("b-0.brokers.test.svc")).isEqualTo("b-0");
-    assertThatThrownBy(() -> injector.check(List.of(new Member("b-0", "g", "x:1", true))))
-        .hasMessageContaining("only copy");
   }
 }

@@ -29,7 +29,7 @@ class JobRunTest {
   @TempDir Path folder;
 
   private Namespace namespace() {
-    return new Namespace(client, List.of());
+    return new Namespace(client);
   }
 
   private static JobPlan plan(boolean faultDisks, boolean injects) {
@@ -46,7 +46,7 @@ class JobRunTest {
     return new JobRun(
         namespace(),
         plan(false, true),
-        new Uploads(Map.of(), Map.of(), List.of(), _ -> folder, false),
+        new Uploads(Map.of(), Map.of(), _ -> folder, false),
         new Terminal(_ -> {}, _ -> {}, () -> false));
   }
 

@@ -21,7 +21,7 @@ public interface Injector {
 
   /** Returns the faults for a load of this length. Steps are injected one after the other. */
   default Timetable timetable(Duration load) {
-    return Timetable.spread(List.of(), Duration.ZERO, load);
+    return Timetable.spread(List.of(), load);
   }
 
   /**

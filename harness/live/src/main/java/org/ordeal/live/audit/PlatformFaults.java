@@ -60,8 +60,7 @@ final class PlatformFaults implements AutoCloseable {
                 faults.stream()
                     .<Fault>map(step -> new PlatformStep(step.fault(), this::inject))
                     .toList()),
-            // The platform holds a fault for its time.
-            schedule.with(faults.stream().map(step -> step.lasting(0)).toList()),
+            schedule,
             new NemesisJournal(clock::nanos),
             new RunEvents(clock),
             log);

@@ -41,9 +41,7 @@ class PlatformFaultsTest extends AuditFixture {
       @Override
       public Timetable timetable(Duration load) {
         return Timetable.spread(
-            Collections.nCopies(count, new FaultRequest("kill", FaultTarget.ONE)),
-            Duration.ZERO,
-            load);
+            Collections.nCopies(count, new FaultRequest("kill", FaultTarget.ONE)), load);
       }
 
       @Override

@@ -110,9 +110,9 @@ class TimetableTest {
   void shouldSpreadFaultsOverALoad() {
     List<FaultRequest> faults = FaultRequest.parse(List.of("kill:leader", "partition:one"));
 
-    assertThat(Timetable.spread(faults, Duration.ofSeconds(5), Duration.ofMinutes(1)).rounds())
+    assertThat(Timetable.spread(faults, Duration.ofMinutes(1)).rounds())
         .extracting(FaultRound::endMillis)
-        .containsExactly(5_000L, 35_000L);
+        .containsExactly(0L, 30_000L);
   }
 
   private static RunSpec counted(RunSpec run, int count) {
