@@ -5,10 +5,9 @@ import java.util.List;
 /**
  * Damage done by a {@link Corruption}.
  *
- * @param nanos {@link System#nanoTime()} when it was done
  * @param damages one entry a place; empty if no file matched, so that nothing was damaged
  */
-public record CorruptionReport(long nanos, List<DamagedRange> damages) {
+public record CorruptionReport(List<DamagedRange> damages) {
   public CorruptionReport {
     damages = List.copyOf(damages);
   }
@@ -18,8 +17,7 @@ public record CorruptionReport(long nanos, List<DamagedRange> damages) {
    *
    * @param path file within the disk
    * @param offset first byte that differs
-   * @param length bytes that differ
    * @param description what was done, in words
    */
-  public record DamagedRange(String path, long offset, long length, String description) {}
+  public record DamagedRange(String path, long offset, String description) {}
 }

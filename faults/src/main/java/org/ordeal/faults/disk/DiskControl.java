@@ -51,9 +51,6 @@ public interface DiskControl extends AutoCloseable {
   /** Removes every fault of a disk; says what each did. */
   List<ToxicEvidence> heal(String disk) throws DiskException;
 
-  /** Removes every fault of every disk. */
-  void healAll() throws DiskException;
-
   /**
    * Cuts the power of several disks in one instant. The disks stay mounted and show their durable
    * state.

@@ -5,14 +5,11 @@ import java.util.List;
 /**
  * Effect of a power cut.
  *
- * @param beganNanos {@link System#nanoTime()} when the cut was asked for; an acknowledgement
- *     received before it stands
  * @param cutNanos the instant of the cut: all operations were then either whole or not begun, on
  *     all disks
- * @param endedNanos when the disks served again
  * @param disks what each disk lost
  */
-public record PowerLossReport(long beganNanos, long cutNanos, long endedNanos, List<Loss> disks) {
+public record PowerLossReport(long cutNanos, List<Loss> disks) {
   public PowerLossReport {
     disks = List.copyOf(disks);
   }
@@ -27,7 +24,6 @@ public record PowerLossReport(long beganNanos, long cutNanos, long endedNanos, L
    * @param pagesLost unsynced 4 KiB pages that are gone
    * @param pagesKept unsynced pages that survived, torn ones included
    * @param pagesTorn survivors of which only some sectors arrived
-   * @param bytesLost bytes in the pages that are gone
    * @param metadataLost changes of names, sizes and attributes that are gone
    * @param metadataKept such changes that survived unsynced
    * @param requestsInFlight operations that stood at a fault in the instant of the cut, and are
@@ -40,7 +36,6 @@ public record PowerLossReport(long beganNanos, long cutNanos, long endedNanos, L
       long pagesLost,
       long pagesKept,
       long pagesTorn,
-      long bytesLost,
       long metadataLost,
       long metadataKept,
       long requestsInFlight,
@@ -57,11 +52,7 @@ public record PowerLossReport(long beganNanos, long cutNanos, long endedNanos, L
    * Losses of one file.
    *
    * @param path its path within the disk before the cut
-   * @param sizeBefore its size before the cut
-   * @param sizeAfter its durable size, or -1 if the file is gone
-   * @param pagesLost unsynced pages of it that are gone
    * @param firstLostByte position of the first byte that is not what was written, or -1
    */
-  public record FileLoss(
-      String path, long sizeBefore, long sizeAfter, long pagesLost, long firstLostByte) {}
+  public record FileLoss(String path, long firstLostByte) {}
 }

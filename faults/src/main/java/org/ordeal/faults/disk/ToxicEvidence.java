@@ -9,39 +9,31 @@ import org.jspecify.annotations.Nullable;
  * which on Linux is one clock (CLOCK_MONOTONIC) for all processes of a machine.
  *
  * @param toxic the fault
- * @param addedNanos when it became active
  * @param removedNanos when it was removed, or null while it is active
  * @param delayed operations that it held back, by kind
  * @param failed operations that it failed, by kind
  * @param waiting operations that it holds back now
  * @param interrupted operations that it held back and whose caller was killed or gave up
- * @param delayNanos sum of the delays
  * @param bytes bytes of the operations that it hit
  * @param pagesDropped dirty pages that failed syncs have reported once and dropped
  * @param mappedWithoutSpace bytes of memory maps that a full disk refused after the store to the
  *     map had succeeded, as no local disk does
  * @param globUnmatched whether it has a glob that has matched the file of no operation
  * @param firstNanos when it first hit an operation, or null
- * @param lastNanos when it last did, or null
  * @param samples the first operations that it hit, at most {@value #MAX_SAMPLES}
  */
 public record ToxicEvidence(
-    String disk,
     DiskToxic toxic,
-    long addedNanos,
     @Nullable Long removedNanos,
     Map<String, Long> delayed,
     Map<String, Long> failed,
     long waiting,
     long interrupted,
-    long delayNanos,
-    long longestDelayNanos,
     long bytes,
     long pagesDropped,
     long mappedWithoutSpace,
     boolean globUnmatched,
     @Nullable Long firstNanos,
-    @Nullable Long lastNanos,
     List<HitSample> samples) {
 
   /** Bound on {@link #samples()}. */

@@ -641,7 +641,7 @@ class FaultDiskIT {
           .hasMessageContaining("nothing to act on");
     }
     assertThatThrownBy(() -> control.create(options)).isInstanceOf(DiskException.class);
-    assertThatCode(() -> control.healAll()).doesNotThrowAnyException();
+    assertThatCode(() -> control.list()).doesNotThrowAnyException();
   }
 
   @Test

@@ -92,11 +92,6 @@ public record HttpDiskControl(URI address, ControlSecret secret, HttpClient clie
   }
 
   @Override
-  public void healAll() throws DiskException {
-    call("POST", "/reset", null);
-  }
-
-  @Override
   public PowerLossReport powerLoss(PowerLoss cut) throws DiskException {
     return read(call("POST", "/power-loss", cut), PowerLossReport.class);
   }

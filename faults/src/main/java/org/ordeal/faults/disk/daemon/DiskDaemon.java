@@ -35,12 +35,10 @@ public final class DiskDaemon implements AutoCloseable {
 
   private final Process process;
   private final DiskControl control;
-  private final Path log;
 
-  private DiskDaemon(Process process, DiskControl control, Path log) {
+  private DiskDaemon(Process process, DiskControl control) {
     this.process = process;
     this.control = control;
-    this.log = log;
   }
 
   /**
@@ -66,7 +64,7 @@ public final class DiskDaemon implements AutoCloseable {
           new ProcessBuilder(command(lightLoad))
               .redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()))
               .start();
-      return new DiskDaemon(process, awaitControl(process, log), log);
+      return new DiskDaemon(process, awaitControl(process, log));
     } catch (DiskException e) {
       throw e;
     } catch (IOException e) {
@@ -165,11 +163,6 @@ public final class DiskDaemon implements AutoCloseable {
   /** The daemon's process. */
   public ProcessHandle process() {
     return process.toHandle();
-  }
-
-  /** Returns the file with the daemon's standard error. */
-  public Path log() {
-    return log;
   }
 
   /**

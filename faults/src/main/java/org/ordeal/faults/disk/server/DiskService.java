@@ -17,7 +17,6 @@ import org.ordeal.faults.disk.PowerLossReport;
 import org.ordeal.faults.disk.ToxicEvidence;
 import org.ordeal.faults.disk.volume.Damage.DamageResult;
 import org.ordeal.faults.disk.volume.PowerCut;
-import org.ordeal.faults.disk.volume.PowerCut.CutResult;
 import org.ordeal.faults.disk.volume.PowerCut.NamedVolume;
 
 /**
@@ -79,7 +78,6 @@ final class DiskService {
           "A power loss needs the names of the disks that it is to hit.");
     }
     List<MountedDisk> hit = new TreeSet<>(spec.disks()).stream().map(this::disk).toList();
-    long began = System.nanoTime();
     for (MountedDisk disk : hit) {
       disk.endRecord();
     }
@@ -92,9 +90,9 @@ final class DiskService {
                 disk ->
                     new NamedVolume(disk.options().name(), disk.volume(), disk.toxics().waiting()))
             .toList();
-    CutResult outcome = PowerCut.cut(targets, spec);
+    PowerLossReport report = PowerCut.cut(targets, spec);
     hit.forEach(MountedDisk::forgetNames);
-    return new PowerLossReport(began, outcome.cutNanos(), System.nanoTime(), outcome.losses());
+    return report;
   }
 
   CorruptionReport corrupt(String name, Corruption corruption) throws IOException {

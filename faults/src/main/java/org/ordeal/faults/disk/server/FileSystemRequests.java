@@ -3,11 +3,6 @@ package org.ordeal.faults.disk.server;
 import static org.ordeal.faults.disk.fuse.Opcode.*;
 
 import java.io.IOException;
-import java.util.EnumMap;
-import java.util.Map;
-import java.util.Objects;
-import java.util.TreeMap;
-import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.faults.disk.fuse.FuseHandler;
@@ -39,7 +34,6 @@ final class FileSystemRequests implements FuseHandler {
   private final DataPath data;
   private final NameRequests names;
   private final FileRequests files;
-  private final Map<IoKind, LongAdder> counts = new EnumMap<>(IoKind.class);
 
   private final Consumer<@Nullable Inode> fetchFromKernel;
 
@@ -53,17 +47,7 @@ final class FileSystemRequests implements FuseHandler {
     this.toxics = toxics;
     this.data = data;
     this.names = new NameRequests(volume);
-    for (IoKind kind : IoKind.values()) {
-      counts.put(kind, new LongAdder());
-    }
     this.files = new FileRequests(volume, toxics);
-  }
-
-  /** Returns how many operations of each kind there were. */
-  Map<String, Long> counts() {
-    Map<String, Long> result = new TreeMap<>();
-    counts.forEach((kind, count) -> result.merge(kind.label(), count.sum(), Long::sum));
-    return result;
   }
 
   @Override
@@ -84,25 +68,22 @@ final class FileSystemRequests implements FuseHandler {
     }
     IoKind kind = kind(request, opcode);
     long epoch = volume.epoch();
-    if (kind != null) {
-      Objects.requireNonNull(counts.get(kind)).increment();
-      if (toxics.any()) {
-        request.mayTakeLong();
-        ToxicResult outcome =
-            toxics.act(
-                request.unique(),
-                request.caller(),
-                kind,
-                () -> path(request, opcode),
-                bytes(request, opcode),
-                () -> abandon(request, epoch));
-        if (outcome.errno() != 0) {
-          return -outcome.errno();
-        }
-        int answer = perform(request, kind, epoch);
-        outcome.afterwards().run();
-        return answer;
+    if (kind != null && toxics.any()) {
+      request.mayTakeLong();
+      ToxicResult outcome =
+          toxics.act(
+              request.unique(),
+              request.caller(),
+              kind,
+              () -> path(request, opcode),
+              bytes(request, opcode),
+              () -> abandon(request, epoch));
+      if (outcome.errno() != 0) {
+        return -outcome.errno();
       }
+      int answer = perform(request, kind, epoch);
+      outcome.afterwards().run();
+      return answer;
     }
     return perform(request, kind, epoch);
   }

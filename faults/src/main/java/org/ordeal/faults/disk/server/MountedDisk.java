@@ -36,7 +36,6 @@ final class MountedDisk {
   private final Damage damage;
   private final KernelPages kernel;
   private final @Nullable LinkedPath link;
-  private final FileSystemRequests requests;
   private final FuseSession session;
 
   private MountedDisk(DiskOptions options, @Nullable Path helper) throws IOException {
@@ -70,7 +69,7 @@ final class MountedDisk {
       if (link != null) {
         made.add(link);
       }
-      this.requests =
+      FileSystemRequests requests =
           new FileSystemRequests(
               volume,
               toxics,
@@ -144,20 +143,10 @@ final class MountedDisk {
   DiskStatistics statistics() {
     Counters c = volume.counters();
     return new DiskStatistics(
-        System.nanoTime(),
         volume.epoch(),
-        requests.counts(),
-        c.bytesRead.sum(),
         c.bytesWritten.sum(),
-        c.bytesPersisted.sum(),
-        c.syncs.sum(),
         c.dirtyPages.sum(),
-        volume.pendingMetadata(),
-        c.writtenBack.sum(),
-        c.throttled.sum(),
         c.lateWritesDiscarded.sum(),
-        c.pagesDropped.sum(),
-        c.metadataDropped.sum(),
         c.hostRefusal(),
         link == null ? null : link.statistics());
   }

@@ -41,11 +41,9 @@ final class ActiveToxic {
   final int errno;
   private final boolean persistent;
   final Set<Waiter> waiting = ConcurrentHashMap.newKeySet();
-  private final String disk;
   private final Set<IoKind> kinds;
   private final @Nullable PathMatcher matcher;
   private final Map<String, Long> owed = new ConcurrentHashMap<>();
-  private final long addedNanos = System.nanoTime();
 
   private final Object dropping = new Object();
   private volatile boolean pathMatched;
@@ -57,13 +55,10 @@ final class ActiveToxic {
   private final Map<IoKind, Long> failed = new EnumMap<>(IoKind.class);
   private final List<HitSample> samples = new ArrayList<>();
   private long interrupted;
-  private long delayNanos;
-  private long longestNanos;
   private long bytes;
   private long droppedPages;
   private long mappedWithoutSpace;
   private @Nullable Long first;
-  private @Nullable Long last;
 
   /**
    * Understands a toxic.
@@ -71,8 +66,7 @@ final class ActiveToxic {
    * @throws IllegalArgumentException if its type, stream or an attribute is not known; the message
    *     says which are
    */
-  ActiveToxic(String disk, DiskToxic spec) {
-    this.disk = disk;
+  ActiveToxic(DiskToxic spec) {
     this.spec = spec;
     if (!DiskToxic.TYPES.contains(spec.type())) {
       throw new IllegalArgumentException(
@@ -344,8 +338,6 @@ final class ActiveToxic {
   synchronized void countDelay(
       IoKind kind, String path, long size, long nanos, boolean wasInterrupted) {
     delayed.merge(kind, 1L, Long::sum);
-    delayNanos += nanos;
-    longestNanos = Math.max(longestNanos, nanos);
     interrupted += wasInterrupted ? 1 : 0;
     hit(
         kind,
@@ -363,7 +355,6 @@ final class ActiveToxic {
     long now = System.nanoTime();
     bytes += size;
     first = first == null ? now : first;
-    last = now;
     if (samples.size() < ToxicEvidence.MAX_SAMPLES) {
       samples.add(new HitSample(now, kind.label(), path, outcome));
     }
@@ -383,22 +374,17 @@ final class ActiveToxic {
 
   synchronized ToxicEvidence evidence() {
     return new ToxicEvidence(
-        disk,
         spec,
-        addedNanos,
         removedNanos,
         labelled(delayed),
         labelled(failed),
         waiting.size(),
         interrupted,
-        delayNanos,
-        longestNanos,
         bytes,
         droppedPages,
         mappedWithoutSpace,
         matcher != null && !pathMatched,
         first,
-        last,
         samples);
   }
 

@@ -61,7 +61,7 @@ public final class Toxics {
             "Disk " + disk + " has a fault named " + toxic.name() + " already.");
       }
     }
-    active.add(new ActiveToxic(disk, toxic));
+    active.add(new ActiveToxic(toxic));
   }
 
   /**

@@ -209,7 +209,6 @@ final class BackingFile {
       done += (int) r;
     }
     size = Math.max(size, offset + length);
-    counters.bytesPersisted.add(length);
   }
 
   /** Lets a truncation that waits take effect. */

@@ -94,7 +94,7 @@ public final class Damage {
           inodes.add(inode.id());
         }
       }
-      return new DamageResult(new CorruptionReport(System.nanoTime(), damages), inodes);
+      return new DamageResult(new CorruptionReport(damages), inodes);
     }
   }
 
@@ -156,7 +156,6 @@ public final class Damage {
               new DamagedRange(
                   PathBytes.display(path),
                   at,
-                  1,
                   String.format("byte %02x became %02x", before, after)));
         }
       } finally {
@@ -216,7 +215,6 @@ public final class Damage {
               new DamagedRange(
                   PathBytes.display(path),
                   left,
-                  size - left,
                   "the tail was cut: " + size + " to " + left + " bytes"));
         }
       } finally {
@@ -267,7 +265,6 @@ public final class Damage {
           new DamagedRange(
               PathBytes.display(entry.getKey()),
               0,
-              Math.max(before, after),
               "rolled back to snapshot %s: %s to %s bytes"
                   .formatted(restore.snapshot(), before, after)));
     }

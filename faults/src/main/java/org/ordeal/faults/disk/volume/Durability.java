@@ -150,7 +150,6 @@ public final class Durability {
         commitEarlier().throwFor(inode);
       }
     }
-    volume.counters.syncs.increment();
     volume.note(new DiskOp.Sync(inode.id(), dataOnly));
   }
 

@@ -91,9 +91,7 @@ public record FileContents(Volume volume) {
   /** Reads; returns how many bytes, 0 at the end of the file. */
   public int read(Inode inode, long offset, int length, MemorySegment into) throws IOException {
     ensureOpen(inode);
-    int count = regular(inode).read(offset, length, into);
-    volume.counters.bytesRead.add(count);
-    return count;
+    return regular(inode).read(offset, length, into);
   }
 
   /** Writes all of it or fails. */

@@ -140,13 +140,8 @@ final class Flusher implements AutoCloseable {
     if (pages > volume.pool.capacity()) {
       throw new ErrnoException(Errno.EFBIG, "a write larger than all memory for dirty pages");
     }
-    boolean waited = false;
     Reservation reserved;
     while ((reserved = volume.pool.reserve(pages)) == null) {
-      if (!waited) {
-        volume.counters.throttled.increment();
-        waited = true;
-      }
       if (!evict() && !writeOldest()) {
         // What there is lies with other writers, who will be done soon.
         LockSupport.parkNanos(100_000);
@@ -224,7 +219,6 @@ final class Flusher implements AutoCloseable {
       int written = inode.file().writeBack(chunk);
       // Again: the chunk may hold bytes, or have let a truncation take effect, that came since.
       volume.durability().commitEarlier();
-      volume.counters.writtenBack.add(written);
       Durability.keepTimes(inode);
       return written;
     } finally {

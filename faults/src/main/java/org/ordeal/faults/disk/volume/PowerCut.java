@@ -8,6 +8,7 @@ import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 import org.ordeal.faults.disk.MetadataMode;
 import org.ordeal.faults.disk.PowerLoss;
+import org.ordeal.faults.disk.PowerLossReport;
 import org.ordeal.faults.disk.PowerLossReport.FileLoss;
 import org.ordeal.faults.disk.PowerLossReport.Loss;
 
@@ -27,14 +28,6 @@ public final class PowerCut {
     this.random = new SplittableRandom(spec.seed());
   }
 
-  /**
-   * Result of a power cut.
-   *
-   * @param cutNanos the instant, by {@link System#nanoTime()}
-   * @param losses one for each volume, in the order given
-   */
-  public record CutResult(long cutNanos, List<Loss> losses) {}
-
   /** A volume and how it is called. */
   public record NamedVolume(String disk, Volume volume, long requestsInFlight) {}
 
@@ -44,7 +37,7 @@ public final class PowerCut {
    * @param targets in the order in which all cuts take their locks: by name
    * @throws IOException if a backing directory can not be read any more
    */
-  public static CutResult cut(List<NamedVolume> targets, PowerLoss spec) throws IOException {
+  public static PowerLossReport cut(List<NamedVolume> targets, PowerLoss spec) throws IOException {
     PowerCut cut = new PowerCut(spec);
     int locked = 0;
     try {
@@ -57,7 +50,7 @@ public final class PowerCut {
       for (NamedVolume target : targets) {
         losses.add(cut.one(target));
       }
-      return new CutResult(instant, losses);
+      return new PowerLossReport(instant, losses);
     } finally {
       for (NamedVolume target : targets.subList(0, locked)) {
         target.volume().epochLock.writeLock().unlock();
@@ -86,15 +79,12 @@ public final class PowerCut {
         file(volume, inode, growth, tally);
       }
       volume.forget();
-      volume.counters.pagesDropped.add(tally.lost);
-      volume.counters.metadataDropped.add(lostMetadata);
       return new Loss(
           target.disk(),
           volume.epoch(),
           tally.lost,
           tally.kept,
           tally.torn,
-          tally.lost * PagePool.PAGE,
           lostMetadata,
           pending - lostMetadata,
           target.requestsInFlight(),
@@ -170,8 +160,7 @@ public final class PowerCut {
     long sizeAfter = durable ? data.durableSize() : -1;
     boolean changed = dirty > kept || firstLost >= 0 || sizeAfter != data.size();
     if (changed && inode.links > 0 && tally.files.size() < Loss.MAX_FILES) {
-      tally.files.add(
-          new FileLoss(volume.path(inode), data.size(), sizeAfter, dirty - kept, firstLost));
+      tally.files.add(new FileLoss(volume.path(inode), firstLost));
     }
   }
 

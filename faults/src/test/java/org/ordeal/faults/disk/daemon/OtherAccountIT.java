@@ -81,7 +81,7 @@ class OtherAccountIT {
       String process = "/proc/" + daemon.process().pid();
       String seen = asOther("cat %1$s/cmdline %1$s/environ %1$s/fd/1".formatted(process));
       assertThat(seen).contains(DiskMain.class.getName()).doesNotContain("Bearer");
-      assertThat(Files.readString(daemon.log())).doesNotContain("Bearer");
+      assertThat(Files.readString(directory.resolve("disk-daemon.log"))).doesNotContain("Bearer");
     }
   }
 

@@ -39,7 +39,7 @@ class FirstLostByteTest {
               new PowerLoss(List.of("n0"), 0, 0, 0, 1));
 
       assertThat(
-              cut.losses().getFirst().files().stream()
+              cut.disks().getFirst().files().stream()
                   .map(FileLoss::firstLostByte)
                   .findAny()
                   .orElse(-1L))
