@@ -1,8 +1,6 @@
 package org.ordeal.campaigns;
 
-import java.util.List;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.store.Documents;
 import org.ordeal.model.store.SpecFile;
@@ -54,10 +52,5 @@ public record Job<R>(int number, String title, String digest, JobBody<R> body) {
   /** Returns the same work under another number. */
   public Job<R> numbered(int other) {
     return new Job<>(other, title, digest, body);
-  }
-
-  /** Returns repetitions of this job, numbered from 0. */
-  public List<Job<R>> times(int count) {
-    return IntStream.range(0, count).mapToObj(this::numbered).toList();
   }
 }

@@ -1,14 +1,11 @@
 package org.ordeal.campaigns;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.store.Documents;
 
@@ -66,19 +63,5 @@ public final class ResultJournal<R> {
     }
     Documents.save(file(key, number), result);
     used.put(key, number + 1);
-  }
-
-  /** Returns the results of all builds by their files, in order of the names. */
-  public Map<Path, R> all() {
-    Map<Path, R> all = new TreeMap<>();
-    try (Stream<Path> files = Files.isDirectory(directory) ? Files.list(directory) : Stream.of()) {
-      files
-          .filter(file -> file.toString().endsWith(".json"))
-          .forEach(file -> all.put(file, Documents.read(file, type)));
-    } catch (IOException unreadable) {
-      throw new UsageException(
-          "%s cannot be read: %s.".formatted(directory, unreadable.getMessage()), unreadable);
-    }
-    return all;
   }
 }

@@ -123,9 +123,9 @@ class CampaignTest {
 
   @Test
   void shouldTakeAStoredResultForOneRepetitionOnly() throws Exception {
-    campaign(PASS).resuming(journal("a")).run(job(KILL).times(1));
+    campaign(PASS).resuming(journal("a")).run(List.of(job(KILL)));
 
-    assertThat(campaign(FAIL).resuming(journal("a")).run(job(KILL).times(2)))
+    assertThat(campaign(FAIL).resuming(journal("a")).run(List.of(job(KILL), job(KILL).numbered(1))))
         .containsExactly(PASS, FAIL);
   }
 
@@ -175,7 +175,7 @@ class CampaignTest {
     assertThatThrownBy(() -> campaign(verdict).resuming(journal("a")).run(seeds(2)))
         .isInstanceOf(InterruptedException.class);
     assertThat(clusters).hasSize(1);
-    assertThat(journal("a").all()).hasSize(verdict == UNKNOWN ? 0 : 1);
+    assertThat(Files.exists(store.resolve("journal"))).isEqualTo(verdict != UNKNOWN);
   }
 
   @ParameterizedTest

@@ -1,11 +1,8 @@
 package org.ordeal.checks;
 
 import java.io.IOException;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.ordeal.history.CheckResult;
-import org.ordeal.history.Verdict;
 import org.ordeal.history.format.HistorySource;
 import org.ordeal.history.typed.History;
 
@@ -35,17 +32,12 @@ public abstract class DescribedCheck implements HistoryCheck {
     try {
       return judge(History.of(history), budget);
     } catch (OutOfMemoryError e) {
-      return unknown("The heap of this process is too small for this history.");
+      return CheckResult.unknown(name, "The heap of this process is too small for this history.");
     }
   }
 
   /** Judges a history, as {@link #check} describes. */
   protected abstract CheckResult judge(History history, CheckBudget budget);
-
-  /** Returns the result of a check that could not judge anything. */
-  protected final CheckResult unknown(String reason) {
-    return new CheckResult(name, Verdict.UNKNOWN, reason, 0, 0, Map.of(), List.of(), Map.of());
-  }
 
   /** Returns a sentence if the history is truncated, so that it proves nothing. */
   public static Optional<String> truncation(History history) {

@@ -88,6 +88,11 @@ public record CheckResult(
         anomalies);
   }
 
+  /** Returns the result of a check that could not judge anything; {@code reason} is a sentence. */
+  public static CheckResult unknown(String check, String reason) {
+    return new CheckResult(check, Verdict.UNKNOWN, reason, 0, 0, Map.of(), List.of(), Map.of());
+  }
+
   /** Returns how often an anomaly occurred. */
   public long count(AnomalyKind anomaly) {
     return counts.getOrDefault(anomaly.id(), 0L);

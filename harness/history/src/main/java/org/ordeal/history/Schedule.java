@@ -10,7 +10,6 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -44,42 +43,6 @@ public record Schedule(
   /** Returns a schedule of the same seed and length with other faults. */
   public Schedule with(List<Entry> others) {
     return new Schedule(seed, durationMillis, others);
-  }
-
-  /**
-   * Returns the schedule with some of its entries only. An entry whose event may not come any more,
-   * since it was that of a fault left out or an election after one, starts at its clock time.
-   *
-   * @param kept entries of this schedule, in its order
-   */
-  public Schedule only(List<Entry> kept) {
-    List<Integer> numbers = new ArrayList<>();
-    long firstLeftOut = Long.MAX_VALUE;
-    int next = 0;
-    for (Entry entry : faults) {
-      boolean stays = next < kept.size() && kept.get(next).equals(entry);
-      numbers.add(stays ? next++ : -1);
-      firstLeftOut = stays ? firstLeftOut : Math.min(firstLeftOut, entry.atMillis());
-    }
-    if (next != kept.size()) {
-      throw new IllegalArgumentException("Not all of these entries are in the schedule, in order.");
-    }
-    List<Entry> entries = new ArrayList<>();
-    for (Entry entry : kept) {
-      Trigger when = entry.when();
-      boolean stays =
-          when == null
-              || switch (when.event()) {
-                case LOAD_STARTED -> true;
-                case ACTIVE, HEALED -> numbers.get(when.number()) >= 0;
-                case LEADER_ELECTED -> firstLeftOut >= entry.atMillis();
-              };
-      if (when != null && when.event().ofEntry() && stays) {
-        when = when.ofEntry(numbers.get(when.number()));
-      }
-      entries.add(entry.when(stays ? when : null));
-    }
-    return new Schedule(seed, durationMillis, entries);
   }
 
   /**

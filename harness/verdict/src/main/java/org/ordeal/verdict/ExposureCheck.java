@@ -132,7 +132,7 @@ record ExposureCheck(
   Optional<CheckResult> result() {
     if (required() > 0 && problem != null) {
       String why = "It is not known when the messages became durable: %s.".formatted(problem);
-      return Optional.of(WorkloadChecks.unknown(NAME, why));
+      return Optional.of(CheckResult.unknown(NAME, why));
     }
     return Optional.ofNullable(required() > 0 ? copies : null)
         .map(read -> check(read, sends(read)))

@@ -72,15 +72,10 @@ public final class Judge {
    * @throws UsageException where a document of the run is corrupt
    */
   public static Judge of(RunDirectory run) {
-    return of(run, HistoryChecks.byName());
+    return of(run, HistoryChecks.byName(), HistorySource.of(run.history()));
   }
 
-  /** Returns the judge of a run that finds its checks by name among the given ones. */
-  public static Judge of(RunDirectory run, Map<String, HistoryCheck> known) {
-    return of(run, known, HistorySource.of(run.history()));
-  }
-
-  /** Returns the same judge for a run whose history may be decoded already. */
+  /** Returns a judge with these checks, by name, and a history that may be decoded already. */
   public static Judge of(RunDirectory run, Map<String, HistoryCheck> known, HistorySource history) {
     RunInfo info = run.info();
     WorkloadChecks checks = new WorkloadChecks(info.criteria().checks(), known);

@@ -31,7 +31,7 @@ public record WorkloadChecks(List<String> names, Map<String, HistoryCheck> known
     try {
       return judge(name, history, budget);
     } catch (IOException | HistoryFormatException | IllegalArgumentException corrupt) {
-      return unknown(name, "It could not judge the history: " + corrupt.getMessage());
+      return CheckResult.unknown(name, "It could not judge the history: " + corrupt.getMessage());
     }
   }
 
@@ -45,7 +45,7 @@ public record WorkloadChecks(List<String> names, Map<String, HistoryCheck> known
   CheckResult judge(String name, HistorySource history, CheckBudget budget) throws IOException {
     HistoryCheck check = known.get(name);
     if (check == null) {
-      return unknown(name, "There is no check of that name on the class path.");
+      return CheckResult.unknown(name, "There is no check of that name on the class path.");
     }
     try {
       CheckResult result = check.check(history, budget);
@@ -55,9 +55,9 @@ public record WorkloadChecks(List<String> names, Map<String, HistoryCheck> known
     } catch (HistoryFormatException | IllegalArgumentException corrupt) {
       throw corrupt;
     } catch (RuntimeException | AssertionError | StackOverflowError broken) {
-      return unknown(name, "The check itself broke: %s.".formatted(broken));
+      return CheckResult.unknown(name, "The check itself broke: %s.".formatted(broken));
     } catch (OutOfMemoryError tooLarge) {
-      return unknown(
+      return CheckResult.unknown(
           name, "It ran out of memory; give the harness more, such as ORDEAL_JAVA_OPTIONS=-Xmx4g.");
     }
   }
@@ -65,9 +65,5 @@ public record WorkloadChecks(List<String> names, Map<String, HistoryCheck> known
   /** Returns whether a check found acknowledged messages that no final read returned. */
   public static boolean missesMessages(CheckResult result) {
     return result.count(AnomalyKind.LOST) > 0 || result.count(AnomalyKind.UNREADABLE) > 0;
-  }
-
-  static CheckResult unknown(String name, String reason) {
-    return new CheckResult(name, Verdict.UNKNOWN, reason, 0, 0, Map.of(), List.of(), Map.of());
   }
 }

@@ -82,12 +82,6 @@ public final class Operations {
     return null;
   }
 
-  /** {@code read} of one offset; ok with {@code [offset, value]}, value null beyond the end. */
-  public void read(RecordedProcess process, Layout.Queue queue, long offset)
-      throws InterruptedException {
-    read(process, queue, offset, false);
-  }
-
   /** Does the same, on request at the former master while there is one. */
   public void read(RecordedProcess process, Layout.Queue queue, long offset, boolean oldRoute)
       throws InterruptedException {

@@ -100,10 +100,10 @@ class OperationsTest {
     try (Recorder recorder = Recorder.open(directory, 0, 10, System.nanoTime())) {
       var operations = new Operations(environment(recorder), MessageSizes.exactly(100), 10_000);
       node.configuration = "brokerRole=SLAVE";
-      operations.read(recorder.newProcess(), QUEUE, 200);
+      operations.read(recorder.newProcess(), QUEUE, 200, false);
       node.linearizable = "true";
-      operations.read(recorder.newProcess(), QUEUE, 200);
-      operations.read(recorder.newProcess(), QUEUE, 50);
+      operations.read(recorder.newProcess(), QUEUE, 200, false);
+      operations.read(recorder.newProcess(), QUEUE, 50, false);
     }
     assertThat(ends()).containsExactly(OperationType.FAIL, OperationType.OK, OperationType.FAIL);
   }

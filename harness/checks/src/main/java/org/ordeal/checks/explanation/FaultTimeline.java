@@ -83,7 +83,7 @@ public final class FaultTimeline {
   /** Positions are looked up by time to within this. */
   private static final long RESOLUTION_NANOS = 10_000_000;
 
-  private static final Set<String> WRITES = Set.of(LogOperations.SEND, "write", "enqueue");
+  private static final Set<String> WRITES = Set.of(LogOperations.SEND, "write");
   private static final long SLOW_SEND_NANOS = 1_000_000_000;
 
   private static final List<LossCause> CAUSES = List.of(LossCause.values());

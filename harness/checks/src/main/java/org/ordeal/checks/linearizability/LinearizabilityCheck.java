@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.HistoryCheck;
@@ -163,7 +162,6 @@ public class LinearizabilityCheck implements HistoryCheck {
       throws IOException {
     // What proves nothing is no pass.
     Verdict verdict = compiled.saysSomething() ? Verdict.PASS : Verdict.UNKNOWN;
-    Map<String, Integer> algorithms = new TreeMap<>();
     Map<Partition, Decision> failures = new LinkedHashMap<>();
     String unknown =
         compiled.operations() == 0
@@ -174,7 +172,6 @@ public class LinearizabilityCheck implements HistoryCheck {
     for (int i = 0; i < decisions.size(); i++) {
       Decision decision = decisions.get(i);
       verdict = verdict.and(decision.verdict());
-      algorithms.merge(decision.algorithm(), 1, Integer::sum);
       if (decision.failed()) {
         failures.put(compiled.partitions().get(i), decision);
       } else if (decision.verdict() == Verdict.UNKNOWN && unknown.isEmpty()) {
@@ -185,13 +182,26 @@ public class LinearizabilityCheck implements HistoryCheck {
       verdict = Verdict.UNKNOWN;
       unknown = "nothing is wrong as far as the history goes, but it was cut short";
     }
-    return result(
-        compiled,
-        verdict,
-        unknown,
-        algorithms,
-        describe(history, compiled, failures, limits),
-        start);
+    List<Anomaly> anomalies = describe(history, compiled, failures, limits);
+    Map<String, Object> details = new LinkedHashMap<>();
+    details.put("model", model.name());
+    compiled.truncated().ifPresent(told -> details.put("truncated", told));
+    String reason =
+        switch (verdict) {
+          case PASS -> "every object has a linearization";
+          case UNKNOWN -> "unknown: " + unknown;
+          case FAIL -> anomalies.get(0).summary();
+        };
+    if (compiled.truncated().isPresent()) {
+      reason += " (" + compiled.truncated().get() + ")";
+    }
+    long judged = compiled.operations();
+    String open = verdict == Verdict.FAIL && !unknown.isEmpty() ? "unknown: " + unknown : null;
+    return new CheckResult(
+            name(), verdict, reason, judged, seconds(start), Map.of(), List.of(), details)
+        .withInconclusive(open)
+        .withStatuses(unknown.isEmpty() ? writes(anomalies) : null)
+        .withFound(anomalies);
   }
 
   /**
@@ -236,37 +246,6 @@ public class LinearizabilityCheck implements HistoryCheck {
     anomalies.sort(Comparator.comparingLong(LinearizabilityCheck::failingIndex));
     invented.forEach((partition, row) -> anomalies.add(invented(partition, row, witnesses)));
     return anomalies;
-  }
-
-  private CheckResult result(
-      CompiledHistory compiled,
-      Verdict verdict,
-      String unknown,
-      Map<String, Integer> algorithms,
-      List<Anomaly> anomalies,
-      long start) {
-
-    Map<String, Object> details = new LinkedHashMap<>();
-    details.put("model", model.name());
-    details.put("objects", compiled.partitions().size());
-    details.put("algorithms", algorithms);
-    compiled.truncated().ifPresent(told -> details.put("truncated", told));
-    String reason =
-        switch (verdict) {
-          case PASS -> "every object has a linearization";
-          case UNKNOWN -> "unknown: " + unknown;
-          case FAIL -> anomalies.get(0).summary();
-        };
-    if (compiled.truncated().isPresent()) {
-      reason += " (" + compiled.truncated().get() + ")";
-    }
-    long judged = compiled.operations();
-    String open = verdict == Verdict.FAIL && !unknown.isEmpty() ? "unknown: " + unknown : null;
-    return new CheckResult(
-            name(), verdict, reason, judged, seconds(start), Map.of(), List.of(), details)
-        .withInconclusive(open)
-        .withStatuses(unknown.isEmpty() ? writes(anomalies) : null)
-        .withFound(anomalies);
   }
 
   /** Ends the obligations of writes: those in front of the counterexample of their object held. */

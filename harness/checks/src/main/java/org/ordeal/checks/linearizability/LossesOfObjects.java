@@ -29,8 +29,7 @@ import org.ordeal.history.format.HistorySource;
  * counts no more; everything before and after still does, so that a stale read before the fault, a
  * value that nobody wrote, or a value that was long overwritten stays a failure. A log is explained
  * where it was linearizable before, between and after the faults, whatever they left of it: what it
- * may have lost is the business of the check {@code log}. Other objects are explained where they
- * were linearizable until the first fault. Not thread-safe.
+ * may have lost is the business of the check {@code log}. Not thread-safe.
  */
 final class LossesOfObjects {
 
@@ -55,15 +54,6 @@ final class LossesOfObjects {
   private List<Suspects> explaining(
       Partition partition, List<LossWindow> windows, RemainingBudget limits) {
     LongArrayList positions = compiled.eventsOf(partition);
-    if (!(partition.model instanceof RegisterModel || partition.model instanceof LogModel)) {
-      // What began after the object had gone wrong explains nothing.
-      return windows.stream()
-          .filter(window -> valid(partition, 0, countBelow(positions, window.beganAt()), limits))
-          .map(LossWindow::faults)
-          .reduce(Suspects::or)
-          .stream()
-          .toList();
-    }
     List<LossWindow> needed = new ArrayList<>(windows);
     if (!explained(partition, positions, needed, limits)) {
       return List.of();

@@ -218,7 +218,7 @@ final class LogVerdict {
             .toList();
     long acknowledged = anomalies.count("acknowledged");
     long undecided = anomalies.count(MessageCounts.UNDECIDED);
-    long expired = anomalies.count(MessageClass.EXPIRED.count());
+    long expired = anomalies.count(MessageClass.EXPIRED.label());
     String unread =
         (open.isEmpty()
                 ? "The history has no final read"

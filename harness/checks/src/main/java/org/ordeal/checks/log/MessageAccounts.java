@@ -160,11 +160,11 @@ final class MessageAccounts {
       } else if (found == MessageClass.PARTLY_SERVED) {
         status =
             queue.decided()
-                ? ObligationStatus.violated(AnomalyKind.DIVERGENCE, found.count())
-                : ObligationStatus.untested(found.count());
+                ? ObligationStatus.violated(AnomalyKind.DIVERGENCE, found.label())
+                : ObligationStatus.untested(found.label());
         anomalies.count(MessageCounts.FOLLOWER_ONLY, leaderLacks(queue, message) ? 1 : 0);
       }
-      anomalies.count(found.count(), 1);
+      anomalies.count(found.label(), 1);
       anomalies.end(send.completion(), status);
     }
   }

@@ -61,8 +61,8 @@ record Installation(List<ServerPod> servers, List<Service> services) {
     }
   }
 
-  /** A pod, and its container that runs RocketMQ. */
-  record ServerPod(Pod pod, PodRole role, Container container) {
+  /** A pod, and the program of RocketMQ that it runs. */
+  record ServerPod(Pod pod, PodRole role) {
 
     String name() {
       return pod.getMetadata().getName();
@@ -99,11 +99,8 @@ record Installation(List<ServerPod> servers, List<Service> services) {
           && "Running".equals(pod.getStatus().getPhase())
           && !pod.getMetadata().getLabels().entrySet().containsAll(Namespace.LABELS.entrySet())) {
         Stream.of(PodRole.values())
-            .flatMap(
-                role ->
-                    pod.getSpec().getContainers().stream()
-                        .filter(role::runsIn)
-                        .map(container -> new ServerPod(pod, role, container)))
+            .filter(role -> pod.getSpec().getContainers().stream().anyMatch(role::runsIn))
+            .map(role -> new ServerPod(pod, role))
             .findFirst()
             .ifPresent(servers::add);
       }

@@ -119,8 +119,7 @@ class SurveyTest {
   void shouldHitOnlyBrokersOfTheAuditedCluster() {
     Stream.of("b-0", "b-1", "other-0").forEach(name -> pod(name, OWNED, BY_CHART, ""));
     Installation now = Installation.find(namespace(), null);
-    List<Member> brokers =
-        List.of(new Member("b-0", "g", "x:1", false), new Member("b-1", "g", "y:1", true));
+    List<Member> brokers = List.of(new Member("b-0", "x:1", false), new Member("b-1", "y:1", true));
 
     assertThat(
             Installation.names(

@@ -48,7 +48,7 @@ public interface Injector {
    * @param name as {@link Injector#name} gave it
    * @param address {@code host:port}
    */
-  record Member(String name, String group, String address, boolean leads) {}
+  record Member(String name, String address, boolean leads) {}
 
   /** Records what a fault does. */
   interface HitLog {

@@ -68,7 +68,7 @@ final class PlatformFaults implements AutoCloseable {
 
   static List<Injector.Member> members(ClusterSnapshot look) {
     return look.brokers().stream()
-        .map(one -> new Injector.Member(one.name(), one.group(), one.address(), one.leads()))
+        .map(one -> new Injector.Member(one.name(), one.address(), one.leads()))
         .toList();
   }
 

@@ -28,6 +28,7 @@ import org.ordeal.history.SampleFaults;
 import org.ordeal.history.Schedule;
 import org.ordeal.history.Schedule.Trigger;
 import org.ordeal.history.Verdict;
+import org.ordeal.history.format.HistorySource;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.configuration.Topology;
@@ -573,7 +574,10 @@ class RunTest {
       RunOutcome outcome =
           run(new FakeWorld(flaw), Conduct.TAKES, KILL, Requirement.DOCUMENTED, Flush.SYNC);
       Results again =
-          Judge.of(outcome.directory(), Map.of("durability", new FakeCheck()))
+          Judge.of(
+                  outcome.directory(),
+                  Map.of("durability", new FakeCheck()),
+                  HistorySource.of(outcome.directory().history()))
               .judge(CheckBudget.standard());
 
       assertThat(again.reason())

@@ -64,23 +64,21 @@ public final class Guarantees {
             configuration, Math.max(1, groups.stream().mapToInt(List::size).max().orElse(1)));
   }
 
-  /** Takes the faults of a run by their real times and nodes. */
-  static Guarantees under(RunInfo run, List<FaultRecord> faults) {
+  /**
+   * Takes the faults of a run by their real times and nodes. They count as one only if the cluster
+   * did not recover between them.
+   */
+  static Guarantees under(RunInfo run, List<FaultRecord> faults, FaultTimeline history) {
     Servers cluster = run.spec().cluster();
     int size = cluster.groupSize();
-    return new Guarantees(
-        run.configuration(),
-        faults.stream().map(Guarantees::happened).toList(),
-        IntStream.range(0, cluster.groups() * size)
-            .mapToObj(NodeKind.BROKER::node)
-            .gather(Gatherers.windowFixed(size))
-            .toList());
-  }
-
-  /** Counts faults as one only if the cluster did not recover between them. */
-  static Guarantees under(RunInfo run, List<FaultRecord> faults, FaultTimeline history) {
-    Guarantees table = under(run, faults);
-
+    Guarantees table =
+        new Guarantees(
+            run.configuration(),
+            faults.stream().map(Guarantees::happened).toList(),
+            IntStream.range(0, cluster.groups() * size)
+                .mapToObj(NodeKind.BROKER::node)
+                .gather(Gatherers.windowFixed(size))
+                .toList());
     TimeSpans unrecovered = history.during(Disruption.UNRECOVERED);
     table.recovery = end -> Math.max(end, unrecovered.endOf(end * 1_000_000) / 1_000_000);
     return table;
