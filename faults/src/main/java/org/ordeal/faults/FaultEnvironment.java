@@ -104,6 +104,16 @@ public interface FaultEnvironment {
    */
   default void confirmUpgrade(String node) throws FaultException {}
 
+  /** Returns whether the upgrade makes a slave of a fixed master, or a master of a slave. */
+  default boolean upgradeChangesRole(PlannedNode node) {
+    return false;
+  }
+
+  /** Asks a broker where its commit log ends, in bytes; empty if it does not tell in a second. */
+  default OptionalLong logEnd(String broker) {
+    return OptionalLong.empty();
+  }
+
   /** Which faults hold which nodes; one object for the life of the environment. */
   NodeClaims claims();
 

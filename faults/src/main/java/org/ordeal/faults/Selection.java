@@ -264,16 +264,19 @@ public final class Selection {
     }
   }
 
+  /** A question to the cluster, which may have no answer yet. */
   @FunctionalInterface
-  private interface LeaderQuery {
-    Optional<String> ask() throws InterruptedException;
+  public interface PendingQuery<T> {
+    Optional<T> ask() throws InterruptedException;
   }
 
-  private static String await(FaultEnvironment environment, LeaderQuery question, String complaint)
+  /** Asks until there is an answer; throws the complaint after the time of a recovery. */
+  public static <T> T await(
+      FaultEnvironment environment, PendingQuery<T> question, String complaint)
       throws FaultException, InterruptedException {
     long deadline = environment.nanos() + environment.recoveryTimeout().toNanos();
     while (true) {
-      Optional<String> answer = question.ask();
+      Optional<T> answer = question.ask();
       if (answer.isPresent()) {
         return answer.get();
       }

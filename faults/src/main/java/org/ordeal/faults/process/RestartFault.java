@@ -72,7 +72,8 @@ public final class RestartFault extends ProcessFault {
     }
 
     final Injection apply(boolean inTurn) throws FaultException, InterruptedException {
-      List<List<TargetNode>> waves = inTurn ? hit.stream().map(List::of).toList() : List.of(hit);
+      List<List<TargetNode>> waves =
+          inTurn ? hit.stream().map(this::wave).distinct().toList() : List.of(hit);
       began();
       boolean all = true;
       for (List<TargetNode> wave : waves) {
@@ -82,9 +83,13 @@ public final class RestartFault extends ProcessFault {
       return this;
     }
 
+    /** Returns the nodes that are restarted when it is a node's turn. */
+    List<TargetNode> wave(TargetNode node) {
+      return List.of(node);
+    }
+
     /** Restarts nodes at the same time; returns whether each is another process now. */
-    final boolean restart(List<? extends TargetNode> wave)
-        throws FaultException, InterruptedException {
+    boolean restart(List<? extends TargetNode> wave) throws FaultException, InterruptedException {
       List<Long> before = pids(wave);
       wave.forEach(node -> log.add(node.name(), "before: " + node.stateEvidence()));
       NodeActions.onEach(wave, stop);

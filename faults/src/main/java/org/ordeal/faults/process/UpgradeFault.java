@@ -7,7 +7,9 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.ordeal.faults.Attribute;
 import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultException;
@@ -21,10 +23,13 @@ import org.ordeal.faults.TargetOption;
 import org.ordeal.faults.process.RestartFault.Restarting;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.FaultTraits;
+import org.ordeal.history.NodeKind;
 
 /**
  * {@code upgrade}: nodes are restarted with another version or build on the data that they have,
- * one after the other. Healing takes them back in the reverse order.
+ * one after the other. Healing takes them back in the reverse order. Each step waits for
+ * replication. Brokers that swap roles are drained and restarted together, so that no group has two
+ * masters.
  */
 public final class UpgradeFault extends ProcessFault {
 
@@ -115,6 +120,50 @@ public final class UpgradeFault extends ProcessFault {
       }
     }
 
+    @Override
+    List<TargetNode> wave(TargetNode node) {
+      List<TargetNode> swapped =
+          replicas(node).filter(one -> environment.upgradeChangesRole(one.member())).toList();
+      return swapped.contains(node) ? swapped : List.of(node);
+    }
+
+    @Override
+    boolean restart(List<? extends TargetNode> wave) throws FaultException, InterruptedException {
+      if (wave.size() > 1 && (!back || completeNanos > 0)) { // After a failure, go back at once.
+        awaitReplication(wave.getFirst()); // If this fails, the group still takes writes.
+        wave.forEach(node -> environment.forbidWrites(node.name()));
+        awaitReplication(wave.getFirst());
+      }
+      boolean restarted = super.restart(wave);
+      if (wave.getFirst().member().kind() == NodeKind.BROKER
+          && replicas(wave.getFirst()).count() > 1) {
+        awaitReplication(wave.getFirst());
+      }
+      return restarted;
+    }
+
+    /** Waits until each replica of a broker's group has all that the leader has now. */
+    private void awaitReplication(TargetNode broker) throws FaultException, InterruptedException {
+      String leader = Selection.leaderOf(environment, broker.member().group());
+      String silent = leader + " did not tell the end of its log";
+      long end = Selection.await(environment, () -> logEnd(leader), silent);
+      for (String replica : replicas(broker).map(TargetNode::name).toList()) {
+        String behind = "%s did not copy the log of %s".formatted(replica, leader);
+        Selection.await(environment, () -> logEnd(replica).filter(own -> own >= end), behind);
+        log.add(replica, "has the log up to byte " + end);
+      }
+    }
+
+    private Optional<Long> logEnd(String broker) {
+      return environment.logEnd(broker).stream().boxed().findFirst();
+    }
+
+    private Stream<TargetNode> replicas(TargetNode node) {
+      return environment.targets().stream()
+          .map(TargetNode.class::cast)
+          .filter(other -> other.member().group().equals(node.member().group()));
+    }
+
     /** The other version gets load for as long as was planned. */
     @Override
     public long completeNanos() {
@@ -145,8 +194,9 @@ public final class UpgradeFault extends ProcessFault {
     protected void undo() throws FaultException, InterruptedException {
       back = true;
       while (!upgraded.isEmpty()) {
-        restart(List.of(upgraded.getLast()));
-        upgraded.removeLast();
+        List<TargetNode> wave = wave(upgraded.getLast());
+        restart(wave);
+        upgraded.removeAll(wave);
       }
     }
   }

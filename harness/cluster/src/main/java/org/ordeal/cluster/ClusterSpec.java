@@ -5,7 +5,6 @@ import static com.google.common.base.Preconditions.checkArgument;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.Selection;
 import org.ordeal.history.NodeKind;
@@ -13,6 +12,7 @@ import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.ControllerType;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.NodeFile;
+import org.ordeal.model.configuration.PlannedBroker;
 import org.ordeal.model.configuration.Topology;
 
 /**
@@ -20,22 +20,21 @@ import org.ordeal.model.configuration.Topology;
  *
  * @param topology how brokers replicate
  * @param flush when brokers force to disk
- * @param groups replication groups, 1 to 10
- * @param nodes brokers in each group, 1 to 9
+ * @param brokers 1 to 20, in groups of one size
  * @param nameServers 1 to 9; also the number of controllers, where the topology has any
  * @param proxies Apache's proxies in front of the brokers, 0 to 9
  * @param clients client nodes, 0 to 20
  * @param brokerProperties properties laid over every broker's own
  * @param nameServerProperties properties laid over every NameServer's and controller's own
  * @param jvms the flags of brokers, proxies and clients
- * @param files the properties of the nodes that have their own, in place of the common properties
+ * @param files the user's files by node, without addresses and paths
+ * @param told the properties of the nodes that have a file, in place of the common properties
  * @param defaults whether servers and clients go without the tuning of the harness
  */
 public record ClusterSpec(
     Topology topology,
     Flush flush,
-    int groups,
-    int nodes,
+    List<PlannedBroker> brokers,
     int nameServers,
     int proxies,
     int clients,
@@ -43,6 +42,7 @@ public record ClusterSpec(
     Map<String, String> nameServerProperties,
     JvmProfile jvms,
     Map<String, NodeFile> files,
+    Map<String, Map<String, String>> told,
     boolean defaults) {
 
   /** Sets of JVM flags. */
@@ -68,12 +68,6 @@ public record ClusterSpec(
   public static final int MAX_CLIENTS = 20;
 
   public ClusterSpec {
-    checkArgument(groups >= 1, "A cluster needs at least one group, not %s.", groups);
-    checkArgument(nodes >= 1, "A group needs at least one broker, not %s.", nodes);
-    checkArgument(
-        groups * nodes <= MAX_BROKERS,
-        "A cluster has at most %d brokers, not %d groups of %d."
-            .formatted(MAX_BROKERS, groups, nodes));
     checkArgument(
         nameServers >= 1 && nameServers <= MAX_NAME_SERVERS,
         "A cluster has 1 to %d NameServers, not %d.".formatted(MAX_NAME_SERVERS, nameServers));
@@ -83,14 +77,8 @@ public record ClusterSpec(
     checkArgument(
         clients >= 0 && clients <= MAX_CLIENTS,
         "A cluster has 0 to %d client nodes, not %d.".formatted(MAX_CLIENTS, clients));
-    checkArgument(
-        topology != Topology.SINGLE || nodes == 1,
-        "The topology single has one broker a group, not %s; take --groups for several brokers.",
-        nodes);
-    checkArgument(
-        !topology.hasFixedMaster() || nodes >= 2,
-        "The topology %s needs a master and a slave: at least 2 brokers.",
-        topology.label());
+    brokers = List.copyOf(brokers);
+    told = Map.copyOf(told);
     brokerProperties = Map.copyOf(brokerProperties);
     nameServerProperties = Map.copyOf(nameServerProperties);
     files = Map.copyOf(files);
@@ -111,8 +99,7 @@ public record ClusterSpec(
     this(
         topology,
         flush,
-        groups,
-        nodes,
+        topology.brokers(groups, nodes, Map.of()),
         nameServers,
         proxies,
         clients,
@@ -120,7 +107,39 @@ public record ClusterSpec(
         servers,
         lightLoad ? JvmProfile.LIGHT_LOAD : JvmProfile.HEAVY_LOAD,
         Map.of(),
+        Map.of(),
         false);
+    checkSize(topology, groups, nodes);
+  }
+
+  /**
+   * Throws {@link IllegalArgumentException} if no cluster has so many groups and brokers in each.
+   */
+  public static void checkSize(Topology topology, int groups, int nodes) {
+    checkArgument(groups >= 1, "A cluster needs at least one group, not %s.", groups);
+    checkArgument(nodes >= 1, "A group needs at least one broker, not %s.", nodes);
+    checkArgument(
+        (long) groups * nodes <= MAX_BROKERS,
+        "A cluster has at most %d brokers, not %d groups of %d."
+            .formatted(MAX_BROKERS, groups, nodes));
+    checkArgument(
+        topology != Topology.SINGLE || nodes == 1,
+        "The topology single has one broker a group, not %s; take --groups for several brokers.",
+        nodes);
+    checkArgument(
+        !topology.hasFixedMaster() || nodes >= 2,
+        "The topology %s needs a master and a slave: at least 2 brokers.",
+        topology.label());
+  }
+
+  /** Returns the number of broker groups. */
+  public int groups() {
+    return PlannedBroker.groups(brokers).size();
+  }
+
+  /** Returns the number of brokers in each group. */
+  public int nodes() {
+    return brokers.size() / groups();
   }
 
   /** Returns whether the servers get the tuning of the harness. */
@@ -130,29 +149,19 @@ public record ClusterSpec(
 
   /** Returns the properties of a node, to which its system adds addresses, paths and the role. */
   public Map<String, String> properties(PlannedNode node) {
-    NodeFile file = files.get(node.name());
-    if (file != null) {
-      return file.properties();
-    }
-    return switch (node.kind()) {
-      case BROKER -> brokerProperties;
-      case NAMESERVER, CONTROLLER -> nameServerProperties;
-      case PROXY, CLIENT ->
-          Optional.ofNullable(files.get(node.kind().node(0)))
-              .map(NodeFile::properties)
-              .orElse(Map.of());
-    };
+    Map<String, String> common =
+        switch (node.kind()) {
+          case BROKER -> brokerProperties;
+          case NAMESERVER, CONTROLLER -> nameServerProperties;
+          case PROXY, CLIENT -> told.getOrDefault(node.kind().node(0), Map.of());
+        };
+    return told.getOrDefault(node.name(), common);
   }
 
   /** Returns all nodes by number: brokers, then NameServers, controllers, proxies and clients. */
   public List<PlannedNode> members() {
     List<PlannedNode> members = new ArrayList<>();
-    for (int broker = 0; broker < groups * nodes; broker++) {
-      NodeFile first = files.get(NodeKind.BROKER.node(broker - broker % nodes));
-      String group =
-          first == null || first.group().isEmpty() ? "g" + broker / nodes : first.group();
-      members.add(new PlannedNode(NodeKind.BROKER.node(broker), NodeKind.BROKER, group));
-    }
+    brokers.forEach(one -> members.add(new PlannedNode(one.host(), NodeKind.BROKER, one.group())));
     for (int server = 0; server < nameServers; server++) {
       members.add(
           new PlannedNode(NodeKind.NAMESERVER.node(server), NodeKind.NAMESERVER, "nameserver"));
@@ -190,16 +199,18 @@ public record ClusterSpec(
         && Configuration.standaloneControllers(nameServerProperties);
   }
 
-  /** Returns the property that gives a broker its part in the topology; none for other nodes. */
-  public Map<String, String> role(PlannedNode node) {
-    String master = topology == Topology.SYNC_MASTER ? "SYNC_MASTER" : "ASYNC_MASTER";
-    return node.kind() != NodeKind.BROKER
-        ? Map.of()
-        : switch (topology) {
-          case DLEDGER -> Map.of("enableDLegerCommitLog", "true");
-          case CONTROLLER -> Map.of("enableControllerMode", "true");
-          case SINGLE, ASYNC_MASTER, SYNC_MASTER ->
-              Map.of("brokerRole", node.number() % nodes == 0 ? master : "SLAVE");
-        };
+  /** Returns the {@link PlannedBroker#identity} of a broker; nothing for other nodes. */
+  public Map<String, String> identity(PlannedNode node) {
+    return node.kind() == NodeKind.BROKER ? brokers.get(node.number()).identity() : Map.of();
+  }
+
+  /** Returns whether a node is the slave of a fixed master. */
+  public boolean isSlave(PlannedNode node) {
+    return node.kind() == NodeKind.BROKER && brokers.get(node.number()).slave();
+  }
+
+  /** Returns the id of a broker or controller in its Raft group. */
+  public String raftId(PlannedNode node) {
+    return identity(node).getOrDefault("dLegerSelfId", "n" + node.number());
   }
 }

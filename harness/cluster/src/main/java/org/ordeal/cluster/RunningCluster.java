@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.function.Supplier;
 import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.disk.daemon.DiskSelfTest;
@@ -104,11 +103,6 @@ public interface RunningCluster extends FaultEnvironment, AutoCloseable {
    */
   default long replicationLag(String group) {
     return 0;
-  }
-
-  /** Asks a broker where its commit log ends, in bytes; empty if it does not tell in a second. */
-  default OptionalLong logEnd(String broker) {
-    return OptionalLong.empty();
   }
 
   /** Gives each connection from one node to another a tap, and closes those that have none. */

@@ -20,6 +20,11 @@ public interface SystemUnderTest {
   /** Returns the SHA-256 over all files of the build, in hexadecimal; empty if they are unknown. */
   String digest();
 
+  /** Returns the release of Apache RocketMQ that it is built from; empty if none is known. */
+  default String release() {
+    return "";
+  }
+
   /** Returns why it cannot be run in this way, as a sentence; empty where it can. */
   Optional<String> refusal(ClusterSpec spec);
 

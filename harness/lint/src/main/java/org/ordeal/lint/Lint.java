@@ -51,6 +51,7 @@ public final class Lint {
    * @param issues by file in the given order, then by line
    * @param defects the known defects of the release; see {@link DefectList}
    * @param cluster a sentence on the cluster; empty where no file is a broker's
+   * @param options see {@link Deployment#options}; empty where no run can have the files
    * @param unread sentences on what could not be read; {@code cluster} has them too
    */
   public record LintReport(
@@ -59,6 +60,7 @@ public final class Lint {
       List<LintIssue> issues,
       List<LintIssue> defects,
       Optional<String> cluster,
+      Optional<String> options,
       List<String> unread) {
     public LintReport {
       files = List.copyOf(files);
@@ -102,7 +104,7 @@ public final class Lint {
         };
     Rule.all(cluster.release()).forEach(rule -> rule.check(meant, hidden));
     List<String> order = files.stream().map(PropertyLines::name).toList();
-    Optional<Deployment> deployment = Deployment.of(cluster, cluster.release());
+    Optional<Deployment> deployment = Deployment.of(cluster, 0);
     return new LintReport(
         order,
         Stream.concat(
@@ -118,6 +120,7 @@ public final class Lint {
             .toList(),
         deployment.map(one -> defects(cluster, one)).orElse(List.of()),
         deployment.map(ClusterSummary::of),
+        deployment.filter(one -> one.mistake().isEmpty()).map(Deployment::options),
         cluster.unread());
   }
 

@@ -58,7 +58,7 @@ abstract class ComposeFolder {
   }
 
   Deployment deployment() {
-    return Deployment.read(List.of(directory), "");
+    return Deployment.read(List.of(directory), "", 0);
   }
 
   LintReport report() {

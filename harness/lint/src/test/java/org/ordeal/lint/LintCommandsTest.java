@@ -70,7 +70,7 @@ class LintCommandsTest extends ComposeFolder {
   @ParameterizedTest
   @CsvSource({"5.5.0, 1", "5.3.2, 0", "'', 0"})
   void shouldSayThatTheImageHasAnotherVersion(String version, int messages) {
-    assertThat(Deployment.read(List.of(directory), version).assumptions())
+    assertThat(Deployment.read(List.of(directory), version, 0).assumptions())
         .hasSize(messages)
         .allMatch(message -> message.contains("rocketmq:5.3.2 is yours"));
   }
@@ -108,13 +108,11 @@ class LintCommandsTest extends ComposeFolder {
         .filteredOn(issue -> issue.what().contains("is not true here"))
         .singleElement()
         .matches(issue -> issue.key().equals(key) && issue.file().endsWith("other.conf"));
-    assertThat(deployment().assumptions())
-        .anyMatch(output -> output.startsWith("Only some brokers"));
+    assertThat(deployment().mistake()).isPresent();
 
     write("conf/other.conf", FILE + key + "=true\n");
     assertThat(report().issues()).noneMatch(f -> f.what().contains("is not true here"));
-    assertThat(deployment().assumptions())
-        .noneMatch(output -> output.startsWith("Only some brokers"));
+    assertThat(deployment().mistake()).isEmpty();
   }
 
   private static String started(String arguments) {

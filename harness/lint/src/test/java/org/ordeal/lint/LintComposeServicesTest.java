@@ -61,7 +61,9 @@ class LintComposeServicesTest extends ComposeFolder {
         COMPOSE
             + "  c: {<<: *common, command: sh mqcontroller -c /c/c.conf, volumes: ['./conf:/c']}");
     assertThat(
-            Deployment.read(List.of(directory.resolve("compose.yaml")), "").master().controllers())
+            Deployment.read(List.of(directory.resolve("compose.yaml")), "", 0)
+                .master()
+                .controllers())
         .containsEntry("enableElectUncleanMaster", "true");
   }
 

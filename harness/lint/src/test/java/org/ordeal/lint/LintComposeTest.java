@@ -24,7 +24,7 @@ class LintComposeTest extends ComposeFolder {
   void shouldFollowTheMountsOfAComposeFileThatIsNamedAlone() {
     List<Path> alone = List.of(directory.resolve("compose.yaml"));
     assertThat(new Lint("").check(alone).getFirst().issues()).isEmpty();
-    assertThat(Deployment.read(alone, "").flush()).isEqualTo(Flush.SYNC);
+    assertThat(Deployment.read(alone, "", 0).flush()).isEqualTo(Flush.SYNC);
     assertThat(new Lint("").check(List.of(directory.resolve("compose.yaml"), directory)))
         .singleElement()
         .satisfies(report -> assertThat(report.files()).hasSize(1));
@@ -258,10 +258,10 @@ class LintComposeTest extends ComposeFolder {
     write("deploy/compose.yaml", COMPOSE.replace("./conf", "../conf"));
     write("deploy/broker.conf", FILE.replace("=a", "=sample"));
     write("conf/broker.conf", FILE.replace("SYNC_", "ASYNC_"));
-    assertThat(Deployment.read(List.of(deploy), "").flush()).isEqualTo(Flush.ASYNC);
+    assertThat(Deployment.read(List.of(deploy), "", 0).flush()).isEqualTo(Flush.ASYNC);
 
     write("deploy/compose.yaml", COMPOSE.replace("./conf", "${DIRECTORY:-.}"));
-    assertThat(Deployment.read(List.of(deploy), "").assumptions())
+    assertThat(Deployment.read(List.of(deploy), "", 0).assumptions())
         .satisfiesExactly(
             guess -> assertThat(guess).startsWith("By its name"),
             advice -> assertThat(advice).contains("docker compose config"));

@@ -123,8 +123,7 @@ class LintForeignFilesTest {
   @ValueSource(
       strings = {
         "namesrvAddr=ns:9876\n",
-        "namesrvAddr=ns:9876\nlistenPort=10811\nbrokerConfigPaths=/a.conf\n",
-        "brokerName=b\nbrokerRole=SLAVE\nbrokerId=1\nslaveReadEnable=true\n"
+        "namesrvAddr=ns:9876\nlistenPort=10811\nbrokerConfigPaths=/a.conf\n"
       })
   void shouldInventNoGroupFromAFileThatIsNoMasters(String other) throws IOException {
     write("a.conf", "brokerName=a\nflushDiskType=SYNC_FLUSH\n");
@@ -200,10 +199,10 @@ class LintForeignFilesTest {
   }
 
   @Test
-  void shouldSayWhichBrokersItAssumes() throws IOException {
+  void shouldPromiseNothingForASlaveWithoutItsMaster() throws IOException {
     write("a.conf", "brokerName=a\nbrokerRole=SYNC_MASTER\n");
     write("b-s.conf", SLAVE.replace("=a", "=b"));
-    assertThat(message("")).endsWith("The files show 1 of the 2 brokers; the others are assumed.");
+    assertThat(message("")).contains("b-s.conf").doesNotContain("Keeps");
 
     write("b-s.conf", SLAVE);
     assertThat(message("")).doesNotContain("assumed");
@@ -222,7 +221,9 @@ class LintForeignFilesTest {
   @Test
   void shouldNameTheGroupThatItDescribesIfOthersAreOfAnotherKind() throws IOException {
     write("a.conf", "brokerName=a\nbrokerId=0\n");
-    write("b.conf", "brokerName=b\nenableDLegerCommitLog=true\ndLegerPeers=a-a:1;b-b:1;c-c:1\n");
+    write(
+        "b.conf",
+        "brokerName=b\nenableDLegerCommitLog=true\ndLegerSelfId=a\ndLegerPeers=a-a:1;b-b:1;c-c:1\n");
 
     assertThat(message(""))
         .contains("4 brokers, ASYNC_FLUSH in the group with the weakest guarantee, a.");
@@ -262,7 +263,7 @@ class LintForeignFilesTest {
   }
 
   private Deployment deployment(String version) {
-    return Deployment.read(List.of(directory), version);
+    return Deployment.read(List.of(directory), version, 0);
   }
 
   private LintReport report(String version) {

@@ -240,7 +240,7 @@ class LintKubernetesTest {
             + pods("m", 1, "{name: FILE, value: m.conf}")
             + pods("s", 0, "{name: FILE, value: s.conf}"));
 
-    assertThat(message()).contains("The files show 1 of the 2 brokers");
+    assertThat(deployment().sizes()).containsExactly(1);
   }
 
   @Test
@@ -300,7 +300,7 @@ class LintKubernetesTest {
   }
 
   private Deployment deployment() {
-    return Deployment.read(List.of(directory), "");
+    return Deployment.read(List.of(directory), "", 0);
   }
 
   private LintReport report() {

@@ -2,6 +2,7 @@ package org.ordeal.campaigns.events;
 
 import static java.util.stream.Collectors.joining;
 
+import com.google.common.collect.Maps;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -11,6 +12,7 @@ import java.util.TreeMap;
 import org.ordeal.campaigns.Testbed;
 import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.Flush;
+import org.ordeal.model.configuration.NodeFile;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.run.RunSpec.Rollout;
@@ -63,7 +65,7 @@ public record Fix(Map<String, String> settings) {
             .noneMatch(defect -> defect.id().equals("dledger-unsynced"))) {
       steps.add(Map.of(FLUSH, Flush.SYNC.property()));
     }
-    if (RunPlan.groups(plan.spec()).getFirst().size() > 1) {
+    if (plan.spec().nodes() > 1) {
       boolean async = now.topology() == Topology.ASYNC_MASTER;
       Map<String, String> copies =
           new TreeMap<>((async ? Topology.SYNC_MASTER : now.topology()).hardened());
@@ -108,9 +110,16 @@ public record Fix(Map<String, String> settings) {
     properties.putAll(settings);
     properties.keySet().removeAll(Set.of(ROLE, FLUSH));
     return old.withProperties(properties)
+        .withFiles(Maps.transformValues(old.files(), this::apply), old.defaults())
         .withMode(
             settings.containsKey(ROLE) ? Topology.SYNC_MASTER : old.topology(),
             settings.containsKey(FLUSH) ? Flush.SYNC : old.flush());
+  }
+
+  private NodeFile apply(NodeFile file) {
+    Map<String, String> identity = new TreeMap<>(file.identity());
+    identity.replace(ROLE, "ASYNC_MASTER", settings.getOrDefault(ROLE, "ASYNC_MASTER"));
+    return new NodeFile(file.name(), file.group(), file.properties(), identity, file.ignored());
   }
 
   /** Returns the settings in a line, sorted. */

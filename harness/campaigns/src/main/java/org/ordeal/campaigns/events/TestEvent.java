@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.ordeal.campaigns.Testbed;
+import org.ordeal.cluster.ClusterSpec;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.process.UpgradeFault;
 import org.ordeal.history.FaultTarget;
@@ -170,8 +171,10 @@ public record TestEvent(@JsonValue String name, String title, long millis)
     } else if (equals(CHANGE)) {
       fault += "@%s=%s".formatted(UpgradeFault.TO, run.rolledOut().system());
       // From the last server to the first: brokers last, masters after their slaves.
+      ClusterSpec cluster = Testbed.plan(run).spec();
       nodes =
-          Testbed.plan(run).spec().members().reversed().stream()
+          cluster.members().reversed().stream()
+              .sorted(Comparator.comparing(n -> n.kind() == NodeKind.BROKER && !cluster.isSlave(n)))
               .filter(node -> node.kind() != NodeKind.CLIENT)
               .map(PlannedNode::name)
               .toList();

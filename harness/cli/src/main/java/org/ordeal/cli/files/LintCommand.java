@@ -74,17 +74,17 @@ public final class LintCommand extends Subcommand {
                     count(issues, Severity.WARNING),
                     count(issues, Severity.NOTE),
                     Plurals.counted(report.files().size(), "file")));
+        String advice =
+            "%s Try: ordeal run durability --faults kill:leader%s%s --like %s"
+                .formatted(
+                    hasErrors ? " That holds only once the errors are fixed." : "",
+                    system.isEmpty() ? "" : " --system " + system,
+                    report.options().orElse(""),
+                    named.stream().map(LintCommand::argument).collect(joining(" ")));
         report
             .cluster()
-            .ifPresent(
-                cluster ->
-                    out.println(
-                        "%s%s Try: ordeal run durability --faults kill:leader%s --like %s"
-                            .formatted(
-                                cluster,
-                                hasErrors ? " That holds only once the errors are fixed." : "",
-                                system.isEmpty() ? "" : " --system " + system,
-                                named.stream().map(LintCommand::argument).collect(joining(" ")))));
+            .map(text -> report.options().isEmpty() ? text : text + advice)
+            .ifPresent(out::println);
       }
     }
     out.flush();

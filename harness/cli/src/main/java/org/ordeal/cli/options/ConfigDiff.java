@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.ordeal.cluster.ClusterSpec;
 import org.ordeal.cluster.Systems;
@@ -17,6 +18,7 @@ import org.ordeal.lint.rules.LintIssue;
 import org.ordeal.lint.rules.LintIssue.Severity;
 import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.KnownKeys;
+import org.ordeal.model.configuration.NodeFile;
 import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.configuration.SystemTraits.Lineage;
 import org.ordeal.model.configuration.Topology;
@@ -39,11 +41,17 @@ record ConfigDiff(Servers servers, List<String> messages, List<String> caveats) 
    *
    * @param given the command line
    * @param grpc whether the workload can go through a proxy
+   * @param oneGroup whether the command tests only the weakest group
    * @throws UsageException where the files cannot be read, or the command line contradicts them
    */
   static ConfigDiff adopt(
-      List<Path> paths, SystemOptions tested, SizeOptions size, ParseResult given, boolean grpc) {
-    for (String option : List.of("--topology", "--flush", "--groups", "--nodes")) {
+      List<Path> paths,
+      SystemOptions tested,
+      SizeOptions size,
+      ParseResult given,
+      boolean grpc,
+      boolean oneGroup) {
+    for (String option : List.of("--topology", "--flush")) {
       if (given.hasMatchedOption(option)) {
         throw new UsageException(
             "--like and %s cannot be combined: the files already describe the cluster."
@@ -59,13 +67,21 @@ record ConfigDiff(Servers servers, List<String> messages, List<String> caveats) 
       }
     }
     SystemTraits system = Systems.traits(tested.system);
-    Deployment files = Deployment.read(paths, system.release());
+    int wanted = Objects.requireNonNullElse(size.nodes, 0);
+    Deployment files = Deployment.read(paths, system.release(), wanted);
     tested.topology = files.topology();
-    tested.flush = files.flush();
-    size.nodes = files.nodes();
-    List<String> brokers =
-        files.files().keySet().stream().filter(NodeKind.BROKER::names).sorted().toList();
-    size.groups = brokers.size() / files.nodes();
+    tested.flush =
+        tested.single.containsKey("flushDiskType")
+            ? Configuration.of(tested.topology, tested.single).flush()
+            : files.flush();
+    size.nodes = files.sizes().getFirst();
+    size.groups =
+        oneGroup || given.hasMatchedOption("--groups") ? size.groups : files.sizes().size();
+    boolean sizable = given.commandSpec().findOption("--groups") != null;
+    Map<String, NodeFile> nodes = files.files(size.groups, sizable);
+    if (wanted != 0 && wanted < size.nodes) {
+      throw new UsageException("Each file becomes a broker: drop --nodes, or name fewer files.");
+    }
     // A run has as many NameServers as controllers, whose number decides what they survive.
     int servers = files.controllerCount() > 0 ? files.controllerCount() : files.nameServers();
 
@@ -80,6 +96,14 @@ record ConfigDiff(Servers servers, List<String> messages, List<String> caveats) 
         caveats.add(
             "The files do not tell the number of NameServers; here there are %d."
                 .formatted(size.nameServers));
+      }
+    }
+    for (NodeKind kind : List.of(NodeKind.NAMESERVER, NodeKind.CONTROLLER)) {
+      NodeFile spare = nodes.get(kind.node(Math.max(0, size.nameServers)));
+      if (spare != null && sizable && !given.hasMatchedOption("--nameservers")) {
+        throw new UsageException(
+            "Cannot run %s: the brokers dial only %d such servers. Leave its file out, or add --nameservers %<d."
+                .formatted(spare.name(), size.nameServers));
       }
     }
     caveats.addAll(otherSizes(files, size.nameServers));
@@ -98,18 +122,19 @@ record ConfigDiff(Servers servers, List<String> messages, List<String> caveats) 
         "From your files: %s with %s, %d of %d groups of %d brokers%s."
             .formatted(
                 files.topology(),
-                files.flush().property(),
+                tested.flush.property(),
                 size.groups,
-                files.groups(),
-                files.nodes(),
+                files.sizes().size(),
+                size.nodes,
                 servers == 0 ? "" : ", %d NameServers".formatted(size.nameServers));
     Map<String, String> properties = tested.properties();
     if (Configuration.standaloneControllers(files.master().controllers())) {
       properties.putIfAbsent(Configuration.EMBEDDED_CONTROLLERS, "false");
     }
-    Servers cluster = size.cluster(tested, properties).withFiles(files.files(), tested.defaults);
+    Servers cluster = size.cluster(tested, properties).withFiles(nodes, tested.defaults);
     String hosts =
-        brokers.stream()
+        nodes.keySet().stream()
+            .filter(NodeKind.BROKER::names)
             .map(host -> cluster.names().in(host) + " in nodes/" + host)
             .collect(
                 joining(
@@ -126,10 +151,10 @@ record ConfigDiff(Servers servers, List<String> messages, List<String> caveats) 
       assumed.add(
           "Your stores are deleted with their pods; here a killed broker keeps its own. The fault disk-loss is like that.");
     }
-    if (!files.alike() || groups < files.groups()) {
+    if (!files.alike() || groups < files.sizes().size()) {
       assumed.add(
           "The run has %d of your %d groups, and the guarantee of the weakest, %s. Test the files of the others too."
-              .formatted(groups, files.groups(), files.master().file().group()));
+              .formatted(groups, files.sizes().size(), files.master().file().group()));
     }
     if (files.topology() == Topology.CONTROLLER
         && files.master().controllers().keySet().stream()

@@ -56,6 +56,10 @@ public final class LikeOption {
    *     line contradicts them
    */
   public Servers adopt(SystemOptions tested, SizeOptions size, String workload) {
+    return adopt(tested, size, workload, false);
+  }
+
+  private Servers adopt(SystemOptions tested, SizeOptions size, String workload, boolean oneGroup) {
     if (files.isEmpty()) {
       return size.cluster(tested, tested.properties());
     }
@@ -63,13 +67,14 @@ public final class LikeOption {
         workload.isEmpty()
             || Workloads.all().stream()
                 .anyMatch(one -> one.name().equals(workload) && one.speaksGrpc());
-    diff = ConfigDiff.adopt(files, tested, size, spec.commandLine().getParseResult(), grpc);
+    diff =
+        ConfigDiff.adopt(files, tested, size, spec.commandLine().getParseResult(), grpc, oneGroup);
     return diff.servers();
   }
 
   /** Returns the servers with one set of properties for all: that of the weakest master. */
   public Servers adoptOne(SystemOptions tested) {
-    Servers servers = adopt(tested, new SizeOptions(), HoldTrial.NAME);
+    Servers servers = adopt(tested, new SizeOptions(), HoldTrial.NAME, true);
     if (diff == null) {
       return servers;
     }

@@ -3,6 +3,7 @@ package org.ordeal.cli.options;
 import java.util.Map;
 import java.util.TreeMap;
 import org.ordeal.model.configuration.Flush;
+import org.ordeal.model.configuration.KnownKeys;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.runner.plan.GivenProperties;
@@ -58,7 +59,7 @@ public final class SystemOptions {
    */
   public Map<String, String> properties() {
 
-    Map<String, String> properties = new TreeMap<>(single);
+    Map<String, String> properties = new TreeMap<>(KnownKeys.spelling("", single));
     properties.replaceAll((_, value) -> value.strip());
     return hardened ? GivenProperties.hardened(topology, properties) : properties;
   }

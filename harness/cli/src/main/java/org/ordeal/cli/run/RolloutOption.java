@@ -4,14 +4,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
+import java.util.function.Function;
 import org.ordeal.campaigns.Testbed;
 import org.ordeal.cluster.Systems;
 import org.ordeal.cluster.runtime.ClusterSecurity;
 import org.ordeal.cluster.systems.RocketmqProvider;
 import org.ordeal.history.NodeKind;
+import org.ordeal.history.settings.HarnessSetting;
 import org.ordeal.lint.deployment.Deployment;
 import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.NodeFile;
@@ -25,6 +27,10 @@ import picocli.CommandLine.Option;
 
 /** The option {@code --to} of {@code ordeal test}. */
 final class RolloutOption {
+
+  /** Ways to tell the brokers of a group apart beside their address, the most reliable first. */
+  private static final List<Function<NodeFile, String>> MACHINE =
+      List.of(_ -> "", file -> file.properties().getOrDefault("listenPort", ""), NodeFile::name);
 
   @Option(
       names = "--to",
@@ -47,9 +53,11 @@ final class RolloutOption {
    * Returns a run with its rollout, if one was asked for.
    *
    * @param present the files of the run
+   * @param size as {@code --nodes} gives it; else 0
+   * @param someGroups whether {@code --groups} has chosen among the groups
    * @throws UsageException if the new files describe a cluster that no rolling change leads to
    */
-  RunSpec addTo(RunSpec run, List<Path> present) {
+  RunSpec addTo(RunSpec run, List<Path> present, int size, boolean someGroups) {
     if (targets.isEmpty()) {
       return run;
     }
@@ -64,7 +72,10 @@ final class RolloutOption {
     Servers servers =
         paths.isEmpty()
             ? run.cluster()
-            : changed(run.cluster(), Deployment.read(paths, Systems.traits(system).release()));
+            : changed(
+                run.cluster(),
+                Deployment.read(paths, Systems.traits(system).release(), size),
+                someGroups);
     if (system.equals(run.system()) && servers.equals(run.cluster())) {
       throw new UsageException("--to changes nothing: the release and the files are the same.");
     }
@@ -74,6 +85,15 @@ final class RolloutOption {
     if ((after.signed() && !before.signed()) || after.tls().isEmpty() != before.tls().isEmpty()) {
       throw new UsageException(
           "--to cannot switch access control on, or TLS on or off: clients would have to change too. Test the new files alone.");
+    }
+    HarnessSetting pool = HarnessSetting.MEMORY_POOL;
+    if (!Objects.equals(
+            plan.spec().brokerProperties().get(pool.key()),
+            plan.upgraded().brokerProperties().get(pool.key()))
+        && !paths.isEmpty()) {
+      throw new UsageException(
+          "A memory pool needs smaller files here, before and after the change: add --property %s=%s."
+              .formatted(pool.key(), pool.value()));
     }
     return plan.request();
   }
@@ -87,47 +107,54 @@ final class RolloutOption {
     }
   }
 
-  private static List<String> values(Map<String, NodeFile> files, String key) {
-    return files.values().stream()
-        .flatMap(file -> Stream.ofNullable(file.properties().get(key)))
-        .toList();
+  /** Gives each broker the new file of its machine, whatever role that file has. */
+  private static Servers changed(Servers old, Deployment next, boolean someGroups) {
+    Map<String, NodeFile> given =
+        next.files(someGroups ? old.groups() : next.sizes().size(), false);
+    boolean fixed = old.topology().hasFixedMaster() && next.topology().hasFixedMaster();
+    Map<String, NodeFile> files = new TreeMap<>(old.files());
+    files.putAll(given);
+    for (Function<NodeFile, String> machine : MACHINE) {
+      Map<String, String> hosts = hosts(old.files(), machine);
+      Map<String, String> nextHosts = hosts(given, machine);
+      if (!hosts.isEmpty()
+          && hosts.keySet().equals(nextHosts.keySet())
+          && (fixed || old.topology() == next.topology())) {
+        hosts.forEach((name, host) -> files.put(host, given.get(nextHosts.get(name))));
+        old.files().forEach((host, file) -> keepsStore(file, files.getOrDefault(host, file)));
+        Servers servers = old.withFiles(files, old.defaults());
+        return servers.withMode(
+            next.topology(), Configuration.of(next.topology(), servers.settings()).flush());
+      }
+    }
+    throw new UsageException(
+        "A rolling change keeps the brokers and their kind of replication. Give each new file the brokerName and brokerIP1 of an old file, and its name if these do not tell the brokers apart.");
   }
 
-  private static Servers changed(Servers old, Deployment next) {
-    Map<String, String> hosts = hosts(old.files(), old.groupSize());
-    Map<String, String> nextHosts = hosts(next.files(), next.nodes());
-    boolean fixed = old.topology().hasFixedMaster() && next.topology().hasFixedMaster();
-    if (!hosts.keySet().equals(nextHosts.keySet())
-        || !(fixed || old.topology() == next.topology())) {
-      throw new UsageException(
-          "A rolling change keeps the brokers and their kind of replication, but --to leads from %s %s to %s %s."
-              .formatted(old.topology(), hosts.keySet(), next.topology(), nextHosts.keySet()));
-    }
-    // The weakest group comes first, and that may be another one now.
-    Map<String, NodeFile> files = new TreeMap<>(old.files());
-    files.putAll(next.files());
-    hosts.forEach((name, host) -> files.put(host, next.files().get(nextHosts.get(name))));
+  private static void keepsStore(NodeFile old, NodeFile next) {
     for (String key :
         List.of("storePathRootDir", "storePathCommitLog", "mappedFileSizeCommitLog")) {
-      if (!values(old.files(), key).equals(values(files, key))) {
+      if (!Objects.equals(old.properties().get(key), next.properties().get(key))) {
         throw new UsageException(
             "--to cannot test a change of %s, which Ordeal sets itself. A broker may not load its old messages after it."
                 .formatted(key));
       }
     }
-    Servers servers = old.withFiles(files, old.defaults());
-    return servers.withMode(
-        next.topology(), Configuration.of(next.topology(), servers.settings()).flush());
   }
 
   /**
-   * Returns the hosts of the brokers, by group and position in it; the files may have new names.
+   * Returns the hosts of the brokers by their machine; none if two brokers cannot be told apart.
    */
-  private static Map<String, String> hosts(Map<String, NodeFile> files, int groupSize) {
+  private static Map<String, String> hosts(
+      Map<String, NodeFile> files, Function<NodeFile, String> machine) {
     Map<String, String> hosts = new TreeMap<>();
-    NodeFile file;
-    for (int i = 0; (file = files.get(NodeKind.BROKER.node(i))) != null; i++) {
-      hosts.put(file.group() + "/" + i % groupSize, NodeKind.BROKER.node(i));
+    for (var node : files.entrySet()) {
+      NodeFile file = node.getValue();
+      String key =
+          String.join(" ", file.group(), file.properties().get("brokerIP1"), machine.apply(file));
+      if (NodeKind.BROKER.names(node.getKey()) && hosts.put(key, node.getKey()) != null) {
+        return Map.of();
+      }
     }
     return hosts;
   }

@@ -157,7 +157,9 @@ public final class TestCommand extends Subcommand {
             .withWarmUp(trial.warmUp)
             .withRecovery(trial.recovery)
             .withSeed(seed);
-    RunSpec cluster = to.addTo(present, like.files);
+    RunSpec cluster =
+        to.addTo(
+            present, like.files, given("--nodes") ? servers.groupSize() : 0, given("--groups"));
     if (cluster.rollout() != null) {
       events =
           Stream.concat(events.stream().filter(_ -> given("--events")), Stream.of(TestEvent.CHANGE))
@@ -191,7 +193,7 @@ public final class TestCommand extends Subcommand {
     EventSuite runs = new EventSuite(testbed, new Invocation(commandLine(), store.path()));
     boolean volumes =
         like.files.isEmpty()
-            || !Deployment.read(like.files, plan.traits().release())
+            || !Deployment.read(like.files, plan.traits().release(), 0)
                 .features()
                 .contains(Component.PASSING_STORE);
     Function<RunSpec, SuiteResult> test =
@@ -287,7 +289,7 @@ public final class TestCommand extends Subcommand {
           "No file expires in this test: the load is too heavy for small files, or the settings of the store forbid them.");
     }
     caveats.add("Each event is tried once, so a rare failure may not show.");
-    int brokers = size.groups * RunPlan.groups(plan.spec()).getFirst().size();
+    int brokers = plan.spec().brokers().size();
     return new TestedCluster(
         "%s, %s mode, %s%s, %s%s"
             .formatted(

@@ -4,13 +4,19 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.base.Joiner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.function.IntUnaryOperator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -194,7 +200,7 @@ class ConfigDiffTest {
 
   @ParameterizedTest
   @CsvSource({"SYNC_MASTER, ASYNC_MASTER, b", "ASYNC_MASTER, SYNC_MASTER, a"})
-  void shouldRunOnlyTheWeakestOfUnlikeGroups(String first, String second, String weaker)
+  void shouldRunOnlyTheWeakestOfUnlikeGroupsIfAsked(String first, String second, String weaker)
       throws IOException {
     String master = "brokerName=%s\nbrokerRole=%s\nflushDiskType=SYNC_FLUSH\ninSyncReplicas=2\n";
     String slave = "brokerName=%s\nbrokerRole=SLAVE\nbrokerId=1\n";
@@ -203,7 +209,8 @@ class ConfigDiffTest {
         slave.formatted("a"),
         master.formatted("b", second),
         slave.formatted("b"));
-    RunPlan plan = plan("durability");
+    assertThatThrownBy(() -> plan("durability")).isInstanceOf(UsageException.class);
+    RunPlan plan = plan("durability", "--groups=1");
     assertThat(plan.spec().members(NodeKind.BROKER))
         .extracting(PlannedNode::group)
         .containsExactly(weaker, weaker);
@@ -263,7 +270,7 @@ class ConfigDiffTest {
     for (int i = 0; i < contents.length; i++) {
       Files.writeString(directory.resolve("f%d.conf".formatted(i)), contents[i]);
     }
-    return Deployment.read(List.of(directory), "");
+    return Deployment.read(List.of(directory), "", 0);
   }
 
   @ParameterizedTest
@@ -442,5 +449,94 @@ class ConfigDiffTest {
     assertThat(plan("durability").spec().members(NodeKind.BROKER))
         .extracting(PlannedNode::group)
         .containsExactly("a", "b", "c");
+  }
+
+  /** The property of one file, one node, on random sets of files with frequent mistakes. */
+  @Test
+  void shouldPlanTheNamesIdsAndRolesOfTheFilesOrRefuseThem() throws IOException {
+    Path root = directory;
+    int planned = 0;
+    int sets = 200;
+    for (int seed = 0; seed < sets; seed++) {
+      directory = Files.createDirectory(root.resolve("set" + seed));
+      List<Map<String, String>> files = randomFiles(new SplittableRandom(seed));
+      read(
+          files.stream()
+              .map(Joiner.on("\n").withKeyValueSeparator("=")::join)
+              .toArray(String[]::new));
+      try {
+        assertThat(plan("durability").spec().brokers())
+            .as("seed %d", seed)
+            .map(one -> identity(one.group(), one.identity()))
+            .containsExactlyInAnyOrderElementsOf(
+                files.stream()
+                    .map(file -> identity(file.getOrDefault("brokerName", ""), file))
+                    .toList());
+        planned++;
+      } catch (UsageException refused) {
+        assertThat(refused).hasMessageContaining(directory + "/f");
+      }
+    }
+    assertThat(planned).isBetween(sets / 5, sets * 4 / 5);
+  }
+
+  private static String identity(String group, Map<String, String> lines) {
+    return group + Stream.of("brokerId", "brokerRole", "dLegerSelfId").map(lines::get).toList();
+  }
+
+  private static List<Map<String, String>> randomFiles(SplittableRandom random) {
+    List<Map<String, String>> files = new ArrayList<>();
+    List<String> roles = List.of("SYNC_MASTER", "ASYNC_MASTER", "SLAVE");
+    int size = random.nextInt(1, 4);
+    int mode = random.nextInt(4);
+    IntUnaryOperator mostly = right -> random.nextInt(8) == 0 ? random.nextInt(3) : right;
+    for (int i = size * random.nextInt(1, 3) - 1; i >= 0; i--) {
+      Map<String, String> file = new TreeMap<>();
+      file.put("brokerName", "shop" + mostly.applyAsInt(i / size));
+      file.put("brokerId", String.valueOf(7 * mostly.applyAsInt(i % size)));
+      file.put("brokerRole", roles.get(mostly.applyAsInt(i % size == 0 ? mode % 2 : 2)));
+      file.put("enableControllerMode", String.valueOf(mode == 2));
+      if (mode == 3) {
+        String peer = "n%d-h" + i / size + ":4091%<d";
+        file.put("enableDLegerCommitLog", "true");
+        file.put("dLegerSelfId", "n" + mostly.applyAsInt(i % size));
+        file.put(
+            "dLegerPeers",
+            IntStream.range(0, size).mapToObj(peer::formatted).collect(joining(";")));
+      }
+      files.add(random.nextInt(files.size() + 1), file);
+    }
+    return files;
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "mappedFileSizeCommitLog=536870912, '', -1",
+    "mappedFileSizeCommitLog=67108864, '', -1",
+    "'', mappedFileSizeCommitLog=1048576, 1",
+    "mappedFileSizeCommitLog=1073741824, '', 0",
+    "transientStorePoolEnable=true, '', 0"
+  })
+  void shouldNeitherRemoveNorAddADifferenceInFileSizes(String master, String slave, int order)
+      throws IOException {
+    twoMastersTwoSlaves(master, slave);
+    RunPlan plan = plan("durability");
+    String key = "mappedFileSizeCommitLog";
+    List<Integer> sizes =
+        Stream.of("n0", "n1").map(node -> Integer.valueOf(told(plan, node).get(key))).toList();
+    assertThat(sizes).allMatch(size -> size <= 64 << 20);
+    assertThat(sizes.getFirst().compareTo(sizes.getLast())).isEqualTo(order);
+    assertThat(linted().contains(key)).isEqualTo(order != 0);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"shop, 1", "shpo, 2"})
+  void shouldKeepADifferenceInTheNameOfTheCluster(String slave, int names) throws IOException {
+    twoMastersTwoSlaves("brokerClusterName=shop", "brokerClusterName=" + slave);
+    assertThat(
+            plan("durability").spec().brokers().stream()
+                .map(one -> one.identity().get("brokerClusterName"))
+                .distinct())
+        .hasSize(names);
   }
 }

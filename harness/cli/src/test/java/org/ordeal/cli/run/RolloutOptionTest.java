@@ -14,6 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.campaigns.Testbed;
 import org.ordeal.lint.deployment.Deployment;
 import org.ordeal.model.configuration.Flush;
+import org.ordeal.model.configuration.PlannedBroker;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.RunSpec;
@@ -34,14 +35,17 @@ class RolloutOptionTest {
   }
 
   private RunSpec to(Object target) throws IOException {
-    List<Path> old = List.of(conf("old", "ASYNC_MASTER", "totalReplicas=2"));
+    return to(List.of(conf("old", "ASYNC_MASTER", "totalReplicas=2")), target);
+  }
+
+  private RunSpec to(List<Path> old, Object target) {
     Servers servers =
         Servers.of(Topology.ASYNC_MASTER, Flush.ASYNC)
-            .withFiles(Deployment.read(old, "4.9.7").files(), true);
+            .withFiles(Deployment.read(old, "4.9.7", 0).files(1, false), true);
     RolloutOption option = new RolloutOption();
     option.targets = List.of(target.toString());
     return option.addTo(
-        RunSpec.of("rehearsal").withSystem("rocketmq:4.9.7").withCluster(servers), old);
+        RunSpec.of("rehearsal").withSystem("rocketmq:4.9.7").withCluster(servers), old, 0, false);
   }
 
   @Test
@@ -73,6 +77,7 @@ class RolloutOptionTest {
   @ParameterizedTest
   @CsvSource({
     "brokerName=b, keeps the brokers",
+    "brokerIP1=10.0.0.9, keeps the brokers",
     "storePathRootDir=/new, sets itself",
     "mappedFileSizeCommitLog=536870912, sets itself",
     "totalReplicas=2, changes nothing"
@@ -81,5 +86,29 @@ class RolloutOptionTest {
     assertThatThrownBy(() -> to(conf("new", "ASYNC_MASTER", line)))
         .isInstanceOf(UsageException.class)
         .hasMessageContaining(why);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "brokerIP1=10.0.0., y.conf, x.conf",
+    "listenPort=1091, y.conf, x.conf",
+    "deleteWhen=0, x.conf, y.conf"
+  })
+  void shouldSwapTheRolesOfMachines(String machine, String first, String second)
+      throws IOException {
+    String master = "brokerName=a\nflushDiskType=SYNC_FLUSH\n" + machine;
+    String slave = "brokerName=a\nbrokerId=1\nbrokerRole=SLAVE\n" + machine;
+    Path old = Files.createDirectory(scratch.resolve("old"));
+    Path next = Files.createDirectory(scratch.resolve("new"));
+    Files.writeString(old.resolve("x.conf"), master + 1);
+    Files.writeString(old.resolve("y.conf"), slave + 5);
+    Files.writeString(next.resolve(first), slave + 1);
+    Files.writeString(next.resolve(second), master + 5);
+
+    RunPlan plan = Testbed.plan(to(List.of(old), next));
+
+    assertThat(plan.spec().brokers()).map(PlannedBroker::slave).containsExactly(false, true);
+    assertThat(plan.upgraded().brokers()).map(PlannedBroker::slave).containsExactly(true, false);
+    assertThat(plan.upgraded().flush()).isEqualTo(Flush.SYNC);
   }
 }

@@ -48,7 +48,7 @@ final class Capacity {
   static void memory(ClusterSpec spec, Optional<Long> available) {
     int broker = spec.jvms() == JvmProfile.SPEED ? 2_048 : BROKER_MEBIBYTES;
     long needed =
-        (long) spec.groups() * spec.nodes() * broker
+        (long) spec.brokers().size() * broker
             + (long) (spec.nameServers() + spec.members(NodeKind.CONTROLLER).size())
                 * NAME_SERVER_MEBIBYTES
             + (long) spec.proxies() * broker
@@ -58,7 +58,7 @@ final class Capacity {
       throw new EnvironmentException(
           "A cluster of %d brokers, %d NameServers and %d client nodes needs about %,d MiB of memory, and this machine has %,d MiB available: stop other programs, or use fewer nodes."
               .formatted(
-                  spec.groups() * spec.nodes(),
+                  spec.brokers().size(),
                   spec.nameServers(),
                   spec.clients(),
                   needed,
@@ -70,11 +70,11 @@ final class Capacity {
     try {
       Files.createDirectories(directory);
       long usable = directory.toFile().getUsableSpace() >> 20;
-      long needed = (long) spec.groups() * spec.nodes() * STORE_MEBIBYTES;
+      long needed = (long) spec.brokers().size() * STORE_MEBIBYTES;
       if (usable < needed) {
         throw new EnvironmentException(
             "The stores of %d brokers need at least %,d MiB, and %s has %,d MiB left: name another place with --store."
-                .formatted(spec.groups() * spec.nodes(), needed, directory, usable));
+                .formatted(spec.brokers().size(), needed, directory, usable));
       }
     } catch (IOException e) {
       throw new EnvironmentException(

@@ -186,7 +186,7 @@ public record ClusterSecurity(ClusterSpec spec) {
     Secrets secret =
         Secrets.of(Map.of("secretKey", signed() || spec.proxies() > 0 ? ACCOUNT.secretKey() : ""));
     for (String name :
-        List.of("conf", "logs", LogTail.CONSOLE, "broker.conf", "broker.conf.bak", "proxy.json")) {
+        List.of("conf", "logs", LogTail.CONSOLE, "broker.conf", "broker.conf.tmp", "proxy.json")) {
       secret.erase(node.resolve(name));
     }
   }

@@ -1,18 +1,22 @@
 package org.ordeal.cluster.runtime;
 
+import static java.util.stream.Collectors.joining;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.ordeal.cluster.ClusterException;
 import org.ordeal.cluster.ClusterNode;
 import org.ordeal.cluster.ClusterRuntime.Launch;
-import org.ordeal.cluster.Systems;
 import org.ordeal.cluster.wire.RoleObserver;
 import org.ordeal.cluster.wire.WireEndpoint;
 import org.ordeal.faults.FaultException;
@@ -22,8 +26,10 @@ import org.ordeal.faults.PlannedNode;
 import org.ordeal.history.NodeKind;
 import org.ordeal.history.settings.HarnessSetting;
 import org.ordeal.model.configuration.Configuration;
+import org.ordeal.model.configuration.KnownKeys;
+import org.ordeal.model.configuration.KnownKeys.ServerKind;
+import org.ordeal.model.configuration.NodeFile;
 import org.ordeal.model.configuration.Secrets;
-import org.ordeal.model.configuration.SystemTraits.Lineage;
 
 /** Starts the nodes of a cluster and waits until it serves; reports why if it does not. */
 record Readiness(Launch launch, ServingCluster cluster) {
@@ -64,13 +70,19 @@ record Readiness(Launch launch, ServingCluster cluster) {
     NodeKind kind = node.member().kind();
     Map<String, String> told =
         new TreeMap<>(kind == NodeKind.PROXY ? HarnessSetting.PROXY_LEASES.settings() : Map.of());
+    NodeFile file = launch.spec().files().get(node.name());
+    Map<String, String> written = new TreeMap<>(file == null ? Map.of() : file.properties());
+    String release = launch.system().release();
     // Other brokers may report the role that they have chosen.
-    if (!launch.spec().tuned()
-        && Systems.traits(launch.system().name()).lineage() == Lineage.APACHE) {
-      told.putAll(launch.spec().role(node.member()));
+    if (!launch.spec().tuned() && !release.isEmpty()) {
+      told.putAll(launch.spec().identity(node.member()));
+    }
+    if (launch.spec().topology().elects()) { // An election has replaced them.
+      Stream.of(told, written)
+          .forEach(all -> all.keySet().removeAll(Set.of("brokerRole", "brokerId")));
     }
     told.putAll(launch.system().settings(launch.spec(), node.member()));
-    if (!told.isEmpty() && kind != NodeKind.CLIENT) {
+    if ((file != null || !told.isEmpty()) && kind != NodeKind.CLIENT) {
       WireEndpoint server = new ClusterSecurity(launch.spec()).at(node.address().orElseThrow());
       Properties reported =
           kind == NodeKind.PROXY
@@ -80,7 +92,16 @@ record Readiness(Launch launch, ServingCluster cluster) {
         throw new ClusterException(
             "%s does not report its settings, so they may not be in force.".formatted(node.name()));
       }
-      String summary = compare(node.name(), told, reported);
+      KnownKeys keys = KnownKeys.load();
+      ServerKind type = kind == NodeKind.BROKER ? ServerKind.BROKER : ServerKind.NAMESRV;
+      Predicate<String> known =
+          key -> release.isEmpty() || kind == NodeKind.PROXY || keys.has(release, type, key);
+      Map<String, String> own = KnownKeys.spelling(release, written);
+      Stream.ofNullable(file)
+          .flatMap(one -> one.ignored().stream())
+          .forEach(key -> own.put(key, "?"));
+      String summary =
+          compare(node.name(), own, KnownKeys.spelling(release, told), reported, known);
       if (!launch.spec().tuned()) {
         launch.progress().accept(summary);
       }
@@ -88,33 +109,50 @@ record Readiness(Launch launch, ServingCluster cluster) {
   }
 
   /**
-   * Compares the settings that a node was told with those that it reports.
+   * Compares what a node reports with the user's file, and with Ordeal's own settings.
    *
+   * @param told the file with Ordeal's changes
+   * @param known accepts the keys of the node's release
    * @return the outcome in a sentence
    * @throws ClusterException if it has another value for a setting of ours, or of the guarantee
    */
-  static String compare(String node, Map<String, String> told, Properties reported)
+  static String compare(
+      String node,
+      Map<String, String> file,
+      Map<String, String> told,
+      Properties reported,
+      Predicate<String> known)
       throws ClusterException {
-    List<String> others = new ArrayList<>();
-    for (Map.Entry<String, String> line : Secrets.hidden(told).entrySet()) {
-      String key = line.getKey();
-      String value = reported.getProperty(key);
-      if (value == null || Secrets.isSecret(key)) {
-        others.add(key + " is not reported");
-      } else if (!value.strip().equalsIgnoreCase(line.getValue().strip())) {
-        if (HarnessSetting.setting(key, line.getValue()).isPresent()
-            || Configuration.DURABILITY_KEYS.contains(key)) {
+    Map<String, String> ours = new TreeMap<>(told);
+    ours.entrySet().removeAll(file.entrySet());
+    Set<String> others = new TreeSet<>();
+    List<String> counts = new ArrayList<>();
+    for (Map<String, String> lines : List.of(file, ours)) {
+      int confirmed = 0;
+      for (Map.Entry<String, String> line : lines.entrySet()) {
+        String key = line.getKey();
+        String value = Secrets.isSecret(key) ? null : reported.getProperty(key);
+        if (value == null || !known.test(key)) {
+          others.add(
+              key + (known.test(key) ? " is not reported" : " is no known key of this release"));
+        } else if (value.strip().equalsIgnoreCase(line.getValue().strip())) {
+          confirmed++;
+        } else if (told.entrySet().contains(line)
+            && (HarnessSetting.setting(KnownKeys.spelling("", key), line.getValue()).isPresent()
+                || Configuration.DURABILITY_KEYS.contains(key))) {
           throw new ClusterException(
               "%s was given %s, but runs with %s: a verdict would be about another cluster."
                   .formatted(node, line, value));
+        } else {
+          others.add(key + " is " + value);
         }
-        others.add(key + " is " + value);
       }
+      counts.add(confirmed + " of " + lines.size());
     }
-    others.addFirst(
-        "%s confirms %d of its %d settings"
-            .formatted(node, told.size() - others.size(), told.size()));
-    return String.join("; ", others) + ".";
+    String own = file.isEmpty() ? "" : counts.getFirst() + " settings of its file and ";
+    return "%s confirms %s%s settings of the run%s."
+        .formatted(
+            node, own, counts.getLast(), others.stream().map("; "::concat).collect(joining()));
   }
 
   private void start(Predicate<NodeKind> kinds, long begun)

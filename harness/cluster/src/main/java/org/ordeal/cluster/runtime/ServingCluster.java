@@ -7,10 +7,10 @@ import eu.rekawek.toxiproxy.Proxy;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -127,6 +127,11 @@ public final class ServingCluster implements RunningCluster {
     } catch (ClusterException other) {
       throw new FaultException(String.valueOf(other.getMessage()), other);
     }
+  }
+
+  @Override
+  public boolean upgradeChangesRole(PlannedNode node) {
+    return spec().isSlave(node) != launch.upgraded().spec().isSlave(node);
   }
 
   /** Kills all nodes in parallel: their reactions to each other no longer matter. */
@@ -252,7 +257,7 @@ public final class ServingCluster implements RunningCluster {
       if (end.isPresent()
           && end.getAsLong() < ends.getMax()
           && spec().topology().hasFixedMaster()
-          && broker.equals(brokers(group).getFirst())) {
+          && !spec().isSlave(broker)) {
         return end.getAsLong() - ends.getMax();
       }
       end.ifPresent(ends);
@@ -334,8 +339,7 @@ public final class ServingCluster implements RunningCluster {
 
   @Override
   public void copyToSlaves(Collection<String> topics) {
-    for (String group : groups()) {
-      PlannedNode master = brokers(group).getFirst();
+    for (PlannedNode master : brokers(one -> !spec().isSlave(one))) {
       // A slave that its master shuts out would never get them.
       List<WireEndpoint> slaves = security.admitted(master).map(this::dialled).toList();
       BrokerTopics.copy(dialled(master), slaves, topics, ROLE_TIMEOUT);
@@ -380,11 +384,11 @@ public final class ServingCluster implements RunningCluster {
       return;
     }
     long deadline = nanos() + CHANGE_TIMEOUT.toNanos(); // by then they register by themselves
-    for (ClusterNode broker : brokerNodes()) { // each master comes before its slaves
+    for (PlannedNode broker : brokers(_ -> true)) {
       do {
         register(broker);
-      } while (!Polling.until(REGISTRATION, () -> registered(broker.member()))
-          && broker.state() == NodeState.RUNNING
+      } while (!Polling.until(REGISTRATION, () -> registered(broker))
+          && node(broker.name()).state() == NodeState.RUNNING
           && nanos() < deadline);
     }
   }
@@ -393,7 +397,7 @@ public final class ServingCluster implements RunningCluster {
   public void registerFollowers() throws InterruptedException {
     for (RoleReport report : roles()) {
       if (report.role() == BrokerRole.FOLLOWER) {
-        register(node(report.node()));
+        register(node(report.node()).member());
       }
     }
   }
@@ -409,8 +413,8 @@ public final class ServingCluster implements RunningCluster {
   }
 
   /** A broker registers whenever its permission is set. */
-  private void register(ClusterNode broker) {
-    permit(broker, spec().properties(broker.member()).getOrDefault(PERMISSION, "6"));
+  private void register(PlannedNode broker) {
+    configure(broker, PERMISSION + "=" + spec().properties(broker).getOrDefault(PERMISSION, "6"));
   }
 
   private boolean registered(PlannedNode broker) {
@@ -424,7 +428,7 @@ public final class ServingCluster implements RunningCluster {
 
   @Override
   public void forbidWrites(String broker) {
-    permit(node(broker), "4");
+    configure(node(broker).member(), PERMISSION + "=4");
   }
 
   @Override
@@ -432,21 +436,15 @@ public final class ServingCluster implements RunningCluster {
     return BrokerTopics.backlog(dialled(node(broker).member()), consumers, ROLE_TIMEOUT);
   }
 
-  /** Sets the permission of a broker until its next start, which also has it register at once. */
-  private void permit(ClusterNode broker, String permission) {
-    Path file = broker.directory().resolve("broker.conf");
-    try {
-      byte[] written = Files.readAllBytes(file);
-      configure(broker.member(), PERMISSION + "=" + permission);
-      Files.write(file, written); // the broker has replaced it by a list of all its properties
-    } catch (IOException notOurFile) {
-      // It registers by itself, only later.
-    }
-  }
-
+  /**
+   * Changes a property until the broker's next start. Apache RocketMQ 4.x would then overwrite its
+   * file with all that it runs with, its elected role too. It gives that up if it cannot write a
+   * backup ({@code MixAll.string2File}).
+   */
   private void configure(PlannedNode broker, String property) {
     byte[] line = property.getBytes(StandardCharsets.US_ASCII);
     try {
+      Files.createDirectories(launch.directory(broker).resolve("broker.conf.bak"));
       WireConnection.call(dialled(broker), UPDATE_BROKER_CONFIG, Map.of(), line, CHANGE_TIMEOUT);
     } catch (IOException silent) {
       // Whoever asks this broker next will find that it does not answer.
@@ -454,8 +452,14 @@ public final class ServingCluster implements RunningCluster {
   }
 
   private List<PlannedNode> brokers(String group) {
+    return brokers(broker -> broker.group().equals(group));
+  }
+
+  /** Returns some brokers, with slaves after masters. */
+  private List<PlannedNode> brokers(Predicate<PlannedNode> wanted) {
     return spec().members(NodeKind.BROKER).stream()
-        .filter(broker -> broker.group().equals(group))
+        .filter(wanted)
+        .sorted(Comparator.comparing(spec()::isSlave))
         .toList();
   }
 

@@ -12,6 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.jspecify.annotations.Nullable;
@@ -30,11 +32,12 @@ import org.ordeal.faults.PlannedNode;
 import org.ordeal.history.NodeKind;
 import org.ordeal.history.settings.HarnessSetting;
 import org.ordeal.model.configuration.ControllerType;
+import org.ordeal.model.configuration.KnownKeys;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.EnvironmentException;
 
 /**
- * A build of Apache RocketMQ, 4.9 or later.
+ * A build of Apache RocketMQ, 4.4 or later.
  *
  * @param name as on the command line
  * @param digest SHA-256 over its jars
@@ -99,7 +102,14 @@ record ApacheSystem(
 
   /** Returns whether it is of the 4.x line, which has no controllers and no {@code bindAddress}. */
   private boolean version4() {
-    return name.startsWith(RocketmqProvider.nameOf("4.")) || hasJar("rocketmq-broker-4.");
+    return release().startsWith("4.");
+  }
+
+  @Override
+  public String release() {
+    Matcher found =
+        Pattern.compile("(?:^rocketmq:|rocketmq-broker-)(\\d+\\.\\d+\\.\\d+)").matcher(name + jars);
+    return found.find() ? found.group(1) : "";
   }
 
   @Override
@@ -116,12 +126,8 @@ record ApacheSystem(
         && !hasJar("jraft-core")) {
       return Optional.of("%s has no controllerType=jRaft: it came with 5.2.0.".formatted(name));
     }
-    if (spec.topology() == Topology.SYNC_MASTER
-        && version4()
-        && !"2".equals(spec.brokerProperties().get("inSyncReplicas"))) {
-      return Optional.of(
-          "A SYNC_MASTER of %s always waits for one slave, as 5.x does with inSyncReplicas=2: add --hardened, so that it is held to that guarantee."
-              .formatted(name));
+    if (spec.topology() == Topology.DLEDGER && release().startsWith("4.4.")) {
+      return Optional.of("%s has no topology dledger: it came with 4.5.0.".formatted(name));
     }
     return Optional.empty();
   }
@@ -153,6 +159,7 @@ record ApacheSystem(
     return spec.topology() == Topology.DLEDGER
         ? Optional.of(
             new DledgerCommands(
+                spec,
                 broker -> new ClusterSecurity(spec).at(addresses.apply(broker, SHARED.raft()))))
         : Optional.empty();
   }
@@ -164,8 +171,12 @@ record ApacheSystem(
     String main = Character.toUpperCase(module.charAt(0)) + module.substring(1) + "Startup";
     String file = module + ".conf";
     Map<String, String> files = files();
-    files.put(file, BrokerProperties.text(told));
     Path home = addresses.directory(node);
+    if (node.kind() == NodeKind.BROKER && !version4()) {
+      // It saves a change at run time there, and not in the file that it starts with.
+      told.put("brokerConfigPath", home.resolve("conf/changed.properties").toString());
+    }
+    files.put(file, BrokerProperties.text(KnownKeys.spelling(release(), told)));
     List<String> flags = new ArrayList<>(FLAGS);
     // Its logs go below the user's home.
     flags.add("-Duser.home=" + home);

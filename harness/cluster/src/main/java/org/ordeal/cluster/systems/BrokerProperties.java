@@ -15,6 +15,7 @@ import org.ordeal.faults.PlannedNode;
 import org.ordeal.history.NodeKind;
 import org.ordeal.history.settings.HarnessSetting;
 import org.ordeal.model.configuration.Configuration;
+import org.ordeal.model.configuration.PlannedBroker;
 import org.ordeal.model.configuration.Topology;
 
 /**
@@ -34,9 +35,6 @@ record BrokerProperties(ApachePorts ports, boolean plain, boolean apache) {
   BrokerProperties(ApachePorts ports, boolean apache) {
     this(ports, false, apache);
   }
-
-  /** Name of the cluster in every file. */
-  static final String CLUSTER = "OrdealCluster";
 
   private static final String CONTROLLER_GROUP = "OrdealController";
 
@@ -60,9 +58,9 @@ record BrokerProperties(ApachePorts ports, boolean plain, boolean apache) {
   /** Returns the properties of one broker, in the order in which they are written. */
   Map<String, String> broker(ClusterSpec spec, PlannedNode broker, Addresses addresses) {
     Map<String, String> properties = new LinkedHashMap<>();
-    properties.put("brokerClusterName", CLUSTER);
+    properties.put("brokerClusterName", PlannedBroker.CLUSTER);
     properties.put("brokerName", broker.group());
-    properties.put("brokerId", brokerId(spec, broker));
+    properties.put("brokerId", spec.topology() == Topology.CONTROLLER ? "-1" : "0");
     properties.put("listenPort", Integer.toString(addresses.bound(broker, ports.listen())));
     properties.put("bindAddress", addresses.bindAddress(broker));
     properties.put("brokerIP1", broker.name());
@@ -71,11 +69,11 @@ record BrokerProperties(ApachePorts ports, boolean plain, boolean apache) {
     properties.put("storePathRootDir", addresses.store(broker).toString());
     properties.put("storePathCommitLog", addresses.store(broker).resolve("commitlog").toString());
     properties.put("haListenPort", Integer.toString(addresses.bound(broker, ports.ha())));
-    properties.putAll(spec.role(broker));
+    properties.putAll(new TreeMap<>(spec.identity(broker)));
     if (spec.topology() == Topology.DLEDGER) {
       properties.put("dLegerGroup", broker.group());
-      properties.put("dLegerPeers", peers(group(spec, broker), broker, ports.raft(), addresses));
-      properties.put("dLegerSelfId", broker.name());
+      properties.put(
+          "dLegerPeers", peers(spec, group(spec, broker), broker, ports.raft(), addresses));
     } else if (spec.topology() == Topology.CONTROLLER) {
       properties.put(
           "controllerAddr",
@@ -129,8 +127,8 @@ record BrokerProperties(ApachePorts ports, boolean plain, boolean apache) {
         properties.put("controllerDLegerGroup", CONTROLLER_GROUP);
         properties.put(
             "controllerDLegerPeers",
-            peers(spec.controllers(), self, ports.controller(), addresses));
-        properties.put("controllerDLegerSelfId", dledgerId(self));
+            peers(spec, spec.controllers(), self, ports.controller(), addresses));
+        properties.put("controllerDLegerSelfId", spec.raftId(self));
         properties.putAll(HarnessSetting.CONTROLLER_FILES.settings());
       }
       case JRAFT -> {
@@ -185,14 +183,6 @@ record BrokerProperties(ApachePorts ports, boolean plain, boolean apache) {
     return spec.controllers().stream().map(to -> address(from, to, port, addresses)).toList();
   }
 
-  private static String brokerId(ClusterSpec spec, PlannedNode broker) {
-    return switch (spec.topology()) {
-      case SINGLE, DLEDGER -> "0";
-      case ASYNC_MASTER, SYNC_MASTER -> Integer.toString(group(spec, broker).indexOf(broker));
-      case CONTROLLER -> "-1";
-    };
-  }
-
   private String nameServers(ClusterSpec spec, PlannedNode from, Addresses addresses) {
     return spec.members(NodeKind.NAMESERVER).stream()
         .map(server -> address(from, server, ports.nameServer(), addresses))
@@ -201,14 +191,14 @@ record BrokerProperties(ApachePorts ports, boolean plain, boolean apache) {
 
   /** Returns a DLedger member list, {@code n0-n0:40911;n1-n1:40911}; ids must begin with n. */
   private String peers(
-      List<PlannedNode> members, PlannedNode self, Port port, Addresses addresses) {
+      ClusterSpec spec,
+      List<PlannedNode> members,
+      PlannedNode self,
+      Port port,
+      Addresses addresses) {
     return members.stream()
-        .map(peer -> dledgerId(peer) + "-" + address(self, peer, port, addresses))
+        .map(peer -> spec.raftId(peer) + "-" + address(self, peer, port, addresses))
         .collect(joining(";"));
-  }
-
-  private static String dledgerId(PlannedNode node) {
-    return "n" + node.number();
   }
 
   private String address(PlannedNode from, PlannedNode to, Port port, Addresses addresses) {

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
+import org.ordeal.cluster.ClusterSpec;
 import org.ordeal.cluster.wire.WireCommand;
 import org.ordeal.cluster.wire.WireConnection;
 import org.ordeal.cluster.wire.WireEndpoint;
@@ -21,7 +22,8 @@ import org.ordeal.faults.PlannedNode;
  *
  * @param addresses where the harness dials each broker's DLedger port
  */
-record DledgerCommands(Function<PlannedNode, WireEndpoint> addresses) implements GroupCommands {
+record DledgerCommands(ClusterSpec spec, Function<PlannedNode, WireEndpoint> addresses)
+    implements GroupCommands {
 
   private static final int METADATA = 50_000;
   private static final int LEADERSHIP_TRANSFER = 51_005;
@@ -37,8 +39,8 @@ record DledgerCommands(Function<PlannedNode, WireEndpoint> addresses) implements
         LEADERSHIP_TRANSFER,
         request(leader)
             .put("term", known.path("term").asLong())
-            .put("transferId", leader.name())
-            .put("transfereeId", successor.name()));
+            .put("transferId", spec.raftId(leader))
+            .put("transfereeId", spec.raftId(successor)));
   }
 
   @Override
@@ -66,8 +68,8 @@ record DledgerCommands(Function<PlannedNode, WireEndpoint> addresses) implements
     throw new FaultException("DLedger has no command that adds a member.");
   }
 
-  private static ObjectNode request(PlannedNode to) {
-    return JSON.createObjectNode().put("group", to.group()).put("remoteId", to.name());
+  private ObjectNode request(PlannedNode to) {
+    return JSON.createObjectNode().put("group", to.group()).put("remoteId", spec.raftId(to));
   }
 
   private JsonNode call(PlannedNode to, int code, ObjectNode request) throws FaultException {

@@ -24,6 +24,7 @@ import org.ordeal.faults.disk.StoreLayout;
 import org.ordeal.history.NodeKind;
 import org.ordeal.history.settings.HarnessSetting;
 import org.ordeal.model.configuration.AccessSettings;
+import org.ordeal.model.configuration.PlannedBroker;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.store.Documents;
 
@@ -87,7 +88,7 @@ public record ProxiedSystem(SystemUnderTest system, List<Path> jars) implements 
     settings.putAll(security.signed() ? HarnessSetting.PROXY_SIGNS.settings() : Map.of());
     settings.putAll(spec.properties(node));
     settings.putAll(security.accounts(node));
-    settings.put("rocketMQClusterName", BrokerProperties.CLUSTER);
+    settings.put("rocketMQClusterName", PlannedBroker.CLUSTER);
     settings.put("proxyName", node.name());
     settings.put("localServeAddr", addresses.bindAddress(node));
     settings.put("grpcServerPort", addresses.bound(node, GRPC));
@@ -137,6 +138,11 @@ public record ProxiedSystem(SystemUnderTest system, List<Path> jars) implements 
   @Override
   public String name() {
     return system.name();
+  }
+
+  @Override
+  public String release() {
+    return system.release();
   }
 
   @Override

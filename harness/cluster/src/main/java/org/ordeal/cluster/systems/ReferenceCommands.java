@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
+import org.ordeal.cluster.ClusterSpec;
 import org.ordeal.cluster.wire.WireCommand;
 import org.ordeal.cluster.wire.WireConnection;
 import org.ordeal.cluster.wire.WireEndpoint;
@@ -19,7 +20,7 @@ import org.ordeal.faults.PlannedNode;
  *
  * @param addresses where the harness dials each broker
  */
-record ReferenceCommands(Function<PlannedNode, InetSocketAddress> addresses)
+record ReferenceCommands(ClusterSpec spec, Function<PlannedNode, InetSocketAddress> addresses)
     implements GroupCommands {
 
   private static final int TRANSFER_LEADERSHIP = 9_001;
@@ -32,7 +33,7 @@ record ReferenceCommands(Function<PlannedNode, InetSocketAddress> addresses)
 
   @Override
   public void transferLeadership(PlannedNode leader, PlannedNode successor) throws FaultException {
-    call(leader, TRANSFER_LEADERSHIP, Map.of("member", successor.name()));
+    call(leader, TRANSFER_LEADERSHIP, Map.of("member", spec.raftId(successor)));
   }
 
   @Override
@@ -46,8 +47,8 @@ record ReferenceCommands(Function<PlannedNode, InetSocketAddress> addresses)
       Map<String, String> members = new TreeMap<>();
       for (JsonNode member : call(leader, SHOW_GROUP, Map.of()).json().path("members")) {
         // Such as n0-n0:40911.
-        String[] parts = member.asText().split("-", 2);
-        members.put(parts[0], parts[parts.length - 1]);
+        String address = member.asText().replaceFirst(".*?-", "");
+        members.put(address.replaceFirst(":.*", ""), address);
       }
       return members;
     } catch (IOException e) {
@@ -59,12 +60,12 @@ record ReferenceCommands(Function<PlannedNode, InetSocketAddress> addresses)
 
   @Override
   public void remove(PlannedNode leader, PlannedNode member) throws FaultException {
-    call(leader, REMOVE_MEMBER, Map.of("member", member.name()));
+    call(leader, REMOVE_MEMBER, Map.of("member", spec.raftId(member)));
   }
 
   @Override
   public void add(PlannedNode leader, PlannedNode member, String address) throws FaultException {
-    call(leader, ADD_MEMBER, Map.of("member", member.name(), "address", address));
+    call(leader, ADD_MEMBER, Map.of("member", spec.raftId(member), "address", address));
   }
 
   private WireCommand call(PlannedNode leader, int code, Map<String, String> fields)

@@ -80,7 +80,8 @@ record ReferenceSystem(String name, String digest, List<Path> classPath, Path ao
   public Optional<GroupCommands> commands(
       ClusterSpec spec, BiFunction<PlannedNode, Port, InetSocketAddress> addresses) {
     return spec.nodes() > 1
-        ? Optional.of(new ReferenceCommands(broker -> addresses.apply(broker, PORTS.listen())))
+        ? Optional.of(
+            new ReferenceCommands(spec, broker -> addresses.apply(broker, PORTS.listen())))
         : Optional.empty();
   }
 

@@ -47,7 +47,8 @@ public final class RocketmqProvider implements SystemProvider {
 
   @Override
   public List<String> known() {
-    return Stream.of("4.9.7", "5.1.0", "5.1.1", "5.1.4", "5.2.0", "5.3.3", "5.4.0", "5.5.0", NEWEST)
+    return Stream.of(
+            "4.4.0", "4.9.7", "5.1.0", "5.1.1", "5.1.4", "5.2.0", "5.3.3", "5.4.0", "5.5.0", NEWEST)
         .map(version -> scheme() + ":" + version)
         .toList();
   }

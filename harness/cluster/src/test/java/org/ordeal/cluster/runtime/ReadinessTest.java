@@ -23,7 +23,8 @@ class ReadinessTest {
   })
   void shouldStopIfASettingIsNotInForce(String key, String told, String other)
       throws ClusterException {
-    assertThat(compare(key, told, Map.of(key, told))).isEqualTo("n0 confirms 1 of its 1 settings.");
+    assertThat(compare(key, told, Map.of(key, told)))
+        .isEqualTo("n0 confirms 1 of 1 settings of the run.");
     assertThatThrownBy(() -> compare(key, told, Map.of(key, other)))
         .isInstanceOf(ClusterException.class)
         .hasMessageContainingAll("n0", key, told, other);
@@ -31,8 +32,8 @@ class ReadinessTest {
 
   @Test
   void shouldOnlyTellWhatABrokerMakesOfAnotherSetting() throws ClusterException {
-    assertThat(compare("ratio", "40", Map.of("ratio", "30"))).contains("0 of its 1", "ratio is 30");
-    assertThat(compare("ratio", "40", Map.of())).contains("0 of its 1", "not reported");
+    assertThat(compare("ratio", "40", Map.of("ratio", "30"))).contains("0 of 1", "ratio is 30");
+    assertThat(compare("ratio", "40", Map.of())).contains("0 of 1", "not reported");
     assertThat(compare("password", "hunter2", Map.of("password", "hunter3")))
         .doesNotContain("hunter");
   }
@@ -54,7 +55,7 @@ class ReadinessTest {
       throws ClusterException {
     Properties answer = new Properties();
     answer.putAll(reported);
-    return Readiness.compare("n0", Map.of(key, told), answer);
+    return Readiness.compare("n0", Map.of(), Map.of(key, told), answer, _ -> true);
   }
 
   @Test
@@ -64,5 +65,16 @@ class ReadinessTest {
         Files.createDirectories(node.resolve("logs/rocketmqlogs")).resolve("proxy.log"),
         "Current configuration: {\n\t\"size\":3,\n\t\"table\":{\n\t\"name\":\"a,b\"\n}\n");
     assertThat(LogTail.proxySettings(node)).isEqualTo(Map.of("size", "3", "name", "a,b"));
+  }
+
+  @Test
+  void shouldConfirmNeitherAChangedValueNorTheEchoOfAnUnknownKey() throws ClusterException {
+    Map<String, String> file = Map.of("kept", "1", "size", "9", "typo", "1");
+    Map<String, String> told = Map.of("kept", "1", "size", "2", "typo", "1");
+    Properties echo = new Properties();
+    echo.putAll(told);
+
+    assertThat(Readiness.compare("n0", file, told, echo, key -> !key.equals("typo")))
+        .contains("1 of 3 settings of its file and 1 of 1", "size is 2", "typo is no known key");
   }
 }

@@ -12,6 +12,8 @@ import java.util.Map;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.cluster.Addresses;
 import org.ordeal.cluster.ClusterSpec;
 import org.ordeal.cluster.NodeProgram;
@@ -197,13 +199,33 @@ class SystemsTest {
         .containsKey("conf/logback_namesrv.xml");
   }
 
-  @Test
-  void shouldHoldVersion4ToItsOwnGuarantees() throws IOException {
-    SystemUnderTest system = release("4.9.8");
-    assertThat(system.refusal(spec(Topology.DLEDGER, Map.of()))).isEmpty();
-    assertThat(system.refusal(spec(Topology.CONTROLLER, Map.of()))).isPresent();
-    assertThat(system.refusal(spec(Topology.SYNC_MASTER, Map.of())).orElseThrow())
-        .contains("--hardened");
+  @ParameterizedTest
+  @CsvSource({
+    "4.4.0, DLEDGER, true",
+    "4.5.0, DLEDGER, false",
+    "4.9.7, CONTROLLER, true",
+    "4.9.7, SYNC_MASTER, false"
+  })
+  void shouldRefuseOnlyATopologyThatAReleaseLacks(
+      String release, Topology topology, boolean refused) {
+    ClusterSpec spec =
+        new ClusterSpec(topology, Flush.SYNC, 1, 3, 1, 0, 0, Map.of(), Map.of(), false);
+    assertThat(new ApacheSystem("rocketmq:" + release, "0", List.of()).refusal(spec).isPresent())
+        .isEqualTo(refused);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"4.4.0, maped", "4.5.1, maped", "4.5.2, mapped", "5.5.1, mapped"})
+  void shouldSpellKeysAsTheReleaseOfTheJarsDoes(String release, String word) {
+    ClusterSpec spec =
+        new ClusterSpec(Topology.SINGLE, Flush.SYNC, 1, 1, 1, 0, 0, Map.of(), Map.of(), false);
+    List<Path> jars = List.of(directory.resolve("rocketmq-broker-" + release + ".jar"));
+    NodeProgram program =
+        new ApacheSystem("dist:fork", "0", jars)
+            .program(spec, spec.members().getFirst(), new Here(directory));
+    assertThat(program.files().get("broker.conf"))
+        .contains(word + "FileSizeCommitLog=")
+        .containsOnlyOnce("FileSizeCommitLog");
   }
 
   @Test

@@ -1,5 +1,8 @@
 package org.ordeal.lint.container;
 
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -13,6 +16,10 @@ public record ImageName(String name) {
 
   private static final Pattern VERSION =
       Pattern.compile(".*rocketmq[^/]*?(?<![\\d.])([45]\\.\\d{1,2}\\.\\d{1,2})[^/]*");
+
+  private static final Pattern SAMPLE =
+      Pattern.compile(
+          ".*/conf/(?:broker.conf|2m-(?:2s-a?sync|noslave(?!.*-s))/(broker-[ab])(?:-s)?.properties)");
 
   public boolean isApaches() {
     return name.matches("(.*/)?(apache|apacherocketmq)/rocketmq([:@].*)?");
@@ -47,9 +54,18 @@ public record ImageName(String name) {
   }
 
   /**
-   * Returns whether a path is that of the image's sample, which guarantees what the defaults do.
+   * Returns the lines of the image's sample at a path, as far as they matter; empty if it has none.
    */
-  public boolean hasSampleAt(String path) {
-    return isApaches() && mayHave(path) && path.endsWith("/conf/broker.conf");
+  public Optional<Map<String, String>> sample(String path) {
+    Matcher sample = SAMPLE.matcher(path);
+    if (!isApaches() || !mayHave(path) || !sample.matches()) {
+      return Optional.empty();
+    }
+    String role =
+        path.contains("-s.") ? "SLAVE" : path.contains("-sync/") ? "SYNC_MASTER" : "ASYNC_MASTER";
+    String name = Objects.requireNonNullElse(sample.group(1), "broker-a");
+    String id = role.equals("SLAVE") ? "1" : "0";
+    return Optional.of(
+        Map.of("brokerName", name, "brokerId", id, "brokerRole", role, "fileReservedTime", "48"));
   }
 }

@@ -1,7 +1,6 @@
 package org.ordeal.lint.deployment;
 
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -27,26 +26,21 @@ public final class Assumptions {
         .toList();
   }
 
-  /** Returns a sentence for each mode that only some members of a group are in. */
-  static List<String> ofModes(Collection<List<PropertyLines>> groups) {
-    List<String> assumed = new ArrayList<>();
-    for (List<PropertyLines> group : groups) {
-      for (String key : MODES) {
-        if (group.stream().map(broker -> broker.isTrue(key)).distinct().count() > 1) {
-          assumed.add(
-              "Only some brokers of %s have %s=true; all are assumed to."
-                  .formatted(group.getFirst().group(), key));
-        }
-      }
-    }
-    return assumed;
-  }
-
   /** Returns what is assumed of the containers that read files. */
   static List<String> ofContainers(List<PropertyLines> files, Release release) {
     List<String> assumed = new ArrayList<>();
     Set<String> changed = new TreeSet<>();
     for (PropertyLines file : files) {
+      file.pods().stream()
+          .map(BrokerPods::launch)
+          .filter(
+              launch ->
+                  file.entries().stream().allMatch(entry -> entry.line() == 0)
+                      && launch.image().sample(launch.file()).isPresent())
+          .forEach(
+              launch ->
+                  assumed.add(
+                      "%s is assumed to be the file that Apache ships.".formatted(launch.file())));
       if (file.pods().stream().anyMatch(pods -> pods.launch().isGuess())) {
         assumed.add(
             "By its name, %s is assumed to be the file that is read.".formatted(file.name()));

@@ -14,6 +14,9 @@ public final class ClusterSummary {
 
   /** Returns a sentence on the cluster, one on what it keeps, and one for each assumption. */
   public static String of(Deployment cluster) {
+    if (cluster.mistake().isPresent()) {
+      return "These files are no whole cluster. " + cluster.mistake().get();
+    }
     List<String> messages = new ArrayList<>(List.of(description(cluster), guarantee(cluster)));
     if (cluster.master().has("slave-ahead")) {
       messages.add(

@@ -1,5 +1,7 @@
 package org.ordeal.lint.deployment;
 
+import static java.util.Comparator.comparing;
+import static java.util.Comparator.comparingInt;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 
@@ -31,20 +33,16 @@ import org.ordeal.model.failure.UsageException;
  * properties are those of the group that guarantees least: a cluster keeps what each of them keeps.
  * Immutable.
  *
- * @param master the master that guarantees least
- * @param alike whether all groups have the same topology and guarantee
- * @param sizes brokers of each replication group, the weakest first
+ * @param groups the weakest first, then those that can share a run with it
  * @param nameServers number of name servers; 0 where no file tells it
- * @param files of the servers that a run starts, by node
+ * @param nodes gives the files to the nodes of a run
  * @param assumptions what is assumed because the files do not say it, a sentence each
  * @param features what it has beside brokers, NameServers and controllers with lasting stores
  */
 public record Deployment(
-    Master master,
-    boolean alike,
-    List<Integer> sizes,
+    List<BrokerGroup> groups,
     int nameServers,
-    Map<String, NodeFile> files,
+    NodeFiles nodes,
     List<String> assumptions,
     Set<Component> features) {
 
@@ -64,18 +62,31 @@ public record Deployment(
       List.of("brokerRole", "flushDiskType", "enableControllerMode", "enableDLegerCommitLog");
 
   public Deployment {
-    sizes = List.copyOf(sizes);
-    files = Map.copyOf(files);
+    groups = List.copyOf(groups);
     assumptions = List.copyOf(assumptions);
     features = Set.copyOf(features);
   }
 
+  /** Returns the master that guarantees least. */
+  public Master master() {
+    return groups.getFirst().master();
+  }
+
+  /** Returns whether all groups have the same topology and guarantee. */
+  public boolean alike() {
+    return groups.stream()
+        .allMatch(
+            one ->
+                one.topology() == topology()
+                    && Master.BY_GUARANTEE.compare(one.master(), master()) == 0);
+  }
+
   public Topology topology() {
-    return master.configuration().topology();
+    return master().configuration().topology();
   }
 
   public Flush flush() {
-    return master.configuration().flush();
+    return master().configuration().flush();
   }
 
   /**
@@ -86,12 +97,12 @@ public record Deployment(
     if (topology() != Topology.CONTROLLER) {
       return 0;
     }
-    Map<String, String> controllers = master.controllers();
+    Map<String, String> controllers = master().controllers();
     String peers =
         ControllerType.of(controllers) == ControllerType.JRAFT
             ? controllers.getOrDefault("jRaftInitConf", "").replace(',', ';')
             : controllers.getOrDefault("controllerDLegerPeers", "");
-    return IntStream.of(count(master.file().text("controllerAddr")), count(peers))
+    return IntStream.of(count(master().file().text("controllerAddr")), count(peers))
         .filter(known -> known > 0)
         .min()
         .orElse(0);
@@ -105,26 +116,75 @@ public record Deployment(
         : entries;
   }
 
-  /** Returns the number of replication groups. */
-  public int groups() {
-    return sizes.size();
+  /** Returns the number of brokers that each group has or needs. */
+  public List<Integer> sizes() {
+    return groups.stream().map(BrokerGroup::size).toList();
   }
 
-  /** Returns the brokers of the weakest group. */
-  public int nodes() {
-    return sizes.getFirst();
+  /**
+   * Returns the first mistake that keeps files from becoming nodes, with their names and the
+   * remedy.
+   */
+  public Optional<String> mistake() {
+    return groups.stream()
+        .flatMap(one -> one.mistake(groups).map(why -> one.names() + ": " + why + ".").stream())
+        .findFirst();
+  }
+
+  /** Returns the options that a run of these files needs, each after a blank. */
+  public String options() {
+    boolean whole = groups.stream().allMatch(one -> one.files().size() == one.size());
+    return (whole ? "" : " --nodes " + sizes().getFirst())
+        + (fitting() < groups.size() ? " --groups " + fitting() : "");
+  }
+
+  private int fitting() {
+    long fit = groups.stream().filter(one -> one.covers(groups.getFirst())).count();
+    return Math.clamp(MAX_BROKERS / sizes().getFirst(), 1, (int) fit);
+  }
+
+  /**
+   * Returns the files by node.
+   *
+   * @param count of the groups to take, from the weakest on
+   * @param hasOptions whether the command takes {@link #options}
+   * @throws UsageException naming the files that cannot become nodes
+   */
+  public Map<String, NodeFile> files(int count, boolean hasOptions) {
+    List<BrokerGroup> taken = groups.stream().limit(Math.max(0, count)).toList();
+    Optional<String> refusal = mistake();
+    for (BrokerGroup group : taken) {
+      String why =
+          group.files().size() < group.size()
+              ? "this group needs %d brokers. Add the files of the others".formatted(group.size())
+              : taken.indexOf(group) < fitting()
+                  ? ""
+                  : "a run has at most %d brokers, in groups of one size and kind of replication. Test these files separately"
+                      .formatted(MAX_BROKERS);
+      if (refusal.isEmpty() && !why.isEmpty()) {
+        refusal =
+            Optional.of(
+                "%s: %s%s."
+                    .formatted(group.names(), why, hasOptions ? ", or add" + options() : ""));
+      }
+    }
+    if (refusal.isPresent()) {
+      throw new UsageException("Cannot run " + refusal.get());
+    }
+    return nodes.of(taken);
   }
 
   /**
    * Reads files and folders.
    *
    * @param version the version of RocketMQ that reads them; empty for any
+   * @param size brokers that the user wants in each group; 0 for those of the files
    * @throws UsageException where one is missing or unreadable, none is a broker's, they describe
    *     several clusters, or a template leaves topology or flush mode open
    */
-  public static Deployment read(List<Path> paths, String version) {
+  public static Deployment read(List<Path> paths, String version, int size) {
     ClusterFiles cluster = only(paths, new Release(KnownKeys.load(), version));
-    return of(cluster, cluster.release())
+    return of(cluster, Math.min(size, 99))
         .orElseThrow(
             () -> new UsageException("None of the files %s is a broker's.".formatted(paths)));
   }
@@ -191,51 +251,37 @@ public record Deployment(
   }
 
   /** Returns the cluster of these files; empty where none is a broker's. */
-  public static Optional<Deployment> of(ClusterFiles cluster, Release release) {
+  public static Optional<Deployment> of(ClusterFiles cluster, int size) {
+    Release release = cluster.release();
     List<PropertyLines> written = cluster.files();
-    List<PropertyLines> files =
-        written.stream()
-            .flatMap(file -> BrokerPods.brokers(file).stream())
-            .map(release::withoutUnknownKeys)
-            .toList();
-    Map<String, List<PropertyLines>> groups =
-        files.stream()
-            .filter(file -> file.kind() == ServerKind.BROKER)
-            .collect(groupingBy(Deployment::replicasOf, LinkedHashMap::new, toList()));
+    List<PropertyLines> read =
+        written.stream().flatMap(file -> BrokerPods.brokers(file).stream()).toList();
+    List<PropertyLines> files = read.stream().map(release::withoutUnknownKeys).toList();
+    List<BrokerGroup> groups = new ArrayList<>();
+    files.stream()
+        .filter(file -> file.kind() == ServerKind.BROKER)
+        .collect(groupingBy(PropertyLines::group, LinkedHashMap::new, toList()))
+        .forEach(
+            (_, group) -> groups.add(BrokerGroup.of(group, size, release, controllers(files))));
     if (groups.isEmpty()) {
       return Optional.empty();
     }
-    // The file of a slave does not tell what its master guarantees.
-    if (groups.values().stream().flatMap(List::stream).anyMatch(PropertyLines::mayLead)) {
-      groups.values().removeIf(group -> group.stream().noneMatch(PropertyLines::mayLead));
-    }
-
-    Map<String, String> controllers = controllers(files);
-    List<Master> masters =
-        groups.values().stream().map(group -> weakestOf(group, release, controllers)).toList();
-    Master weakest = Collections.min(masters, Master.BY_GUARANTEE);
-    List<List<PropertyLines>> ordered = new ArrayList<>(groups.values());
-    ordered.addFirst(ordered.remove(masters.indexOf(weakest)));
-    List<Integer> sizes = ordered.stream().map(Deployment::size).toList();
-    Topology topology = weakest.configuration().topology();
-    boolean alike =
-        masters.stream()
-            .allMatch(
-                other ->
-                    other.configuration().topology() == topology
-                        && Master.BY_GUARANTEE.compare(other, weakest) == 0);
+    BrokerGroup weakest =
+        Collections.min(groups, comparing(BrokerGroup::master, Master.BY_GUARANTEE));
+    groups.sort(comparingInt(one -> one.equals(weakest) ? 0 : one.covers(weakest) ? 1 : 2));
+    List<Integer> sizes = groups.stream().map(BrokerGroup::size).toList();
     List<String> assumed = new ArrayList<>();
-    int shown = groups.values().stream().mapToInt(Deployment::shown).sum();
+    long shown = files.stream().filter(file -> file.kind() == ServerKind.BROKER).count();
     int brokers = sizes.stream().mapToInt(Integer::intValue).sum();
     if (shown < brokers) {
       assumed.add(
           "The files show %d of the %d brokers; the others are assumed.".formatted(shown, brokers));
     }
-    if (topology != Topology.SINGLE && written.stream().anyMatch(BrokerPods::groupsAreGuessed)) {
+    if (weakest.topology() != Topology.SINGLE
+        && written.stream().anyMatch(BrokerPods::groupsAreGuessed)) {
       assumed.add("The pods are assumed to form groups of %d.".formatted(Collections.max(sizes)));
     }
     assumed.addAll(Assumptions.ofContainers(written, release));
-    assumed.addAll(Assumptions.ofModes(groups.values()));
     assumed.addAll(Assumptions.ofPlaceholders(files));
     assumed.addAll(cluster.unread());
     Set<Component> features = EnumSet.noneOf(Component.class);
@@ -245,56 +291,9 @@ public record Deployment(
     if (cluster.hasProxy()) {
       features.add(Component.PROXY);
     }
-    NodeFiles nodes = new NodeFiles(release.keys());
-    ordered.stream()
-        .filter(group -> size(group) == sizes.getFirst())
-        .filter(group -> weakestOf(group, release, controllers).covers(weakest))
-        .limit(Math.max(1, MAX_BROKERS / Math.max(1, sizes.getFirst())))
-        .forEach(
-            group ->
-                nodes.addGroup(group, weakestOf(group, release, controllers).file(), size(group)));
-    int servers = nameServers(files, weakest.file());
+    int servers = nameServers(files, weakest.master().file());
     return Optional.of(
-        new Deployment(weakest, alike, sizes, servers, nodes.with(files), assumed, features));
-  }
-
-  /** Returns the name that a broker shares with those that have the same log. */
-  private static String replicasOf(PropertyLines broker) {
-    return broker.isTrue("enableDLegerCommitLog")
-        ? broker.value("dLegerGroup", broker.group()).strip()
-        : broker.group();
-  }
-
-  /** Returns the brokers of a group; the usual number where a single file implies more. */
-  private static int size(List<PropertyLines> group) {
-    Topology topology = PropertyLines.topology(group);
-    return shown(group) > 1 || topology == Topology.DLEDGER
-        ? shown(group)
-        : topology.defaultNodes();
-  }
-
-  /** Returns the brokers of a group that its files describe. */
-  private static int shown(List<PropertyLines> group) {
-    return switch (PropertyLines.topology(group)) {
-      case SINGLE -> 1;
-      case DLEDGER ->
-          Math.max(group.size(), group.getFirst().value("dLegerPeers", "").split(";").length);
-      case ASYNC_MASTER, SYNC_MASTER, CONTROLLER -> group.size();
-    };
-  }
-
-  /** Returns the member of a group that may lead it and guarantees least. */
-  private static Master weakestOf(
-      List<PropertyLines> group, Release release, Map<String, String> controllers) {
-    Topology topology = PropertyLines.topology(group);
-    return group.stream()
-        .filter(file -> file.mayLead() || group.stream().noneMatch(PropertyLines::mayLead))
-        .map(
-            file ->
-                new Master(
-                    file, release.configuration(file, topology), release.traits(), controllers))
-        .min(Master.BY_GUARANTEE)
-        .orElseThrow();
+        new Deployment(groups, servers, new NodeFiles(release, read), assumed, features));
   }
 
   /** Returns the settings of the controllers; any of them may lead, and elect uncleanly. */

@@ -122,10 +122,11 @@ final class Manifests {
         if (locator.read(reader).isEmpty()
             && isOfRocketmq(pods)
             && hasKnownNeighbour(manifest, pods, noFiles)) {
+          var shipped = pods.launch().image().sample(pods.launch().file()).orElse(Map.of());
           PropertyLines file =
               new PropertyLines(
                       manifest.name() + "#" + pods.name(), ServerKind.BROKER, List.of(), List.of())
-                  .with(needsNone ? Map.of() : Map.of("flushDiskType", "${flushDiskType}"))
+                  .with(needsNone ? shipped : Map.of("flushDiskType", "${flushDiskType}"))
                   .readBy(
                       List.of(
                           lacksFile(reader) ? pods.launched(pods.launch().ofOtherFile()) : pods));
@@ -170,7 +171,7 @@ final class Manifests {
       case DEFAULTS -> true;
       case DIRECT, OTHER_FILE ->
           lacksFile(reader)
-              || (pods.launch().image().hasSampleAt(pods.launch().file())
+              || (pods.launch().image().sample(pods.launch().file()).isPresent()
                   && FileLocator.named(reader).isEmpty());
       case SCRIPT ->
           BrokerPods.hasSettings(pods.variables())

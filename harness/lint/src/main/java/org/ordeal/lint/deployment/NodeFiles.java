@@ -2,9 +2,12 @@ package org.ordeal.lint.deployment;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.ordeal.history.NodeKind;
 import org.ordeal.lint.container.PropertyValues;
@@ -13,52 +16,97 @@ import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.KnownKeys;
 import org.ordeal.model.configuration.KnownKeys.ServerKind;
 import org.ordeal.model.configuration.NodeFile;
+import org.ordeal.model.configuration.PlannedBroker;
 import org.ordeal.model.configuration.Secrets;
+import org.ordeal.model.configuration.Topology;
 
-/** Assigns the user's files to the nodes of a run. For one use. */
-final class NodeFiles {
+/** Assigns the user's files to the nodes of a run: one file, one node. */
+record NodeFiles(Release release, List<PropertyLines> files) {
 
-  private final KnownKeys keys;
-  private final Map<String, NodeFile> nodes = new TreeMap<>();
+  private static final String ID = "brokerId";
+  private static final String RAFT_ID = "dLegerSelfId";
+  private static final String CLUSTER = "brokerClusterName";
 
-  NodeFiles(KnownKeys keys) {
-    this.keys = keys;
-  }
-
-  /** Adds a broker group, its master first. A member without a file gets the last member's. */
-  void addGroup(List<PropertyLines> group, PropertyLines master, int size) {
-    List<PropertyLines> members = new ArrayList<>(group);
-    members.remove(master);
-    members.sort(Comparator.comparingLong(file -> file.number("brokerId", 0)));
-    members.addFirst(master);
-    List<String> ids = members.stream().map(file -> file.text("dLegerSelfId")).toList();
-    int first = nodes.size();
-    boolean unnamed =
-        PropertyValues.isPlaceholder(master.group())
-            || nodes.values().stream().anyMatch(other -> other.group().equals(master.group()));
-    String brokerName = unnamed ? "" : master.group();
-    for (int i = 0; i < size; i++) {
-      PropertyLines file = members.get(Math.min(i, members.size() - 1));
-      Map<String, String> properties = read(file);
-      properties.computeIfPresent(
-          "preferredLeaderId",
-          (_, id) ->
-              ids.contains(id) || members.size() < size
-                  ? NodeKind.BROKER.node(first + (ids.contains(id) ? ids.indexOf(id) : size - 1))
-                  : "nobody");
-      boolean unique =
-          members.size() == size
-              && members.stream().filter(other -> name(other).equals(name(file))).count() == 1
-              && nodes.values().stream().noneMatch(other -> other.name().equals(name(file)));
-      String shared = (brokerName.isEmpty() ? name(file) : brokerName) + (size == 1 ? "" : "-" + i);
-      nodes.put(
-          NodeKind.BROKER.node(first + i),
-          new NodeFile(unique && size > 1 ? name(file) : shared, brokerName, properties));
+  /** Adds a broker group, with the member that decides its guarantee first. */
+  private void add(BrokerGroup group, String cluster, Map<String, NodeFile> nodes) {
+    PropertyLines master = group.master().file();
+    List<PropertyLines> members = new ArrayList<>(group.files());
+    members.addFirst(members.remove(members.indexOf(master)));
+    String brokerName = PropertyValues.isPlaceholder(master.group()) ? "" : master.group();
+    // A broker whose id is a placeholder gets an unused one.
+    boolean raft = group.topology() == Topology.DLEDGER;
+    String key = raft ? RAFT_ID : ID;
+    Iterator<String> unused =
+        Stream.concat(
+                group.peers().stream(),
+                IntStream.range(1, 200).mapToObj(id -> (raft ? "n" : "") + id))
+            .filter(
+                id ->
+                    id.matches("\\w+")
+                        && members.stream().noneMatch(file -> file.text(key).equals(id)))
+            .distinct()
+            .iterator();
+    for (int i = 0; i < members.size(); i++) {
+      PropertyLines file = members.get(i);
+      Map<String, String> identity = read(file);
+      identity
+          .keySet()
+          .removeIf(
+              one ->
+                  !List.of(ID, key, "brokerRole").contains(one)
+                      && !Assumptions.MODES.contains(one));
+      if (raft || !file.mayLead()) {
+        identity.computeIfAbsent(key, _ -> unused.next());
+      } else if (!group.topology().elects()) {
+        identity.putIfAbsent("brokerRole", "ASYNC_MASTER");
+      }
+      if (!cluster(file).equals(cluster)) {
+        identity.put(CLUSTER, PlannedBroker.CLUSTER + "-" + cluster(file));
+      }
+      String shared =
+          (brokerName.isEmpty() ? name(file) : brokerName) + (members.size() == 1 ? "" : "-" + i);
+      String name =
+          Stream.<Function<PropertyLines, String>>of(NodeFiles::name, NodeFiles::folder)
+              .filter(
+                  naming ->
+                      members.size() > 1
+                          && members.stream().map(naming).distinct().count() == members.size())
+              .map(naming -> naming.apply(file))
+              .filter(own -> nodes.values().stream().noneMatch(other -> other.name().equals(own)))
+              .findFirst()
+              .orElse(shared);
+      nodes.put(NodeKind.BROKER.node(nodes.size()), node(name, brokerName, file, identity));
     }
   }
 
-  /** Returns the brokers, and the other servers among some files. */
-  Map<String, NodeFile> with(List<PropertyLines> files) {
+  private String cluster(PropertyLines file) {
+    return read(file).getOrDefault(CLUSTER, "DefaultCluster");
+  }
+
+  private static String folder(PropertyLines file) {
+    return file.name().replaceFirst(".*?([^/]*)/[^/]*$", "$1/") + name(file);
+  }
+
+  private NodeFile node(
+      String name, String group, PropertyLines file, Map<String, String> identity) {
+    Map<String, String> read = read(file);
+    List<String> ignored =
+        files.stream()
+            .filter(whole -> whole.name().equals(file.name()))
+            .flatMap(whole -> whole.entries().stream())
+            .filter(line -> line.line() > 0 && !PropertyValues.isPlaceholder(line.value()))
+            .map(PropertyLines.Property::key)
+            .filter(
+                key -> !read.containsKey(key) && !key.equals(Configuration.EMBEDDED_CONTROLLERS))
+            .distinct()
+            .toList();
+    return new NodeFile(name, group, KnownKeys.spelling("", read), identity, ignored);
+  }
+
+  /** Returns the brokers of some groups, and all other servers, by node. */
+  Map<String, NodeFile> of(List<BrokerGroup> groups) {
+    Map<String, NodeFile> nodes = new TreeMap<>();
+    groups.forEach(group -> add(group, cluster(groups.getFirst().master().file()), nodes));
     Map.of(
             ServerKind.NAMESRV,
             NodeKind.NAMESERVER,
@@ -80,7 +128,7 @@ final class NodeFiles {
                               file -> !file.isTrue(Configuration.UNCLEAN_ELECTION)))
                       .toList();
               for (int i = 0; i < own.size(); i++) {
-                nodes.put(kind.node(i), new NodeFile(name(own.get(i)), "", read(own.get(i))));
+                nodes.put(kind.node(i), node(name(own.get(i)), "", own.get(i), Map.of()));
               }
             });
     return nodes;
@@ -97,7 +145,7 @@ final class NodeFiles {
 
   /** Returns the lines of a file that have an effect on its server; lint reports the others. */
   private Map<String, String> read(PropertyLines file) {
-    Map<String, String> properties = file.properties();
+    Map<String, String> properties = release.withoutUnknownKeys(file).properties();
     properties.remove(Configuration.EMBEDDED_CONTROLLERS); // part of the topology
     properties.entrySet().removeIf(line -> !heeds(file.kind(), line.getKey(), line.getValue()));
     properties.keySet().removeIf(key -> AccessSettings.isExternal(key) && file.at(key).line() > 0);
@@ -108,9 +156,9 @@ final class NodeFiles {
   }
 
   private boolean heeds(ServerKind kind, String name, String value) {
-    KnownKeys.Key key = keys.key(kind, name);
+    KnownKeys.Key key = release.keys().key(kind, name);
     if (key == null) { // A fork may know it, unless it is another server's.
-      return Stream.of(ServerKind.values()).noneMatch(other -> keys.knows(other, name));
+      return Stream.of(ServerKind.values()).noneMatch(other -> release.keys().knows(other, name));
     }
     boolean whole = key.type() == KnownKeys.Type.INT || key.type() == KnownKeys.Type.LONG;
     return whole

@@ -73,7 +73,8 @@ public record Release(KnownKeys keys, String version) {
 
   private boolean heeds(PropertyLines file, Property entry) {
     KnownKeys.Key key = keys.key(file.kind(), entry.key());
-    return version.isEmpty() || key == null || !keys.lacks(version, key);
+    boolean spelt = KnownKeys.spelling(version, entry.key()).equals(entry.key());
+    return version.isEmpty() || key == null || (spelt && !keys.lacks(version, key));
   }
 
   private static PropertyLines with(PropertyLines file, List<Property> entries) {

@@ -29,14 +29,26 @@ final class GroupRules implements Rule {
         files.stream().filter(f -> f.kind() == ServerKind.BROKER).toList();
     Map<String, PropertyLines> firstOfGroup = new HashMap<>();
     for (PropertyLines broker : brokers) {
+      PropertyLines first = firstOfGroup.computeIfAbsent(broker.group(), _ -> broker);
+      for (String key : List.of("mappedFileSizeCommitLog", "mapedFileSizeCommitLog")) {
+        if (!broker.group().isEmpty()
+            && broker.number(key, 1 << 30) != first.number(key, 1 << 30)) {
+          report.error(
+              broker.at(key),
+              "differs from that of %s: replication breaks at the end of the smaller file."
+                  .formatted(first.name()),
+              "Use one size in a group.");
+        }
+      }
       if (broker.isTrue("enableControllerMode")) {
-        compare(firstOfGroup.computeIfAbsent(broker.group(), _ -> broker), broker, report);
+        compare(first, broker, report);
       } else if (lacksMaster(broker, brokers)) {
         report.add(
             // Plain files may be those of one machine, with a master and another one's slave.
-            broker.pods().stream()
-                    .allMatch(
-                        pods -> pods.inCompose() || pods.variables().containsKey("brokerName"))
+            brokers.stream().map(one -> one.text("brokerIP1")).distinct().count() == 1
+                    && broker.pods().stream()
+                        .allMatch(
+                            pods -> pods.inCompose() || pods.variables().containsKey("brokerName"))
                 ? Severity.NOTE
                 : Severity.WARNING,
             broker.at("brokerName"),

@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -145,6 +146,25 @@ public final class KnownKeys {
             known ->
                 (!isBefore(known, asked) && isBefore(known, key.since()))
                     || (isBefore(key.until(), known) && !isBefore(asked, known)));
+  }
+
+  /** Returns whether a version certainly has a key. A server echoes any key of its file. */
+  public boolean has(String version, ServerKind kind, String name) {
+    Key key = key(kind, name);
+    return key != null && !isBefore(version, key.since()) && !lacks(version, key);
+  }
+
+  /** Returns a key as a version spells it; two keys were corrected in 4.5.2. */
+  public static String spelling(String version, String key) {
+    String word = version.matches("4\\.([0-4]\\..*|5\\.[01])") ? "maped" : "mapped";
+    return key.replaceFirst("^mapp?ed(?=FileSize(CommitLog|ConsumeQueue)$)", word);
+  }
+
+  /** Returns properties with the keys of a version; empty for the newest, which Ordeal uses. */
+  public static Map<String, String> spelling(String version, Map<String, String> properties) {
+    Map<String, String> spelt = new LinkedHashMap<>();
+    properties.forEach((key, value) -> spelt.put(spelling(version, key), value));
+    return spelt;
   }
 
   /** Returns whether a version is older than another. */

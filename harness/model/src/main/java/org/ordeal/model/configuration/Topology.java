@@ -1,6 +1,9 @@
 package org.ordeal.model.configuration;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import org.ordeal.history.NodeKind;
 import org.ordeal.history.text.Labeled;
 
 /** Way in which the brokers of a group copy messages to each other. */
@@ -37,6 +40,37 @@ public enum Topology implements Labeled {
   /** Returns whether a group has slaves, and a master that never changes. */
   public boolean hasFixedMaster() {
     return this == ASYNC_MASTER || this == SYNC_MASTER;
+  }
+
+  /**
+   * Lists the brokers of a cluster. A broker that has a file is what the file says; this topology
+   * generates the others.
+   *
+   * @param files by host
+   */
+  public List<PlannedBroker> brokers(int groups, int size, Map<String, NodeFile> files) {
+    List<PlannedBroker> brokers = new ArrayList<>();
+    String group = "";
+    for (int i = 0; i < groups * size; i++) {
+      String host = NodeKind.BROKER.node(i);
+      NodeFile file = files.get(host);
+      group =
+          file != null && !file.group().isEmpty()
+              ? file.group()
+              : i % size == 0 ? "g" + i / size : group;
+      Map<String, String> own = file == null ? Map.of() : file.identity();
+      brokers.add(new PlannedBroker(host, group, own.isEmpty() ? identity(host, i % size) : own));
+    }
+    return List.copyOf(brokers);
+  }
+
+  private Map<String, String> identity(String host, int id) {
+    String role = id > 0 ? "SLAVE" : this == SYNC_MASTER ? "SYNC_MASTER" : "ASYNC_MASTER";
+    return switch (this) {
+      case DLEDGER -> Map.of("enableDLegerCommitLog", "true", "dLegerSelfId", host);
+      case CONTROLLER -> Map.of("enableControllerMode", "true");
+      case SINGLE, ASYNC_MASTER, SYNC_MASTER -> Map.of("brokerRole", role, "brokerId", "" + id);
+    };
   }
 
   /** Returns the default number of brokers in a group. */

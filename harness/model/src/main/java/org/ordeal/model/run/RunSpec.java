@@ -20,6 +20,7 @@ import org.ordeal.history.settings.NodeNames;
 import org.ordeal.history.text.Labeled;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.NodeFile;
+import org.ordeal.model.configuration.PlannedBroker;
 import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.configuration.Secrets;
 import org.ordeal.model.configuration.Topology;
@@ -193,7 +194,7 @@ public record RunSpec(
    * @param proxies Apache's proxies in front of the brokers
    * @param runtime name of what makes the nodes, such as {@code process}
    * @param properties of all servers, laid over their files
-   * @param files the user's files by node, without secrets; {@code n0} guarantees least
+   * @param files the user's files by node, without secrets; the first group guarantees least
    * @param defaults whether servers and clients go without the tuning of the harness
    */
   public record Servers(
@@ -229,11 +230,25 @@ public record RunSpec(
           untuned);
     }
 
-    /** Returns the user's settings that a guarantee rests on: of the controllers and of n0. */
+    /** Returns the brokers, by the number of their host. */
+    public List<PlannedBroker> brokers() {
+      return topology.brokers(groups, groupSize(), files);
+    }
+
+    /** Returns the host of the first broker that may lead, whose settings decide the guarantee. */
+    public String master() {
+      return PlannedBroker.groups(topology.brokers(1, Math.clamp(groupSize(), 1, 99), files))
+          .getFirst()
+          .getFirst();
+    }
+
+    /**
+     * Returns the user's settings that a guarantee rests on: of controllers and {@link #master}.
+     */
     public Map<String, String> settings() {
       Map<String, String> all = new TreeMap<>();
-      Stream.of(NodeKind.NAMESERVER, NodeKind.CONTROLLER, NodeKind.BROKER)
-          .map(kind -> files.get(kind.node(0)))
+      Stream.of(NodeKind.NAMESERVER.node(0), NodeKind.CONTROLLER.node(0), master())
+          .map(files::get)
           .filter(Objects::nonNull)
           .forEach(file -> all.putAll(file.properties()));
       all.putAll(properties);

@@ -14,9 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
 import org.ordeal.history.CheckResult;
-import org.ordeal.history.NodeKind;
 import org.ordeal.history.Results;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.UsageException;
@@ -214,11 +212,12 @@ public record RunDirectory(Path path) {
 
   /** Returns the {@link #durabilityLog} of each broker, whether or not the file exists. */
   public Map<String, Path> durabilityLogs() {
-    var cluster = info().spec().cluster();
     Map<String, Path> logs = new TreeMap<>();
-    IntStream.range(0, cluster.groups() * cluster.groupSize())
-        .mapToObj(NodeKind.BROKER::node)
-        .forEach(broker -> logs.put(broker, durabilityLog(broker)));
+    info()
+        .spec()
+        .cluster()
+        .brokers()
+        .forEach(one -> logs.put(one.host(), durabilityLog(one.host())));
     return logs;
   }
 }

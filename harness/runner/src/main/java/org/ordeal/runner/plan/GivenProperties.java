@@ -148,6 +148,16 @@ public final class GivenProperties {
     };
   }
 
+  /** Returns a value that {@link #refusal} accepts, for a key that the workload does not set. */
+  static String testable(String name) {
+    return switch (name) {
+      case "fileReservedTime" -> "720";
+      case "inSyncReplicas", "minInSyncReplicas" -> "1";
+      case ControllerType.KEY -> "DLedger";
+      default -> "false";
+    };
+  }
+
   /** Returns the properties that NameServers or controllers know, and brokers do not. */
   public static Map<String, String> ofNameServers(Map<String, String> given) {
     KnownKeys keys = KnownKeys.load();

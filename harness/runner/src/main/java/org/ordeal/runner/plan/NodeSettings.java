@@ -1,9 +1,12 @@
 package org.ordeal.runner.plan;
 
+import com.google.common.collect.Maps;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.ordeal.cluster.ClusterSpec;
 import org.ordeal.cluster.ClusterSpec.JvmProfile;
 import org.ordeal.history.NodeKind;
@@ -11,6 +14,7 @@ import org.ordeal.history.settings.HarnessSetting;
 import org.ordeal.model.configuration.AccessSettings;
 import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.Flush;
+import org.ordeal.model.configuration.KnownKeys;
 import org.ordeal.model.configuration.NodeFile;
 import org.ordeal.model.configuration.Secrets;
 import org.ordeal.model.configuration.SystemTraits;
@@ -18,6 +22,7 @@ import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.ImpossibleException;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.RunSpec.Servers;
+import org.ordeal.model.run.ShellWords;
 
 /**
  * Decides the properties of each server. Later sources win: the settings of the run, the node's own
@@ -36,17 +41,26 @@ public record NodeSettings(Servers servers, SystemTraits system, Map<String, Str
    */
   public ClusterSpec cluster(int clients, JvmProfile jvms) {
     Map<String, NodeFile> files = new TreeMap<>(servers.files());
-    files.replaceAll((node, file) -> file.with(told(node)));
-    Map<String, String> brokers = told(NodeKind.BROKER.node(0));
+    Map<String, Map<String, String>> told = new TreeMap<>();
+    files.keySet().forEach(node -> told.put(node, told(node)));
+    files.replaceAll(
+        (_, file) ->
+            file.with(
+                Maps.filterEntries(
+                    file.properties(),
+                    line ->
+                        !GivenProperties.decided(line.getKey())
+                            || file.identity().entrySet().contains(line))));
+    Map<String, String> brokers = told(servers.master());
     if (servers.topology() == Topology.SYNC_MASTER && system.release().startsWith("4.")) {
       brokers.putAll(Topology.SYNC_MASTER.hardened()); // 4.x has no such key, and always waits.
     }
     try {
+      ClusterSpec.checkSize(servers.topology(), servers.groups(), servers.groupSize());
       return new ClusterSpec(
           servers.topology(),
           servers.flush(),
-          servers.groups(),
-          servers.groupSize(),
+          servers.brokers(),
           servers.nameServers(),
           servers.proxies(),
           clients,
@@ -54,6 +68,7 @@ public record NodeSettings(Servers servers, SystemTraits system, Map<String, Str
           GivenProperties.ofNameServers(overlaid(servers.settings(), servers.properties())),
           jvms,
           files,
+          told,
           servers.defaults());
     } catch (IllegalArgumentException impossible) {
       throw new UsageException(String.valueOf(impossible.getMessage()), impossible);
@@ -74,10 +89,27 @@ public record NodeSettings(Servers servers, SystemTraits system, Map<String, Str
         Optional<String> why =
             GivenProperties.refusal(
                 line.getKey(), line.getValue(), servers.topology(), servers.flush(), added, time);
+        String key = line.getKey();
+        if (why.isEmpty()
+            && added.containsKey(key)
+            && !servers.properties().containsKey(key)
+            && file.getValue().properties().containsKey(key)
+            && servers.files().values().stream()
+                .anyMatch(
+                    other ->
+                        other.group().equals(file.getValue().group())
+                            && !other.properties().containsKey(key))) {
+          why = Optional.of("a replica lacks this line, and the workload needs it in all.");
+        }
         if (why.isPresent() && !NodeKind.PROXY.names(file.getKey())) {
           throw new ImpossibleException(
-              "%s has %s: %s To test another value, add --property %s=VALUE."
-                  .formatted(file.getValue().name(), line, why.get(), line.getKey()));
+              "%s has %s: %s To test another value, add --property %s=%s."
+                  .formatted(
+                      file.getValue().name(),
+                      line,
+                      why.get(),
+                      key,
+                      ShellWords.quoted(added.getOrDefault(key, GivenProperties.testable(key)))));
         }
       }
     }
@@ -101,23 +133,34 @@ public record NodeSettings(Servers servers, SystemTraits system, Map<String, Str
     Map<String, String> told = new TreeMap<>(added);
     told.putAll(file);
     if (servers.files().containsKey(node)) {
-      Configuration own = Configuration.of(servers.topology(), told);
-      (own.on("transientStorePoolEnable")
-              ? HarnessSetting.MEMORY_POOL
-              : HarnessSetting.COMMIT_LOG_FILES)
-          .settings()
-          .forEach(
-              (key, max) ->
-                  told.put(
-                      key,
-                      String.valueOf(
-                          Math.min(own.number(key, Integer.MAX_VALUE), Integer.parseInt(max)))));
-      // The cluster has the flush mode of n0, unless an option or a fix has changed it for all.
-      Flush first =
-          Configuration.of(servers.topology(), file(servers, NodeKind.BROKER.node(0))).flush();
+      Configuration own = Configuration.of(servers.topology(), file);
+      List<Configuration> all =
+          servers.files().keySet().stream()
+              .filter(NodeKind.BROKER::names)
+              .map(broker -> Configuration.of(servers.topology(), file(servers, broker)))
+              .toList();
+      boolean pool = all.stream().anyMatch(one -> one.on("transientStorePoolEnable"));
+      HarnessSetting limits = pool ? HarnessSetting.MEMORY_POOL : HarnessSetting.COMMIT_LOG_FILES;
+      limits.settings().keySet().forEach(key -> told.put(key, limited(limits, key, own, all)));
+      // The cluster has its master's flush mode, unless an option or a fix has changed it for all.
+      Flush first = Configuration.of(servers.topology(), file(servers, servers.master())).flush();
       told.put(FLUSH, (first == servers.flush() ? own.flush() : servers.flush()).property());
     }
-    return overlaid(told, GivenProperties.ofBrokers(servers.properties()));
+    return overlaid(told, KnownKeys.spelling("", GivenProperties.ofBrokers(servers.properties())));
+  }
+
+  /** Returns a broker's size within its limit. Sizes that differ between brokers still differ. */
+  private static String limited(
+      HarnessSetting row, String key, Configuration own, List<Configuration> all) {
+    int usual = Integer.parseInt(row.apacheDefaults().get(key));
+    int limit = Integer.parseInt(row.settings().get(key));
+    TreeSet<Integer> sizes =
+        new TreeSet<>(all.stream().map(one -> one.number(key, usual)).toList());
+    int size = limit + 1;
+    for (int larger : sizes.tailSet(own.number(key, usual), true).reversed()) {
+      size = larger < size ? larger : size > limit ? limit : size - Math.max(1, limit / 32);
+    }
+    return String.valueOf(size);
   }
 
   /** Returns the lines of a file that a run can keep, with given properties laid over them. */

@@ -35,6 +35,7 @@ import org.ordeal.history.holds.HoldTrial;
 import org.ordeal.history.messaging.Feature;
 import org.ordeal.history.settings.HarnessSetting;
 import org.ordeal.model.configuration.Configuration;
+import org.ordeal.model.configuration.PlannedBroker;
 import org.ordeal.model.configuration.Secrets;
 import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.configuration.SystemTraits.Lineage;
@@ -395,7 +396,7 @@ public record RunPlan(
 
   /** Returns whether another broker can take the place of a leader. */
   public boolean canFailOver() {
-    return spec.topology().elects() && groups(spec).getFirst().size() > 1;
+    return spec.topology().elects() && spec.nodes() > 1;
   }
 
   /**
@@ -506,7 +507,7 @@ public record RunPlan(
 
   /** Returns the names of the brokers, by group. */
   public static List<List<String>> groups(ClusterSpec spec) {
-    return groups(spec.members());
+    return PlannedBroker.groups(spec.brokers());
   }
 
   static List<List<String>> groups(List<PlannedNode> members) {

@@ -136,14 +136,15 @@ public final class SettingChanges {
               && (!asked || servers.files().containsKey(node.name()))) {
             add(
                 node,
-                "%s=%s (was %s)".formatted(key, value, before),
+                "%s=%s (was %s)"
+                    .formatted(KnownKeys.spelling(traits.release(), key), value, before),
                 asked ? "you asked for it" : row.map(HarnessSetting::reason).orElse(reason(key)));
           }
         });
   }
 
   private boolean heeded(String name) {
-    KnownKeys.Key key = keys.key(ServerKind.BROKER, name);
+    KnownKeys.Key key = keys.key(ServerKind.BROKER, KnownKeys.spelling(traits.release(), name));
     return !name.equals(Configuration.EMBEDDED_CONTROLLERS)
         && (key == null || traits.release().isEmpty() || !keys.lacks(traits.release(), key));
   }
@@ -151,6 +152,9 @@ public final class SettingChanges {
   private String reason(String key) {
     if (key.equals(NodeSettings.FLUSH)) {
       return "your value is no flush mode, and this is the default";
+    }
+    if (!spec.tuned() && HarnessSetting.MEMORY_POOL.settings().containsKey(key)) {
+      return "sizes are limited, and must differ as yours do";
     }
     return OldStore.keys(traits.storeChoices()).contains(key)
         ? "the run imitates an old store"

@@ -68,10 +68,7 @@ public final class ProgramTraffic implements Closeable {
     masters = new MasterQueues(cluster);
     log = new WireLog(directory);
     String levels =
-        cluster
-            .spec()
-            .properties(cluster.brokerNodes().getFirst().member())
-            .getOrDefault("messageDelayLevel", DELAY_LEVELS);
+        cluster.spec().brokerProperties().getOrDefault("messageDelayLevel", DELAY_LEVELS);
     List<Long> delays =
         Stream.of(levels.strip().split(" +"))
             .map(one -> Duration.parse((one.endsWith("d") ? "P" : "PT") + one).toMillis())

@@ -166,12 +166,12 @@ record Recovery(RunningCluster cluster, Fleet fleet, NemesisJournal journal, Pro
     List<Boolean> running =
         cluster.brokerNodes().stream()
             .filter(node -> node.member().group().equals(group))
+            .filter(node -> !cluster.spec().isSlave(node.member()))
             .map(node -> node.state() != NodeState.GONE)
             .toList();
     return switch (cluster.spec().topology()) {
-      case SINGLE, ASYNC_MASTER, SYNC_MASTER -> !running.getFirst();
       case DLEDGER -> 2 * Collections.frequency(running, true) <= running.size();
-      case CONTROLLER -> !running.contains(true);
+      case SINGLE, ASYNC_MASTER, SYNC_MASTER, CONTROLLER -> !running.contains(true);
     };
   }
 

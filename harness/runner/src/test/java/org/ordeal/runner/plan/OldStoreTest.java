@@ -107,8 +107,12 @@ class OldStoreTest {
   private static RunSpec rehearsal(String firstSize, String secondSize) {
     Map<String, NodeFile> files =
         Map.of(
-            "n0", new NodeFile("a", "", Map.of(FILES, firstSize, "deleteWhen", "04")),
-            "n1", new NodeFile("b", "", Map.of(FILES, secondSize, "deleteWhen", "04")));
+            "n0",
+                new NodeFile(
+                    "a", "", Map.of(FILES, firstSize, "deleteWhen", "04"), Map.of(), List.of()),
+            "n1",
+                new NodeFile(
+                    "b", "", Map.of(FILES, secondSize, "deleteWhen", "04"), Map.of(), List.of()));
     return RunSpec.of("rehearsal")
         .withSystem("rocketmq:5.5.1")
         .withCluster(Servers.of(Topology.ASYNC_MASTER, Flush.ASYNC).withFiles(files, true));

@@ -15,8 +15,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.LongUnaryOperator;
-import java.util.stream.Gatherers;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.ordeal.checks.explanation.Disruption;
 import org.ordeal.checks.explanation.FaultTimeline;
@@ -28,11 +26,11 @@ import org.ordeal.history.LossCause;
 import org.ordeal.history.NodeKind;
 import org.ordeal.history.Schedule;
 import org.ordeal.model.configuration.Configuration;
+import org.ordeal.model.configuration.PlannedBroker;
 import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.run.Guarantee;
 import org.ordeal.model.run.RunInfo;
-import org.ordeal.model.run.RunSpec.Servers;
 
 /**
  * The guarantee of a configuration under faults, by its row in the table: see {@link AckQuorum}. A
@@ -69,16 +67,11 @@ public final class Guarantees {
    * did not recover between them.
    */
   static Guarantees under(RunInfo run, List<FaultRecord> faults, FaultTimeline history) {
-    Servers cluster = run.spec().cluster();
-    int size = cluster.groupSize();
     Guarantees table =
         new Guarantees(
             run.configuration(),
             faults.stream().map(Guarantees::happened).toList(),
-            IntStream.range(0, cluster.groups() * size)
-                .mapToObj(NodeKind.BROKER::node)
-                .gather(Gatherers.windowFixed(size))
-                .toList());
+            PlannedBroker.groups(run.spec().cluster().brokers()));
     TimeSpans unrecovered = history.during(Disruption.UNRECOVERED);
     table.recovery = end -> Math.max(end, unrecovered.endOf(end * 1_000_000) / 1_000_000);
     return table;
