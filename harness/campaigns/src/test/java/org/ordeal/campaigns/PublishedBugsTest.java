@@ -14,7 +14,7 @@ class PublishedBugsTest {
   void shouldSayOfEachBugHowItIsKnown() {
     assertThat(KnownDefects.all())
         .filteredOn(bug -> !bug.isOurs())
-        .allMatch(bug -> bug.releases().seen().isEmpty() == (bug.command() == null))
+        .allMatch(bug -> bug.command() == null || !bug.releases().seen().isEmpty())
         .allMatch(bug -> bug.releases().contain(bug.releases().since()))
         .allMatch(
             bug -> bug.assessment().describeStatus().contains(bug.id().replace("rocketmq-", "#")));

@@ -11,9 +11,14 @@
     needs: The slave builds its queues while it has only the first part of a message, as under load.
     status: FIXED
     upstream: "See #1164."
-  releases: {since: 4.5.0, repaired: 4.5.1, seen: []}
-  signatures: {stores: [hidden-message, moved-message]}
+  releases: {since: 4.5.0, repaired: 4.5.1, seen: [4.5.0]}
   configuration: {topologies: [async-master, sync-master]}
+  signatures:
+    stores: [hidden-message, moved-message]
+    runs:
+      - anomalies: [divergence, offset-gap, inconsistent-offset, skipped]
+        trace: 'dispatch message to consume queue error'
+        traceSuffices: true
 
 - id: rocketmq-598
   title: A transaction that stays undecided after its last check is dropped, and kept in no topic

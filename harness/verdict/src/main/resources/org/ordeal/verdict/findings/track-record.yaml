@@ -185,8 +185,9 @@
   signatures:
     stores: [missing-topic]
     runs:
-      - anomalies: []
-        trace: 'only add attribute is supported while creating topic'
+      - anomalies: [unreadable] # the former master copies the empty table of its successor
+        trace: 'the topic ordeal0 not exist, consumer'
+        fault: {effects: [ends-process, cuts-network, silences], hits: FAIL_OVER, lasts: true}
   analysis:
     run:
       system: rocketmq:5.3.3
