@@ -16,9 +16,11 @@ done
 . "$root/reference-broker/bin/launch.bash"
 java=("$jdk/bin/java" --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Xmx256m
   -cp "$root/harness/cli/target/lib/*:$root/harness/runner/target/test-classes:$work/*")
+mkdir corpus
+for i in {1..50}; do head -c $((8 * i)) /dev/urandom >"corpus/$i"; done
 "${java[@]}" com.code_intelligence.jazzer.Jazzer --target_class=org.ordeal.runner.store.StoreFuzzer \
-  '--instrumentation_includes=org.ordeal.**' '--custom_hook_includes=org.ordeal.**' \
-  -len_control=0 -max_len=200 -timeout=20 "-max_total_time=${1:-60}"
+  '--instrumentation_includes=org.ordeal.runner.store.**:org.ordeal.faults.disk.**:org.ordeal.cluster.wire.**' \
+  '--custom_hook_includes=org.ordeal.cluster.wire.**' -max_len=400 -timeout=20 "-max_total_time=${1:-60}" corpus
 
 "${java[@]}" org.ordeal.runner.store.LargeStore large 10
 sync -f large

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -107,7 +108,7 @@ class KnownImagesTest {
         .allSatisfy(
             image -> {
               assertThat(image.anomalies()).doesNotContain(AnomalyKind.OTHER);
-              assertThat(image.lacks())
+              assertThat(Stream.ofNullable(image.lacks()).flatMap(Set::stream))
                   .allMatch(
                       kind ->
                           kind.matches("(page|metadata):(%s)".formatted(String.join("|", files))));

@@ -45,9 +45,11 @@ final class ApacheLog {
 
   /** Returns the intact record at a position, which is that behind DLedger's header. */
   Optional<ParsedRecord> record(long position) {
-    ByteBuffer head = data.read(position, 36);
-    int size = head.getInt(0);
-    boolean begins = MessageRecords.isMagic(head.getInt(4)) && head.getLong(28) == position;
+
+    int size = data.getInt(position);
+    boolean begins =
+        MessageRecords.isMagic(data.getInt(position + 4))
+            && data.getLong(position + 28) == position;
     return begins && size > 0 && size <= Math.min(MAX_RECORD_BYTES, data.fileBytes)
         ? MessageRecords.parse(data.read(position, size))
         : Optional.empty();
@@ -72,8 +74,8 @@ final class ApacheLog {
 
   /** Returns whether the rest of a file is marked as unused. */
   boolean endsFile(long position) {
-    ByteBuffer mark = data.read(position, 8);
-    return header == 0 ? mark.getInt(4) == END_OF_FILE : mark.getInt(0) == DLEDGER_END_OF_FILE;
+    long mark = data.getLong(position);
+    return header == 0 ? (int) mark == END_OF_FILE : mark >> 32 == DLEDGER_END_OF_FILE;
   }
 
   /** DLedger's header; the size includes it. */

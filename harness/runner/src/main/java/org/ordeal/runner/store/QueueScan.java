@@ -1,6 +1,5 @@
 package org.ordeal.runner.store;
 
-import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -21,7 +20,9 @@ final class QueueScan {
   private record QueueSlot(long position, int size, long tag) {}
 
   final String topic;
-  final NumberedFiles entries;
+
+  /** False for the queues of a deleted topic. */
+  final boolean checked;
 
   /** The end in the log of the last entry's message. */
   final long dispatched;
@@ -31,6 +32,7 @@ final class QueueScan {
 
   long firstMillis = Long.MAX_VALUE;
 
+  private final NumberedFiles entries;
   private final String name;
   private final StoreScan store;
 
@@ -45,6 +47,7 @@ final class QueueScan {
     this.topic = topic;
     this.name = name;
     this.entries = entries;
+    checked = store.metadata.hasQueueFiles(topic, true);
     cursor = entries.start() / ENTRY_BYTES;
     long offset = entries.startOfLast(3) / ENTRY_BYTES;
     long reached = 0;
@@ -56,8 +59,8 @@ final class QueueScan {
   }
 
   private QueueSlot at(long offset) {
-    ByteBuffer in = entries.read(offset * ENTRY_BYTES, ENTRY_BYTES);
-    return new QueueSlot(in.getLong(0), in.getInt(8), in.getLong(12));
+    long at = offset * ENTRY_BYTES;
+    return new QueueSlot(entries.getLong(at), entries.getInt(at + 8), entries.getLong(at + 12));
   }
 
   /** Takes the next record of this queue. */

@@ -64,6 +64,7 @@ public final class StoreCheck {
       Consumer<String> progress)
       throws IOException {
     StoreCheck check = new StoreCheck(masterFirst, names);
+    List<StoreScan> scans = new ArrayList<>();
     try {
       for (Path root : replicas) {
         // Only the reference broker has a file of this name.
@@ -74,11 +75,14 @@ public final class StoreCheck {
         }
       }
       for (Path root : replicas) {
-        check.read(new StoreScan(root), progress);
+        scans.add(new StoreScan(root));
+        check.read(scans.getLast(), progress);
       }
       return check.stores.stream().map(check::report).toList();
     } catch (UncheckedIOException unreadable) {
       throw new IOException(unreadable.getMessage(), unreadable);
+    } finally {
+      scans.forEach(one -> one.log.data.close());
     }
   }
 
@@ -93,7 +97,7 @@ public final class StoreCheck {
     Set<String> held = new TreeSet<>();
     Set<String> seen = new HashSet<>();
     try {
-      ApacheLog log = new ApacheLog(store, NumberedFiles.LARGE);
+      ApacheLog log = new ApacheLog(store, 1 << 16);
       for (long at = log.find(log.data.start(), Long.MAX_VALUE); at >= 0; ) {
         Optional<ParsedRecord> record = log.record(at);
         record.flatMap(ParsedRecord::value).filter(values::contains).ifPresent(seen::add);

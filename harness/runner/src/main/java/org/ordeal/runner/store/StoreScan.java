@@ -207,7 +207,8 @@ final class StoreScan {
     if (queue != null) {
       queue.firstMillis = Math.min(queue.firstMillis, newestMillis);
     }
-    if (message.offset() >= 0 && metadata.hasQueueFiles(message.topic(), queue != null)) {
+    if (message.offset() >= 0
+        && (queue != null ? queue.checked : metadata.hasQueueFiles(message.topic(), false))) {
       if (queue == null) {
         // No path is made from a record's content.
         queue =
@@ -284,9 +285,12 @@ final class StoreScan {
     if (cut) {
       addHole(dispatched);
     }
+    // From 5.5.0, DLedger's recovery looks at the checkpoint only, not at the ends of the queues.
+    boolean keepsAll =
+        log.header > 0 && metadata.crashed && metadata.queuedPosition > 0 && !cutsQueues();
     queues.values().stream()
-        .filter(queue -> metadata.hasQueueFiles(queue.topic, true))
-        .forEach(queue -> queue.finish(cut ? dispatched : end));
+        .filter(queue -> queue.checked)
+        .forEach(queue -> queue.finish(cut || keepsAll ? dispatched : end));
     if (running) {
       found.notes.add(
           "The broker is running: the log from position %d on was left out.".formatted(end));

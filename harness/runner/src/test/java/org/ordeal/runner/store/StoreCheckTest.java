@@ -111,6 +111,15 @@ class StoreCheckTest {
     assertThat(damages(store).getLast().defects()).containsExactly("torn-queue-entry");
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldKnowThatDledgerKeepsEntriesBeyondItsLog(boolean dledger) throws IOException {
+    WrittenStore store = sound("n0", dledger).send(1, true).text("abort", "");
+    store.overwrite(store.positions.getLast() - (dledger ? 48 : 0), new byte[100]);
+    Files.write(store.root.resolve("checkpoint"), ByteBuffer.allocate(48).putLong(40, 1).array());
+    assertThat(counts(store)).isEqualTo(dledger ? List.of("wrong-entry 1") : List.of());
+  }
+
   @Test
   void shouldNameAnEntryOfAnotherQueue() throws IOException {
     WrittenStore store = sound("n0", true);

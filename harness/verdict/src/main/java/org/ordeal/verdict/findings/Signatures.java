@@ -424,8 +424,7 @@ public record Signatures(List<RunFailure> runs, List<ImageFailure> images, Set<D
    *
    * @param anomalies one of them is the image's
    * @param match the anomaly satisfies it
-   * @param lacks the image lacks no other kinds of write (see {@link ImageEvidence}); null if it
-   *     must lack some write of any kind
+   * @param lacks the image lacks no other kinds of write; see {@link ImageEvidence}
    * @param file matches the path of a lost write
    * @param damage one of these is the damage of that write
    * @param emptyFile matches the path of an empty file
@@ -445,7 +444,7 @@ public record Signatures(List<RunFailure> runs, List<ImageFailure> images, Set<D
               .map(LostWrite::path);
       return anomalies.contains(kind)
           && (match == null || match.matches(kind, details))
-          && (lacks == null ? !image.lacks().isEmpty() : lacks.containsAll(image.lacks()))
+          && (lacks == null || lacks.containsAll(image.lacks()))
           && (file == null || lost.anyMatch(file.asMatchPredicate()))
           && (emptyFile == null
               || image.emptyFiles().stream().anyMatch(emptyFile.asMatchPredicate()));
