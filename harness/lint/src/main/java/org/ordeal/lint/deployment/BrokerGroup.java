@@ -102,12 +102,22 @@ record BrokerGroup(List<PropertyLines> files, Master master) {
     } else if (masters > 1 && !topology().elects()) {
       return Optional.of(
           "masters with one brokerName replace each other. Give each its own, or set brokerRole=SLAVE and a brokerId above 0 in all but one");
+    } else if (topology().hasFixedMaster()
+        && written("haMasterAddress").anyMatch(this::isElsewhere)) {
+      return Optional.of(
+          "haMasterAddress is not the master's brokerIP1 or brokerIP2. Correct it, or remove it");
     }
     return files.stream()
         .filter(file -> !file.mayLead() && !isPlaceholder(file.text("brokerId")))
         .filter(slave -> slave.number("brokerId", 0) <= 0)
         .findFirst()
         .map(_ -> "a slave does not start without a brokerId above 0. Set one");
+  }
+
+  private boolean isElsewhere(String address) {
+    List<String> own =
+        List.of("", master.file().text("brokerIP1"), master.file().text("brokerIP2"));
+    return String.join("", own).matches("[\\w.-]+") && !own.contains(address.split(":", 2)[0]);
   }
 
   /** A loopback address may be another name of a server, and {@code -n} may give a missing list. */
