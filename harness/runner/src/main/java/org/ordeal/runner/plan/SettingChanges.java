@@ -154,7 +154,7 @@ public final class SettingChanges {
       return "your value is no flush mode, and this is the default";
     }
     if (!spec.tuned() && HarnessSetting.MEMORY_POOL.settings().containsKey(key)) {
-      return "sizes are limited, and must differ as yours do";
+      return "files must be small to fit and to roll, and differ as yours do";
     }
     return OldStore.keys(traits.storeChoices()).contains(key)
         ? "the run imitates an old store"
