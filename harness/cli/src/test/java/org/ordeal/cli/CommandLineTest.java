@@ -253,7 +253,7 @@ class CommandLineTest {
     "run --spec defect:rocketmq-270, Did you mean rocketmq-2706",
     "run --spec defect:rocketmq-7523, conformance --case=sending/first --property=",
     "matrix --like conf --flush sync, --like and --flush cannot be combined",
-    "cluster up --like conf --nodes 2, --like and --nodes cannot be combined",
+    "cluster up --like conf --topology single, --like and --topology cannot be combined",
     "explore --like conf --topology single, --like and --topology cannot be combined",
     "help fault, Did you mean faults?",
     "cluster inject kill@x, does not set an attribute",

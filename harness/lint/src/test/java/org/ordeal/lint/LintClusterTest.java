@@ -147,7 +147,7 @@ class LintClusterTest {
   }
 
   @Test
-  void shouldCountMembersOfOneLogOnceWhateverTheirNames() throws IOException {
+  void shouldPromiseNothingForPeersWithDifferentNames() throws IOException {
     String member =
         """
         brokerName=b%1$d
@@ -158,7 +158,9 @@ class LintClusterTest {
         """;
     List<Path> files =
         List.of(write("0.conf", member.formatted(0)), write("1.conf", member.formatted(1)));
-    assertThat(new Lint("").check(files).getFirst().cluster().orElseThrow()).contains(" 3 brokers");
+    assertThat(new Lint("").check(files).getFirst().cluster().orElseThrow())
+        .contains("brokerName")
+        .doesNotContain("Keeps");
   }
 
   @Test
@@ -222,10 +224,9 @@ class LintClusterTest {
   void shouldEndWithASentenceOnTheCluster() {
     assertThat(new Lint("").check(paths("hosts/broker-a.properties")).getFirst().cluster())
         .contains(
-            "This cluster: SYNC_MASTER with slaves, 2 brokers, SYNC_FLUSH. Keeps acknowledged"
+            "This cluster: masters without slaves, 1 broker, SYNC_FLUSH. Keeps acknowledged"
                 + " messages when one broker is killed, one machine loses power or all machines"
-                + " lose power at once. After the master loses power, its slaves may stay wrong."
-                + " The files show 1 of the 2 brokers; the others are assumed.");
+                + " lose power at once.");
     assertThat(new Lint("").check(paths("ports/dl.conf")).getFirst().cluster())
         .contains(
             "This cluster: DLedger mode, 3 brokers, ASYNC_FLUSH. Keeps acknowledged messages when"

@@ -40,7 +40,7 @@ import org.ordeal.model.failure.UsageException;
  * @param features what it has beside brokers, NameServers and controllers with lasting stores
  */
 public record Deployment(
-    List<BrokerGroup> groups,
+    List<GroupFiles> groups,
     int nameServers,
     NodeFiles nodes,
     List<String> assumptions,
@@ -118,7 +118,7 @@ public record Deployment(
 
   /** Returns the number of brokers that each group has or needs. */
   public List<Integer> sizes() {
-    return groups.stream().map(BrokerGroup::size).toList();
+    return groups.stream().map(GroupFiles::size).toList();
   }
 
   /**
@@ -151,9 +151,9 @@ public record Deployment(
    * @throws UsageException naming the files that cannot become nodes
    */
   public Map<String, NodeFile> files(int count, boolean hasOptions) {
-    List<BrokerGroup> taken = groups.stream().limit(Math.max(0, count)).toList();
+    List<GroupFiles> taken = groups.stream().limit(Math.max(0, count)).toList();
     Optional<String> refusal = mistake();
-    for (BrokerGroup group : taken) {
+    for (GroupFiles group : taken) {
       String why =
           group.files().size() < group.size()
               ? "this group needs %d brokers. Add the files of the others".formatted(group.size())
@@ -257,19 +257,18 @@ public record Deployment(
     List<PropertyLines> read =
         written.stream().flatMap(file -> BrokerPods.brokers(file).stream()).toList();
     List<PropertyLines> files = read.stream().map(release::withoutUnknownKeys).toList();
-    List<BrokerGroup> groups = new ArrayList<>();
+    List<GroupFiles> groups = new ArrayList<>();
     files.stream()
         .filter(file -> file.kind() == ServerKind.BROKER)
         .collect(groupingBy(PropertyLines::group, LinkedHashMap::new, toList()))
-        .forEach(
-            (_, group) -> groups.add(BrokerGroup.of(group, size, release, controllers(files))));
+        .forEach((_, group) -> groups.add(GroupFiles.of(group, size, release, controllers(files))));
     if (groups.isEmpty()) {
       return Optional.empty();
     }
-    BrokerGroup weakest =
-        Collections.min(groups, comparing(BrokerGroup::master, Master.BY_GUARANTEE));
+    GroupFiles weakest =
+        Collections.min(groups, comparing(GroupFiles::master, Master.BY_GUARANTEE));
     groups.sort(comparingInt(one -> one.equals(weakest) ? 0 : one.covers(weakest) ? 1 : 2));
-    List<Integer> sizes = groups.stream().map(BrokerGroup::size).toList();
+    List<Integer> sizes = groups.stream().map(GroupFiles::size).toList();
     List<String> assumed = new ArrayList<>();
     long shown = files.stream().filter(file -> file.kind() == ServerKind.BROKER).count();
     int brokers = sizes.stream().mapToInt(Integer::intValue).sum();

@@ -28,7 +28,7 @@ record NodeFiles(Release release, List<PropertyLines> files) {
   private static final String CLUSTER = "brokerClusterName";
 
   /** Adds a broker group, with the member that decides its guarantee first. */
-  private void add(BrokerGroup group, String cluster, Map<String, NodeFile> nodes) {
+  private void add(GroupFiles group, String cluster, Map<String, NodeFile> nodes) {
     PropertyLines master = group.master().file();
     List<PropertyLines> members = new ArrayList<>(group.files());
     members.addFirst(members.remove(members.indexOf(master)));
@@ -104,7 +104,7 @@ record NodeFiles(Release release, List<PropertyLines> files) {
   }
 
   /** Returns the brokers of some groups, and all other servers, by node. */
-  Map<String, NodeFile> of(List<BrokerGroup> groups) {
+  Map<String, NodeFile> of(List<GroupFiles> groups) {
     Map<String, NodeFile> nodes = new TreeMap<>();
     groups.forEach(group -> add(group, cluster(groups.getFirst().master().file()), nodes));
     Map.of(

@@ -18,10 +18,10 @@ import org.ordeal.verdict.guarantee.AckQuorum;
  * @param files one for each broker
  * @param master the member that may lead and guarantees least
  */
-record BrokerGroup(List<PropertyLines> files, Master master) {
+record GroupFiles(List<PropertyLines> files, Master master) {
 
   /** Reads a group, and adds copies of its last file until it has at least {@code size} brokers. */
-  static BrokerGroup of(
+  static GroupFiles of(
       List<PropertyLines> given, int size, Release release, Map<String, String> controllers) {
     List<PropertyLines> files = new ArrayList<>(given);
     while (files.size() < size) {
@@ -36,7 +36,7 @@ record BrokerGroup(List<PropertyLines> files, Master master) {
         .filter(file -> file.mayLead() || files.stream().noneMatch(PropertyLines::mayLead))
         .map(f -> new Master(f, release.configuration(f, topology), release.traits(), controllers))
         .min(Master.BY_GUARANTEE)
-        .map(weakest -> new BrokerGroup(files, weakest))
+        .map(weakest -> new GroupFiles(files, weakest))
         .orElseThrow();
   }
 
@@ -59,7 +59,7 @@ record BrokerGroup(List<PropertyLines> files, Master master) {
   }
 
   /** Returns whether a run that is judged by another group's guarantee can have this group too. */
-  boolean covers(BrokerGroup other) {
+  boolean covers(GroupFiles other) {
     return size() == other.size() && master.covers(other.master);
   }
 
@@ -68,7 +68,7 @@ record BrokerGroup(List<PropertyLines> files, Master master) {
   }
 
   /** Returns a mistake with which no run can start, or which a run's own addresses would hide. */
-  Optional<String> mistake(List<BrokerGroup> all) {
+  Optional<String> mistake(List<GroupFiles> all) {
     String peers = master.file().text("dLegerPeers");
     if (!peers().isEmpty() && !isPlaceholder(peers)) {
       if (all.stream().filter(one -> one.master.file().text("dLegerPeers").equals(peers)).count()
