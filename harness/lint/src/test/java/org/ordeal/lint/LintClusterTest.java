@@ -232,7 +232,8 @@ class LintClusterTest {
             "This cluster: DLedger mode, 3 brokers, ASYNC_FLUSH. Keeps acknowledged messages when"
                 + " one broker is killed; may lose the last seconds when one machine loses power or"
                 + " all machines lose power at once. From 5.2.0 on, a leader that was killed may"
-                + " serve wrong messages.");
+                + " serve wrong messages."
+                + " The files show 1 of the 3 brokers; the others are assumed.");
   }
 
   /** A cluster keeps what each of its groups keeps, in whichever order the files are named. */
