@@ -160,4 +160,21 @@ class LateReadsTest {
     assertThat(judge(missedAfter(1_500), "rocketmq:5.5.0", Requirement.DOCUMENTED).violations())
         .containsExactly("not-linearizable");
   }
+
+  @ParameterizedTest
+  @CsvSource({"0, FAIL", "1, PASS", "2, PASS"})
+  void shouldFailAnEmptyPollOnlyOfWhatWasReadBeforeALaterSend(long from, Verdict verdict) {
+    done(0, LogOperations.SEND, "0.0", List.of(0L, "0.0"));
+    done(1, LogOperations.POLL, 0L, List.of(List.of(0L, "0.0")));
+    done(0, LogOperations.SEND, "1.0", List.of(1L, "1.0"));
+    done(2, LogOperations.POLL, from, List.of());
+    done(2, LogOperations.MAX_OFFSET, null, 2L);
+    done(3, LogOperations.FINAL_READ, 0L, List.of(List.of(0L, "0.0"), List.of(1L, "1.0")));
+    done(3, LogOperations.FINAL_READ_END, List.of(0L, 2L), List.of(0L, 2L));
+
+    Results results =
+        judge(HistorySource.of("test", operations), "rocketmq:5.5.1", Requirement.DOCUMENTED);
+
+    assertThat(results.verdict()).as(results.reason()).isEqualTo(verdict);
+  }
 }

@@ -369,9 +369,9 @@ final class DeliveryRules {
         (pops ? subscription.retries() != Subscription.ENDLESS : failures > 0)
             ? group.details(message).stage(DeliveryStage.DEAD_LETTER)
             : group.details(message);
+    long attempted = pops || steps.isEmpty() ? message.send.startNanos() : steps.get(0).nanos();
     // The long poll of a client that is gone, of any age, may have taken one attempt.
-    long since =
-        pops && failures > 0 && failures == subscription.retries() ? 0 : message.send.startNanos();
+    long since = pops && failures > 0 && failures == subscription.retries() ? 0 : attempted;
     report(
         AnomalyKind.UNEXPECTED,
         message,

@@ -18,6 +18,7 @@ import org.ordeal.checks.explanation.AnomalyCollector;
 import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Operation;
+import org.ordeal.history.OperationType;
 import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.history.messaging.Subscription;
 import org.ordeal.history.messaging.Subscription.ConsumerKind;
@@ -229,13 +230,11 @@ final class GroupModel {
   }
 
   private void take(int position) {
-    if (settled) {
-      return;
-    }
-
-    now = history.line(position).time();
     Op op = history.op(position);
-    if (op instanceof NemesisOp || op instanceof PollOp) {
+    now = settled ? now : history.line(position).time();
+    // Once the groups have settled nothing is owed any more, but a delivery can still be wrong.
+    boolean delivers = op instanceof ConsumeOp || op instanceof PopOp;
+    if (op instanceof NemesisOp || op instanceof PollOp || (settled && !delivers)) {
       return;
     }
     if (position == op.invokedAt()) {
@@ -253,11 +252,12 @@ final class GroupModel {
       groups.get(op.key()).lastLeave = op;
     } else if (op instanceof AckOp ack) {
       Delivery delivery = delivery(ack, ack.message());
-      // One who had popped it before the last pop has a receipt that counts no more. A process that
+      // The receipt of an earlier pop counts only until its time ends. A process that
       // nobody knows may be the successor of the one that popped it.
-      if (delivery != null) {
+      if (delivery != null && op.outcome() != OperationType.FAIL) {
         ConsumerStep own = delivery.lastOf(op.invocation().process());
-        delivery.finished |= own == null || own.equals(delivery.last());
+        delivery.finished |=
+            own == null || own.equals(delivery.last()) || held(op, ack.message()).isPresent();
       }
     }
   }
@@ -414,6 +414,9 @@ final class GroupModel {
     }
     if (!group.subscription.wants(value, message.send.key())) {
       unexpected(seen.witness(), value, "was delivered to a group that has not subscribed to it");
+      return null;
+    }
+    if (settled) {
       return null;
     }
     Delivery delivery = group.deliveries.computeIfAbsent(message, any -> new Delivery());

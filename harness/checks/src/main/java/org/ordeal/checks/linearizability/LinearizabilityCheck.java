@@ -164,11 +164,9 @@ public class LinearizabilityCheck implements HistoryCheck {
     Verdict verdict = compiled.saysSomething() ? Verdict.PASS : Verdict.UNKNOWN;
     Map<Partition, Decision> failures = new LinkedHashMap<>();
     String unknown =
-        compiled.operations() == 0
-            ? "the history holds no operation of a client, so nothing was tested"
-            : verdict == Verdict.UNKNOWN
-                ? "no operation is known to have completed, so nothing was tested"
-                : "";
+        verdict == Verdict.PASS
+            ? ""
+            : "no operation of a client is known to have completed, so nothing was tested";
     for (int i = 0; i < decisions.size(); i++) {
       Decision decision = decisions.get(i);
       verdict = verdict.and(decision.verdict());
@@ -192,9 +190,7 @@ public class LinearizabilityCheck implements HistoryCheck {
           case UNKNOWN -> "unknown: " + unknown;
           case FAIL -> anomalies.get(0).summary();
         };
-    if (compiled.truncated().isPresent()) {
-      reason += " (" + compiled.truncated().get() + ")";
-    }
+    reason += compiled.truncated().map(" (%s)"::formatted).orElse("");
     long judged = compiled.operations();
     String open = verdict == Verdict.FAIL && !unknown.isEmpty() ? "unknown: " + unknown : null;
     return new CheckResult(

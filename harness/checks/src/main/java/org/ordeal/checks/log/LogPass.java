@@ -148,6 +148,8 @@ final class LogPass {
       read(read, queue, before);
     } else if (op instanceof MaxOffsetOp max && op.ok()) {
       maxOffset(max, queue, before);
+    } else if (op instanceof PollOp poll && withholds(poll, queue)) {
+      empty(poll, poll.from(), before);
     } else {
       op.sightings().forEach(seen -> consumed(queue, seen));
     }
@@ -199,14 +201,31 @@ final class LogPass {
       anomalies.add(
           INCONSISTENT_OFFSET, queue.key, details, summary, read.invokedAt(), read.completedAt());
     }
+    if (read.sightings().isEmpty()) {
+      empty(read, offset, before);
+    }
+    read.sightings().forEach(seen -> consumed(queue, seen));
+  }
+
+  /** A message that the node does not serve in the end either has expired, or is reported there. */
+  private boolean withholds(PollOp poll, QueueLog queue) {
+    Sighting wanted = poll.sightings().isEmpty() ? queue.latest(poll.from()) : null;
+    return wanted != null
+        && StaleReads.of(history).breaksRule(poll)
+        && history
+            .sightings(wanted.message())
+            .anyMatch(seen -> seen.isFinal() && seen.node().equals(poll.node()));
+  }
+
+  private void empty(Op read, long offset, @Nullable EndProof before) {
     EndProof proof = EndProof.beyond(before, offset);
-    if (read.sightings().isEmpty() && proof != null) {
+    if (proof != null) {
       String summary =
           "A read of offset %d returned no message, though an operation that proves offset %d to exist had completed before it was invoked."
               .formatted(offset, proof.end() - 1);
-      shorter(AnomalyKind.STALE_READ, read, offset, proof, details, summary);
+      shorter(
+          AnomalyKind.STALE_READ, read, offset, proof, AnomalyDetails.NONE.offset(offset), summary);
     }
-    read.sightings().forEach(seen -> consumed(queue, seen));
   }
 
   private void maxOffset(MaxOffsetOp max, QueueLog queue, @Nullable EndProof before) {

@@ -14,12 +14,13 @@ import org.ordeal.history.typed.Op.MaxOffsetOp;
 import org.ordeal.history.typed.Op.PollOp;
 import org.ordeal.history.typed.Op.ReadOp;
 import org.ordeal.history.typed.Op.SendOp;
+import org.ordeal.history.typed.Recorded;
 import org.ordeal.history.typed.Sighting;
 
 /**
- * Sorts the out-of-date answers to {@code read} and {@code max-offset} by one rule: what anybody
- * has read, a master must serve once it has acknowledged a later send that lasts. Such a send shows
- * that it was the master then. Does not change once it is built.
+ * Sorts the out-of-date answers to {@code read}, {@code poll} and {@code max-offset} by one rule:
+ * what anybody has read, a master must serve once it has acknowledged a later send that lasts. Such
+ * a send shows that it was the master then. Does not change once it is built.
  */
 public final class StaleReads {
   /** A lasting send, and the ends of the queues that had been read before its invocation. */
@@ -65,13 +66,25 @@ public final class StaleReads {
       claims(op, max.end());
     } else if (op instanceof ReadOp empty && op.sightings().isEmpty()) {
       claims(op, empty.offset());
+    } else if (op instanceof PollOp empty
+        && op.sightings().isEmpty()
+        && role(op) != NodeRole.FOLLOWER) {
+      owes(op, empty.from()); // A poll promises no newest message, so it is never merely stale.
     }
   }
 
   /** Takes an answer that the queue ends at an offset or before it. */
   private void claims(Op op, long end) {
-    Duty duty = duties.get(op.node());
     stale.set(op.invokedAt(), end < proven.getOrDefault(op.key(), 0L));
+    owes(op, end);
+  }
+
+  private NodeRole role(Recorded answer) {
+    return FaultTimeline.of(history).roles().hit(answer.node(), answer.endNanos()).role();
+  }
+
+  private void owes(Op op, long end) {
+    Duty duty = duties.get(op.node());
     owed.set(
         op.invokedAt(),
         duty != null
@@ -98,11 +111,10 @@ public final class StaleReads {
 
   private void seen(Sighting seen) {
     proven.merge(seen.key(), seen.offset() + 1, Math::max);
-    NodeRole role = FaultTimeline.of(history).roles().hit(seen.node(), seen.endNanos()).role();
     // A poll beside the master is the harness comparing replicas, and no read of a client.
     if (seen.offset() >= read.getOrDefault(seen.key(), 0L)
         && history.survived(seen.message())
-        && (countsFollowers || role != NodeRole.FOLLOWER)
+        && (countsFollowers || role(seen) != NodeRole.FOLLOWER)
         && !seen.error().startsWith(LogOperations.BESIDE_MASTER)) {
       read = new HashMap<>(read);
       read.put(seen.key(), seen.offset() + 1);

@@ -290,15 +290,22 @@ public final class FinalStateCheck {
     } else if (MessageType.of(send.key()) == MessageType.TRANSACTION
         && message.decided(TransactionDecision.COMMIT).findAny().isEmpty()) {
       appeared(seen, AnomalyKind.UNCOMMITTED_VISIBLE, "nobody committed");
-    } else if (!MessageType.of(send.key()).isHeld()
-        && history.survived(message)
-        && !history.finalPlaces(message).contains(seen.place())) {
+    } else if (history.sends(message).allMatch(one -> one.outcome() == OperationType.FAIL)) {
+      appeared(seen, AnomalyKind.ABORTED_READ, "was refused");
+    } else if (hadAllCopies(send) && !history.finalPlaces(message).contains(seen.place())) {
       appeared(seen, AnomalyKind.DUPLICATE, "has another offset too");
     } else if (send.ok() && !send.held() && !history.survived(message)) {
       appeared(seen, AnomalyKind.UNREADABLE, "no broker had served in the final read");
     } else if (send.delayMillis() >= 0) {
       progress.appeared(seen);
     }
+  }
+
+  /** Each commit may make a copy. {@link IdleProgress} judges the copies of delayed messages. */
+  private boolean hadAllCopies(SendOp send) {
+    long copies = Math.max(1, send.message().decided(TransactionDecision.COMMIT).count());
+    return MessageType.of(send.key()) != MessageType.DELAY
+        && history.finalPlaces(send.message()).size() >= copies;
   }
 
   private void appeared(Sighting seen, AnomalyKind kind, String why) {

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.ordeal.checks.explanation.AnomalyCollector;
 import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.checks.explanation.RoleTimeline;
@@ -14,14 +15,16 @@ import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.history.anomaly.AnomalyDetails.ObservedState;
 import org.ordeal.history.typed.History;
 import org.ordeal.history.typed.Op.IdleStateOp;
+import org.ordeal.history.typed.Op.OffsetRange;
+import org.ordeal.history.typed.Op.ScanEndOp;
 import org.ordeal.history.typed.QueueOffset;
 import org.ordeal.history.typed.Sighting;
 
 /**
  * Checks progress where no timer matters. The run lets the cluster idle for as long as its settings
  * need, and records {@link LogOperations#PROGRESS}. By then followers must have their master's
- * offsets. After the closing restart no offset may be lower, and no delayed message may come to its
- * queue again. For one thread.
+ * offsets. After the closing restart no offset may be lower or have passed the end of its queue,
+ * and no delayed message may come to its queue again. For one thread.
  */
 final class IdleProgress {
   private static final AnomalyDetails DETAILS =
@@ -82,7 +85,8 @@ final class IdleProgress {
         .forEach(
             (what, offset) -> {
               String found = other.state().getOrDefault(what, "0");
-              if (Long.parseLong(found) < Long.parseLong(offset)) {
+              long gain = Long.parseLong(found) - Long.parseLong(offset);
+              if (gain < 0 || (gain > 0 && Long.parseLong(found) > end(what, master.node()))) {
                 String summary =
                     "%s, %s has the offset %s of %s, though %s had %s."
                         .formatted(when, other.node(), found, what, master.node(), offset);
@@ -95,6 +99,18 @@ final class IdleProgress {
                     other.completion().withValue(Map.of(what, found)));
               }
             });
+  }
+
+  /** Returns the highest end that a node served of the queue of {@code TOPIC@GROUP/NUMBER}. */
+  private long end(String what, String node) {
+    String queue = what.replaceFirst("@.*/", "-.+-");
+    return history
+        .all(ScanEndOp.class)
+        .filter(end -> end.node().equals(node) && end.key().matches(queue))
+        .flatMap(end -> Stream.ofNullable(end.served()))
+        .mapToLong(OffsetRange::end)
+        .max()
+        .orElse(Long.MAX_VALUE);
   }
 
   /** Returns false if an answer is missing, or a broker had no offset that it could lose. */

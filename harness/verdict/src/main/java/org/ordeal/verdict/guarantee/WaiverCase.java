@@ -55,7 +55,7 @@ record WaiverCase(Waivers run, String check, Anomaly anomaly, CauseProof proof) 
     return switch (row) {
       case UNGUARANTEED_LOSS -> false; // LossEvidence rules on it.
       case NOTHING_REQUIRED -> run.guarantee().waived() && isMissing();
-      case UNGUARANTEED_STATE -> isDroppedState() || isInjectedDamage();
+      case UNGUARANTEED_STATE -> isDroppedState();
       case REBUILT_REPLICA -> isRebuiltQueue();
       case UNORDERED_TIMES ->
           isLookupByTime() && between(0, until(), null, CLOCK_SKEW, UNDECLARED_FAULT);
@@ -79,6 +79,7 @@ record WaiverCase(Waivers run, String check, Anomaly anomaly, CauseProof proof) 
     boolean synced =
         run.faults().stream().anyMatch(one -> "durable".equals(one.attributes().get("setup")));
     return (is(DOUBLE_OWNERSHIP) && after(queue(), DATA_LOSS) && followsMasterLoss())
+        || isInjectedDamage()
         || isForgottenAfter(
             fault -> fault.traits().takes(LossCause.DAMAGED) || (!synced && mayBeUnsynced(fault)));
   }

@@ -469,4 +469,53 @@ class FinalStateCheckTest {
     History.of(script.source()).forEach((line, _) -> history.add(line));
     assertThat(result().verdict()).isEqualTo(verdict);
   }
+
+  @ParameterizedTest
+  @CsvSource({"1, 1", "2, 0"})
+  void shouldWantACommitForACopyThatTheRestartAdds(int commits, long duplicates)
+      throws IOException {
+    Script script = new Script().on("t__transaction-g0-0").done("send", "a", "a");
+    for (int i = 0; i < commits; i++) {
+      script.done("end", List.of("a", "commit"), List.of("a", "commit"));
+    }
+    restartAndRead(script.readToEnd("a"), List.of(List.of(0L, "a"), List.of(1L, "a")));
+
+    assertThat(result().count(AnomalyKind.DUPLICATE)).isEqualTo(duplicates);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"FAIL, 1", "INFO, 0"})
+  void shouldWantNoRefusedMessageAfterTheRestart(OperationType outcome, long found)
+      throws IOException {
+    Script script = new Script().on("t-g0-0").invoke(1, "send", "a").end(1, outcome, "a", "busy");
+    restartAndRead(script.sent("b", 0).readToEnd("b"), List.of(List.of(0L, "b"), List.of(1L, "a")));
+
+    assertThat(result().count(AnomalyKind.ABORTED_READ)).isEqualTo(found);
+  }
+
+  private void restartAndRead(Script script, List<?> served) throws IOException {
+    script
+        .event(new BrokersRestarted(false))
+        .event(new BrokersRestarted(true))
+        .done(LogOperations.ROUND_READ, 0L, served)
+        .done(LogOperations.ROUND_READ_END, null, List.of(0L, (long) served.size()));
+    History.of(script.source()).forEach((line, _) -> history.add(line));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, 0", "3, 1"})
+  void shouldLetNoOffsetPassTheEndOfItsQueue(String after, long found) throws IOException {
+    Script script =
+        new Script()
+            .on("t-g0-0")
+            .readToEnd("a", "b")
+            .on(LogOperations.PROGRESS)
+            .done(LogOperations.IDLE_STATE, null, Map.of("t@g/0", "1"))
+            .event(new BrokersRestarted(false))
+            .event(new BrokersRestarted(true))
+            .done(LogOperations.IDLE_STATE, null, Map.of("t@g/0", after));
+    History.of(script.source()).forEach((line, _) -> history.add(line));
+
+    assertThat(result().count(AnomalyKind.GROUP_OFFSET_REGRESSION)).isEqualTo(found);
+  }
 }

@@ -533,7 +533,7 @@ class GroupsCheckTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"PUSH, 20, 4, unexpected", "PUSH, 4, 4,", "PUSH_POP, 20, 6,"})
+  @CsvSource({"PUSH, 20, 4, unexpected", "PUSH, 4, 4, unexpected", "PUSH_POP, 20, 6,"})
   void shouldWantRetriesSoonAfterAFault(
       ConsumerKind kind, int sent, int failsAfter, String anomaly) {
     join(kind, Filter.ALL, false, 1);
@@ -644,6 +644,45 @@ class GroupsCheckTest {
     }
     kill(restarted, restarted + 1, List.of("c0"));
     change(restarted + 1, "join");
+    assertFinds(anomaly);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1.5,", "20, unexpected"})
+  void shouldLetOnlyAFaultAfterTheFirstDeliveryUseUpARetry(double delivered, String anomaly) {
+    join();
+    send(1, "a");
+    if (delivered > 3) {
+      kill(2, 3);
+    }
+    giveBack(delivered, "a");
+    if (delivered < 2) {
+      kill(2, 3);
+    }
+    bury(30, "a");
+    assertFinds(anomaly);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"a, 0", "invented, 1"})
+  void shouldJudgeDeliveriesAfterTheGroupHasSettled(String late, long found) {
+    join();
+    send(1, "a");
+    consume(2, "a");
+    at(200).on(QUEUE).done("settle", null, null);
+    consume(201, late);
+    assertThat(settled().count(AnomalyKind.UNEXPECTED)).isEqualTo(found);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3, OK,", "9, OK, never-delivered", "3, FAIL, never-delivered"})
+  void shouldLetEitherHolderOfARepeatedPopFinishItInTime(
+      int second, OperationType outcome, String anomaly) {
+    join(ConsumerKind.POP, Filter.ALL, false, Subscription.ENDLESS);
+    send(1, "a");
+    pop(2, "a");
+    script.invoke(3, "pop", 3_000L).ok(3, List.of(List.of(-1L, "a")));
+    at(second).invoke(2, "acknowledge", "a").end(2, outcome, "a", null);
     assertFinds(anomaly);
   }
 }
