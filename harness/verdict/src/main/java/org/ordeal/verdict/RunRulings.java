@@ -289,7 +289,7 @@ final class RunRulings {
       gaps.add(
           new Gap(
               TOO_SHORT,
-              "These features were on and never exercised: %s. Give a longer --time, or leave them out with --features."
+              "These features were on and never exercised: %s. With 'ordeal run', give a longer --time, or leave them out with --features."
                   .formatted(idle)));
     }
   }

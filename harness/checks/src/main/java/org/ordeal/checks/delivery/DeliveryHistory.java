@@ -30,7 +30,6 @@ import org.ordeal.history.LogOperations;
 import org.ordeal.history.MessageCounts;
 import org.ordeal.history.ObligationLog.ObligationStatus;
 import org.ordeal.history.Operation;
-import org.ordeal.history.OperationType;
 import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.history.anomaly.AnomalyDetails.ObservedState;
 import org.ordeal.history.messaging.MessageType;
@@ -178,20 +177,15 @@ final class DeliveryHistory {
         });
   }
 
-  /** Adds messages that are in a queue although the broker had refused them. */
+  /** Adds messages that anybody has read although the broker had refused them. */
   private void addRefused() {
-    for (IndexedMessage message : history.messages()) {
-      SendOp send = history.send(message);
-      if (send != null
-          && !send.ok()
-          && history.sends(message).allMatch(one -> one.outcome() == OperationType.FAIL)
-          && history.survived(message)) {
-        anomalies.add(
-            AnomalyKind.ABORTED_READ,
-            send.key(),
-            "Message %s is in a queue although its send certainly failed.".formatted(message),
-            AnomalyDetails.of(message.value()),
-            send.completion());
+    for (SendOp send : history.all(SendOp.class).filter(op -> !op.ok()).toList()) {
+      IndexedMessage message = send.message();
+      if (history.refused(message) && history.sightings(message).findAny().isPresent()) {
+        String summary =
+            "Message %s was read although its send certainly failed.".formatted(message);
+        var details = AnomalyDetails.of(message.value());
+        anomalies.add(AnomalyKind.ABORTED_READ, send.key(), summary, details, send.completion());
       }
     }
   }

@@ -313,6 +313,13 @@ final class DeliveryRules {
       report(
           AnomalyKind.SKIPPED, message, details.otherMessage(former.message().value), what, null);
       explain(AnomalyKind.SKIPPED, message, message.displacing(former));
+      QueuedMessage last = message.previous;
+      if (last != null
+          && last.former != null
+          && last.visibleNanos > former.shown().endNanos()
+          && !steps(last).isEmpty()) {
+        undecided = "A group skipped a reused offset, though it got the new message before it.";
+      }
     } else {
       // Later messages overtake one that a pop without a response has hidden.
       AnomalyKind kind =

@@ -290,7 +290,7 @@ public final class FinalStateCheck {
     } else if (MessageType.of(send.key()) == MessageType.TRANSACTION
         && message.decided(TransactionDecision.COMMIT).findAny().isEmpty()) {
       appeared(seen, AnomalyKind.UNCOMMITTED_VISIBLE, "nobody committed");
-    } else if (history.sends(message).allMatch(one -> one.outcome() == OperationType.FAIL)) {
+    } else if (history.refused(message)) {
       appeared(seen, AnomalyKind.ABORTED_READ, "was refused");
     } else if (hadAllCopies(send) && !history.finalPlaces(message).contains(seen.place())) {
       appeared(seen, AnomalyKind.DUPLICATE, "has another offset too");

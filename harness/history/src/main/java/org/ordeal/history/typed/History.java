@@ -284,6 +284,12 @@ public final class History implements HistorySource {
     return first(message.sightings, Sighting::isFinal) != null;
   }
 
+  /** Returns whether a message was sent, and every send of it has certainly failed. */
+  public boolean refused(IndexedMessage message) {
+    return send(message) != null
+        && sends(message).allMatch(one -> one.outcome() == OperationType.FAIL);
+  }
+
   /** Returns the distinct places at which the final read returned a message. */
   public List<QueueOffset> finalPlaces(IndexedMessage message) {
     Set<QueueOffset> places = new LinkedHashSet<>(2);

@@ -685,4 +685,25 @@ class GroupsCheckTest {
     at(second).invoke(2, "acknowledge", "a").end(2, outcome, "a", null);
     assertFinds(anomaly);
   }
+
+  @ParameterizedTest
+  @CsvSource({"FAIL, 1", "INFO, 0"})
+  void shouldReportARefusedMessageThatOnlyAGroupGot(OperationType outcome, long found) {
+    join();
+    at(1).on(QUEUE).invoke(1, "send", "a").end(1, outcome, "a", "busy");
+    consume(2, "a");
+    assertThat(settled().count(AnomalyKind.ABORTED_READ)).isEqualTo(found);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"d, false", "b d, true"})
+  void shouldDoubtThatAGroupWasAheadIfItGotTheNewMessageBefore(String consumed, boolean doubts) {
+    join();
+    send(1, "a", "x", "y");
+    consume(2, "a", "x", "y");
+    queue.removeAll(List.of("x", "y"));
+    send(3, "b", "c", "d");
+    consume(4, consumed.split(" "));
+    assertThat(settled().inconclusive() != null).isEqualTo(doubts);
+  }
 }
