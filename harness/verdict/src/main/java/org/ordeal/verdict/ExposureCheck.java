@@ -31,7 +31,6 @@ import org.ordeal.history.typed.Op.NemesisOp;
 import org.ordeal.history.typed.Op.SendOp;
 import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.configuration.Topology;
-import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.RunEvidence;
 import org.ordeal.model.run.RunInfo;
 import org.ordeal.model.store.RunDirectory;
@@ -71,12 +70,7 @@ record ExposureCheck(
 
   /** Stored results waive nothing, but they can tell that logs were deleted. */
   private static boolean hadLogs(RunDirectory run) {
-    try {
-      return run.durabilityLogs().values().stream().anyMatch(Files::exists)
-          || run.readResults().checks().containsKey(NAME);
-    } catch (UsageException noResults) {
-      return false;
-    }
+    return run.durabilityLogs().values().stream().anyMatch(Files::exists) || run.hadCheck(NAME);
   }
 
   /** Returns the number of disks that must have a message when it is acknowledged. */

@@ -10,12 +10,14 @@ import java.nio.file.StandardCopyOption;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.Results;
+import org.ordeal.history.Verdict;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.RunEvidence;
@@ -198,11 +200,28 @@ public record RunDirectory(Path path) {
     return file("stores.json");
   }
 
-  /** Reads the check of the brokers' stores; empty unless a run on Apache came to its end. */
+  /**
+   * Reads the check of the brokers' stores; empty unless a run on Apache came to its end. It is
+   * unknown if its file was deleted.
+   */
   public Optional<CheckResult> readStores() {
-    return Optional.of(stores())
-        .filter(Files::exists)
-        .map(file -> Documents.read(file, CheckResult.class));
+    if (Files.exists(stores())) {
+      return Optional.of(Documents.read(stores(), CheckResult.class));
+    }
+    String why = "The run's stores.json is gone.";
+    var gone = new CheckResult("stores", Verdict.UNKNOWN, why, 0, 0, Map.of(), List.of(), Map.of());
+    return Optional.of(gone).filter(check -> hadCheck(check.check()));
+  }
+
+  /**
+   * Returns whether the stored results have a check, which tells that its evidence once existed.
+   */
+  public boolean hadCheck(String name) {
+    try {
+      return readResults().checks().containsKey(name);
+    } catch (UsageException noResults) {
+      return false;
+    }
   }
 
   /** Reads {@code results.json}. */

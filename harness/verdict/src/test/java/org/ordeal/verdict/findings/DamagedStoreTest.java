@@ -69,4 +69,13 @@ class DamagedStoreTest {
             .replace("\"drops-unsynced\"", "\"drops-unsynced\",\"fails-syncs\""));
     assertThat(labels(run)).isEmpty();
   }
+
+  @Test
+  void shouldNotPassOnceTheCheckOfTheStoresIsDeleted() throws IOException {
+    RunDirectory run = damaged("runs/waived-power-loss", DamageKind.BROKEN_LOG);
+    Documents.write(run.results(), Judge.of(run).judge(CheckBudget.standard()));
+    Files.delete(run.stores());
+
+    assertThat(Judge.of(run).judge(CheckBudget.standard()).verdict()).isEqualTo(Verdict.UNKNOWN);
+  }
 }
