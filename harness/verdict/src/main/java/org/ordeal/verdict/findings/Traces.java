@@ -21,9 +21,11 @@ import org.ordeal.verdict.findings.Signatures.RunFailure;
 public final class Traces {
 
   /**
-   * A line that Apache's broker marks as a bug, without the numbers in which its repeats differ.
+   * A line that Apache's broker marks as a bug, without the numbers in which its repeats differ. A
+   * consumer that a restarted broker does not know yet is marked so too, and is harmless.
    */
-  static final Pattern BUG = Pattern.compile("\\[BUG](?<words>[a-zA-Z ,.!=']{0,150}[a-zA-Z])");
+  static final Pattern BUG =
+      Pattern.compile("\\[BUG](?! ConsumerGroup)(?<words>[a-zA-Z ,.!=']{0,150}[a-zA-Z])");
 
   private static final int MAX_MATCHES = 1000;
 

@@ -568,6 +568,7 @@ class RecognitionTest {
         List.of(
             "WARN - [BUG]first kind, offset: 1",
             "WARN - [BUG]first kind, offset: 2",
+            "INFO - [BUG] ConsumerGroup: g The consumerId: c not in cidAll: []",
             "DEBUG - fine",
             "ERROR - [BUG]second kind"));
 
