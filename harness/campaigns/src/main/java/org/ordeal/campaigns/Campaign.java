@@ -110,19 +110,12 @@ public final class Campaign<R> {
    * and seed share a cluster.
    *
    * @param rounds maximum for one cluster, at least 1; their results are stored when it has ended
-   * @param condition whether the second plan may follow the first, such as {@link #mayShare}
+   * @param condition whether the second plan may follow the first
    */
   public Campaign<R> sharingClusters(int rounds, BiPredicate<RunPlan, RunPlan> condition) {
     maxRounds = rounds;
     compatible = condition;
     return this;
-  }
-
-  /** Returns whether two plans need the same disks and clocks, and change no member or version. */
-  public static boolean mayShare(RunPlan one, RunPlan other) {
-    return one.needs().keepsTheCluster()
-        && other.needs().keepsTheCluster()
-        && one.needs().sameMachines(other.needs());
   }
 
   /** Runs a fixed list of jobs; see {@link #run(Function)}. */

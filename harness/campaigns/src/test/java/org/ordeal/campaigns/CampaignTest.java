@@ -143,7 +143,7 @@ class CampaignTest {
     List<Job<Verdict>> jobs = new ArrayList<>(seeds(5));
     jobs.add(job(KILL.withCluster(Servers.of(Topology.DLEDGER, Flush.ASYNC))));
 
-    assertThat(campaign(PASS).sharingClusters(9, Campaign::mayShare).run(jobs)).hasSize(6);
+    assertThat(campaign(PASS).sharingClusters(9, (_, _) -> true).run(jobs)).hasSize(6);
     assertThat(clusters)
         .extracting(plan -> plan.timetable().rounds().size())
         .containsExactly(5, 3, 1, 1);

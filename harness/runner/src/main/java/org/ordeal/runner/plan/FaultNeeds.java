@@ -3,7 +3,6 @@ package org.ordeal.runner.plan;
 import java.util.EnumMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -80,19 +79,5 @@ public record FaultNeeds(
   /** Returns whether a fault acts on the fault disks. */
   public boolean hasDiskFaults() {
     return requirements.containsKey(FaultRequirement.DISK);
-  }
-
-  /** Returns whether the faults leave the members of the groups and their versions as they were. */
-  public boolean keepsTheCluster() {
-    return upgradeTo.isEmpty() && !requirements.containsKey(FaultRequirement.COMMANDS);
-  }
-
-  /** Returns whether both need the same disks and clocks under the nodes. */
-  public boolean sameMachines(FaultNeeds other) {
-    return Objects.equals(disks, other.disks)
-        && hasDiskFaults() == other.hasDiskFaults()
-        && durableSetup == other.durableSetup
-        && requirements.containsKey(FaultRequirement.CLOCK)
-            == other.requirements.containsKey(FaultRequirement.CLOCK);
   }
 }
