@@ -46,7 +46,7 @@ import picocli.CommandLine.Parameters;
     name = "check",
     description = {
       "Checks a broker's store for damage, a stored run again, or any history.",
-      "A store is the storePathRootDir of Apache RocketMQ, or a copy. Give the replicas of one group together, the master first. Nothing is written. Exit code 1 means damage; see the how-to 'After an incident'.",
+      "A store is the storePathRootDir of Apache RocketMQ, or a copy. Give the replicas of one group together, the master first. Nothing is written. Exit code 1 means damage, and 2 unread queues or metadata; see the how-to 'After an incident'.",
       "A history is a file in JSON lines, in Jepsen's EDN or its history.txt, plain or gzip, or a"
           + " directory with one, such as a run or a store of Jepsen's. Without --model, a run is checked again by the checks of its workload, and its"
           + " verdict is derived again."
@@ -186,7 +186,8 @@ public final class CheckCommand extends Subcommand {
       (json ? List.of(Documents.tree(report).toString()) : report.lines()).forEach(out::println);
     }
     out.flush();
-    return Verdict.of(reports.stream().anyMatch(one -> !one.damages().isEmpty()), false);
+    List<Verdict> all = reports.stream().map(StoreReport::verdict).toList();
+    return Verdict.of(all.contains(Verdict.FAIL), all.contains(Verdict.UNKNOWN));
   }
 
   /** Checks runs again, each with the checks of its workload. */

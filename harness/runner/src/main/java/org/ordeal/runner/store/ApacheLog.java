@@ -45,7 +45,6 @@ final class ApacheLog {
 
   /** Returns the intact record at a position, which is that behind DLedger's header. */
   Optional<ParsedRecord> record(long position) {
-
     int size = data.getInt(position);
     boolean begins =
         MessageRecords.isMagic(data.getInt(position + 4))
@@ -70,6 +69,10 @@ final class ApacheLog {
       at += Math.min(length, skipped + 1);
     }
     return -1;
+  }
+
+  boolean hasSame(ApacheLog other, long position, int length) {
+    return data.read(position, length).equals(other.data.read(position, length));
   }
 
   /** Returns whether the rest of a file is marked as unused. */

@@ -50,6 +50,10 @@ final class DamageTally {
     all.messages.add(message);
   }
 
+  static boolean isEssential(String part) {
+    return part.matches("(commitlog|consumequeue|config/).*\\)|batchconsumequeue|light queues");
+  }
+
   static String queueOf(ParsedRecord message) {
     return message.topic() + "/" + message.queue();
   }

@@ -29,6 +29,7 @@ final class NumberedFiles implements AutoCloseable {
   private static final Pattern NAME = Pattern.compile("00\\d{18}");
 
   final NavigableMap<Long, Path> files = new TreeMap<>();
+  final Set<Path> strays = new TreeSet<>();
 
   /** The size that all files should have. */
   final long fileBytes;
@@ -43,6 +44,8 @@ final class NumberedFiles implements AutoCloseable {
     for (Path file : list(folder, "*")) {
       if (NAME.matcher(name(file)).matches() && Files.isRegularFile(file)) {
         files.put(Long.valueOf(name(file)), file);
+      } else if (Files.isRegularFile(file)) {
+        strays.add(file);
       }
     }
     fileBytes = files.values().stream().mapToLong(file -> file.toFile().length()).max().orElse(0);

@@ -31,6 +31,7 @@ final class QueueScan {
   long nextOffset;
 
   long firstMillis = Long.MAX_VALUE;
+  long firstOffset = Long.MAX_VALUE;
 
   private final NumberedFiles entries;
   private final String name;
@@ -92,6 +93,7 @@ final class QueueScan {
     } else {
       mismatch(message, position, found);
     }
+    firstOffset = Math.min(firstOffset, offset);
     lastOffset = offset;
   }
 
@@ -142,6 +144,7 @@ final class QueueScan {
   void finish(long dropped) {
     passOver(end, dropped);
     nextOffset = Math.max(cursor, lastOffset + 1);
+    firstOffset = Math.min(firstOffset, nextOffset);
     if (cursor < end && !store.running) {
       store.found.notes.add("The next start drops queue entries beyond the end of the log.");
     }

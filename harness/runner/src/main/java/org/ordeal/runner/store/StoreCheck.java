@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -32,6 +33,7 @@ public final class StoreCheck {
   private static final long TOPIC_COPY_MILLIS = 120_000;
 
   private static final int PROGRESS_SHIFT = 30;
+  private static final String OF_SYSTEM = "(?i).*(rmq_sys_|SCHEDULE_TOPIC_|%RETRY%).*";
 
   private final List<StoreScan> stores = new ArrayList<>();
 
@@ -78,7 +80,9 @@ public final class StoreCheck {
         scans.add(new StoreScan(root));
         check.read(scans.getLast(), progress);
       }
-      return check.stores.stream().map(check::report).toList();
+      scans.forEach(check::checkProgress);
+      scans.forEach(check::checkTopics);
+      return scans.stream().map(check::report).toList();
     } catch (UncheckedIOException unreadable) {
       throw new IOException(unreadable.getMessage(), unreadable);
     } finally {
@@ -93,7 +97,6 @@ public final class StoreCheck {
    * @param last the topic of a probe that followed all of them; what is behind it was truncated
    */
   public static Set<String> held(Path store, Set<String> values, String last) {
-
     Set<String> held = new TreeSet<>();
     Set<String> seen = new HashSet<>();
     try {
@@ -111,24 +114,20 @@ public final class StoreCheck {
   }
 
   private void read(StoreScan store, Consumer<String> progress) {
-    long masterEnd =
-        isSlave(store) && !stores.getFirst().running ? stores.getFirst().end : Long.MAX_VALUE;
+    boolean follows = isSlave(store) && !stores.getFirst().running;
+    long longest = stores.stream().mapToLong(one -> one.end).max().orElse(0);
     long[] shown = {0};
     store.read(
         (message, position) -> {
-          if (position >= masterEnd) {
-            store.found.add(DamageKind.LONGER_REPLICA, message, position);
+          if (follows && position >= longest) {
+            stores.getFirst().found.add(DamageKind.LONGER_REPLICA, message, position);
           } else {
             compare(store, message, position);
           }
           if ((position - store.start) >> PROGRESS_SHIFT > shown[0]) {
             shown[0] = (position - store.start) >> PROGRESS_SHIFT;
-            progress.accept(
-                "%s: %d of %d GiB"
-                    .formatted(
-                        store.root,
-                        shown[0],
-                        (store.log.data.end() - store.start) >> PROGRESS_SHIFT));
+            long all = (store.log.data.end() - store.start) >> PROGRESS_SHIFT;
+            progress.accept("%s: %d of %d GiB".formatted(store.root, shown[0], all));
           }
         });
     TimerScan.check(store);
@@ -149,11 +148,7 @@ public final class StoreCheck {
       if (position < other.start || position >= other.end || other.isBroken(position)) {
         continue;
       }
-      if (other
-              .log
-              .data
-              .read(position, message.size())
-              .equals(store.log.data.read(position, message.size()))
+      if (other.log.hasSame(store.log, position, message.size())
           || other.hasExpired(position)
           || StoreScan.isTorn(message)
           || other.log.record(position).filter(StoreScan::isTorn).isPresent()) {
@@ -172,13 +167,19 @@ public final class StoreCheck {
   }
 
   private void compareFiles(StoreScan store, StoreScan other) {
+    if (masterFirst && store.topology() != other.topology() && Math.min(store.end, other.end) > 0) {
+      throw new UsageException(
+          "%s and %s are not of one group: their modes of replication differ. Check each by itself."
+              .formatted(other.root, store.root));
+    }
     long size = store.log.data.fileBytes;
     long otherSize = other.log.data.fileBytes;
     if (size != otherSize && Math.min(size, otherSize) > 0) {
-      store.found.add(
+      StoreScan cut = otherSize < size && other.log.data.files.size() == 1 ? other : store;
+      cut.found.add(
           DamageKind.WRONG_FILE_SIZE,
-          "The log files have %d bytes, and those of %s have %d: mappedFileSizeCommitLog must be equal"
-              .formatted(size, names.apply(other.root), otherSize));
+          "Log files have %d bytes in %s and %d in %s: one was cut, or mappedFileSizeCommitLog differs"
+              .formatted(size, names.apply(store.root), otherSize, names.apply(other.root)));
     }
     store.metadata.epochs.forEach(
         (position, epoch) -> {
@@ -203,11 +204,21 @@ public final class StoreCheck {
               .mapToLong(queue -> queue.nextOffset)
               .max()
               .orElse(0);
-      if (one.offset() > end
+      String what =
+          "%s is at offset %d of %s, which ends at %d"
+              .formatted(one.owner(), one.offset(), name, end);
+      long first = store.firstOffset(name);
+      for (StoreScan other : stores) {
+        if (first < Long.MAX_VALUE && Math.max(one.offset(), other.firstOffset(name)) < first) {
+          store.found.notes.add(
+              "Deleted log files had messages of %s that a group has not consumed. %s still has some: copy it before they expire."
+                  .formatted(one.topic(), names.apply(other.root)));
+        }
+      }
+      if (Math.max(one.offset(), first) < end && store.metadata.isClosed(one)) {
+        store.found.add(DamageKind.CLOSED_QUEUE, what);
+      } else if (one.offset() > end
           && store.metadata.hasQueueFiles(one.topic(), store.queues.containsKey(name))) {
-        String what =
-            "%s is at offset %d of %s, which ends at %d"
-                .formatted(one.owner(), one.offset(), name, end);
         if (List.of(StoreMetadata.DELAYS, TimerScan.TOPIC).contains(one.topic())
             && !store.metadata.before5
             && !store.running) {
@@ -227,12 +238,10 @@ public final class StoreCheck {
       if (queue.firstMillis < Long.MAX_VALUE
           && !store.metadata.topicsUnread
           && !store.metadata.knows(queue.topic)) {
-        boolean exists =
-            store.metadata.topics.isEmpty()
-                || stores.stream().anyMatch(one -> one.metadata.knows(queue.topic));
-        if (exists
-            && !isSlave(store)
-            && store.newestMillis - queue.firstMillis > TOPIC_COPY_MILLIS) {
+        boolean overdue =
+            store.newestMillis - queue.firstMillis > TOPIC_COPY_MILLIS
+                && stores.stream().anyMatch(one -> one.metadata.knows(queue.topic));
+        if (!isSlave(store) && (overdue || store.metadata.topics.isEmpty())) {
           store.found.add(
               DamageKind.MISSING_TOPIC,
               "config/topics.json lacks %s; the log keeps its messages".formatted(queue.topic));
@@ -249,43 +258,40 @@ public final class StoreCheck {
   }
 
   private StoreReport report(StoreScan store) {
-    checkProgress(store);
-    checkTopics(store);
+    Optional<String> source =
+        stores.stream()
+            .filter(other -> !store.found.damages.isEmpty() && other.canReplace(store))
+            .max(Comparator.comparingLong(other -> other.end))
+            .map(other -> names.apply(other.root));
     long behind = stores.stream().mapToLong(one -> one.end - store.end).max().orElse(0);
     if (behind > 0 && !store.running) {
       store.found.notes.add("The log is %d bytes behind the longest replica.".formatted(behind));
     }
     List<StoreDamage> damages = new ArrayList<>();
-    store.found.damages.forEach(
-        (kind, subjects) -> {
-          boolean follows = kind == DamageKind.HIDDEN_MESSAGE || kind == DamageKind.MOVED_MESSAGE;
-          DamageKind cause =
-              follows && store.found.damages.containsKey(DamageKind.WRONG_ENTRY)
-                  ? DamageKind.WRONG_ENTRY
-                  : kind;
-          List<String> defects = defects(cause, store.topology());
-          subjects.forEach(
-              (subject, all) -> {
-                List<String> intact =
-                    stores.stream()
-                        .filter(
-                            other ->
-                                all.count > 0
-                                    && all.messages.stream()
-                                        .allMatch(one -> has(other, subject, one)))
-                        .map(other -> names.apply(other.root))
-                        .toList();
-                damages.add(
-                    new StoreDamage(
-                        kind,
-                        cause,
-                        subject,
-                        all.count,
-                        List.copyOf(all.messages),
-                        intact,
-                        defects));
-              });
-        });
+    for (var ofKind : store.found.damages.entrySet()) {
+      DamageKind kind = ofKind.getKey();
+      boolean follows = kind == DamageKind.HIDDEN_MESSAGE || kind == DamageKind.MOVED_MESSAGE;
+      DamageKind cause =
+          follows && store.found.damages.containsKey(DamageKind.WRONG_ENTRY)
+              ? DamageKind.WRONG_ENTRY
+              : kind;
+      List<String> defects = defects(cause, store.topology());
+      String remedy = kind.remedy(source);
+      for (var affected : ofKind.getValue().entrySet()) {
+        String subject = affected.getKey();
+        long count = affected.getValue().count;
+        List<StoredAt> all = List.copyOf(affected.getValue().messages);
+        List<String> intact =
+            stores.stream()
+                .filter(it -> count > 0 && all.stream().allMatch(one -> has(it, subject, one)))
+                .map(it -> names.apply(it.root))
+                .toList();
+        damages.add(new StoreDamage(kind, cause, subject, count, all, intact, defects, remedy));
+      }
+    }
+    damages.sort(
+        Comparator.comparing(StoreDamage::kind)
+            .thenComparing(one -> one.subject().matches(OF_SYSTEM)));
     return new StoreReport(
         names.apply(store.root),
         store.messages,

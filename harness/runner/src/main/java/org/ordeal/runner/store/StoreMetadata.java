@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
@@ -50,7 +51,7 @@ final class StoreMetadata {
 
   private final long confirmed;
   long committedIndex = -1;
-  final Set<Object> topics;
+  final Map<?, ?> topics;
   final List<StoredProgress> progress = new ArrayList<>();
 
   /** The controller's epochs by their first position. */
@@ -74,14 +75,10 @@ final class StoreMetadata {
     confirmed = checkpoint.getLong(32);
     queuedPosition = checkpoint.getLong(40);
     for (Path ledger : NumberedFiles.list(root, "dledger-*")) {
+      found.unread.add(root.relativize(ledger) + "/index (a start rebuilds a lost one)");
       String both = text(ledger.resolve("checkpoint")) + text(ledger.resolve("checkpoint.bak"));
-      committedIndex =
-          COMMITTED
-              .matcher(both)
-              .results()
-              .map(line -> number(line.group(1)))
-              .findFirst()
-              .orElse(-1L);
+      Matcher line = COMMITTED.matcher(both);
+      committedIndex = line.find() ? number(line.group(1)) : -1;
       NumberedFiles.list(root.resolve("commitlog"), "0*")
           .forEach(_ -> found.unread.add("commitlog (from before DLedger)"));
     }
@@ -93,8 +90,7 @@ final class StoreMetadata {
     Map<?, ?> ofTopics = config("topics.json");
     topicsUnread =
         found.unread.stream().anyMatch(part -> part.matches("config/(topics|rdb|metadata).*"));
-    topics =
-        topicsUnread ? Set.of() : new HashSet<>(map(ofTopics.get("topicConfigTable")).keySet());
+    topics = topicsUnread ? Map.of() : map(ofTopics.get("topicConfigTable"));
     before5 = !topics.isEmpty() && !map(ofTopics.get("dataVersion")).containsKey("stateVersion");
     config("subscriptionGroup.json");
     readProgress();
@@ -108,7 +104,7 @@ final class StoreMetadata {
         if (Files.isRegularFile(part.resolve("CURRENT"))) {
           found.unread.add(name + " (RocksDB)");
         } else if (!name.matches(READ) && (folder.equals(root) || Files.isDirectory(part))) {
-          found.unread.add(name);
+          found.unread.add(name.equals("index") ? "index (of message keys)" : name);
         }
       }
     }
@@ -127,11 +123,16 @@ final class StoreMetadata {
         : knows(topic) && !queuesInRocksDb && !batchTopics.contains(topic);
   }
 
+  boolean isClosed(StoredProgress one) {
+    long open = number(String.valueOf(map(topics.get(one.topic)).get("readQueueNums")));
+    return open >= 0 && one.queue >= open && !one.topic.equals(DELAYS);
+  }
+
   boolean knows(String topic) {
-    return topics.contains(topic)
+    return topics.containsKey(topic)
         || topic.equals(DELAYS)
         || topic.regionMatches(true, 0, "rmq_sys_", 0, 8)
-        || topics.contains('"' + topic + '"'); // as LenientJson returns a name of digits
+        || topics.containsKey('"' + topic + '"'); // as LenientJson returns a name of digits
   }
 
   private void readProgress() throws IOException {
@@ -225,7 +226,7 @@ final class StoreMetadata {
     return value instanceof Map<?, ?> map ? map : Map.of();
   }
 
-  private static long number(Object text) {
+  static long number(Object text) {
     String digits = text.toString().replace("\"", "");
     return digits.matches("\\d{1,18}") ? Long.parseLong(digits) : -1;
   }

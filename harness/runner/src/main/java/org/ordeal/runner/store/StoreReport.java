@@ -3,6 +3,7 @@ package org.ordeal.runner.store;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.ArrayList;
 import java.util.List;
+import org.ordeal.history.Verdict;
 import org.ordeal.history.anomaly.DamageKind;
 import org.ordeal.history.text.Plurals;
 
@@ -30,6 +31,7 @@ public record StoreReport(
    * @param messages the first 1,000 of them or fewer, and the last
    * @param intactIn the stores whose logs have the bytes of all these messages
    * @param defects ids of the known defects that can do this
+   * @param remedy the steps of the repair
    */
   public record StoreDamage(
       DamageKind kind,
@@ -38,13 +40,8 @@ public record StoreReport(
       long count,
       List<StoredAt> messages,
       List<String> intactIn,
-      List<String> defects) {
-    /** Returns the steps of the repair. */
-    @JsonProperty
-    public String remedy() {
-      return kind.remedy;
-    }
-
+      List<String> defects,
+      String remedy) {
     /** Returns one sentence: which messages are affected, and where their bytes are. */
     public String describe() {
       if (messages.isEmpty()) {
@@ -70,10 +67,17 @@ public record StoreReport(
     }
   }
 
+  /** Returns the verdict, which is unknown if a log, queues or metadata were not read. */
+  @JsonProperty
+  public Verdict verdict() {
+    return Verdict.of(!damages.isEmpty(), unread.stream().anyMatch(DamageTally::isEssential));
+  }
+
   /** Returns the report for a console. */
   public List<String> lines() {
     List<String> lines = new ArrayList<>();
     String state = damages.isEmpty() ? "pass: no damage" : "fail: damaged";
+    state = verdict() == Verdict.UNKNOWN ? "unknown: only a part was read" : state;
     lines.add("%s: %s (%s).".formatted(store, state, Plurals.counted(messages, "message")));
     for (DamageKind kind : damages.stream().map(StoreDamage::kind).distinct().toList()) {
       List<StoreDamage> alike = damages.stream().filter(one -> one.kind == kind).toList();
@@ -87,7 +91,7 @@ public record StoreReport(
           known.isEmpty()
               ? "    No known defect does this."
               : "    Known defects that do this: %s ('ordeal help findings ID').".formatted(known));
-      lines.add("    What to do: " + kind.remedy);
+      lines.add("    What to do: " + alike.getFirst().remedy);
     }
     notes.forEach(note -> lines.add("  note: " + note));
     if (!unread.isEmpty()) {

@@ -44,6 +44,7 @@ final class StoreScan {
   long end;
   long messages;
   long newestMillis;
+  long lastDueMillis = -1;
 
   /** The end of what DLedger's checkpoint calls committed. */
   long committed;
@@ -79,7 +80,9 @@ final class StoreScan {
               .formatted(root, log.folder));
     }
     start = sized(log.data, log.header > 0).start();
-    sized(new NumberedFiles(log.folder.resolveSibling("index"), 0), true);
+    if (log.header > 0) {
+      sized(new NumberedFiles(log.folder.resolveSibling("index"), 0), true);
+    }
     end = start;
     recoveredFrom = recoveredFrom();
   }
@@ -97,6 +100,7 @@ final class StoreScan {
    * DLedger.
    */
   private NumberedFiles sized(NumberedFiles all, boolean ofDledger) {
+    all.strays.forEach(file -> found.add(DamageKind.STRAY_FILE, root.relativize(file).toString()));
     all.files.forEach(
         (position, file) -> {
           long size = file.toFile().length();
@@ -202,6 +206,10 @@ final class StoreScan {
     if (isTorn(message)) {
       found.add(DamageKind.TORN_MESSAGE, message, position);
     }
+    if (message.topic().equals(TimerScan.TOPIC)) {
+      long due = StoreMetadata.number(message.property("TIMER_OUT_MS"));
+      lastDueMillis = Math.max(lastDueMillis, due);
+    }
     String name = DamageTally.queueOf(message);
     QueueScan queue = queues.get(name);
     if (queue != null) {
@@ -277,6 +285,12 @@ final class StoreScan {
   }
 
   private void finish() {
+    if (messages > 0
+        && topology() == Topology.CONTROLLER
+        && NumberedFiles.list(root, "epochFile*").isEmpty()) {
+      found.add(
+          DamageKind.MISSING_EPOCHS, "No epochFileCheckpoint; add it if it is kept elsewhere");
+    }
     boolean synced =
         log.header > 0
             ? lastEntry == null || lastEntry.index() < metadata.committedIndex
@@ -313,6 +327,24 @@ final class StoreScan {
   boolean hasExpired(long position) {
     var file = log.data.files.floorEntry(position);
     return running && file != null && !Files.exists(file.getValue());
+  }
+
+  long firstOffset(String queue) {
+    return queues.containsKey(queue) ? queues.get(queue).firstOffset : Long.MAX_VALUE;
+  }
+
+  /** Returns whether this store passes and has every message of another, whose log it reads. */
+  boolean canReplace(StoreScan other) {
+    boolean can =
+        found.damages.isEmpty() && found.unread.stream().noneMatch(DamageTally::isEssential);
+    for (long at = other.log.find(other.start, other.end); can && at >= 0 && at < other.end; ) {
+      Optional<ParsedRecord> one = other.log.record(at);
+      int torn = one.filter(StoreScan::isTorn).map(it -> it.properties().length()).orElse(0);
+      int size = one.map(ParsedRecord::size).orElse(1);
+      can = at < end && log.hasSame(other.log, at, size - torn);
+      at = other.log.find(at + size, other.end);
+    }
+    return can;
   }
 
   boolean isBroken(long position) {

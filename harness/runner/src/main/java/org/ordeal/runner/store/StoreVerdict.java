@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -44,7 +44,7 @@ public final class StoreVerdict {
     List<Anomaly> found = new ArrayList<>();
     for (StoreReport report : reports) {
       Set<DamageKind> told =
-          new HashSet<>(Set.of(DamageKind.PROGRESS_AHEAD, DamageKind.MISSING_TOPIC));
+          EnumSet.of(DamageKind.PROGRESS_AHEAD, DamageKind.MISSING_TOPIC, DamageKind.CLOSED_QUEUE);
       for (StoreDamage one : report.damages()) {
         if (told.add(one.cause())) {
           String summary =

@@ -43,6 +43,12 @@ final class TimerScan {
         break;
       }
     }
+    // Without any entry, a start believes the checkpoint and does not read the timers again.
+    if (end == log.start()
+        && checkpoint.getLong(8) > end
+        && store.lastDueMillis > deliveredMillis) {
+      store.found.add(DamageKind.BROKEN_TIMERS, "timerlog is gone, and timers are pending");
+    }
     if (!store.running) {
       store.metadata.progress.add(
           new StoreMetadata.StoredProgress("config/timercheck", TOPIC, 0, checkpoint.getLong(16)));

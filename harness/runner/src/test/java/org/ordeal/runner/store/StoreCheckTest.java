@@ -1,5 +1,6 @@
 package org.ordeal.runner.store;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -45,6 +46,103 @@ class StoreCheckTest {
 
   private static List<String> counts(WrittenStore... stores) throws IOException {
     return damages(stores).stream().map(one -> one.kind().label() + " " + one.count()).toList();
+  }
+
+  private static List<Verdict> verdicts(WrittenStore... stores) throws IOException {
+    return reports(stores).stream().map(StoreReport::verdict).toList();
+  }
+
+  private WrittenStore sent(String name, int count) throws IOException {
+    return new WrittenStore(directory.resolve(name), false).send(count, true).checkpoint();
+  }
+
+  @Test
+  void shouldBlameAMasterThatWasEmptiedOrCut() throws IOException {
+    WrittenStore slave = sent("slave", 4);
+    WrittenStore cut = sent("cut", 4);
+    Files.write(cut.logFile(0), Arrays.copyOf(Files.readAllBytes(cut.logFile(0)), 1024));
+    for (WrittenStore master : List.of(sent("empty", 0), cut)) {
+      assertThat(verdicts(master, slave)).containsExactly(Verdict.FAIL, Verdict.PASS);
+      assertThat(damages(master, slave))
+          .allMatch(one -> one.remedy().contains("a copy of " + slave.root));
+    }
+  }
+
+  @Test
+  void shouldCopyOnlyFromASoundStoreThatHasEveryMessage() throws IOException {
+    WrittenStore store = sent("store", 60);
+    store.overwrite(store.positions.get(3) + 90, new byte[1]);
+    store.overwrite(store.end - 20, new byte[20]);
+    WrittenStore expired = sent("expired", 60);
+    Files.delete(expired.logFile(0));
+    WrittenStore damaged = sent("damaged", 60).text("commitlog/x", "x");
+    WrittenStore unread = sent("unread", 60).text("config/topics/CURRENT", "");
+    WrittenStore foreign = sent("foreign", 0);
+    foreign.body = "another";
+    for (WrittenStore other :
+        List.of(expired, damaged, unread, sent("late", 59), foreign.send(70, true))) {
+      assertThat(damages(store, other)).noneMatch(one -> one.remedy().contains("a copy of"));
+      assertThat(damages(other, store)).noneMatch(one -> one.remedy().contains("a copy of"));
+    }
+    assertThat(damages(store, sent("whole", 60)).getFirst().remedy()).contains("a copy of");
+    assertThatThrownBy(() -> reports(store, sound("dledger", true)))
+        .isInstanceOf(UsageException.class);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 30})
+  void shouldNameUnconsumedMessagesOfDeletedFilesAndClosedQueues(int offset) throws IOException {
+    WrittenStore store =
+        sent("n0", 60)
+            .text(
+                "config/consumerOffset.json",
+                "{\"offsetTable\":{\"T@G\":{0:30,1:%d}}}".formatted(offset));
+    Files.delete(store.logFile(0));
+    assertThat(reports(store, sent("n1", 60)).getFirst().notes()).hasSize(offset < 30 ? 1 : 0);
+    store.text("config/topics.json", WrittenStore.TOPICS.replace("{}", "{\"readQueueNums\":2}"));
+    assertThat(counts(store)).isEmpty();
+    store.text("config/topics.json", WrittenStore.TOPICS.replace("{}", "{\"readQueueNums\":1}"));
+    assertThat(counts(store)).isEqualTo(offset < 30 ? List.of("closed-queue 0") : List.of());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"commitlog", "consumequeue/T/0", "dledger-n0/data", "dledger-n0/index"})
+  void shouldNameAStrayFile(String folder) throws IOException {
+    WrittenStore store = sound("n0", folder.startsWith("dledger")).text("index/20270101", "x");
+    assertThat(counts(store.text(folder + "/0.bak", "x"))).containsExactly("stray-file 0");
+  }
+
+  @Test
+  void shouldMissTopicsAndEpochsOnlyOfAStoreWithMessages() throws IOException {
+    WrittenStore store = sent("n0", 0).text("brokerIdentity", "c#g#1");
+    Files.delete(store.root.resolve("config/topics.json"));
+    assertThat(counts(store)).isEmpty();
+    assertThat(counts(store.send(2, true))).containsExactly("missing-epochs 0", "missing-topic 0");
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {4, 6})
+  void shouldMissTheTimerLogOnlyWhileATimerIsPending(long delivered) throws IOException {
+    WrittenStore store = sent("n0", 0).text("abort", "");
+    byte[] tail = ("\23" + TimerScan.TOPIC + "\0\17TIMER_OUT_MS\1" + "5\2").getBytes(UTF_8);
+    ByteBuffer timer = ByteBuffer.allocate(88 + tail.length);
+    store.overwrite(0, timer.putInt(timer.capacity()).putInt(0xDAA320A7).put(88, tail).array());
+    Files.write(
+        store.root.resolve("config/timercheck"),
+        ByteBuffer.allocate(24).putLong(delivered).putLong(52).putLong(1).array());
+    assertThat(counts(store)).isEqualTo(delivered < 5 ? List.of("broken-timers 0") : List.of());
+  }
+
+  @Test
+  void shouldListTopicsOfUsersFirst() throws IOException {
+    WrittenStore store =
+        sent("n0", 2)
+            .text(
+                "config/consumerOffset.json",
+                "{\"offsetTable\":{\"RMQ_SYS_A@G\":{0:9},\"T@G\":{0:9}}}");
+    assertThat(damages(store))
+        .map(one -> one.subject().contains("T@G"))
+        .containsExactly(true, false);
   }
 
   @ParameterizedTest
@@ -239,6 +337,12 @@ class StoreCheckTest {
     assertThat(counts(store)).isEmpty();
     assertThat(reports(store).getFirst().unread())
         .containsExactly("consumequeue_rocksdb (RocksDB)");
+    assertThat(verdicts(store)).containsExactly(Verdict.UNKNOWN);
+    assertThat(StoreVerdict.of(List.of(List.of(store.root))).verdict()).isEqualTo(Verdict.PASS);
+    assertThat(verdicts(sound("a", false).text("config/topics/CURRENT", "")))
+        .containsExactly(Verdict.UNKNOWN);
+    assertThat(verdicts(sound("b", true).text("rocksdbstore/CURRENT", "").text("index/1", "")))
+        .containsExactly(Verdict.PASS);
   }
 
   @Test

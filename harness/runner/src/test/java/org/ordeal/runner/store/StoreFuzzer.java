@@ -57,7 +57,8 @@ public final class StoreFuzzer {
         out.setLength(bytes.length == 0 ? out.getFilePointer() : out.length());
       }
     }
-    List<StoreReport> reports = StoreCheck.of(stores, true, Path::toString, _ -> {});
+    List<StoreReport> reports = StoreCheck.of(stores, false, Path::toString, _ -> {});
+    StoreCheck.of(stores.subList(0, 2), true, Path::toString, _ -> {});
     reports.forEach(StoreReport::lines);
     for (var file : sound.entrySet()) {
       Files.write(file.getKey(), file.getValue());
