@@ -41,7 +41,7 @@ nav:
   - How to:
       - Your cluster: [how-to/lint.md, how-to/settings.md, how-to/security.md, how-to/audit.md, how-to/incident.md, how-to/kubernetes.md]
       - Find bugs: [how-to/acknowledgements.md, how-to/faults.md, how-to/spec.md, how-to/schedules.md, how-to/explore.md, how-to/reproduce.md, how-to/conformance.md, how-to/exec.md, how-to/histories.md]
-      - Release: [how-to/chaos.md, how-to/policy.md, how-to/summary.md, how-to/matrix.md, how-to/speed.md]
+      - Release: [how-to/chaos.md, how-to/policy.md, how-to/coverage.md, how-to/summary.md, how-to/matrix.md, how-to/speed.md]
       - By hand: [how-to/cluster.md, how-to/program.md, how-to/dashboard.md, how-to/containers.md]
   - Reference:
       - reference/commands.md
@@ -66,7 +66,7 @@ nav:
       - Checking: [developers/judge.md, developers/checks.md, developers/linearizability.md, developers/workloads/README.md]
       - Faults: [developers/process-faults.md, developers/network-faults.md, developers/disk-model.md]
       - developers/reference-broker.md
-      - Scores: [developers/detection.md, developers/forks.md, developers/reach.md, developers/track-record.md]
+      - Scores: [developers/detection.md, developers/forks.md, developers/track-record.md]
   - 中文:
       - index.zh.md
       - tutorials/test.zh.md

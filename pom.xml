@@ -84,6 +84,8 @@
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <hppc.version>0.10.0</hppc.version>
     <jackson.version>2.21.8</jackson.version>
+    <jacoco.version>0.8.16</jacoco.version>
+    <javadiffutils.version>4.12</javadiffutils.version>
     <javassist.version>3.30.2-GA</javassist.version>
     <jib.version>0.28.1</jib.version>
     <jmh.version>1.37</jmh.version>
@@ -743,7 +745,7 @@
             <!-- Coverage by the first tier, in each module's target/site/jacoco. -->
             <groupId>org.jacoco</groupId>
             <artifactId>jacoco-maven-plugin</artifactId>
-            <version>0.8.16</version>
+            <version>${jacoco.version}</version>
             <configuration>
               <append>false</append>
               <includes>

@@ -122,31 +122,6 @@ jobs:
             store/detection
             !store/**/nodes/*/store/**
 
-  reach:
-    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
-    needs: build
-    runs-on: ubuntu-24.04
-    timeout-minutes: 120
-    strategy:
-      fail-fast: false
-      matrix:
-        include:
-          - { name: reference, options: "" }
-          - { name: rocketmq, options: "--topology controller --hardened" }
-    steps:
-      - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
-      - uses: actions/setup-java@c5195efecf7bdfc987ee8bae7a71cb8b11521c00 # v4.7.1
-        with: { distribution: temurin, java-version: "25", cache: maven }
-      # The job fails if the share of executed lines falls below the best of earlier nights.
-      - uses: actions/cache@5a3ec84eff668545956fd18022155c47e93e2684 # v4.2.3
-        with:
-          path: store/reach/best
-          key: reach-${{ matrix.name }}-${{ github.run_id }}
-          restore-keys: reach-${{ matrix.name }}-
-      - run: SYSTEM=${{ matrix.name }} benchmarks/reach.sh ${{ matrix.options }}
-      - if: always()
-        run: cat store/reach/reach.md >> "$GITHUB_STEP_SUMMARY"
-
   knossos:
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-24.04

@@ -158,7 +158,8 @@ public record ConformanceSession(
     }
     Consumer<String> log = testbed.output()::log;
     try (RunningCluster cluster =
-        Targets.launch(Systems.resolve(system, log), properties, directory, log)) {
+        Targets.launch(
+            testbed.instrumented(Systems.resolve(system, log)), properties, directory, log)) {
       return action.with(Targets.of(cluster));
     } catch (ClusterException e) {
       throw new EnvironmentException(String.valueOf(e.getMessage()), e);

@@ -49,6 +49,7 @@ public class Testbed {
   private final Interruption interruption;
   private final Map<String, SystemUnderTest> systems = new ConcurrentHashMap<>();
   private final Set<String> started = ConcurrentHashMap.newKeySet();
+  private final Map<String, SystemUnderTest> instrumented = new ConcurrentHashMap<>();
   private Progress progress;
   private List<Note> notes = List.of();
 
@@ -69,6 +70,16 @@ public class Testbed {
   public Testbed noting(List<Note> source) {
     notes = source;
     return this;
+  }
+
+  /** Starts this instrumented copy in place of its build, except in runs that measure speed. */
+  public void recordCoverage(SystemUnderTest build) {
+    instrumented.put(build.name() + build.digest(), build);
+  }
+
+  /** Returns the copy of a build that records coverage, or else the build itself. */
+  public SystemUnderTest instrumented(SystemUnderTest build) {
+    return instrumented.getOrDefault(build.name() + build.digest(), build);
   }
 
   /** Returns a sentence for each feature that a server has and no workload tests. */
@@ -165,7 +176,7 @@ public class Testbed {
           "%s was built anew between two runs. Start the command again to test the new build."
               .formatted(system.name()));
     }
-    return system;
+    return spec.load().measuresSpeed() ? system : instrumented(system);
   }
 
   /** Returns the notes that the results of a plan will have. */
@@ -196,7 +207,9 @@ public class Testbed {
 
   /** Executes a plan on one cluster, which may end before the last round. */
   RunOutcome execute(RunPlan plan, Invocation invocation) {
-    return Run.of(plan, runtime(plan.request()), unchanged(plan.request()), progress, interruption)
+    RunSpec spec = plan.request();
+    return Run.of(
+            plan, runtime(spec), name -> unchanged(spec.withSystem(name)), progress, interruption)
         .noting(notes(plan))
         .execute(invocation);
   }

@@ -20,6 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.ordeal.cluster.SystemUnderTest;
+import org.ordeal.cluster.Systems;
 import org.ordeal.history.MessageCounts;
 import org.ordeal.history.Obligations;
 import org.ordeal.history.Results;
@@ -210,6 +212,19 @@ class CampaignTest {
         MessageExposure.NONE,
         DeliveryFigures.NONE,
         List.of());
+  }
+
+  @Test
+  void shouldRecordCoverageUnlessARunMeasuresSpeed(@TempDir Path release) throws Exception {
+    Files.createFile(
+        Files.createDirectory(release.resolve("lib")).resolve("namesrv-and-broker.jar"));
+    RunSpec spec = RunSpec.of("durability").withSystem("dist:" + release);
+    SystemUnderTest copy = Systems.resolve(spec.system(), _ -> {});
+    Testbed machine = new Lines().testbed();
+    machine.recordCoverage(copy);
+
+    assertThat(machine.unchanged(spec)).isSameAs(copy);
+    assertThat(machine.unchanged(spec.withWarmUp(Duration.ofMinutes(1)))).isNotSameAs(copy);
   }
 
   @Test

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.ClusterException;
@@ -107,7 +108,6 @@ public final class Exploration {
 
   private final ExplorationSpec spec;
   private final Progress progress;
-  private final SystemUnderTest system;
   private final SystemTraits traits;
   private final ClusterSpec cluster;
   private final CrashGuarantee waivers;
@@ -116,6 +116,7 @@ public final class Exploration {
   private final List<String> notes = new ArrayList<>();
   private final List<InconclusiveReason> inconclusive = new ArrayList<>();
   private final List<FailureGroup> withoutCrash = new ArrayList<>();
+  private SystemUnderTest system;
   private @Nullable Search search;
 
   /**
@@ -171,6 +172,11 @@ public final class Exploration {
   public String command(FailureGroup group) {
     return "ordeal explore --image "
         + ShellWords.quoted(directory.resolve(group.directory()).toString());
+  }
+
+  /** Replaces the system by a copy that records coverage, before {@link #run}. */
+  public void instrument(UnaryOperator<SystemUnderTest> copy) {
+    system = copy.apply(system);
   }
 
   /** Returns the directory of the results. */

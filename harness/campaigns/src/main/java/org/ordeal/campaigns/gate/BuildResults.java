@@ -1,5 +1,7 @@
 package org.ordeal.campaigns.gate;
 
+import com.google.common.collect.Maps;
+import com.google.common.collect.Streams;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -119,6 +121,14 @@ record BuildResults(
     String digest = SpecFile.digest(spec);
     return !mustRepeat(spec)
         && runs.stream().anyMatch(run -> run.stored().job().digest().equals(digest));
+  }
+
+  /** Returns the directories of the results, without unknown runs and explorations. */
+  Stream<Path> decided() {
+    return Streams.concat(
+        runs.stream().filter(run -> !run.is(Verdict.UNKNOWN)).map(run -> run.stored().path()),
+        Maps.filterValues(explorations, ExplorationRule::counts).keySet().stream(),
+        conformance.keySet().stream());
   }
 
   /** Returns the runs for a summary, without the unknown runs that a repetition has replaced. */

@@ -30,6 +30,7 @@ import org.ordeal.campaigns.Shard;
 import org.ordeal.campaigns.Testbed;
 import org.ordeal.cluster.Systems;
 import org.ordeal.cluster.systems.Digests;
+import org.ordeal.cluster.systems.LineCoverage;
 import org.ordeal.history.Verdict;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.RunInfo;
@@ -48,7 +49,7 @@ public final class Gate {
   /**
    * One thing that the policy asks for, and whether the results show it.
    *
-   * @param line line of the policy file, from 1; 0 where it is about runs that no line asks for
+   * @param line line of the policy file, from 1; 0 where it is about no single rule
    * @param message what was asked for and what was found
    * @param run the directory of the result that decided, where one did
    */
@@ -76,6 +77,7 @@ public final class Gate {
    *     baseline
    * @param untested what the results say nothing about, a phrase each
    * @param tools sentences on the Toxiproxy servers that ran, and on the answers of Knossos
+   * @param coverage of the lines that differ from the baseline; null if it was not measured
    * @param rows the same findings, by rule
    * @param counted the runs behind the figures of the summary
    */
@@ -91,6 +93,7 @@ public final class Gate {
       @JsonIgnore List<Work> useful,
       List<String> untested,
       List<String> tools,
+      @Nullable LineCoverage coverage,
       List<SummaryRow> rows,
       @JsonIgnore List<SummaryRun> counted) {
 
@@ -112,6 +115,7 @@ public final class Gate {
               list("Missing results", lacking.stream().map(Work::describe)),
               list("Baseline", comparedWith.stream().map(Build::describe)),
               list("Other builds, left out", leftOut.stream().map(Build::describe)),
+              list("Coverage", Stream.ofNullable(coverage).flatMap(LineCoverage::describe)),
               list("Not tested", untested.stream()),
               new SummarySection("Tools", SectionStyle.LIST, tools)));
     }
@@ -137,6 +141,7 @@ public final class Gate {
   private final Map<StoredRun, JudgedRun> judged = new HashMap<>();
   private SecondOpinion secondOpinion = new SecondOpinion(SecondOpinion::knossos);
   private List<String> part = List.of();
+  private Function<List<Path>, @Nullable LineCoverage> coverage = _ -> null;
 
   /** Creates a gate that judges each run anew from its history, as of today in UTC. */
   public Gate(Named named) {
@@ -158,6 +163,11 @@ public final class Gate {
   public Gate only(List<String> patterns) {
     part = List.copyOf(patterns);
     return this;
+  }
+
+  /** Sets the function that gives the coverage of changes by some results of the release. */
+  public void measureCoverage(Function<List<Path>, @Nullable LineCoverage> ofResults) {
+    coverage = ofResults;
   }
 
   /** Replaces Knossos, for tests. */
@@ -294,6 +304,16 @@ public final class Gate {
             rules.stream().map(rule -> rule.scope().id()))
         .ifPresent(untested::addFirst);
     untested.addAll(Omissions.of(releases.values()));
+    var own = releases.values().stream().filter(each -> each.build().system().equals(release));
+    LineCoverage lines = coverage.apply(own.flatMap(BuildResults::decided).toList());
+    if (lines == null && (named.baseline() != null || !baseline.isEmpty())) {
+      untested.add("the coverage of changed lines, which " + RuleRows.COVERAGE_NEEDS);
+    }
+    if (part.isEmpty()) {
+      policy.coverage().ifPresent(minimum -> ruleResults.add(rows.addCoverage(lines, minimum)));
+    } else if (policy.coverage().isPresent()) {
+      untested.add("the minimum of 'coverage', which applies to the whole policy");
+    }
 
     boolean failed = ruleResults.stream().anyMatch(result -> result.status() == Status.FAIL);
     return new GateResult(
@@ -315,6 +335,7 @@ public final class Gate {
         List.copyOf(failed ? comparisons : lacking),
         List.copyOf(untested),
         List.copyOf(tools),
+        lines,
         rows.with(admissions),
         releases.values().stream().flatMap(BuildResults::summarized).toList());
   }

@@ -6,6 +6,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -21,13 +22,15 @@ import org.ordeal.model.store.SpecFile;
  * @param notes kinds of notes that do not close the gate
  * @param known failures that do not close the gate
  * @param omitted what the author has left out, for the summary
+ * @param coverage the minimum percentage of the changed lines that must run
  */
 public record Policy(
     String name,
     List<PolicyRule> rules,
     List<NoteKind> notes,
     List<AcceptedDefect> known,
-    List<String> omitted) {
+    List<String> omitted,
+    Optional<Double> coverage) {
 
   /**
    * Reads a policy file.
@@ -70,6 +73,7 @@ public record Policy(
                 "controls",
                 "explorations",
                 "conformance",
+                "coverage",
                 "notes",
                 "known"));
     List<PolicyRule> rules = new ArrayList<>();
@@ -99,7 +103,8 @@ public record Policy(
             .entries("known", "known finding", AcceptedDefect.KEYS)
             .map(AcceptedDefect::of)
             .toList(),
-        policy.list("omitted", what -> what));
+        policy.list("omitted", what -> what),
+        policy.minimumPercent("coverage"));
   }
 
   private static Stream<PolicyEntry> rules(PolicyEntry policy, String key, List<String> keys) {

@@ -174,6 +174,13 @@ final class PolicyEntry {
         .map(text -> Double.valueOf(text.replace("%", "")));
   }
 
+  /** Returns a percentage from 0 to 100. As a maximum, 100 would limit nothing. */
+  Optional<Double> minimumPercent(String key) {
+    return value(key, text -> text).orElse("").matches("100 ?%")
+        ? Optional.of(100.0)
+        : percent(key);
+  }
+
   /** Returns a time, in milliseconds. */
   Optional<Double> millis(String key) {
     return matching(key, "\\d*\\.?\\d+ ?m?s", "A time such as 250ms or 10s")

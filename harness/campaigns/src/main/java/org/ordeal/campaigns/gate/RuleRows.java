@@ -16,8 +16,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.ordeal.campaigns.gate.Gate.RuleResult;
 import org.ordeal.campaigns.gate.Gate.Status;
+import org.ordeal.cluster.systems.LineCoverage;
 import org.ordeal.history.Note;
 import org.ordeal.history.Results.Failure;
 import org.ordeal.history.Verdict;
@@ -27,6 +29,8 @@ import org.ordeal.reports.summary.SummaryRow.RowStatus;
 
 /** Gives each finding of a gate to one row of its summary. For one decision and one thread. */
 final class RuleRows {
+  static final String COVERAGE_NEEDS = "needs builds of Apache RocketMQ as --system and --baseline";
+
   /**
    * One entry of the policy, which may stand for two rules; or the results that no rule is about.
    */
@@ -37,6 +41,7 @@ final class RuleRows {
   }
 
   private final Map<PolicyEntry, RuleRow> rules = new LinkedHashMap<>();
+  private final RuleRow coverage = new RuleRow("coverage", "changed lines");
   private final RuleRow others = new RuleRow("other results", "outside these rules");
   private final Map<Path, JudgedRun> runs = new HashMap<>();
 
@@ -57,6 +62,15 @@ final class RuleRows {
     }
   }
 
+  /** Adds and returns the finding on a minimum percentage. Unmeasured coverage never meets it. */
+  RuleResult addCoverage(@Nullable LineCoverage lines, double minimum) {
+    Status status = lines != null && lines.percent() >= minimum ? Status.OK : Status.UNMET;
+    String found = lines == null ? "Coverage " + COVERAGE_NEEDS : lines.share();
+    var finding = new RuleResult(0, status, "%s. Required: %s %%.".formatted(found, minimum), null);
+    coverage.findings.add(finding);
+    return finding;
+  }
+
   /** Adds the findings on builds and single results, and returns all rows. */
   List<SummaryRow> with(List<RuleResult> findings) {
     for (RuleResult finding : findings) {
@@ -69,7 +83,7 @@ final class RuleRows {
           .filter(row -> !finding.held() && !row.equals(owner) && row.evidence.contains(path))
           .forEach(row -> row.findings.add(new RuleResult(0, Status.UNMET, see, finding.run())));
     }
-    return Stream.concat(rules.values().stream(), Stream.of(others))
+    return Stream.concat(rules.values().stream(), Stream.of(coverage, others))
         .filter(row -> !row.findings.isEmpty())
         .map(this::summarize)
         .toList();
@@ -100,7 +114,8 @@ final class RuleRows {
     RowStatus status =
         switch (worst.status()) {
           case FAIL -> RowStatus.FAIL;
-          case UNMET -> evidence.isEmpty() ? RowStatus.NOT_RUN : RowStatus.UNKNOWN;
+          case UNMET ->
+              evidence.isEmpty() && !row.equals(coverage) ? RowStatus.NOT_RUN : RowStatus.UNKNOWN;
           case KNOWN, OLD -> RowStatus.PASS_WITH_HARM;
           case OK -> harmed ? RowStatus.PASS_WITH_HARM : RowStatus.PASS;
         };

@@ -121,6 +121,7 @@ public record Work(
                 time,
                 seed);
         Exploration exploration = new Exploration(request, store, true, testbed.progress());
+        exploration.instrument(testbed::instrumented);
         return log(testbed, exploration.run(null, List.of()).verdict(), exploration.directory());
       }
       ConformanceSuite suite = ConformanceSuite.of(((OfConformance) spec).areas);

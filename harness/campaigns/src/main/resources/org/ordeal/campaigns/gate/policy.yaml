@@ -44,6 +44,8 @@ known:
   - {finding: lagging-master, anomalies: 50}
   - {finding: slave-ahead, anomalies: 200}
 
+# With --baseline, the summary lists the changed lines that no test ran. To demand a share, add 'coverage: 60%'.
+
 # None of these weakens a trial: it needs its own fail-over, and its own messages at risk.
 notes: [no-fail-over, load-short, saturated, series-ended]
 

@@ -95,6 +95,7 @@ public final class SummaryOutput {
       Supplier<GateResult> gate,
       Function<GateResult, List<Work>> wanted,
       Shard share,
+      Testbed testbed,
       Invocation invocation,
       Function<GateResult, ExitCode> conclusion) {
     Supplier<List<Work>> next =
@@ -108,7 +109,7 @@ public final class SummaryOutput {
         INTERRUPTED,
         () -> {
           try {
-            Gate.complete(next, share, testbed(), invocation);
+            Gate.complete(next, share, testbed, invocation);
           } catch (InterruptedException asked) {
             return print(latest.unfinished(INTERRUPTED + " The same command continues."));
           }

@@ -7,12 +7,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.campaigns.Shard;
+import org.ordeal.campaigns.Testbed;
 import org.ordeal.campaigns.gate.FirstPolicy;
 import org.ordeal.campaigns.gate.Gate;
 import org.ordeal.campaigns.gate.Gate.GateResult;
+import org.ordeal.campaigns.gate.Policy;
 import org.ordeal.campaigns.gate.Work;
 import org.ordeal.cli.console.Console;
 import org.ordeal.cli.console.Subcommand;
@@ -23,7 +27,10 @@ import org.ordeal.cli.kubernetes.ShardOptions.ShardResult;
 import org.ordeal.cli.options.LikeOption;
 import org.ordeal.cli.options.StoreOption;
 import org.ordeal.cli.options.SystemOptions;
+import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.cluster.Systems;
+import org.ordeal.cluster.runtime.Machine;
+import org.ordeal.cluster.systems.ChangedLines;
 import org.ordeal.faults.disk.FuseSupport;
 import org.ordeal.history.Verdict;
 import org.ordeal.kubernetes.job.PodMain;
@@ -79,7 +86,7 @@ public final class GateCommand extends Subcommand {
       names = "--baseline",
       paramLabel = "SYSTEM|DIR",
       description =
-          "An earlier release, or its results. A failure that it has too, and no less, leaves the gate open.")
+          "An earlier release, or its results. A failure that it has too, and no less, leaves the gate open. With a release, the summary lists the changed lines that never ran.")
   @Nullable String baseline;
 
   @Mixin StoreOption store;
@@ -148,16 +155,18 @@ public final class GateCommand extends Subcommand {
     if (init) {
       return init();
     }
-    Map<String, String> digests = new HashMap<>();
+    var _ = Policy.read(policy); // A mistake in it is reported before any download.
+    Map<String, SystemUnderTest> systems = new HashMap<>();
+    Function<String, SystemUnderTest> build =
+        name -> systems.computeIfAbsent(name, _ -> Systems.resolve(name, console::log));
+    String earlier = storedBaseline().isEmpty() ? baseline : null;
     Gate gate =
-        new Gate(
-                new Gate.Named(
-                    system,
-                    storedBaseline().isEmpty() ? baseline : null,
-                    name ->
-                        digests.computeIfAbsent(
-                            name, _ -> Systems.resolve(name, console::log).digest())))
-            .only(only);
+        new Gate(new Gate.Named(system, earlier, name -> build.apply(name).digest())).only(only);
+    Optional<ChangedLines> changes =
+        system == null || earlier == null
+            ? Optional.empty()
+            : ChangedLines.of(build.apply(system), build.apply(earlier));
+    changes.ifPresent(lines -> gate.measureCoverage(lines::coverage));
     if (!run) {
       return print(decide(gate), output).number();
     }
@@ -171,10 +180,14 @@ public final class GateCommand extends Subcommand {
           "The policy has disk faults, which need FUSE. %s For a weaker test, choose the rules without disk faults by --only."
               .formatted(fuse.reason()));
     }
+    Testbed testbed = output.testbed();
+    changes.ifPresent(
+        lines -> testbed.recordCoverage(lines.instrumented(Machine.cache("coverage"))));
     return output.run(
         () -> decide(gate),
         keepGoing ? GateResult::lacking : GateResult::useful,
         share,
+        testbed,
         new Invocation(commandLine(), store.path()),
         decision -> {
           if (shard == null) {

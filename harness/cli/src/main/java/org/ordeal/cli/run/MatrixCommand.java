@@ -212,6 +212,7 @@ public final class MatrixCommand extends Subcommand {
         measured,
         GateResult::lacking,
         share,
+        testbed,
         new Invocation(commandLine(), directory.resolve("runs")),
         decision -> {
           ExitCode code = print(decision, output);

@@ -1,7 +1,6 @@
 package org.ordeal.cluster.systems;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
@@ -14,12 +13,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
-import java.util.jar.JarEntry;
-import java.util.jar.JarOutputStream;
 import java.util.stream.Stream;
 import org.ordeal.cluster.NodeProgram;
 import org.ordeal.cluster.runtime.Machine;
@@ -122,7 +118,8 @@ public record AotCache(Path directory) {
 
   private void train(NodeProgram training, Path work) throws IOException, InterruptedException {
     List<Path> classPath = classPath(training.classPath());
-    writeJar(classPath.getLast(), training.mainClass());
+    // A training takes no directory on its class path.
+    ClassJar.write(classPath.getLast(), ClassJar.own(training.mainClass()));
     training.writeFiles(work);
     // Clusters leave 127.0.0.0/16 alone, and two trainings hardly pick the same address.
     ThreadLocalRandom random = ThreadLocalRandom.current();
@@ -165,16 +162,6 @@ public record AotCache(Path directory) {
       for (Path old : all.sorted(byUse.reversed()).skip(KEPT).toList()) {
         FileTree.discard(old);
       }
-    }
-  }
-
-  /** Writes a jar with one class of ours: a training takes no directory on its class path. */
-  private static void writeJar(Path file, String className) throws IOException {
-    String name = className.replace('.', '/') + ".class";
-    try (JarOutputStream jar = new JarOutputStream(Files.newOutputStream(file));
-        InputStream in = AotCache.class.getResourceAsStream("/" + name)) {
-      jar.putNextEntry(new JarEntry(name));
-      Objects.requireNonNull(in, name).transferTo(jar);
     }
   }
 }

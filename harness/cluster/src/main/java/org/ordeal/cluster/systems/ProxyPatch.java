@@ -4,7 +4,6 @@ import static java.lang.constant.ConstantDescs.CD_Object;
 import static java.lang.constant.ConstantDescs.CD_String;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassTransform;
 import java.lang.classfile.CodeBuilder;
@@ -14,14 +13,12 @@ import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.MethodTypeDesc;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
-import java.util.zip.ZipOutputStream;
 import org.ordeal.cluster.runtime.Machine;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.ImpossibleException;
@@ -70,9 +67,6 @@ enum ProxyPatch {
             .filter(jar -> jar.getFileName().toString().startsWith("rocketmq-proxy-"))
             .findFirst()
             .orElseThrow();
-    Path patch =
-        Machine.cache("proxy")
-            .resolve(Digests.of(List.of(proxy)).replace(':', '-') + "-" + name() + ".jar");
     try (ZipFile jar = new ZipFile(proxy.toFile())) {
       ZipEntry entry = jar.getEntry(file);
       if (entry == null && this == CHOSEN_GROUP) {
@@ -80,20 +74,12 @@ enum ProxyPatch {
       } else if (entry == null) {
         return jars;
       }
-      if (!Files.exists(patch)) {
-        Path draft =
-            Files.createTempFile(Files.createDirectories(patch.getParent()), "draft", null);
-        try (InputStream in = jar.getInputStream(entry);
-            ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(draft))) {
-          out.putNextEntry(new ZipEntry(file));
-          out.write(changed(in.readAllBytes()));
-        }
-        Files.move(draft, patch, StandardCopyOption.ATOMIC_MOVE);
-      }
+      byte[] patched = changed(jar.getInputStream(entry).readAllBytes());
+      Path patch = ClassJar.cached(Machine.cache("proxy"), Map.of(file, patched));
+      return Stream.concat(Stream.of(patch), jars.stream()).toList();
     } catch (IOException e) {
-      throw new EnvironmentException("%s could not be written: %s.".formatted(patch, e), e);
+      throw new EnvironmentException("%s could not be patched: %s.".formatted(proxy, e), e);
     }
-    return Stream.concat(Stream.of(patch), jars.stream()).toList();
   }
 
   static byte[] changed(byte[] original) {

@@ -24,6 +24,7 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.NodeProgram;
 import org.ordeal.cluster.runtime.Machine;
+import org.ordeal.cluster.systems.CoverageRecorder;
 import org.ordeal.explore.check.ImageResult;
 import org.ordeal.explore.check.Moment;
 import org.ordeal.explore.recovery.HelperMain.HelperAnswer;
@@ -56,7 +57,7 @@ public final class HelperJvm implements Recoverer, AutoCloseable {
    *
    * @param flags of the broker's JVM
    * @param directory for its files and the images
-   * @param log takes its standard error
+   * @param log takes its standard error; an instrumented build records its coverage beside it
    */
   public HelperJvm(HelperSetup setup, List<String> flags, Path directory, Path log)
       throws IOException {
@@ -73,6 +74,7 @@ public final class HelperJvm implements Recoverer, AutoCloseable {
     command.add("-Drmq.logback.configurationFile=" + logging);
     command.add("-Dlogback.configurationFile=" + logging);
     command.add("-Dordeal.log.level=OFF");
+    command.add("-D%s=%s".formatted(CoverageRecorder.DIRECTORY, log.toAbsolutePath().getParent()));
     command.add("-cp");
     command.add(Machine.classPath(NodeProgram.ownClassPath()));
     command.addAll(List.of(HelperMain.class.getName(), file.toString()));

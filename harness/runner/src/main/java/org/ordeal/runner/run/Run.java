@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.ClusterException;
 import org.ordeal.cluster.ClusterNode;
@@ -17,7 +18,6 @@ import org.ordeal.cluster.ClusterRuntime;
 import org.ordeal.cluster.Provisions;
 import org.ordeal.cluster.RunningCluster;
 import org.ordeal.cluster.SystemUnderTest;
-import org.ordeal.cluster.Systems;
 import org.ordeal.cluster.runtime.ClusterSecurity;
 import org.ordeal.cluster.systems.ProxiedSystem;
 import org.ordeal.faults.FaultRequirement;
@@ -112,28 +112,21 @@ public final class Run {
   /**
    * Returns a run with the faults, checks and reports of the class path, on the real clock.
    *
+   * @param systems gives the system of the run, and that of its upgrade, by name
    * @throws UsageException where there is no such system to upgrade to
    * @throws EnvironmentException where it cannot be obtained
    */
   public static Run of(
       RunPlan plan,
       ClusterRuntime runtime,
-      SystemUnderTest system,
+      Function<String, SystemUnderTest> systems,
       Progress progress,
       Interruption interruption) {
-    var upgrade =
-        plan.needs()
-            .upgradeTo()
-            .map(name -> Systems.resolve(name, progress::log))
-            .map(other -> ProxiedSystem.of(other, plan.spec(), progress::log))
-            .orElse(null);
-    return new Run(
-        plan,
-        RunContext.ofClassPath(
-            runtime, ProxiedSystem.of(system, plan.spec(), progress::log), upgrade),
-        progress,
-        interruption,
-        RunClock.startingNow());
+    var proxied = systems.andThen(system -> ProxiedSystem.of(system, plan.spec(), progress::log));
+    SystemUnderTest first = proxied.apply(plan.request().system());
+    SystemUnderTest upgrade = plan.needs().upgradeTo().map(proxied).orElse(null);
+    RunContext context = RunContext.ofClassPath(runtime, first, upgrade);
+    return new Run(plan, context, progress, interruption, RunClock.startingNow());
   }
 
   /** Adds notes to the results of this run, before it is executed, and returns the run. */
