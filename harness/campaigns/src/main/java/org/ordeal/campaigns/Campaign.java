@@ -1,5 +1,6 @@
 package org.ordeal.campaigns;
 
+import com.google.common.base.Throwables;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -144,12 +145,8 @@ public final class Campaign<R> {
     try (ExecutorService thread = Executors.newSingleThreadExecutor()) {
       thread.submit(worker).get();
     } catch (ExecutionException failed) {
-      switch (failed.getCause()) {
-        case InterruptedException asked -> throw asked;
-        case RuntimeException unchecked -> throw unchecked;
-        case Error error -> throw error;
-        case null, default -> throw new IllegalStateException(failed);
-      }
+      Throwables.propagateIfPossible(failed.getCause(), InterruptedException.class);
+      throw new IllegalStateException(failed);
     }
     return List.copyOf(results);
   }

@@ -5,6 +5,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.Selection;
 import org.ordeal.history.NodeKind;
@@ -162,26 +163,20 @@ public record ClusterSpec(
   public List<PlannedNode> members() {
     List<PlannedNode> members = new ArrayList<>();
     brokers.forEach(one -> members.add(new PlannedNode(one.host(), NodeKind.BROKER, one.group())));
-    for (int server = 0; server < nameServers; server++) {
-      members.add(
-          new PlannedNode(NodeKind.NAMESERVER.node(server), NodeKind.NAMESERVER, "nameserver"));
-    }
-    for (int controller = 0; standaloneControllers() && controller < nameServers; controller++) {
-      members.add(
-          new PlannedNode(NodeKind.CONTROLLER.node(controller), NodeKind.CONTROLLER, "controller"));
-    }
-    for (int proxy = 0; proxy < proxies; proxy++) {
-      members.add(new PlannedNode(NodeKind.PROXY.node(proxy), NodeKind.PROXY, "proxy"));
-    }
-    for (int client = 0; client < clients; client++) {
-      members.add(new PlannedNode(NodeKind.CLIENT.node(client), NodeKind.CLIENT, "client"));
-    }
+    add(members, NodeKind.NAMESERVER, nameServers, "nameserver");
+    add(members, NodeKind.CONTROLLER, standaloneControllers() ? nameServers : 0, "controller");
+    add(members, NodeKind.PROXY, proxies, "proxy");
+    add(members, NodeKind.CLIENT, clients, "client");
     return List.copyOf(members);
   }
 
   /** Returns the members of one kind, by number. */
   public List<PlannedNode> members(NodeKind kind) {
     return members().stream().filter(member -> member.kind() == kind).toList();
+  }
+
+  private static void add(List<PlannedNode> members, NodeKind kind, int count, String group) {
+    IntStream.range(0, count).forEach(i -> members.add(new PlannedNode(kind.node(i), kind, group)));
   }
 
   /** Returns the members in which a controller runs; empty where the topology has none. */

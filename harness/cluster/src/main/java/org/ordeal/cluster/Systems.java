@@ -1,6 +1,6 @@
 package org.ordeal.cluster;
 
-import java.util.ArrayList;
+import com.google.common.collect.ImmutableList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -16,10 +16,8 @@ public final class Systems {
 
   /** Returns every family of systems, by scheme. */
   public static List<SystemProvider> providers() {
-    List<SystemProvider> providers = new ArrayList<>();
-    ServiceLoader.load(SystemProvider.class).forEach(providers::add);
-    providers.sort(Comparator.comparing(SystemProvider::scheme));
-    return List.copyOf(providers);
+    return ImmutableList.sortedCopyOf(
+        Comparator.comparing(SystemProvider::scheme), ServiceLoader.load(SystemProvider.class));
   }
 
   /**

@@ -1,5 +1,6 @@
 package org.ordeal.explore;
 
+import com.google.common.collect.Maps;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Path;
@@ -76,9 +77,7 @@ public final class IsolatedMember {
   static Map<String, String> properties(NodeProgram program) throws IOException {
     Properties read = new Properties();
     read.load(new StringReader(program.files().getOrDefault("broker.conf", "")));
-    Map<String, String> properties = new TreeMap<>();
-    read.stringPropertyNames().forEach(name -> properties.put(name, read.getProperty(name)));
-    return properties;
+    return Maps.fromProperties(read);
   }
 
   private record Alone(Path home) implements Addresses {

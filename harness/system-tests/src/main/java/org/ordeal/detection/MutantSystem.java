@@ -2,35 +2,30 @@ package org.ordeal.detection;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.ordeal.cluster.Addresses;
 import org.ordeal.cluster.ClusterSpec;
 import org.ordeal.cluster.NodeProgram;
 import org.ordeal.cluster.Port;
 import org.ordeal.cluster.SystemUnderTest;
+import org.ordeal.cluster.systems.ForwardingSystem;
 import org.ordeal.cluster.systems.ReferenceProvider;
-import org.ordeal.faults.GroupCommands;
 import org.ordeal.faults.PlannedNode;
-import org.ordeal.faults.disk.StoreLayout;
 
 /**
  * The reference broker with some classes replaced.
  *
- * @param original the broker without the bug
+ * @param system the broker without the bug
  * @param classes what is put before its own classes
  */
-record MutantSystem(String name, String digest, SystemUnderTest original, Path classes)
-    implements SystemUnderTest {
+record MutantSystem(String name, String digest, SystemUnderTest system, Path classes)
+    implements ForwardingSystem {
 
   /** File in the directory of a node: how often its wrong code ran, as a number of 8 bytes. */
   private static final String COUNTER = "mutant.reached";
@@ -50,34 +45,13 @@ record MutantSystem(String name, String digest, SystemUnderTest original, Path c
   }
 
   @Override
-  public Optional<String> refusal(ClusterSpec spec) {
-    return original.refusal(spec);
-  }
-
-  @Override
-  public StoreLayout layout() {
-    return original.layout();
-  }
-
-  @Override
   public List<Port> ports(ClusterSpec spec, PlannedNode node) {
-    return original.ports(spec, node);
-  }
-
-  @Override
-  public Map<String, String> settings(ClusterSpec spec) {
-    return original.settings(spec);
-  }
-
-  @Override
-  public Optional<GroupCommands> commands(
-      ClusterSpec spec, BiFunction<PlannedNode, Port, InetSocketAddress> addresses) {
-    return original.commands(spec, addresses);
+    return system.ports(spec, node);
   }
 
   @Override
   public NodeProgram program(ClusterSpec spec, PlannedNode node, Addresses addresses) {
-    NodeProgram program = original.program(spec, node, addresses);
+    NodeProgram program = system.program(spec, node, addresses);
 
     List<String> flags = new ArrayList<>(program.jvmFlags());
     flags.add("-Dordeal.mutant.counter=" + addresses.directory(node).resolve(COUNTER));

@@ -8,10 +8,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Collection;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.ordeal.model.store.FileTree;
 
 /**
  * Collects the files of one layer for Jib. Paths in the image are absolute. Jib writes neither
@@ -80,12 +80,7 @@ final class Layer {
 
   /** Returns a file in the cache with these bytes, which never changes: Jib reads only files. */
   static Path stored(byte[] bytes, Path cache) throws IOException {
-    Path directory = Files.createDirectories(cache.resolve("files"));
-    Path file = directory.resolve(UUID.nameUUIDFromBytes(bytes).toString());
-    if (!Files.exists(file)) {
-      Path draft = Files.write(Files.createTempFile(directory, "draft", ""), bytes);
-      Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
-    }
-    return file;
+    Path file = cache.resolve("files", UUID.nameUUIDFromBytes(bytes).toString());
+    return Files.exists(file) ? file : FileTree.replace(file, bytes);
   }
 }

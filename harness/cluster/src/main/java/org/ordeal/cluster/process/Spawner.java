@@ -1,5 +1,6 @@
 package org.ordeal.cluster.process;
 
+import com.google.common.base.Throwables;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,9 +43,7 @@ final class Spawner implements AutoCloseable {
     try {
       return thread.submit(builder::start).get();
     } catch (ExecutionException e) {
-      if (e.getCause() instanceof IOException cause) {
-        throw cause;
-      }
+      Throwables.propagateIfPossible(e.getCause(), IOException.class);
       throw new IllegalStateException("A process could not be started.", e.getCause());
     }
   }

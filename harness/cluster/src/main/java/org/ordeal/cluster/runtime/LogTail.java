@@ -1,7 +1,6 @@
 package org.ordeal.cluster.runtime;
 
-import static java.util.stream.Collectors.toMap;
-
+import com.google.common.collect.Maps;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -93,9 +92,7 @@ public final class LogTail {
     } catch (IOException | IllegalArgumentException e) {
       // It has no file that it could have read either.
     }
-    return Secrets.of(
-        settings.stringPropertyNames().stream()
-            .collect(toMap(name -> name, settings::getProperty)));
+    return Secrets.of(Maps.fromProperties(settings));
   }
 
   private static List<String> tail(Path file, int maxLines) {

@@ -3,6 +3,7 @@ package org.ordeal.cluster.runtime;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toSet;
 
+import com.google.common.collect.Iterables;
 import eu.rekawek.toxiproxy.Proxy;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -137,11 +138,7 @@ public final class ServingCluster implements RunningCluster {
   /** Kills all nodes in parallel: their reactions to each other no longer matter. */
   private void destroyNodes() {
     try (ExecutorService each = Executors.newVirtualThreadPerTaskExecutor()) {
-      for (ClusterNode node : nodes) {
-        if (node instanceof ServerNode server) {
-          each.execute(server::destroy);
-        }
-      }
+      Iterables.filter(nodes, ServerNode.class).forEach(server -> each.execute(server::destroy));
     }
   }
 

@@ -119,7 +119,8 @@ public record AotCache(Path directory) {
   private void train(NodeProgram training, Path work) throws IOException, InterruptedException {
     List<Path> classPath = classPath(training.classPath());
     // A training takes no directory on its class path.
-    ClassJar.write(classPath.getLast(), ClassJar.own(training.mainClass()));
+    Path jar = ClassJar.cached(work, ClassJar.own(training.mainClass()));
+    Files.move(jar, classPath.getLast(), StandardCopyOption.ATOMIC_MOVE);
     training.writeFiles(work);
     // Clusters leave 127.0.0.0/16 alone, and two trainings hardly pick the same address.
     ThreadLocalRandom random = ThreadLocalRandom.current();
@@ -157,11 +158,8 @@ public record AotCache(Path directory) {
 
   /** Deletes the caches that were used longest ago. A running node keeps what it has mapped. */
   private static void prune(Path caches) throws IOException {
-    try (Stream<Path> all = Files.list(caches)) {
-      Comparator<Path> byUse = Comparator.comparingLong(cache -> cache.toFile().lastModified());
-      for (Path old : all.sorted(byUse.reversed()).skip(KEPT).toList()) {
-        FileTree.discard(old);
-      }
-    }
+    Comparator<Path> byUse = Comparator.comparingLong(cache -> cache.toFile().lastModified());
+    List<Path> all = FileTree.directories(caches);
+    all.stream().sorted(byUse.reversed()).skip(KEPT).forEach(FileTree::discard);
   }
 }

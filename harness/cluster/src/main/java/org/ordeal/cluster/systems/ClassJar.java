@@ -2,13 +2,14 @@ package org.ordeal.cluster.systems;
 
 import com.google.common.hash.Hashing;
 import com.google.common.io.Resources;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Map;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.ordeal.model.store.FileTree;
 
 /** Writes the jars that the harness adds to a server's class path. Safe for concurrent commands. */
 final class ClassJar {
@@ -25,21 +26,16 @@ final class ClassJar {
    * {@link AotCache} stays valid.
    */
   static Path cached(Path directory, Map<String, byte[]> files) throws IOException {
-    var digest = Hashing.sha256().newHasher();
-    files.values().forEach(digest::putBytes);
-    Path jar = Files.createDirectories(directory).resolve(digest.hash() + ".jar");
-    return Files.exists(jar) ? jar : write(jar, files);
-  }
-
-  /** Replaces a jar atomically, and returns it. */
-  static Path write(Path jar, Map<String, byte[]> files) throws IOException {
-    Path draft = Files.createTempFile(jar.getParent(), "draft", null);
-    try (ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(draft))) {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try (ZipOutputStream out = new ZipOutputStream(bytes)) {
       for (var file : files.entrySet()) {
-        out.putNextEntry(new ZipEntry(file.getKey()));
+        ZipEntry entry = new ZipEntry(file.getKey());
+        entry.setTime(0);
+        out.putNextEntry(entry);
         out.write(file.getValue());
       }
     }
-    return Files.move(draft, jar, StandardCopyOption.ATOMIC_MOVE);
+    Path jar = directory.resolve(Hashing.sha256().hashBytes(bytes.toByteArray()) + ".jar");
+    return Files.exists(jar) ? jar : FileTree.replace(jar, bytes.toByteArray());
   }
 }

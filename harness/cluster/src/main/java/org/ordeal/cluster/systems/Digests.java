@@ -1,5 +1,7 @@
 package org.ordeal.cluster.systems;
 
+import com.google.common.collect.Multimap;
+import com.google.common.collect.MultimapBuilder;
 import com.google.common.hash.Hashing;
 import com.google.common.io.MoreFiles;
 import java.io.File;
@@ -9,14 +11,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Identity of a build: a digest over names and bytes of its files. */
 public final class Digests {
@@ -49,31 +47,30 @@ public final class Digests {
 
   /** Returns the digest of files and of a text, such as the command that starts them. */
   static String of(List<Path> classPath, String text) {
-    TreeMap<String, List<Path>> files = new TreeMap<>();
+    Multimap<String, Path> files = MultimapBuilder.treeKeys().arrayListValues().build();
     try {
       for (Path entry : classPath) {
         if (Files.isDirectory(entry)) {
           try (Stream<Path> below = Files.walk(entry, FileVisitOption.FOLLOW_LINKS)) {
             below
                 .filter(Files::isRegularFile)
-                .forEach(file -> add(files, entry.relativize(file), file));
+                .forEach(file -> files.put(entry.relativize(file).toString(), file));
           }
         } else {
-          add(files, entry.getFileName(), entry);
+          files.put(String.valueOf(entry.getFileName()), entry);
         }
       }
     } catch (IOException e) {
       throw unreadable(e);
     }
-    List<Path> all = files.values().stream().flatMap(List::stream).toList();
+    List<Path> all = List.copyOf(files.values());
     String question = "digest " + text + classPath.stream().map(Path::toAbsolutePath).toList();
     return FileCache.ofUser().answer(question, _ -> all, () -> ofFiles(files, text));
   }
 
-  private static String ofFiles(Map<String, List<Path>> files, String text) {
+  private static String ofFiles(Multimap<String, Path> files, String text) {
     StringBuilder lines = new StringBuilder(text);
-    files.forEach(
-        (name, named) -> named.forEach(file -> lines.append(digest(file) + "  " + name + "\n")));
+    files.forEach((name, file) -> lines.append(digest(file) + "  " + name + "\n"));
     return ofText(lines.toString());
   }
 
@@ -93,10 +90,6 @@ public final class Digests {
             .map(Path::of)
             .filter(Files::exists)
             .toList());
-  }
-
-  private static void add(Map<String, List<Path>> files, @Nullable Path name, Path file) {
-    files.computeIfAbsent(String.valueOf(name), _ -> new ArrayList<>()).add(file);
   }
 
   private static String digest(Path file) {

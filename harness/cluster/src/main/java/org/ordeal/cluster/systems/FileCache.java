@@ -1,9 +1,9 @@
 package org.ordeal.cluster.systems;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.ordeal.cluster.runtime.Machine;
+import org.ordeal.model.store.FileTree;
 
 /**
  * Answers that are costly to work out, kept for as long as the files that they rest on do not
@@ -50,13 +51,7 @@ record FileCache(Path directory, Duration settling) {
     String answer = supplier.get();
     try {
       String seal = seal(answer, files.apply(answer), settled);
-      Path draft = Files.createTempFile(Files.createDirectories(directory), "draft", null);
-      try {
-        Files.writeString(draft, seal + "\n" + answer);
-        Files.move(draft, entry, StandardCopyOption.ATOMIC_MOVE);
-      } finally {
-        Files.deleteIfExists(draft);
-      }
+      FileTree.replace(entry, (seal + "\n" + answer).getBytes(StandardCharsets.UTF_8));
     } catch (IOException | UnsupportedOperationException notKept) {
       // The next command works it out again.
     }

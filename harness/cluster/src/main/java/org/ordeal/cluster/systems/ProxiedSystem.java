@@ -1,15 +1,12 @@
 package org.ordeal.cluster.systems;
 
-import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import org.ordeal.cluster.Addresses;
 import org.ordeal.cluster.ClusterSpec;
@@ -18,9 +15,7 @@ import org.ordeal.cluster.Port;
 import org.ordeal.cluster.Port.Protocol;
 import org.ordeal.cluster.SystemUnderTest;
 import org.ordeal.cluster.runtime.ClusterSecurity;
-import org.ordeal.faults.GroupCommands;
 import org.ordeal.faults.PlannedNode;
-import org.ordeal.faults.disk.StoreLayout;
 import org.ordeal.history.NodeKind;
 import org.ordeal.history.settings.HarnessSetting;
 import org.ordeal.model.configuration.AccessSettings;
@@ -29,7 +24,7 @@ import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.store.Documents;
 
 /** Any system with Apache's proxy in front of it, in cluster mode. Immutable. */
-public record ProxiedSystem(SystemUnderTest system, List<Path> jars) implements SystemUnderTest {
+public record ProxiedSystem(SystemUnderTest system, List<Path> jars) implements ForwardingSystem {
 
   private static final Port GRPC =
       new Port("grpc", 8081, Protocol.GRPC, Set.of(NodeKind.CLIENT), Port.Binding.ADDRESS);
@@ -133,46 +128,5 @@ public record ProxiedSystem(SystemUnderTest system, List<Path> jars) implements 
   @Override
   public SystemUnderTest trained(Consumer<String> progress) throws InterruptedException {
     return new ProxiedSystem(system.trained(progress), jars);
-  }
-
-  @Override
-  public String name() {
-    return system.name();
-  }
-
-  @Override
-  public String release() {
-    return system.release();
-  }
-
-  @Override
-  public String digest() {
-    return system.digest();
-  }
-
-  @Override
-  public Optional<String> refusal(ClusterSpec spec) {
-    return system.refusal(spec);
-  }
-
-  @Override
-  public Map<String, String> settings(ClusterSpec spec) {
-    return system.settings(spec);
-  }
-
-  @Override
-  public Map<String, String> settings(ClusterSpec spec, PlannedNode node) {
-    return system.settings(spec, node);
-  }
-
-  @Override
-  public StoreLayout layout() {
-    return system.layout();
-  }
-
-  @Override
-  public Optional<GroupCommands> commands(
-      ClusterSpec spec, BiFunction<PlannedNode, Port, InetSocketAddress> addresses) {
-    return system.commands(spec, addresses);
   }
 }

@@ -1,15 +1,12 @@
 package org.ordeal.cluster.systems;
 
-import static java.util.stream.Collectors.joining;
 
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BiFunction;
 import org.ordeal.cluster.Addresses;
 import org.ordeal.cluster.ClusterSpec;
@@ -37,7 +34,6 @@ record ReferenceSystem(String name, String digest, List<Path> classPath, Path ao
     implements SystemUnderTest {
 
   private static final ApachePorts PORTS = new ApachePorts(false, Protocol.BOLT);
-  private static final Set<Topology> TOPOLOGIES = EnumSet.of(Topology.SINGLE, Topology.DLEDGER);
 
   ReferenceSystem {
     classPath = List.copyOf(classPath);
@@ -45,14 +41,9 @@ record ReferenceSystem(String name, String digest, List<Path> classPath, Path ao
 
   @Override
   public Optional<String> refusal(ClusterSpec spec) {
-    if (TOPOLOGIES.contains(spec.topology())) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        "The system reference has no topology %s; it has %s."
-            .formatted(
-                spec.topology().label(),
-                TOPOLOGIES.stream().map(Topology::label).collect(joining(" and "))));
+    return Optional.of(spec.topology())
+        .filter(topology -> topology != Topology.SINGLE && topology != Topology.DLEDGER)
+        .map("The system reference has no topology %s; it has single and dledger."::formatted);
   }
 
   @Override

@@ -16,7 +16,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.AtomicMoveNotSupportedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -125,11 +124,7 @@ public final class Documents {
   public static void writeText(Path file, String text) throws IOException {
     Path beside = file.resolveSibling("." + file.getFileName() + ".part");
     Files.writeString(beside, text);
-    try {
-      Files.move(beside, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-    } catch (AtomicMoveNotSupportedException e) {
-      Files.move(beside, file, StandardCopyOption.REPLACE_EXISTING);
-    }
+    Files.move(beside, file, StandardCopyOption.ATOMIC_MOVE);
   }
 
   /**

@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -56,6 +57,19 @@ public final class FileTree {
       for (Path file : files.skip(1).toList()) {
         Files.copy(file, to.resolve(from.relativize(file)), options);
       }
+    }
+  }
+
+  /**
+   * Replaces a file of a cache atomically, makes the directories above it, and returns it. Safe for
+   * concurrent commands. Only its owner can read the file.
+   */
+  public static Path replace(Path file, byte[] bytes) throws IOException {
+    Path draft = Files.createTempFile(Files.createDirectories(file.getParent()), "draft", null);
+    try {
+      return Files.move(Files.write(draft, bytes), file, StandardCopyOption.ATOMIC_MOVE);
+    } finally {
+      Files.deleteIfExists(draft);
     }
   }
 

@@ -103,15 +103,10 @@ public record RunDirectory(Path path) {
       }
       Files.deleteIfExists(beside);
       Files.createSymbolicLink(beside, store.relativize(path));
-      Files.move(
-          beside, latest, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+      Files.move(beside, latest, StandardCopyOption.ATOMIC_MOVE);
     } catch (IOException | UnsupportedOperationException noLinks) {
       // A file system without links loses the convenience and nothing else.
-      try {
-        Files.deleteIfExists(beside);
-      } catch (IOException ignored) {
-        // The link was never created.
-      }
+      FileTree.discard(beside);
     }
   }
 
