@@ -1,6 +1,5 @@
 package org.ordeal.cluster.systems;
 
-
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;

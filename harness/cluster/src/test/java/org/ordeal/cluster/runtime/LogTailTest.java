@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class CommitLogTailTest {
+class LogTailTest {
 
   @Test
   void shouldQuoteNoSecretThatANodeHasLogged(@TempDir Path node) throws IOException {

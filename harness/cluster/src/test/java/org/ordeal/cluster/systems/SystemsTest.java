@@ -282,9 +282,9 @@ class SystemsTest {
       assertThat(
               ProxiedSystem.class
                   .getMethod(method.getName(), method.getParameterTypes())
-                  .isDefault())
+                  .getDeclaringClass())
           .as(method.getName())
-          .isFalse();
+          .isNotEqualTo(SystemUnderTest.class);
     }
   }
 
