@@ -39,6 +39,17 @@ class LintUnreadTest extends ComposeFolder {
   }
 
   @ParameterizedTest
+  @CsvSource({"slave.cfg", "slave", "broker.conf.bak"})
+  void shouldNameAFileWithKeysOfABrokerWhateverItsEnding(String name) throws IOException {
+    write("compose.yaml", COMPOSE);
+    write(name, "color=red\n# brokerId=1\n");
+    assertThat(report().unread()).isEmpty();
+
+    write(name, "brokerName=a\nbrokerId=1\n");
+    assertThat(report().unread()).singleElement().asString().contains(name, "left out");
+  }
+
+  @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       value = {

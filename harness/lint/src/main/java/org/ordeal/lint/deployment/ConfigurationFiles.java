@@ -79,7 +79,7 @@ final class ConfigurationFiles {
     for (Path path : paths) {
       if (Files.isDirectory(path)) {
         long before = manifests.readers().count();
-        List<PropertyLines> found = folder(path);
+        List<PropertyLines> found = folder(path, paths);
         if (found.isEmpty() && Files.exists(path.resolve("Chart.yaml"))) {
           throw new UsageException(
               "The folder %s is a Helm chart: render it first, with 'helm template'."
@@ -147,16 +147,18 @@ final class ConfigurationFiles {
         || (Files.exists(path) && !Files.isRegularFile(path) && !Files.isDirectory(path));
   }
 
-  private List<PropertyLines> folder(Path folder) {
+  private List<PropertyLines> folder(Path folder, List<Path> given) {
     List<PropertyLines> found = new ArrayList<>();
     FolderListing listing = FolderListing.of(folder, FolderListing::isOpen);
     leftOut.addAll(listing.unread());
     for (Path candidate : listing.files()) {
-      List<PropertyLines> files =
-          candidate.toString().matches(".*\\.(conf|properties)")
-              ? file(candidate)
-              : ifAny(candidate);
-      files.stream().filter(this::ofRocketmq).forEach(found::add);
+      boolean plain = candidate.toString().matches(".*\\.(conf|properties)");
+      boolean other = !plain && candidate.toString().matches(FolderListing.KNOWN);
+      List<PropertyLines> files = plain ? file(candidate) : other ? ifAny(candidate) : List.of();
+      boolean read = found.addAll(files.stream().filter(this::ofRocketmq).toList());
+      if (!read && !other && !given.contains(candidate) && FolderListing.hasBrokerKeys(candidate)) {
+        leftOut.add(candidate + " has keys of a broker, and is left out: name it if it is in use.");
+      }
     }
     return found;
   }

@@ -4,12 +4,14 @@ import static java.util.stream.Collectors.joining;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.ordeal.model.failure.UsageException;
 
@@ -23,6 +25,11 @@ public record FolderListing(List<Path> files, List<Path> closed) {
 
   /** Suffixes that templates append to the name of their file. */
   static final String TEMPLATE = "\\.(j2|erb|tpl|tmpl|template)";
+
+  static final String KNOWN = ".*\\.(conf|properties|json|ya?ml|sh)(" + TEMPLATE + ")?";
+  private static final Pattern BROKER_KEY =
+      Pattern.compile(
+          "(?m)^ *(broker(Name|Id|Role|ClusterName|IP1)|flushDiskType|(dLeger|storePath)\\w+) *[=:]");
 
   public FolderListing {
     files = files.stream().sorted().toList();
@@ -46,9 +53,7 @@ public record FolderListing(List<Path> files, List<Path> closed) {
     for (Path entry : entries) {
       if (!Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {
         if (Files.isRegularFile(entry)
-            && entry
-                .toString()
-                .matches(".*\\.(conf|properties|json|ya?ml|sh)(" + TEMPLATE + ")?")) {
+            && (entry.toString().matches(KNOWN) || hasBrokerKeys(entry))) {
           files.add(entry);
         }
       } else if (readable.test(entry)) {
@@ -60,6 +65,17 @@ public record FolderListing(List<Path> files, List<Path> closed) {
       }
     }
     return new FolderListing(files, closed);
+  }
+
+  static boolean hasBrokerKeys(Path file) {
+    try (var in = Files.newInputStream(file)) {
+      String start = new String(in.readNBytes(1 << 16), StandardCharsets.ISO_8859_1);
+      return !file.toString().endsWith(".md")
+          && !start.contains("\0")
+          && BROKER_KEY.matcher(start).find();
+    } catch (IOException unreadable) {
+      return false; // such as the data of a container
+    }
   }
 
   /** Returns whether this user may list a folder and open its files. */
