@@ -1,6 +1,7 @@
 package org.ordeal.history;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.Set;
 import org.ordeal.history.text.Labeled;
 
 /**
@@ -9,6 +10,29 @@ import org.ordeal.history.text.Labeled;
  * @param message what was seen, for people
  */
 public record Note(NoteKind kind, @JsonProperty("sentence") String message) {
+
+  /** Matches one issue of lint, or the list of all keys with errors, up to a part of a key. */
+  private static final String BEFORE_KEY = "(?is).*(error:|warning:|'ordeal lint' on.*) \\w*";
+
+  private static final String GROUP_KEYS =
+      "broker(Name|Id|Role)|dLeger|controller|replicas|SyncState|duplication|SizeCommitLog|storePath";
+
+  /** Returns whether lint blames a key that can cause some anomalies; none mean an outage. */
+  public boolean explains(Set<AnomalyKind> anomalies) {
+    return kind == NoteKind.LINT
+        && (anomalies.isEmpty() ? Set.of(AnomalyKind.NOT_SERVING) : anomalies)
+            .stream().anyMatch(one -> message.matches(BEFORE_KEY + "(" + keys(one) + ").*"));
+  }
+
+  private static String keys(AnomalyKind kind) {
+    return switch (kind) {
+      case NOT_SERVING, UNSERVED_READS -> GROUP_KEYS + "|addr|listenPort|brokerIP|slave|StorePool";
+      case NEVER_ASKED, COMMITTED_MISSING -> GROUP_KEYS + "|flush|transaction";
+      case EARLY_DELIVERY -> "delay|timer";
+      case DIVERGENCE, NOT_DURABLE, ACKNOWLEDGED_UNDER_HOLD -> GROUP_KEYS + "|flush";
+      default -> kind.causes().isEmpty() ? "storePath" : GROUP_KEYS + "|flush";
+    };
+  }
 
   /** The kinds of observation. */
   public enum NoteKind implements Labeled {

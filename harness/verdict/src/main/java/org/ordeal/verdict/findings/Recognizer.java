@@ -112,20 +112,22 @@ public record Recognizer(
                   incident ->
                       fitting.stream().anyMatch(one -> one.match(incident, this).isPresent()))) {
         boolean repaired = defect.releases(info.topology()).repaired() != null;
-        return failure.unrecognised(null, repaired ? suspect(List.of()) : null).as(defect.known());
+        return failure
+            .unrecognised(null, repaired ? suspect(failure, List.of()) : null)
+            .as(defect.known());
       }
       resembled = resembled == null && !similar.isEmpty() ? defect.id() : resembled;
     }
     // All damage to stores is one kind of anomaly, so it resembles any defect that leaves some.
     boolean ofStore = failure.anomalies().containsKey(AnomalyKind.DAMAGED_STORE);
-    return failure.unrecognised(ofStore ? null : resembled, suspect(results.notes()));
+    return failure.unrecognised(ofStore ? null : resembled, suspect(failure, results.notes()));
   }
 
   /** Returns what to rule out before a failure counts as new; null for nothing. */
-  private @Nullable String suspect(List<Note> notes) {
+  private @Nullable String suspect(Failure failure, List<Note> notes) {
     List<String> advice = new ArrayList<>();
     notes.stream()
-        .filter(note -> note.kind() == Note.NoteKind.LINT)
+        .filter(note -> note.explains(failure.anomalies().keySet()))
         .limit(1)
         .forEach(note -> advice.add("Lint may have explained it: " + note.message()));
     String release = info.traits().release();

@@ -544,12 +544,18 @@ class RecognitionTest {
     "5.5.1, setting, New:",
     "4.9.7, setting, --system 5.5.1",
     "5.5.0, setting, --system 5.5.1",
-    "5.5.1, lint, a mistake"
+    "5.5.1, lint brokerName, a mistake",
+    "5.5.1, lint deleteWhen, New:",
+    "5.5.1, lint flushDiskType, New:"
   })
   void shouldCallNewOnlyWhatNeitherAgeNorLintMayExplain(
       String release, String note, String said, @TempDir Path node) throws IOException {
     var stored = (ObjectNode) Documents.tree(results("unsynced-queues"));
-    stored.putArray("notes").addObject().put("kind", note).put("sentence", "a mistake");
+    stored
+        .putArray("notes")
+        .addObject()
+        .put("kind", note.split(" ")[0])
+        .put("sentence", "b.conf:1: warning: %s: a mistake".formatted(note.replace("lint ", "")));
     Results results =
         Documents.read(
                 Files.writeString(node.resolve("results.json"), stored.toString()), Results.class)
