@@ -37,7 +37,7 @@ class BadInputTest {
   @TempDir private Path store;
 
   @ParameterizedTest
-  @ValueSource(strings = {"rolling-restart", "restart:slave", "restart,delete-pod:master", "none"})
+  @ValueSource(strings = {"delete-pod:all", "restart:slave", "restart,delete-pod:master", "none"})
   void shouldReadTheFaultsOfPodsAsThoseOfARun(String faults) {
     assertThat(ordeal("audit", "--kubernetes", "demo", "--faults", faults, "--print"))
         .isEqualTo(64);

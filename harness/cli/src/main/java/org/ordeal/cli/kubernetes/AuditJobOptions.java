@@ -41,10 +41,7 @@ public final class AuditJobOptions extends JobOptions {
       names = "--faults",
       paramLabel = "FAULT[:TARGET]",
       split = ",",
-      description =
-          "With --kubernetes: delete-pod, rolling-restart; each"
-              + " once, in this order. Targets: leader, follower, one, all, nameserver(s),"
-              + " controller(s), proxy, proxies.")
+      description = "With --kubernetes: delete-pod, of the leader, a follower, one or all brokers.")
   private List<String> faults = List.of();
 
   @Option(

@@ -28,7 +28,7 @@ import picocli.CommandLine.Option;
     },
     footer = {
       "  ordeal audit --namesrv rocketmq-namesrv:9876 --time 30m",
-      "  ordeal audit --kubernetes rocketmq --faults delete-pod,rolling-restart --time 5m",
+      "  ordeal audit --kubernetes rocketmq --faults delete-pod,delete-pod:all --time 5m",
       "  ordeal audit resume store/latest"
     },
     subcommands = AuditResumeCommand.class)

@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.ordeal.history.FaultTarget;
 import org.ordeal.kubernetes.job.Namespace;
 
 /**
@@ -42,17 +41,6 @@ record Installation(List<ServerPod> servers, List<Service> services) {
       this.program = program;
     }
 
-    /** Returns the targets that select pods of this role. */
-    Stream<FaultTarget> targets() {
-      return switch (this) {
-        case BROKER ->
-            Stream.of(FaultTarget.LEADER, FaultTarget.FOLLOWER, FaultTarget.ONE, FaultTarget.ALL);
-        case NAMESERVER -> Stream.of(FaultTarget.NAMESERVER, FaultTarget.NAMESERVERS);
-        case CONTROLLER -> Stream.of(FaultTarget.CONTROLLER, FaultTarget.CONTROLLERS);
-        case PROXY -> Stream.of(FaultTarget.PROXY, FaultTarget.PROXIES);
-      };
-    }
-
     /** The operator's images have their program as entry point: only their ports tell. */
     private boolean runsIn(Container container) {
       return (container.getCommand() + " " + container.getArgs())
@@ -77,10 +65,6 @@ record Installation(List<ServerPod> servers, List<Service> services) {
       return owner()
           .filter(one -> one.getKind().equals("StatefulSet"))
           .map(OwnerReference::getName);
-    }
-
-    boolean onHostNetwork() {
-      return Boolean.TRUE.equals(pod.getSpec().getHostNetwork());
     }
 
     private boolean isBehind(Service service) {

@@ -78,7 +78,7 @@ public final class PodInjector implements Injector {
   public void check(List<Member> brokers) {
     for (PodFault fault : plan.faults()) {
       for (Member broker : brokers) {
-        if (fault.role() == PodRole.BROKER && !names.containsValue(broker.name())) {
+        if (!names.containsValue(broker.name())) {
           throw new UsageException(
               "%s is refused, since no pod of the namespace is the broker at %s."
                   .formatted(fault, broker.address()));
@@ -96,14 +96,7 @@ public final class PodInjector implements Injector {
     PodFault fault = PodFault.of(new FaultRequest(step.fault(), step.target()));
     PodMain.awaitCommand(); // Whoever has killed the command wants no further fault.
     Installation now = Installation.find(namespace, plan.selector());
-    List<ServerPod> victims = victims(fault, now, brokers);
-    if (fault.kind().rolls()) {
-      for (ServerPod server : victims.reversed()) {
-        delete(fault, FaultTarget.TOLD, List.of(server), recorder);
-      }
-    } else {
-      delete(fault, fault.target(), victims, recorder);
-    }
+    delete(fault, victims(fault, now, brokers), recorder);
   }
 
   /** Chooses pods. Brokers of other clusters in the namespace are never among them. */
@@ -116,9 +109,7 @@ public final class PodInjector implements Injector {
             .map(Member::name)
             .toList();
     List<ServerPod> servers =
-        now.of(fault.role()).stream()
-            .filter(server -> fault.role() != PodRole.BROKER || members.contains(server.name()))
-            .toList();
+        now.of(PodRole.BROKER).stream().filter(server -> members.contains(server.name())).toList();
     if (servers.isEmpty()) {
       throw new EnvironmentException("no such pod runs.");
     }
@@ -127,10 +118,10 @@ public final class PodInjector implements Injector {
         : List.of(servers.get(ThreadLocalRandom.current().nextInt(servers.size())));
   }
 
-  private void delete(PodFault fault, FaultTarget target, List<ServerPod> victims, HitLog recorder)
+  private void delete(PodFault fault, List<ServerPod> victims, HitLog recorder)
       throws InterruptedException {
     List<String> nodes = victims.stream().map(ServerPod::name).toList();
-    ActiveFault hit = recorder.begin(fault.name(), fault.traits(), target, nodes);
+    ActiveFault hit = recorder.begin(fault.name(), fault.traits(), fault.target(), nodes);
     List<Pod> before = client.pods().list().getItems();
     for (ServerPod server : victims) {
       client.resource(server.pod()).delete();

@@ -5,7 +5,6 @@ import static org.ordeal.kubernetes.job.Namespace.rule;
 import io.fabric8.kubernetes.api.model.rbac.PolicyRule;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.ordeal.kubernetes.audit.Installation.PodRole;
 import org.ordeal.kubernetes.audit.Installation.ServerPod;
 import org.ordeal.kubernetes.job.Namespace;
@@ -35,32 +34,14 @@ public final class Survey {
               .formatted(namespace.describe()));
     }
     for (PodFault fault : plan.faults()) {
-      if (candidates(fault).isEmpty()) {
-        throw new UsageException(
-            "%s hits nobody: the namespace has no %s.".formatted(fault, fault.role().plural));
-      }
-      for (ServerPod server : candidates(fault)) {
-        Optional<String> why = refusal(server);
-        if (why.isPresent()) {
+      for (ServerPod server : found.of(PodRole.BROKER)) {
+        if (server.owner().isEmpty()) {
           throw new UsageException(
-              "%s is refused, since %s %s.".formatted(fault, server.name(), why.get()));
+              "%s is refused, since %s would not come back: no StatefulSet or Deployment owns it."
+                  .formatted(fault, server.name()));
         }
       }
     }
-  }
-
-  private List<ServerPod> candidates(PodFault fault) {
-    return found.of(fault.role());
-  }
-
-  private Optional<String> refusal(ServerPod server) {
-    if (server.owner().isEmpty()) {
-      return Optional.of("would not come back: no StatefulSet or Deployment owns it");
-    }
-    String own = server.pod().getStatus().getPodIP() + ":";
-    return Optional.of("has no Service: the brokers would not find it at its next address")
-        .filter(_ -> server.role() == PodRole.NAMESERVER && !server.onHostNetwork())
-        .filter(_ -> found.nameServers().stream().anyMatch(address -> address.startsWith(own)));
   }
 
   /**
@@ -85,7 +66,7 @@ public final class Survey {
               .formatted(
                   fault,
                   fault.target().selectsAll() ? "each of" : "one of",
-                  Installation.names(candidates(fault))));
+                  Installation.names(found.of(PodRole.BROKER))));
     }
     return lines;
   }
@@ -95,8 +76,8 @@ public final class Survey {
     List<PolicyRule> rules = new ArrayList<>();
     rules.add(rule("", "pods", List.of(), "get", "list"));
     rules.add(rule("", "services", List.of(), "list"));
-    for (PodFault fault : plan.faults()) {
-      List<ServerPod> servers = candidates(fault);
+    if (!plan.faults().isEmpty()) {
+      List<ServerPod> servers = found.of(PodRole.BROKER);
       List<String> sets = servers.stream().flatMap(one -> one.statefulSet().stream()).toList();
       List<String> pods =
           sets.size() == servers.size()
@@ -104,7 +85,7 @@ public final class Survey {
               : List.of();
       rules.add(rule("", "pods", pods, "delete"));
     }
-    return rules.stream().distinct().toList();
+    return rules;
   }
 
   /**
@@ -113,8 +94,9 @@ public final class Survey {
    * @throws io.fabric8.kubernetes.client.KubernetesClientException where one would be refused
    */
   public void rehearse() {
-    for (PodFault fault : plan.faults()) {
-      candidates(fault)
+    if (!plan.faults().isEmpty()) {
+      found
+          .of(PodRole.BROKER)
           .forEach(server -> namespace.client().resource(server.pod()).dryRun().delete());
     }
   }

@@ -92,8 +92,7 @@ class SurveyTest {
     pod("b-0", "", BY_CHART, "");
 
     refused("delete-pod", "would not come back");
-    refused("delete-pod:nameserver", "hits nobody");
-    refused("rolling-restart:leader", "target of rolling-restart");
+    refused("delete-pod:nameserver", "target of delete-pod");
   }
 
   @Test
