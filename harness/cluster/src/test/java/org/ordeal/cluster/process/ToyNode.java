@@ -70,7 +70,10 @@ final class ToyNode {
                   : "brokerRole=SLAVE\nbrokerId=1\n";
         } else if (text.endsWith("brokerPermission=6")) {
           Files.deleteIfExists(UNREGISTERED);
-          Files.writeString(Path.of("broker.conf"), "all its properties");
+          // Like Apache's broker, it replaces its file only if it can write a backup first.
+          if (!Files.isDirectory(Path.of("broker.conf.bak"))) {
+            Files.writeString(Path.of("broker.conf"), "all its properties");
+          }
         } else if (text.contains("\"code\":106,") && !Files.exists(UNREGISTERED)) {
           body = "{\"brokerAddrTable\":{\"g0\":{\"brokerAddrs\":{0:\"n0:10911\",1:\"n1:10911\"}}}}";
         }
