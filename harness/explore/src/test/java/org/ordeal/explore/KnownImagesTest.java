@@ -69,6 +69,8 @@ class KnownImagesTest {
           new | SINGLE | LOST | queue | {} | LOST consumequeue/Explored/0/6000 |
           dledger-unsynced | DLEDGER | NOT_DURABLE | | {} | |
           dledger-torn-body | DLEDGER | UNEXPECTED | commit-log | {"value":"m differs in body"} | LOST dledger-n0/data/000 |
+          revived-queue-entries | SINGLE | DAMAGED_STORE | commit-log | {"damage":"wrong-entry"} | |
+          new | SINGLE | DAMAGED_STORE | queue | {"damage":"wrong-entry"} | |
           new | SINGLE | NOT_DURABLE | | {} | |
           new | SINGLE | NOT_FOUND_BY_KEY | index | {} | |
           """)

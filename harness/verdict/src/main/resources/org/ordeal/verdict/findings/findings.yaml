@@ -1256,12 +1256,12 @@
   assessment:
     harm: UNDELIVERED
     likelihood: OCCASIONAL
-    needs: A fail-over, and soon afterwards a restart of the former master.
+    needs: A fail-over, and soon afterwards a restart of the former master. A power loss that leaves queues ahead of the log acts like the fail-over.
     guarantee: *at-least-once
     status: REPORTED
     upstream: "#495 very likely has the same cause. It is from 2018, before controller mode existed."
   releases: {since: 5.0.0, seen: [5.5.1]}
-  configuration: {topologies: [controller]}
+  configuration: {topologies: [single, async-master, sync-master, controller]}
   signatures:
     stores: [wrong-entry]
     runs:
@@ -1275,6 +1275,7 @@
         fault: {effects: [ends-process, deposes-leader, cuts-network, silences], hits: FAIL_OVER, lasts: true}
     images:
       - anomalies: [damaged-store]
+        lacks: ['page:commit-log']
         match: {store: wrong-entry}
   remedy:
     text: No remedy is known. Avoid restarting a former master soon after a fail-over.
@@ -1303,7 +1304,7 @@
       cause: "`ConsumeQueue.truncateDirtyLogicFiles` 不擦除条目，`recover` 又把它们读回来，占据了新条目的位置。"
       seen: 一次运行中有 30 条这样的消息。单独使用 Apache 的存储类也会使条目复活。
       remedy: 尚无已知对策。避免在故障切换后不久重启原 Master。
-      needs: 故障切换之后不久，原 Master 重启。
+      needs: 故障切换之后不久，原 Master 重启。使队列超前于日志的断电与故障切换效果相同。
       guarantee: *at-least-once-zh
       upstream: "#495 很可能是同一原因。它提交于 2018 年，当时还没有 Controller 模式。"
 
