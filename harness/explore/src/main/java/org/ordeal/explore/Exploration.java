@@ -101,10 +101,7 @@ public final class Exploration {
   private static final String MOMENT = "crash.json";
 
   /** Brokers write their checkpoints and offsets 10 s after their start for the first time. */
-  private static final long MAX_LOAD_MILLIS = 11_000;
-
-  /** Time for two thorough flushes of the queues, each with a checkpoint. */
-  private static final long MIN_LOAD_MILLIS = 6_000;
+  private static final Duration LOAD_TIME = Duration.ofSeconds(11);
 
   private final ExplorationSpec spec;
   private final Progress progress;
@@ -219,9 +216,8 @@ public final class Exploration {
     ClusterNode broker = fixture.launch(earlier == null ? file : null);
     List<RecordedLoad.Call> calls = List.of();
     if (earlier == null) {
-      long millis = Math.clamp(spec.time().toMillis() / 5, MIN_LOAD_MILLIS, MAX_LOAD_MILLIS);
       try {
-        calls = fixture.load(broker, Duration.ofMillis(millis), spec.seed());
+        calls = fixture.load(broker, LOAD_TIME, spec.seed());
       } catch (IOException e) {
         ruleOutPass(
             e.getCause() instanceof DiskException ? HARNESS : NOT_SERVING,
@@ -280,6 +276,9 @@ public final class Exploration {
       search =
           new Search(
               load, syncs, this::recognise, process, recorder, spec.time(), spec.seed(), progress);
+      if (fast && traits.lineage() == Lineage.REFERENCE) {
+        search.useHelperAsBroker();
+      }
       search.run(fast ? helper : null, lanes);
       String left =
           "There was no time for %d targeted images. Give more --time."
@@ -356,7 +355,8 @@ public final class Exploration {
           NOTHING_AT_STAKE,
           "The broker wrote nothing below storePathRootDir, so there is no store to explore.");
     }
-    Set<RequestType> refused = EnumSet.allOf(RequestType.class);
+    Set<RequestType> refused = EnumSet.noneOf(RequestType.class);
+    ledger.entries().forEach(entry -> refused.add(entry.request().action()));
     acknowledged.forEach(entry -> refused.remove(entry.request().action()));
     // A broker that is overloaded refuses requests of any kind.
     withoutCrash.addAll(
@@ -389,7 +389,9 @@ public final class Exploration {
 
   private ExplorationResults conclude() throws IOException {
     Effort effort =
-        search == null ? new Effort(0, 0, 0, List.of(), Obligations.NONE) : search.effort();
+        search == null
+            ? new Effort(0, 0, 0, List.of(), Obligations.NONE, Map.of())
+            : search.effort();
     List<FailureGroup> groups = new ArrayList<>();
     for (FailingImages.Kept kept :
         search == null ? List.<FailingImages.Kept>of() : search.groups()) {

@@ -39,6 +39,7 @@ public final class IsolatedMember {
           Map.entry("flushConsumeQueueThoroughInterval", "2500"),
           Map.entry("flushConsumerOffsetInterval", "1000"),
           Map.entry("flushDelayOffsetInterval", "2000"),
+          Map.entry("reviveInterval", "100"),
           // A kept image must not expire; DLedger overflows at 596 hours.
           Map.entry("fileReservedTime", "590"),
           // The inspection decides open transactions, without being asked.

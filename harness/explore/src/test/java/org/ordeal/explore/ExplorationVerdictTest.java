@@ -56,7 +56,7 @@ class ExplorationVerdictTest {
     Obligations met =
         new Obligations(
             List.of(new Obligations.Count(Category.SEND, ObligationState.SATISFIED, "", served)));
-    return new Effort(images, byProcess, 1000, List.of(), met);
+    return new Effort(images, byProcess, 1000, List.of(), met, Map.of());
   }
 
   private static FailureGroup group(AnomalyKind kind, boolean waived, Confirmation standing) {
@@ -182,7 +182,7 @@ class ExplorationVerdictTest {
                 new Obligations.Count(Category.HALF_MESSAGE, ObligationState.UNTESTED, "", 1600)));
 
     assertThat(ENOUGH.hardlyTested()).isEmpty();
-    assertThat(new Effort(1, 1, 1, List.of(), halves).hardlyTested())
+    assertThat(new Effort(1, 1, 1, List.of(), halves, Map.of()).hardlyTested())
         .singleElement()
         .asString()
         .contains("1612 half messages", "12 were tested");

@@ -126,7 +126,7 @@ class GateTest {
             Duration.ofSeconds(images),
             images);
     var subject = new ExploredBroker(spec, digest, "");
-    var effort = new ExplorationResults.Effort(images, 1, 1, List.of(), Obligations.NONE);
+    var effort = new ExplorationResults.Effort(images, 1, 1, List.of(), Obligations.NONE, Map.of());
     Documents.write(
         Files.createTempDirectory(
                 Files.createDirectories(store.resolve("ci/jobs/7/store")), "explored")

@@ -32,7 +32,7 @@ public record ImageAnomaly(
     EFFECTS.put(AnomalyKind.NOT_SERVING, "a new message is not stored and served");
     EFFECTS.put(AnomalyKind.SKIPPED_BY_TAG, "a tag filter skips an acknowledged message");
     EFFECTS.put(AnomalyKind.UNEXPECTED, "a message is served that was not sent like this");
-    EFFECTS.put(AnomalyKind.NEVER_DELIVERED, "an acknowledged delayed message is never delivered");
+    EFFECTS.put(AnomalyKind.NEVER_DELIVERED, "a delayed or popped message is never delivered");
     EFFECTS.put(AnomalyKind.EARLY_DELIVERY, "a delayed message is delivered before its time");
     EFFECTS.put(AnomalyKind.COMMITTED_MISSING, "an acknowledged half message cannot be committed");
     EFFECTS.put(AnomalyKind.UNCOMMITTED_VISIBLE, "an uncommitted half message is delivered");

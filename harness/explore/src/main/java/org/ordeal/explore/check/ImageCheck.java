@@ -9,6 +9,7 @@ import static org.ordeal.history.Obligations.ObligationState.WAIVED;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -108,6 +109,10 @@ public final class ImageCheck {
     return new Visit(store, crash).outcome(timeout);
   }
 
+  private interface Source {
+    Collection<String> names() throws IOException, InterruptedException;
+  }
+
   /** The inspection of one store. A read that the broker refuses shows as what is then missing. */
   private final class Visit {
     private final MessageAccess store;
@@ -142,7 +147,11 @@ public final class ImageCheck {
       if (store instanceof FullAccess broker && !failed) {
         offsets(broker);
         halfMessages(broker, timeout);
-        timers(timeout);
+        timers(
+            owed(RequestType.TIMER, RequestType.DELAY),
+            () -> read(Ledger.DELAYED_QUEUE, "*"),
+            timeout);
+        timers(owed(RequestType.POP), broker::pop, timeout);
       } else if (store instanceof StoreAccess alone && !failed) {
         heldMessages(alone);
       }
@@ -337,7 +346,7 @@ public final class ImageCheck {
           RetryTimeout.accepted(() -> broker.decide(name, half.receipt(), true));
         }
       }
-      await(Ledger.HALF_QUEUE, open, timeout, AnomalyKind.COMMITTED_MISSING);
+      await(() -> read(Ledger.HALF_QUEUE, "*"), open, timeout, AnomalyKind.COMMITTED_MISSING);
     }
 
     /** Returns the half messages that consumers get. */
@@ -375,11 +384,12 @@ public final class ImageCheck {
           && decision.invoked() <= crash.point();
     }
 
-    private void timers(Duration timeout) throws IOException, InterruptedException {
+    private void timers(List<LedgerEntry> entries, Source source, Duration timeout)
+        throws IOException, InterruptedException {
       long now = System.currentTimeMillis();
       List<LedgerEntry> due = new ArrayList<>();
       List<LedgerEntry> later = new ArrayList<>();
-      for (LedgerEntry entry : owed(RequestType.TIMER, RequestType.DELAY)) {
+      for (LedgerEntry entry : entries) {
         long left = entry.request().number() - now;
         if (left < -TIMER_EXPIRY_MILLIS) {
           count(entry, EXPIRED, "");
@@ -387,7 +397,7 @@ public final class ImageCheck {
           (left < TIMER_SOON_MILLIS ? due : later).add(entry);
         }
       }
-      Set<String> visible = await(Ledger.DELAYED_QUEUE, due, timeout, AnomalyKind.NEVER_DELIVERED);
+      Set<String> visible = await(source, due, timeout, AnomalyKind.NEVER_DELIVERED);
       for (LedgerEntry entry : later) {
         if (visible.contains(entry.request().name())
             && entry.request().number() - System.currentTimeMillis() > TIMER_PRECISION_MILLIS) {
@@ -400,18 +410,23 @@ public final class ImageCheck {
 
     /** Reads a queue until it has these messages, and returns what it has. */
     private Set<String> await(
-        int queue, List<LedgerEntry> wanted, Duration timeout, AnomalyKind missing)
+        Source source, List<LedgerEntry> wanted, Duration timeout, AnomalyKind missing)
         throws IOException, InterruptedException {
       // A broker is given less time for what it may have lost.
-      boolean guaranteed = wanted.stream().anyMatch(e -> !isLossWaived(e));
-      Duration deliveryTimeout = guaranteed ? timeout : timeout.dividedBy(16);
       Set<String> visible = new HashSet<>();
-      RetryTimeout.until(
-          deliveryTimeout,
-          () -> {
-            visible.addAll(read(queue, "*"));
-            return wanted.stream().allMatch(e -> visible.contains(e.request().name()));
-          });
+      for (boolean waived : List.of(false, true)) {
+        var names =
+            wanted.stream()
+                .filter(e -> isLossWaived(e) == waived)
+                .map(e -> e.request().name())
+                .toList();
+        RetryTimeout.until(
+            waived ? timeout.dividedBy(16) : timeout,
+            () -> {
+              RetryTimeout.accepted(() -> visible.addAll(source.names()));
+              return visible.containsAll(names);
+            });
+      }
       wanted.forEach(entry -> settle(entry, visible.contains(entry.request().name()), missing));
       return visible;
     }

@@ -47,6 +47,8 @@ public record Ledger(List<LedgerEntry> entries, Set<AnomalyKind> untested, int f
     HALF(Category.HALF_MESSAGE),
     COMMIT(Category.HALF_MESSAGE),
     ROLLBACK(Category.HALF_MESSAGE),
+    /** A pop that is never acknowledged, named after the newest message of the quiet queue. */
+    POP(Category.DELIVERY),
     OFFSET(Category.OFFSET_COMMIT),
     TOPIC(Category.NAME_CHANGE);
 
@@ -62,7 +64,7 @@ public record Ledger(List<LedgerEntry> entries, Set<AnomalyKind> untested, int f
    *
    * @param name the value of a message, or the name of a topic
    * @param bytes length of a message's body
-   * @param number the offset that is committed; the time of a timer, in milliseconds of the epoch
+   * @param number the offset that is committed; the time of a timer or pop, in epoch milliseconds
    */
   public record LoadRequest(RequestType action, String name, int queue, int bytes, long number) {
 

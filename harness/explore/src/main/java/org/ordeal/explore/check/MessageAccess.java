@@ -1,6 +1,7 @@
 package org.ordeal.explore.check;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.ordeal.explore.check.Ledger.SendReceipt;
@@ -59,6 +60,9 @@ public interface MessageAccess {
 
     /** Returns the group's offset in a queue; 0 if it has none. */
     long offset(int queue) throws IOException, InterruptedException;
+
+    /** Pops from the quiet queue and its retries, and returns the names of the messages. */
+    List<String> pop() throws IOException, InterruptedException;
 
     /** Commits a half message, or rolls it back. */
     void decide(String name, SendReceipt half, boolean commit)

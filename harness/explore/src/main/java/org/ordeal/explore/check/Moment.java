@@ -18,8 +18,8 @@ public record Moment(int point, int firstLost, int firstLostOfLog) {
   boolean lacksWriteOf(LedgerEntry entry) {
     return switch (entry.request().action()) {
       case SEND, HALF, COMMIT, ROLLBACK -> firstLostOfLog < entry.acknowledged();
-      // The broker writes a delayed message again when it is due.
-      case TIMER, DELAY -> firstLostOfLog != Ledger.NEVER;
+      // The broker writes a delayed or popped message again when it is due.
+      case TIMER, DELAY, POP -> firstLostOfLog != Ledger.NEVER;
       case OFFSET, TOPIC -> firstLost < entry.acknowledged();
     };
   }

@@ -19,9 +19,9 @@ import org.ordeal.explore.check.Ledger.RequestType;
 import org.ordeal.explore.check.Ledger.SendReceipt;
 
 /**
- * The load that is recorded: 480 plain messages, and between them timers, half messages, offsets
- * and topics. Queue 0 gets 360 messages, so that its entries cross a page and fill a file of 6,000
- * bytes. For one use.
+ * The load that is recorded: 480 plain messages, and between them timers, half messages, pops,
+ * offsets and topics. Queue 0 gets 360 messages, so that its entries cross a page and fill a file
+ * of 6,000 bytes. For one use.
  *
  * <p>Four clients send together in each round, so that one sync covers several messages. Between
  * the rounds, other messages are sent alone and under slow syncs: the sync for a neighbour would
@@ -135,7 +135,11 @@ public final class RecordedLoad {
           call(broker, new LoadRequest(RequestType.TOPIC, Ledger.TOPIC + "-" + turn, 0, 0, 0));
       default -> {
         if (round % 20 == 8) {
-          alone(broker, plain(Ledger.QUIET_QUEUE, 40));
+          LoadRequest quiet = plain(Ledger.QUIET_QUEUE, 40);
+          if (!alone(broker, quiet).equals(SendReceipt.NONE)) {
+            long now = System.currentTimeMillis();
+            call(broker, new LoadRequest(RequestType.POP, quiet.name(), quiet.queue(), 0, now));
+          }
         } else if (round % 40 == 20) {
           broker.tidy();
         }
@@ -182,6 +186,7 @@ public final class RecordedLoad {
         case SEND, TIMER, DELAY, HALF -> receipt = send(broker, request);
         case COMMIT -> broker.decide(request.name(), lastHalf, true);
         case ROLLBACK -> broker.decide(request.name(), lastHalf, false);
+        case POP -> broker.pop();
         case OFFSET -> broker.commitOffset(request.queue(), request.number());
         case TOPIC -> broker.createTopic(request.name());
       }
@@ -203,7 +208,7 @@ public final class RecordedLoad {
           case TIMER -> Map.of("TIMER_DELIVER_MS", Long.toString(request.number()));
           case DELAY -> Map.of("DELAY", "1");
           case HALF -> Map.of("TRAN_MSG", "true", "PGROUP", Ledger.GROUP);
-          case SEND, COMMIT, ROLLBACK, OFFSET, TOPIC -> Map.of();
+          case SEND, COMMIT, ROLLBACK, POP, OFFSET, TOPIC -> Map.of();
         });
     return broker.send(
         request.queue(), request.message().body(), request.message().flag(), properties);

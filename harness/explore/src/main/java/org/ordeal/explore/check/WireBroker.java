@@ -4,11 +4,13 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketTimeoutException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.apache.rocketmq.common.message.MessageDecoder;
@@ -109,6 +111,17 @@ public final class WireBroker implements FullAccess, AutoCloseable {
   public long offset(int queue) throws IOException, InterruptedException {
     WireCommand answer = ask(RequestCode.QUERY_CONSUMER_OFFSET, ofQueue(queue), NOTHING);
     return answer.code() == ResponseCode.QUERY_NOT_FOUND ? 0 : number(succeeded(answer), "offset");
+  }
+
+  @Override
+  public List<String> pop() throws IOException, InterruptedException {
+    Map<String, Object> fields = ofQueue(Ledger.QUIET_QUEUE);
+    fields.putAll(Map.of("maxMsgNums", 32, "invisibleTime", 2000, "initMode", 0, "pollTime", 0));
+    fields.put("bornTime", System.currentTimeMillis());
+    byte[] body = succeeded(ask(RequestCode.POP_MESSAGE, fields, NOTHING)).body();
+    return MessageDecoder.decodes(ByteBuffer.wrap(body)).stream()
+        .map(message -> message.getProperty("UNIQ_KEY"))
+        .toList();
   }
 
   void commitOffset(int queue, long offset) throws IOException, InterruptedException {

@@ -7,7 +7,10 @@ import static org.ordeal.history.InconclusiveReason.Kind.UNDECIDED_CHECK;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.ordeal.checks.Gap;
 import org.ordeal.explore.check.ImageAnomaly;
@@ -19,6 +22,7 @@ import org.ordeal.history.Obligations;
 import org.ordeal.history.Obligations.Category;
 import org.ordeal.history.Obligations.ObligationState;
 import org.ordeal.history.Verdict;
+import org.ordeal.history.text.Labeled;
 import org.ordeal.model.store.Documents;
 import org.ordeal.verdict.Assessment;
 
@@ -69,15 +73,21 @@ public record ExplorationResults(
    * @param millis the time in which images were tried
    * @param classes the rarest first
    * @param obligations the sum over all images
+   * @param aims by the state of a kind of file, such as {@code queue: empty}
    */
   public record Effort(
       long images,
       long byProcess,
       long millis,
       List<OperationClass> classes,
-      Obligations obligations) {
+      Obligations obligations,
+      Map<String, AimStatus> aims) {
 
-    /** Returns a sentence for each kind of obligation that most images did not test in full. */
+    public Effort {
+      aims = aims == null ? Map.of() : Collections.unmodifiableMap(new LinkedHashMap<>(aims));
+    }
+
+    /** Returns sentences on untried aims, and on obligations that most images did not test. */
     public List<String> hardlyTested() {
       List<String> notes = new ArrayList<>();
       for (Category kind : Category.values()) {
@@ -96,8 +106,22 @@ public record ExplorationResults(
                               .formatted(held)));
         }
       }
+      int untried = Collections.frequency(aims.values(), AimStatus.NOT_TRIED);
+      if (untried > 0) {
+        notes.add(
+            "%d states of files were reached, and %d were not tried. The report lists them; more --time tries more."
+                .formatted(Collections.frequency(aims.values(), AimStatus.REACHED), untried));
+      }
       return notes;
     }
+  }
+
+  /** The result of aiming at one state of a kind of file. */
+  public enum AimStatus implements Labeled {
+    REACHED,
+    /** The record has no such file, or the disk model allows no such image of it. */
+    IMPOSSIBLE,
+    NOT_TRIED
   }
 
   /**

@@ -56,7 +56,7 @@ public record ExplorationSpec(
     SystemTraits traits = Systems.traits(system);
     return Set.of(Lineage.APACHE, Lineage.REFERENCE).contains(traits.lineage())
         && switch (request) {
-          case TIMER -> !isOff("timerWheelEnable") && !traits.release().startsWith("4.");
+          case TIMER, POP -> !isOff("timerWheelEnable") && !traits.release().startsWith("4.");
           case HALF, COMMIT, ROLLBACK -> !configuration.on("rejectTransactionMessage");
           case SEND, DELAY, OFFSET, TOPIC -> true;
         };

@@ -65,6 +65,24 @@ record Crash(Recording recording, CrashPoint point, CrashImage image) implements
     return point.store(one).only(recording::holdsMessages).hash();
   }
 
+  /** Returns the first event that it lacks in a kind of file, or {@link Ledger#NEVER}. */
+  int firstLost(FileKind kind) {
+    return (image.lost().isEmpty() ? Stream.<UnsyncedWrite>empty() : lostWrites().stream())
+        .filter(write -> recording.kindOf(write.path()) == kind)
+        .map(UnsyncedWrite::event)
+        .reduce(Ledger.NEVER, Math::min);
+  }
+
+  boolean lacks(FileKind kind) {
+    return firstLost(kind) != Ledger.NEVER;
+  }
+
+  /** Returns the bytes of a regular file; -1 if there is none. */
+  long sizeOf(String path) {
+    var content = point.store(image).files().get(path);
+    return content == null ? -1 : content.size();
+  }
+
   private List<UnsyncedWrite> lostWrites() {
     return point.lost(image).stream().map(point.writes()::get).toList();
   }

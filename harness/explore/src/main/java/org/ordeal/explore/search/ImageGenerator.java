@@ -1,9 +1,7 @@
 package org.ordeal.explore.search;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -15,7 +13,6 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.ordeal.explore.check.Ledger.RequestType;
 import org.ordeal.explore.results.ExplorationResults.OperationClass;
@@ -29,10 +26,9 @@ import org.ordeal.faults.disk.crash.UnsyncedWrite;
 import org.ordeal.faults.disk.crash.UnsyncedWrite.WriteKind;
 
 /**
- * Generates images that differ from all earlier ones, the {@link CrashTargets} first. For the rest,
- * the events of the records fall into classes by operation and file, as in Pathfinder (Gu et al.,
- * OOPSLA 2025); the classes take turns, the rarest first. So one rename gets as many images as a
- * thousand appends. Thread-safe.
+ * Generates random images that differ from all earlier ones. The events of the records fall into
+ * classes by operation and file, as in Pathfinder (Gu et al., OOPSLA 2025); the classes take turns,
+ * the rarest first. So one rename gets as many images as a thousand appends. Thread-safe.
  */
 public final class ImageGenerator {
 
@@ -44,20 +40,6 @@ public final class ImageGenerator {
   private static final String SEVERAL_PAGES = "write several pages";
   private static final int PAGE_BYTES = 4096;
   private static final int SECTOR_BYTES = 512;
-
-  /** The files that only a whole broker reads come first, and twice. */
-  private static final List<FileClass> FOR_PROCESS =
-      List.of(
-          FileClass.CONFIG,
-          FileClass.TIMER,
-          FileClass.EPOCH,
-          FileClass.COMMIT_LOG,
-          FileClass.QUEUE,
-          FileClass.TIMER,
-          FileClass.CONFIG,
-          FileClass.CHECKPOINT,
-          FileClass.INDEX,
-          FileClass.OTHER);
 
   /** The ways to damage a store around one write. */
   private enum WriteLoss {
@@ -72,14 +54,6 @@ public final class ImageGenerator {
     LOSE_NOTHING
   }
 
-  private static final List<WriteLoss> HEAVY =
-      List.of(
-          WriteLoss.LOSE_IT,
-          WriteLoss.LOSE_ITS_CLASS,
-          WriteLoss.LOSE_ALL,
-          WriteLoss.KEEP_ITS_CLASS,
-          WriteLoss.LOSE_HALF);
-
   private record TracePoint(Recording recording, int number) {}
 
   /** An image and its class, which {@link #judged} takes. */
@@ -89,9 +63,7 @@ public final class ImageGenerator {
     final String name;
     final FileClass files;
     final List<TracePoint> events = new ArrayList<>();
-    final Deque<Supplier<Generated>> targets = new ArrayDeque<>();
     long generated;
-    long generatedForProcess;
     long images;
     long byProcess;
     boolean exhausted;
@@ -111,7 +83,6 @@ public final class ImageGenerator {
   private final Map<Long, Integer> seen = new HashMap<>();
 
   private final Set<Long> distinct = new HashSet<>();
-  private int processTurn;
 
   public ImageGenerator(long seed) {
     random = new Random(seed);
@@ -141,7 +112,7 @@ public final class ImageGenerator {
         files =
             switch (action) {
               case OFFSET, TOPIC -> FileClass.CONFIG;
-              case TIMER, DELAY -> FileClass.TIMER;
+              case TIMER, DELAY, POP -> FileClass.TIMER;
               case SEND, HALF, COMMIT, ROLLBACK -> FileClass.COMMIT_LOG;
             };
       }
@@ -156,42 +127,21 @@ public final class ImageGenerator {
     }
   }
 
-  /** Adds images that come before all random ones. Each state is a class of its own. */
-  synchronized void add(Recording load, List<CrashTarget> targets) {
-    for (CrashTarget target : targets) {
-      WriteClass state = classOf(load, target);
-      state.targets.add(() -> build(load, target.point(), target.lost(), state.name));
-    }
-  }
-
-  /** Returns the image of a target at once. */
-  synchronized Generated imageOf(Recording load, CrashTarget target) {
-    return build(load, target.point(), target.lost(), classOf(load, target).name);
-  }
-
-  private WriteClass classOf(Recording load, CrashTarget target) {
+  /** Returns the image of a target. Each state is a class of its own, for random images too. */
+  synchronized Generated imageOf(CrashTarget target) {
+    Crash crash = target.crash();
+    String name = TARGET + target.state();
     WriteClass state =
-        classes.computeIfAbsent(
-            TARGET + target.state(), key -> new WriteClass(key, FileClass.COMMIT_LOG));
-    state.events.add(new TracePoint(load, target.point() - 1));
-    return state;
-  }
-
-  private static Generated build(
-      Recording load, int at, Predicate<UnsyncedWrite> lost, String operation) {
-    CrashPoint point = load.record.at(at);
-    CrashImage image = point.losing(select(point, lost));
-    return new Generated(new Crash(load, point, image), operation, point.store(image).hash());
-  }
-
-  /** Returns the number of targets that were not generated yet. */
-  synchronized int targetsLeft() {
-    return classes.values().stream().mapToInt(each -> each.targets.size()).sum();
+        classes.computeIfAbsent(name, _ -> new WriteClass(name, FileClass.COMMIT_LOG));
+    state.events.add(new TracePoint(crash.recording(), Math.max(0, crash.image().point() - 1)));
+    state.generated++;
+    return new Generated(crash, name, crash.point().store(crash.image()).hash());
   }
 
   /** Returns the image of a record's end, with nothing lost. */
   public static Image intact(Recording recording) {
-    return build(recording, recording.events().size(), _ -> false, "").image;
+    CrashPoint end = recording.record.at(recording.events().size());
+    return new Crash(recording, end, end.losing(List.of()));
   }
 
   /** Returns an image from the second half of a record that leaves a recovery much to do. */
@@ -208,17 +158,12 @@ public final class ImageGenerator {
           classes.values().stream()
               .filter(each -> !each.exhausted)
               .min(
-                  Comparator.comparing((WriteClass each) -> each.targets.isEmpty())
-                      .thenComparingLong(each -> each.generated)
+                  Comparator.comparingLong((WriteClass each) -> each.generated)
                       .thenComparingInt(each -> each.events.size()));
       if (turn.isEmpty()) {
         return Optional.empty();
       }
       WriteClass operations = turn.get();
-      if (!operations.targets.isEmpty()) {
-        operations.generated++;
-        return Optional.of(operations.targets.remove().get());
-      }
       for (int repeats = 0; repeats < MAX_REPEATS; repeats++) {
         // Only a hole within a long write tests a checksum, and a short search has few such images.
         boolean hole = operations.name.endsWith(SEVERAL_PAGES) && random.nextInt(4) > 0;
@@ -236,31 +181,6 @@ public final class ImageGenerator {
         }
       }
       operations.exhausted = true;
-    }
-  }
-
-  /** Returns an image for a real broker: of each class of files in turn, with heavy damage. */
-  public synchronized Generated nextForProcess() {
-    WriteClass topics = classes.get(ACKNOWLEDGEMENT + "topic");
-    if (topics != null && topics.generatedForProcess == 0) {
-      // There may be time for one start only. It owes every topic, transaction and timer.
-      topics.generatedForProcess++;
-      TracePoint last = topics.events.getLast();
-      return build(last.recording, last.number + 1, _ -> true, topics.name);
-    }
-    while (true) {
-      FileClass files = FOR_PROCESS.get(processTurn++ % FOR_PROCESS.size());
-      // Few starts fit into the time, so the operations of the load come before those of the start.
-      Optional<WriteClass> turn =
-          classes.values().stream()
-              .filter(each -> each.files == files)
-              .min(
-                  Comparator.comparingLong((WriteClass each) -> each.generatedForProcess)
-                      .thenComparingInt(each -> -each.events.getLast().number));
-      if (turn.isPresent()) {
-        turn.get().generatedForProcess++;
-        return generate(turn.get(), HEAVY.get(random.nextInt(HEAVY.size())));
-      }
     }
   }
 
@@ -311,7 +231,7 @@ public final class ImageGenerator {
         new Crash(recording, point, image), operations.name, point.store(image).hash());
   }
 
-  private static List<Integer> select(CrashPoint point, Predicate<UnsyncedWrite> wanted) {
+  static List<Integer> select(CrashPoint point, Predicate<UnsyncedWrite> wanted) {
     List<UnsyncedWrite> writes = point.writes();
     return IntStream.range(0, writes.size())
         .filter(i -> wanted.test(writes.get(i)))

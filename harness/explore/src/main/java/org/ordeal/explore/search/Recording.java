@@ -20,7 +20,7 @@ public final class Recording {
 
   final DiskRecord record;
   final @Nullable Image first;
-  private final Map<String, FileClass> classes;
+  private final Map<String, FileKind> kinds;
   private final boolean knowsLog;
 
   /**
@@ -31,12 +31,12 @@ public final class Recording {
   public Recording(DiskRecord record, StoreLayout layout, @Nullable Image first) {
     this.record = record;
     this.first = first;
-    this.classes =
+    this.kinds =
         record.events().stream()
             .map(DiskEvent::path)
             .distinct()
-            .collect(toMap(Function.identity(), path -> classOf(layout, path)));
-    this.knowsLog = classes.containsValue(FileClass.COMMIT_LOG);
+            .collect(toMap(Function.identity(), path -> FileKind.of(classOf(layout, path), path)));
+    this.knowsLog = kinds.containsValue(FileKind.COMMIT_LOG);
   }
 
   /** A directory has the class of the files in it. */
@@ -62,7 +62,11 @@ public final class Recording {
   }
 
   FileClass classOf(String path) {
-    return classes.getOrDefault(path, FileClass.OTHER);
+    return kindOf(path).files;
+  }
+
+  FileKind kindOf(String path) {
+    return kinds.getOrDefault(path, FileKind.OTHER_FILE);
   }
 
   /** Returns whether a file may hold messages; in a store of unknown layout, any file may. */

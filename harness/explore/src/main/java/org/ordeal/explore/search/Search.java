@@ -3,10 +3,11 @@ package org.ordeal.explore.search;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -18,7 +19,9 @@ import org.ordeal.explore.check.ImageResult;
 import org.ordeal.explore.check.Moment;
 import org.ordeal.explore.recovery.Recoverer;
 import org.ordeal.explore.recovery.Recoverer.StoreFiles;
+import org.ordeal.explore.results.ExplorationResults.AimStatus;
 import org.ordeal.explore.results.ExplorationResults.Effort;
+import org.ordeal.explore.search.CrashTargets.Aim;
 import org.ordeal.explore.search.CrashTargets.CrashTarget;
 import org.ordeal.explore.search.ImageGenerator.Generated;
 import org.ordeal.history.AnomalyKind;
@@ -43,8 +46,8 @@ public final class Search {
   /** The process records one recovery in so many images. */
   private static final int SECOND_CRASH_TURN = 12;
 
-  /** Starts that are made, also after the time, to test timers, transactions and topics once. */
-  private static final int MAX_FIRST_STARTS = 4;
+  /** Aimed images that a whole broker recovers also after the time. */
+  private static final int MIN_AIMED_STARTS = 10;
 
   /** Their records stay in memory. */
   private static final int MAX_SECOND_CRASHES = 16;
@@ -73,7 +76,9 @@ public final class Search {
   private final Duration time;
   private final ImageGenerator images;
   private final FailingImages failures;
-  private final Queue<CrashTarget> processTargets;
+  private final Deque<CrashTarget> forStore;
+  private final Deque<CrashTarget> forBroker;
+  private final Map<String, AimStatus> aims;
   private final long begun = System.nanoTime();
   private final AtomicLong starts = new AtomicLong();
   private final AtomicLong failing = new AtomicLong();
@@ -85,7 +90,6 @@ public final class Search {
   private volatile Duration overtimeFrom;
 
   private volatile boolean stopped;
-  private boolean askedForAll;
   private long millis;
   private Obligations obligations;
 
@@ -113,8 +117,10 @@ public final class Search {
     this.images = new ImageGenerator(seed);
     this.failures = new FailingImages(this.process, defects, () -> inOvertime(1), progress::log);
     images.add(load);
-    images.add(load, CrashTargets.of(load, syncs));
-    processTargets = new ConcurrentLinkedQueue<>(CrashTargets.forProcess(load));
+    CrashTargets plan = new CrashTargets(load, syncs);
+    forStore = new ConcurrentLinkedDeque<>(plan.forStore);
+    forBroker = new ConcurrentLinkedDeque<>(plan.forBroker);
+    aims = plan.statuses;
     obligations = syncs.obligations();
   }
 
@@ -140,7 +146,13 @@ public final class Search {
 
   /** Returns the number of targeted images for which there was no time so far. */
   public int targetsLeft() {
-    return images.targetsLeft() + processTargets.size();
+    return forStore.size();
+  }
+
+  /** Gives every target to the helper, which must run whole brokers. Call it before the run. */
+  public void useHelperAsBroker() {
+    forBroker.reversed().forEach(forStore::addFirst);
+    forBroker.clear();
   }
 
   private boolean within(Duration timeout) {
@@ -225,21 +237,13 @@ public final class Search {
 
   private void byHelper(Recoverer helper) throws IOException, InterruptedException {
     try {
-      while (wantsImages() || (!stopped && images.targetsLeft() > 0)) {
-        if (images.targetsLeft() > 0) {
+      while (wantsImages() || (!stopped && targetsLeft() > 0)) {
+        if (targetsLeft() > 0) {
           postponeOvertime();
         }
-        Optional<Generated> next;
-        synchronized (pause) {
-          next = images.next();
-        }
-        if (next.isEmpty()) {
+        if (!tryNext(helper, forStore.poll(), false)) {
           return;
         }
-        Image image = next.get().image();
-        ImageResult outcome = helper.recover(image, image.moment());
-        count(next.get(), outcome, false);
-        failures.proposed(helper, image, outcome);
       }
     } finally {
       busyLanes.decrementAndGet();
@@ -249,11 +253,13 @@ public final class Search {
   private void byProcess(@Nullable Recoverer helper) throws IOException, InterruptedException {
     long restUntil = begun;
     int turn = 0;
-    while (!stopped && !processTargets.isEmpty()) {
-      start(images.imageOf(load, processTargets.element()));
-      processTargets.remove();
+    for (int i = 0; i < MIN_AIMED_STARTS && !stopped && !forBroker.isEmpty(); i++) {
+      tryNext(process, forBroker.poll(), true);
+      // Shrink at once: later images join the group, and a new failure ends the search.
+      do {
+        postponeOvertime();
+      } while (!stopped && failures.work(helper, true));
     }
-    postponeOvertime();
     while (inOvertime(2)) {
       boolean alone = busyLanes.get() == 0;
       long start = System.nanoTime();
@@ -261,13 +267,12 @@ public final class Search {
       if (failures.work(helper, within(time.minus(OVERTIME).minus(OVERTIME)) || !within(time))) {
         continue;
       }
-      // A broker that fails plain messages, also by a known defect, is not asked for anything else.
-      if ((!askedForAll && turn < MAX_FIRST_STARTS)
-          || (wantsImages() && (alone || start - restUntil >= 0))) {
+      Deque<CrashTarget> targets = alone && targetsLeft() > 0 ? forStore : forBroker;
+      if (wantsImages() && (alone || !targets.isEmpty() || start - restUntil >= 0)) {
         if (turn++ % SECOND_CRASH_TURN == 1 && turn < MAX_SECOND_CRASHES * SECOND_CRASH_TURN) {
           secondCrash(helper);
-        } else {
-          sample(helper);
+        } else if (!tryNext(process, targets.poll(), true)) {
+          Thread.sleep(50);
         }
         restUntil = System.nanoTime() + REST * (System.nanoTime() - start);
       } else if (alone && !failures.work(helper, true)) {
@@ -278,17 +283,28 @@ public final class Search {
     }
   }
 
-  private void sample(@Nullable Recoverer helper) throws IOException, InterruptedException {
-    Optional<Generated> next = helper == null ? images.next() : Optional.empty();
-    ImageResult outcome = start(next.orElseGet(images::nextForProcess));
-    askedForAll |= outcome.anomalies().stream().noneMatch(ImageAnomaly::breaksPlainMessages);
-  }
-
-  private ImageResult start(Generated generated) throws IOException, InterruptedException {
-    ImageResult outcome = process.recover(generated.image(), generated.image().moment());
-    count(generated, outcome, true);
-    failures.shown(generated.image(), outcome);
-    return outcome;
+  /** Recovers an aimed image, or else the generator's next. Returns false if there is none. */
+  private boolean tryNext(Recoverer recoverer, @Nullable CrashTarget aimed, boolean byProcess)
+      throws IOException, InterruptedException {
+    Optional<Generated> next;
+    synchronized (pause) {
+      next = aimed == null ? images.next() : Optional.of(images.imageOf(aimed));
+    }
+    if (next.isEmpty()) {
+      return false;
+    }
+    Image image = next.get().image();
+    ImageResult outcome = recoverer.recover(image, image.moment());
+    boolean served = outcome.anomalies().stream().noneMatch(ImageAnomaly::breaksPlainMessages);
+    // In a shared image, the failure of one aim hides the others.
+    List<Aim> tried = aimed == null ? List.of() : aimed.aims();
+    count(next.get(), outcome, byProcess, served || tried.size() == 1 ? tried : List.of());
+    if (byProcess) {
+      failures.shown(image, outcome);
+    } else {
+      failures.proposed(recoverer, image, outcome);
+    }
+    return true;
   }
 
   private void secondCrash(@Nullable Recoverer helper) throws IOException, InterruptedException {
@@ -305,7 +321,9 @@ public final class Search {
     starts.incrementAndGet();
   }
 
-  private synchronized void count(Generated generated, ImageResult outcome, boolean byProcess) {
+  private synchronized void count(
+      Generated generated, ImageResult outcome, boolean byProcess, List<Aim> reached) {
+    reached.forEach(aim -> aims.put(aim.name(), AimStatus.REACHED));
     images.judged(generated, byProcess);
     millis = (System.nanoTime() - begun) / 1_000_000;
     failing.addAndGet(outcome.passed() ? 0 : 1);
@@ -316,7 +334,7 @@ public final class Search {
 
   /** Returns what has been tried. */
   public synchronized Effort effort() {
-    return new Effort(images.distinct(), starts.get(), millis, images.classes(), obligations);
+    return new Effort(images.distinct(), starts.get(), millis, images.classes(), obligations, aims);
   }
 
   /** Returns what has been found, the worst first. */

@@ -55,6 +55,7 @@ class ImageCheckTest {
           entry(due, 0, 30),
           entry(far, 1, 40),
           entry(half, 0, 50),
+          entry(new LoadRequest(RequestType.POP, "popped", 4, 0, now), -1, 55),
           entry(new LoadRequest(RequestType.OFFSET, "offset-7", 1, 0, 7), -1, 60),
           entry(afterCrash, 2, 200));
 
@@ -82,6 +83,7 @@ class ImageCheckTest {
     boolean writable = true;
     boolean halves = true;
     long offset = 7;
+    List<String> revived = List.of("popped");
 
     FakeBroker() {
       List.of(first, second, due).forEach(this::store);
@@ -148,6 +150,11 @@ class ImageCheckTest {
     public void createGroup() {}
 
     @Override
+    public List<String> pop() {
+      return revived;
+    }
+
+    @Override
     public void createTopic(String name) {
       topics.add(name);
     }
@@ -188,7 +195,7 @@ class ImageCheckTest {
   void shouldEndEveryObligationOfAnIntactStore() throws Exception {
     ImageResult outcome = inspect(SYNC, KILL, Set.of(), _ -> {});
     assertThat(outcome.anomalies()).isEmpty();
-    assertThat(outcome.obligations().count(ObligationState.SATISFIED)).isEqualTo(6);
+    assertThat(outcome.obligations().count(ObligationState.SATISFIED)).isEqualTo(7);
     assertThat(outcome.obligations().count(ObligationState.UNTESTED))
         .as("the far timer")
         .isEqualTo(1);
@@ -206,6 +213,7 @@ class ImageCheckTest {
     assertBroken(AnomalyKind.UNEXPECTED, broker -> broker.store(first));
     assertBroken(AnomalyKind.STORED_ELSEWHERE, broker -> broker.store(afterCrash));
     assertBroken(AnomalyKind.NEVER_DELIVERED, broker -> broker.queues.get(2).clear());
+    assertBroken(AnomalyKind.NEVER_DELIVERED, broker -> broker.revived = List.of());
     assertBroken(AnomalyKind.EARLY_DELIVERY, broker -> broker.store(far));
     assertBroken(AnomalyKind.COMMITTED_MISSING, broker -> broker.halves = false);
     assertBroken(AnomalyKind.UNCOMMITTED_VISIBLE, broker -> broker.store(half));

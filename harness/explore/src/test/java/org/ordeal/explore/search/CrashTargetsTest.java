@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.apache.rocketmq.common.UtilAll;
 import org.apache.rocketmq.common.message.MessageAccessor;
 import org.apache.rocketmq.common.message.MessageDecoder;
@@ -22,6 +21,8 @@ import org.ordeal.explore.check.Ledger.LedgerEntry;
 import org.ordeal.explore.check.Ledger.LoadRequest;
 import org.ordeal.explore.check.Ledger.RequestType;
 import org.ordeal.explore.check.Ledger.SendReceipt;
+import org.ordeal.explore.results.ExplorationResults.AimStatus;
+import org.ordeal.explore.search.CrashTargets.CrashTarget;
 import org.ordeal.faults.disk.MetadataMode;
 import org.ordeal.faults.disk.StoreLayout;
 import org.ordeal.faults.disk.crash.CrashPoint;
@@ -95,38 +96,91 @@ class CrashTargetsTest {
   }
 
   @Test
-  void shouldTryTheTargetsFirstWithEverySeed() {
-    for (int seed = 0; seed < 3; seed++) {
-      ImageGenerator images = new ImageGenerator(seed);
-      images.add(load);
-      images.add(load, CrashTargets.of(load, syncs));
-
-      assertThat(
-              Stream.generate(() -> images.next().orElseThrow().operation())
-                  .limit(images.targetsLeft()))
-          .containsOnly(
-              "targeted: an acknowledged message that is not durable",
-              "targeted: only synced writes at an acknowledgement",
-              "targeted: a roll of the commit log",
-              "targeted: a hole in the log");
-      assertThat(images.targetsLeft()).isZero();
-    }
+  void shouldTryTheStatesOfFilesFirst() {
+    assertThat(new CrashTargets(load, syncs).forStore.stream().map(CrashTarget::state).distinct())
+        .containsExactly(
+            "a state of a file",
+            "an acknowledged message that is not durable",
+            "only synced writes at an acknowledgement",
+            "a roll of the commit log",
+            "a hole in the log");
   }
 
   @Test
-  void shouldKillAWholeBrokerWhileItsFileOfTopicsIsEmpty(@TempDir Path directory) throws Exception {
+  void shouldMakeTheLastFileEmptyAndMissing() {
+    List<CrashTarget> targets = new CrashTargets(load, syncs).forStore;
+
+    assertThat(imageOf(targets, "commit-log: empty").sizeOf("commitlog/1")).isZero();
+    assertThat(imageOf(targets, "commit-log: missing").sizeOf("commitlog/1")).isNegative();
+    assertThat(imageOf(targets, "commit-log: missing").sizeOf("commitlog/0")).isPositive();
+  }
+
+  @Test
+  void shouldMakeAFileNewerOnlyIfItIsWrittenBeforeTheOtherIsSynced(@TempDir Path directory)
+      throws Exception {
+    String newer = "timer-wheel: newer than timer-log";
+    CrashTargets careless = timers(directory.resolve("careless"), false);
+
+    assertThat(imageOf(careless.forBroker, newer).evidence().writes())
+        .extracting(LostWrite::path)
+        .containsOnly("timerlog/0");
+    assertThat(imageOf(careless.forBroker, "timer-wheel: older").evidence().writes())
+        .extracting(LostWrite::path)
+        .containsOnly("timerwheel");
+    assertThat(imageOf(careless.forBroker, "timer-log: older"))
+        .isSameAs(imageOf(careless.forBroker, newer));
+    assertThat(timers(directory.resolve("careful"), true).statuses)
+        .containsEntry(newer, AimStatus.IMPOSSIBLE)
+        .containsEntry("topics: missing", AimStatus.IMPOSSIBLE)
+        .containsEntry("timer-wheel: older", AimStatus.NOT_TRIED);
+  }
+
+  private static CrashTargets timers(Path record, boolean syncsLogFirst) throws Exception {
+    TraceWriter disk = diskWith("timerlog", record);
+    disk.add(new DiskOp.Make(2, "0", 3, 0100644, null));
+    disk.add(new DiskOp.SetAttributes(3, 65_536L));
+    disk.add(new DiskOp.Make(Volume.ROOT, "timerwheel", 4, 0100644, null));
+    disk.add(new DiskOp.SetAttributes(4, 65_536L));
+    disk.add(new DiskOp.SyncAll());
+    disk.write(3, 0, encoded("entry"));
+    if (syncsLogFirst) {
+      disk.add(new DiskOp.Sync(3, false));
+    }
+    disk.write(4, 0, encoded("slot"));
+    disk.add(new DiskOp.Mark("TIMER t"));
+    disk.end();
+    return plan(record);
+  }
+
+  @Test
+  void shouldLoseAnUnsyncedFileAfterItsAcknowledgement(@TempDir Path directory) throws Exception {
     TraceWriter disk = diskWith("config", directory.resolve("topics"));
     disk.add(new DiskOp.Make(2, "topics.json", 3, 0100644, null));
-    disk.add(new DiskOp.Make(2, "timermetrics", 4, 0100644, null));
+    disk.write(3, 0, encoded("old"));
+    disk.add(new DiskOp.SyncAll());
+    disk.add(new DiskOp.SetAttributes(3, 0L));
+    disk.write(3, 0, encoded("new"));
+    disk.add(new DiskOp.Close(3));
     disk.add(new DiskOp.Mark("TOPIC t"));
     disk.end();
-    var topics =
-        new Recording(DiskRecord.read(directory.resolve("topics")), StoreLayout.ROCKETMQ, null);
 
-    assertThat(CrashTargets.forProcess(topics))
-        .map(target -> topics.events().get(target.point() - 1).path())
-        .containsExactly("config/topics.json");
-    assertThat(CrashTargets.forProcess(load)).isEmpty();
+    Crash older = imageOf(plan(directory.resolve("topics")).forBroker, "topics: older");
+
+    assertThat(older.recording().acknowledgements(RequestType.TOPIC))
+        .containsExactly(older.image().point());
+  }
+
+  private static CrashTargets plan(Path record) throws Exception {
+    return new CrashTargets(
+        new Recording(DiskRecord.read(record), StoreLayout.ROCKETMQ, null), RecordedSyncs.NOT_OWED);
+  }
+
+  private static Crash imageOf(List<CrashTarget> targets, String aim) {
+    return targets.stream()
+        .filter(target -> target.aims().stream().anyMatch(each -> each.name().equals(aim)))
+        .findFirst()
+        .orElseThrow()
+        .crash();
   }
 
   @Test

@@ -18,6 +18,7 @@ import org.ordeal.explore.check.ImageAnomaly;
 import org.ordeal.explore.check.ImageResult;
 import org.ordeal.explore.check.Ledger;
 import org.ordeal.explore.recovery.Recoverer;
+import org.ordeal.explore.results.ExplorationResults.AimStatus;
 import org.ordeal.explore.search.Search.RecordedStart;
 import org.ordeal.explore.search.Search.RecoveryRecorder;
 import org.ordeal.faults.disk.MetadataMode;
@@ -119,6 +120,23 @@ class SearchTest {
 
     assertThatThrownBy(() -> search.run(null, 0)).hasMessage("ends the search");
     assertThat(search.groups()).singleElement().matches(kept -> kept.group().fails());
+  }
+
+  @Test
+  void shouldCallAnAimReachedOnlyAfterItsRecovery() {
+    Search search =
+        search(
+            (_, _) -> SOUND,
+            _ -> {
+              throw new IOException("ends the search");
+            });
+
+    assertThatThrownBy(() -> search.run(null, 0)).hasMessage("ends the search");
+    assertThat(search.effort().aims())
+        .containsEntry("commit-log: older", AimStatus.REACHED)
+        .containsEntry("commit-log: empty", AimStatus.NOT_TRIED)
+        .containsEntry("queue: empty", AimStatus.IMPOSSIBLE);
+    assertThat(search.effort().hardlyTested()).hasSize(1);
   }
 
   @Test
