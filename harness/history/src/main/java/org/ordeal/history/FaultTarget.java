@@ -1,7 +1,6 @@
 package org.ordeal.history;
 
 import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
-import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
 import org.ordeal.history.Schedule.Role;
@@ -91,11 +90,6 @@ public enum FaultTarget implements Labeled {
       return NodeKind.PROXY;
     }
     return hitsBrokers() ? NodeKind.BROKER : NodeKind.CLIENT;
-  }
-
-  /** Returns whether it selects every node of its kind. */
-  public boolean selectsAll() {
-    return EnumSet.of(ALL, NAMESERVERS, CONTROLLERS, PROXIES, CLIENTS).contains(this);
   }
 
   /** Returns whether it selects by the nodes that other faults have hit. */

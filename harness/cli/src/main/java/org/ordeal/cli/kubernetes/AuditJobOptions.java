@@ -121,7 +121,6 @@ public final class AuditJobOptions extends JobOptions {
     console.log(where.describe());
     survey.describe().forEach(console::log);
     run.check();
-    survey.rehearse();
     if (!yes && !plan.faults().isEmpty()) {
       confirm(command);
     }

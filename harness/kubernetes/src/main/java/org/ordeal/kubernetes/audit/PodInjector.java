@@ -113,7 +113,7 @@ public final class PodInjector implements Injector {
     if (servers.isEmpty()) {
       throw new EnvironmentException("no such pod runs.");
     }
-    return target.selectsAll()
+    return target == FaultTarget.ALL
         ? servers
         : List.of(servers.get(ThreadLocalRandom.current().nextInt(servers.size())));
   }

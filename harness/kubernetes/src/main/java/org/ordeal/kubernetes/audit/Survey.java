@@ -5,6 +5,7 @@ import static org.ordeal.kubernetes.job.Namespace.rule;
 import io.fabric8.kubernetes.api.model.rbac.PolicyRule;
 import java.util.ArrayList;
 import java.util.List;
+import org.ordeal.history.FaultTarget;
 import org.ordeal.kubernetes.audit.Installation.PodRole;
 import org.ordeal.kubernetes.audit.Installation.ServerPod;
 import org.ordeal.kubernetes.job.Namespace;
@@ -65,7 +66,7 @@ public final class Survey {
           "%s hits %s %s"
               .formatted(
                   fault,
-                  fault.target().selectsAll() ? "each of" : "one of",
+                  fault.target() == FaultTarget.ALL ? "each of" : "one of",
                   Installation.names(found.of(PodRole.BROKER))));
     }
     return lines;
@@ -86,18 +87,5 @@ public final class Survey {
       rules.add(rule("", "pods", pods, "delete"));
     }
     return rules;
-  }
-
-  /**
-   * Asks the rules of admission about every fault, by dry runs.
-   *
-   * @throws io.fabric8.kubernetes.client.KubernetesClientException where one would be refused
-   */
-  public void rehearse() {
-    if (!plan.faults().isEmpty()) {
-      found
-          .of(PodRole.BROKER)
-          .forEach(server -> namespace.client().resource(server.pod()).dryRun().delete());
-    }
   }
 }
