@@ -64,6 +64,7 @@ class PlantedAnomaliesTest {
           AnomalyKind.HANGS,
           AnomalyKind.ACKNOWLEDGED_UNDER_HOLD, // see HoldCheckTest
           AnomalyKind.NOT_DURABLE, // needs the record of a disk: see ExposureTest
+          AnomalyKind.DAMAGED_STORE, // needs files: see StoreCheckTest and DamagedStoreTest
           AnomalyKind.STORED_ELSEWHERE,
           AnomalyKind.NOT_SERVING,
           AnomalyKind.SKIPPED_BY_TAG,

@@ -6,7 +6,6 @@ import static org.ordeal.history.Verdict.PASS;
 import static org.ordeal.history.Verdict.UNKNOWN;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -168,8 +167,10 @@ class RoundLoopTest {
     assertThat(said.get(1)).startsWith("2/3 fail (7 missing, not yet confirmed)");
     assertThat(verdicts(run)).containsExactly(PASS, FAIL, PASS);
     assertThat(run.results().verdict()).isEqualTo(FAIL);
-    assertThat(Files.exists(run.directory().history())).isTrue();
-    assertThat(world.restarted).as("for the second drain, at the end").isTrue();
+    assertThat(run.directory().history())
+        .content()
+        .as("a loss skips no closing restart")
+        .contains("restart-brokers");
   }
 
   @Test
