@@ -65,7 +65,7 @@ public record Signatures(List<RunFailure> runs, List<ImageFailure> images, Set<D
    * @param log is found in the last log lines of each node that did not come back
    * @param trace is found in the log files of a node, and of each that ended, did not come back, or
    *     lost messages at its restart or after it had acknowledged them. If it has the named group
-   *     {@code group}, and perhaps {@code message}, every occurrence needs a match with its own
+   *     {@code group} or {@code message}, every occurrence needs a match with its own
    * @param traceSeconds the last witness of each occurrence is at most so long after its match; or
    *     before it, if negative. The named group {@code time} is the line's time, in the zone of
    *     Apache's logs
@@ -179,6 +179,7 @@ public record Signatures(List<RunFailure> runs, List<ImageFailure> images, Set<D
             .anyMatch(
                 node -> own ? node.equals(details.node()) : master == null || node.equals(master));
       }
+      boolean ofGroup = sought.namedGroups().containsKey("group");
       boolean ofMessage = sought.namedGroups().containsKey("message");
       return run.nodes().traces().values().stream()
           .flatMap(List::stream)
@@ -186,7 +187,7 @@ public record Signatures(List<RunFailure> runs, List<ImageFailure> images, Set<D
           .flatMap(line -> sought.matcher(line).results())
           .anyMatch(
               found ->
-                  found.group("group").equals(details.group())
+                  (!ofGroup || found.group("group").equals(details.group()))
                       && (!ofMessage || found.group("message").equals(details.message()))
                       && (traceSeconds == null
                           || isNear(found.group("time"), traceSeconds, one, run)));

@@ -366,11 +366,11 @@
       trial: popConsumerKVServiceEnable=true（同时设置 popConsumerKVServiceInit=true）在一次运行中避免了该缺陷。Master 拒绝了 31 次重试，每次都重新排期，该运行通过。该服务把状态保存在本地 RocksDB 中。唯一一次带故障切换的运行没有丢失重试，但因机器过忙，结论为 `unknown`。
 
 - id: dropped-timers
-  title: Timers are dropped while the disk is nearly full
+  title: Timers are dropped while the store refuses writes
   assessment:
     harm: UNDELIVERED
     likelihood: OCCASIONAL
-    needs: The master's disk is more than 90 % full.
+    needs: The master's disk is more than 90 % full. Or, with controllers, a broker becomes master just after its start, while its store is still fenced.
     guarantee: *at-least-once
     status: DELIBERATE
     upstream: "#8980 added the limit, with a setting that turns it off."
@@ -387,6 +387,11 @@
         message: TIMER
         match: [{stage: retry}]
         fault: {effects: [stops-writes], hits: LEADER, withinSeconds: 10} # our longest invisible time
+      - anomalies: [never-delivered]
+        check: delay
+        message: TIMER
+        match: [{observed: only-in-log}]
+        trace: 'Message processing failed after 3 retries.*?ordeal:(?<message>[^:]+):'
   fact: IN_LOG
   remedy:
     text: Set timerEnableRetryUntilSuccess=true.
@@ -406,13 +411,13 @@
       Timers-xLog: deliver, refused three times
       Note over Timers: drops the message
     chinese:
-      title: 磁盘将满时定时消息被丢弃
+      title: 存储拒绝写入时定时消息被丢弃
       effect: 磁盘使用率超过 90 % 时，到期的定时消息永远不会投递。
       cause: 自 apache/rocketmq#8980 起，`TimerMessageStore` 重试三次后就放弃。Pop 的检查点也是定时消息（`PopMessageProcessor.buildCkMsg`），因此已 Pop 但未确认的消息可能不再投递。
       seen: 两次运行各丢弃了 26 条。
       remedy: 设置 timerEnableRetryUntilSuccess=true。
       trial: 一次运行投递了全部 1,097 条。
-      needs: Master 的磁盘使用率超过 90 %。
+      needs: Master 的磁盘使用率超过 90 %；或在 Controller 模式下，Broker 刚启动就成为 Master，而其存储仍处于隔离（fenced）状态。
       guarantee: *at-least-once-zh
       upstream: "#8980 加入了该限制，以及关闭它的配置项。"
 

@@ -583,4 +583,27 @@ class RecognitionTest {
         .allMatch(line -> line.contains("n1") && line.contains("[BUG]"));
     assertThat(onRelease("5.5.1", node).logged(false)).isEmpty();
   }
+
+  @ParameterizedTest
+  @CsvSource({"'', dropped-timers", "other, new"})
+  void shouldKnowADroppedTimerWithoutAFullDiskOnlyByItsOwnLogLine(String prefix, String id)
+      throws IOException {
+    Path run = RUNS.resolve("dropped-timers");
+    Files.copy(run.resolve("run.json"), directory.resolve("run.json"));
+    String text =
+        Files.readString(run.resolve("results.json")).replace("stops-writes", "slows-network");
+    Results results =
+        Documents.read(Files.writeString(directory.resolve("results.json"), text), Results.class);
+    Files.write(
+        Files.createDirectory(directory.resolve("logs")).resolve("store.log"),
+        results.checks().values().stream()
+            .flatMap(check -> check.anomalies().stream())
+            .map(one -> prefix + one.details().message())
+            .map("Message processing failed after 3 retries. KEYS=ordeal:%s:"::formatted)
+            .toList());
+
+    assertThat(recognise(directory, results).failures())
+        .map(one -> one.known() == null ? "new" : one.known().id())
+        .containsExactly(id);
+  }
 }
