@@ -74,6 +74,7 @@
     <argLine/>
 
     <archunit.version>1.5.0</archunit.version>
+    <asm.version>9.11.1</asm.version>
     <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.3.0</awaitility.version>
     <clojure.version>1.12.3</clojure.version>
@@ -296,6 +297,11 @@
         <version>1.62.0</version>
       </dependency>
       <!-- Several libraries bring these. A release has one version of each: see harness/distribution. -->
+      <dependency>
+        <groupId>org.ow2.asm</groupId>
+        <artifactId>asm</artifactId>
+        <version>${asm.version}</version>
+      </dependency>
       <dependency>
         <groupId>com.google.guava</groupId>
         <artifactId>guava</artifactId>
