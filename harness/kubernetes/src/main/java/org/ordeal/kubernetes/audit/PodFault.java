@@ -1,6 +1,5 @@
 package org.ordeal.kubernetes.audit;
 
-
 import java.util.List;
 import java.util.Map;
 import org.ordeal.faults.Fault;
