@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -158,7 +159,8 @@ final class HeadlineTest {
         AckTable.NONE,
         new MessageExposure(List.of(TimeToDurable.of(1, 0, 0, new Histogram(3))), "", 1),
         DeliveryFigures.NONE,
-        List.of());
+        List.of(),
+        Set.of());
   }
 
   private static Results with(
@@ -180,7 +182,8 @@ final class HeadlineTest {
         AckTable.NONE,
         exposure,
         DeliveryFigures.NONE,
-        List.of());
+        List.of(),
+        Set.of());
   }
 
   @Test

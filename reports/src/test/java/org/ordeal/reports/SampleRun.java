@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.HistogramLogWriter;
@@ -193,7 +194,8 @@ record SampleRun(Verdict verdict, int ratePerSecond, int seconds, String text) {
         AckTable.NONE,
         fail ? exposure() : MessageExposure.NONE,
         deliveries(),
-        List.of());
+        List.of(),
+        Set.of());
   }
 
   private static MessageExposure exposure() {

@@ -2,6 +2,8 @@ package org.ordeal.workloads;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,12 +18,14 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.messaging.Feature;
 import org.ordeal.history.messaging.MessageType;
+import org.ordeal.history.messaging.MessageVariant;
 import org.ordeal.workloads.application.ClassicLibrary;
 import org.ordeal.workloads.application.ClientLibrary;
 import org.ordeal.workloads.application.ClientLibrary.LocalDecision;
 import org.ordeal.workloads.application.Consumers;
 import org.ordeal.workloads.application.Groups;
 import org.ordeal.workloads.application.GrpcEndpoint;
+import org.ordeal.workloads.application.InvalidSend;
 import org.ordeal.workloads.application.Producers;
 import org.ordeal.workloads.client.ClientEnvironment;
 import org.ordeal.workloads.client.ClientProgram;
@@ -35,7 +39,6 @@ import org.ordeal.workloads.control.Request.FinalRead;
 import org.ordeal.workloads.features.CommittingConsumer;
 import org.ordeal.workloads.features.LockRivals;
 import org.ordeal.workloads.features.MetadataChurn;
-import org.ordeal.workloads.features.MetadataChurn.NameKind;
 import org.ordeal.workloads.recorder.RecordedProcess;
 
 /** The part of an {@link ApplicationWorkload} that runs in a client node. */
@@ -50,7 +53,13 @@ class ApplicationProgram implements ClientProgram {
           Feature.TIMERS, 3,
           Feature.TRANSACTIONS, 7,
           Feature.FIFO, 6,
-          Feature.CHURN, 6);
+          Feature.CHURN, 6,
+          Feature.LIMITS, 2,
+          Feature.RECALLS, 2);
+
+  /** Plain messages go last, since they arrive at once. */
+  private static final List<Feature> SWEPT =
+      EnumSet.range(Feature.SENDS, Feature.FIFO).stream().toList().reversed();
 
   /** A level, from 1, is its place in {@code messageDelayLevel}. */
   private static final long[] LEVEL_MILLIS = {1_000, 5_000, 10_000};
@@ -59,13 +68,10 @@ class ApplicationProgram implements ClientProgram {
   private static final int LARGEST_BATCH = 16;
   private static final long REQUEST_MILLIS = 3_000;
 
-  /** Topics and groups that come and go, in each broker group for each client node. */
-  private static final int KEPT_NAMES = 8;
-
   private final ClientEnvironment environment;
   private final Set<Feature> features;
   private final ClientLibrary.Factory factory;
-  private final MetadataChurn names;
+  private final Map<String, MetadataChurn> names = new ConcurrentHashMap<>();
   private final CommittingConsumer committing;
   private @Nullable ClientLibrary library;
   private @Nullable Consumers consumers;
@@ -75,10 +81,14 @@ class ApplicationProgram implements ClientProgram {
     this.environment = environment;
     this.features = features;
     this.factory = environment.config().speaksGrpc() ? GrpcEndpoint::ofNode : ClassicLibrary::new;
-    this.names = new MetadataChurn(environment, "ordeal-churn-", REQUEST_MILLIS);
     this.committing =
         new CommittingConsumer(
             environment, new Operations(environment, MessageSizes.exactly(1), REQUEST_MILLIS));
+  }
+
+  private MetadataChurn names(String brokers) {
+    boolean limits = features.contains(Feature.LIMITS);
+    return names.computeIfAbsent(brokers, _ -> new MetadataChurn(environment, brokers, limits));
   }
 
   @Override
@@ -87,7 +97,7 @@ class ApplicationProgram implements ClientProgram {
     Set<Feature> subscribed = new Groups(environment, any, features).subscriptions().keySet();
     return features.stream()
         .filter(feature -> subscribed.contains(feature) || feature == Feature.OFFSETS)
-        .map(Feature::group)
+        .map(feature -> Groups.onBrokers(feature.group()))
         .toList();
   }
 
@@ -135,7 +145,7 @@ class ApplicationProgram implements ClientProgram {
 
     for (String group :
         features.contains(Feature.CHURN) ? finalRead.layout().groups() : List.<String>of()) {
-      while (!names.list(process, group) && System.nanoTime() < deadline) {
+      while (!names(group).list(process) && System.nanoTime() < deadline) {
         Thread.sleep(200);
       }
     }
@@ -155,13 +165,25 @@ class ApplicationProgram implements ClientProgram {
     private final Queue<Supplier<LaneStep>> sweep = new ConcurrentLinkedQueue<>();
     private final List<String> groups = load.layout().groups();
 
-    /** By broker group: names that exist and that nobody is using. */
-    private final Map<String, Queue<String>> existing = new ConcurrentHashMap<>();
+    /** The steps of each feature so far. Client nodes begin at different numbers. */
+    private final Map<Feature, Integer> turns = new EnumMap<>(Feature.class);
+
+    private int position;
 
     Everything(Request.Load load, RandomGenerator random, ClientLibrary library) {
       super(ApplicationProgram.this.environment, load, random);
-      this.producers = new Producers(library, environment.recorder(), sizes());
-      features.forEach(one -> lots.addAll(Collections.nCopies(WEIGHTS.getOrDefault(one, 0), one)));
+      this.producers = new Producers(library, environment, sizes());
+      // Each feature comes at even distances, so that it has work pending at any moment.
+      int slots = Collections.max(WEIGHTS.values());
+      for (int slot = 0; slot < slots; slot++) {
+        for (Feature feature : features) {
+          int weight = WEIGHTS.getOrDefault(feature, 0);
+          if (slot * weight % slots < weight) {
+            lots.add(feature);
+          }
+        }
+      }
+      position = random.nextInt(lots.size());
     }
 
     /** One lane for each queue, and behind them one for the names of each broker group. */
@@ -172,12 +194,10 @@ class ApplicationProgram implements ClientProgram {
       return lanes;
     }
 
-    /** Plain messages go last, since they arrive at once. */
     @Override
     public void sweep() {
       sweep.clear();
-      for (Feature feature :
-          lots.reversed().stream().distinct().filter(f -> f != Feature.CHURN).toList()) {
+      for (Feature feature : SWEPT.stream().filter(features::contains).toList()) {
         for (int lane : lanes(feature.type())) {
           sweep.add(() -> new LaneStep(lane, step(feature, queues.get(lane), true)));
         }
@@ -191,12 +211,18 @@ class ApplicationProgram implements ClientProgram {
       if (swept != null) {
         return swept.get();
       }
-      Feature feature = lots.get(random.nextInt(lots.size()));
+      position = (position + 1) % lots.size();
+      Feature feature = lots.get(position);
       if (feature == Feature.CHURN) {
         int group = random.nextInt(groups.size());
-        int kind = random.nextInt(8);
+        int turn = turn(feature);
         return new LaneStep(
-            queues.size() + group, process -> churn(process, groups.get(group), kind));
+            queues.size() + group, process -> names(groups.get(group)).step(process, turn));
+      } else if (feature == Feature.LIMITS) {
+        int lane = random.nextInt(queues.size());
+        InvalidSend[] all = InvalidSend.values();
+        InvalidSend invalid = all[turn(feature) % all.length];
+        return new LaneStep(lane, own -> producers.sendInvalid(own, queues.get(lane), invalid));
       }
       int[] lanes = lanes(feature.type());
       int lane =
@@ -215,38 +241,40 @@ class ApplicationProgram implements ClientProgram {
 
     /** In a sweep, delays are short and every other transaction waits for a check-back. */
     private LoadStep step(Feature feature, Layout.Queue queue, boolean swept) {
-      int size = random.nextInt(LARGEST_BATCH) + 1;
-      int level = random.nextInt(swept ? 1 : LEVEL_MILLIS.length) + 1;
-      long millis = random.nextInt(1, swept ? 2 : 10) * 1_000L + random.nextInt(1, 1_000);
+      int turn = swept ? 0 : turn(feature);
+      String mark = swept ? "" : mark(feature, turn);
+      int size = MessageVariant.LARGEST.marks(mark) ? 2 : random.nextInt(LARGEST_BATCH) + 1;
+      int levels = LEVEL_MILLIS.length;
+      int level = MessageVariant.RARE_OPTIONS.marks(mark) ? levels : turn % levels + 1;
+      long millis =
+          (swept ? 1 : turn % 2 * 5 + random.nextInt(5)) * 1_000L + random.nextInt(1, 1_000);
       LocalDecision decision =
           random.nextInt(8) < 5 ? LocalDecision.COMMIT : LocalDecision.ROLLBACK;
-      boolean later = swept ? queue.id() % 2 == 0 : random.nextInt(4) == 0;
+      boolean later = swept ? queue.id() % 2 == 0 : turn % 3 == 0;
       return switch (feature) {
-        case BATCHES -> process -> producers.sendBatch(process, queue, size);
+        case BATCHES -> process -> producers.sendBatch(process, queue, size, mark);
         case DELAY_LEVELS ->
-            process -> producers.sendLater(process, queue, LEVEL_MILLIS[level - 1], level);
-        case TIMERS -> process -> producers.sendLater(process, queue, millis, 0);
-        case TRANSACTIONS -> process -> producers.transact(process, queue.topic(), decision, later);
-        default -> process -> producers.send(process, queue);
+            process -> producers.sendLater(process, queue, LEVEL_MILLIS[level - 1], level, mark);
+        case TIMERS -> process -> producers.sendLater(process, queue, millis, 0, mark);
+        case RECALLS -> process -> producers.recall(process, queue);
+        case TRANSACTIONS ->
+            process -> producers.transact(process, queue.topic(), decision, later, mark);
+        default -> process -> producers.send(process, queue, mark);
       };
     }
 
-    /** Lists the names, deletes the oldest, or creates one. */
-    private void churn(RecordedProcess process, String group, int kind)
-        throws InterruptedException {
-      Queue<String> kept = existing.computeIfAbsent(group, _ -> new ConcurrentLinkedQueue<>());
-      String oldest = kind < 2 || kept.size() < KEPT_NAMES ? null : kept.poll();
-      if (kind < 2) {
-        names.list(process, group);
-      } else if (oldest != null) {
-        names.delete(process, group, oldest);
-      } else {
-        String created =
-            names.create(process, group, kind % 2 == 0 ? NameKind.TOPIC : NameKind.GROUP);
-        if (created != null) {
-          kept.add(created);
-        }
-      }
+    private int turn(Feature feature) {
+      return turns.merge(feature, options.integer(CLIENT_INDEX, 0), (last, _) -> last + 1);
+    }
+
+    /**
+     * Gives each kind of message each variant once in about six cycles. The period has no factor in
+     * common with those of delays and check-backs, so that all combinations come.
+     */
+    private String mark(Feature feature, int turn) {
+      int place = turn % (6 * WEIGHTS.getOrDefault(feature, 0) + 1);
+      MessageVariant[] all = MessageVariant.values();
+      return features.contains(Feature.LIMITS) && place < all.length ? all[place].mark() : "";
     }
 
     @Override

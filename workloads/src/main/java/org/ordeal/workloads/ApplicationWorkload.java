@@ -119,6 +119,8 @@ public sealed class ApplicationWorkload extends DescribedWorkload permits Rehear
       case DELAY_LEVELS, RETRIES -> HarnessSetting.DELAY_LEVELS.settings();
       case TRANSACTIONS -> HarnessSetting.TRANSACTIONS.settings();
       case SQL_FILTERS -> HarnessSetting.SQL_FILTERS.settings();
+      case LIMITS -> HarnessSetting.MESSAGE_SIZE.settings();
+      case RECALLS -> HarnessSetting.RECALLS.settings();
       default -> Map.of();
     };
   }

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -211,7 +212,8 @@ class CampaignTest {
         AckTable.NONE,
         MessageExposure.NONE,
         DeliveryFigures.NONE,
-        List.of());
+        List.of(),
+        Set.of());
   }
 
   @Test

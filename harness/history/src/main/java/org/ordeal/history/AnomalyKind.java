@@ -59,7 +59,7 @@ public enum AnomalyKind {
       "An acknowledged half message that nobody decided and the broker never asked about.",
       LossCause.values()),
   UNCOMMITTED_VISIBLE("A message that was read before its transaction was committed."),
-  ROLLED_BACK_VISIBLE("A message that was read although its transaction was rolled back."),
+  ROLLED_BACK_VISIBLE("A message that was read although it was rolled back or recalled."),
   EARLY_DELIVERY("A delayed message or a retry delivered before its time."),
 
   NOT_LINEARIZABLE("No order of the operations explains what was returned.", LossCause.values()),
@@ -156,8 +156,8 @@ public enum AnomalyKind {
 
       case SKIPPED -> groups;
       case ORDER_VIOLATION, DOUBLE_OWNERSHIP -> check.equals("ordered-delivery");
-      case COMMITTED_MISSING, NEVER_ASKED, UNCOMMITTED_VISIBLE, ROLLED_BACK_VISIBLE ->
-          check.equals("transactions");
+      case COMMITTED_MISSING, NEVER_ASKED, UNCOMMITTED_VISIBLE -> check.equals("transactions");
+      case ROLLED_BACK_VISIBLE -> List.of("transactions", "delay").contains(check);
       case EARLY_DELIVERY -> List.of("delay", "deliveries").contains(check);
       case NOT_LINEARIZABLE -> check.startsWith("linearizable-");
       case VANISHED, RESURRECTED -> check.equals("existence");

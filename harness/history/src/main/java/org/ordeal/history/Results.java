@@ -7,6 +7,7 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.LinkedHashSet;
@@ -15,11 +16,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.Obligations.ObligationState;
 import org.ordeal.history.holds.AckTable;
 import org.ordeal.history.messages.DeliveryFigures;
 import org.ordeal.history.messages.MessageExposure;
+import org.ordeal.history.messaging.Feature;
 
 /**
  * {@code results.json}: what a run found.
@@ -41,6 +44,7 @@ import org.ordeal.history.messages.MessageExposure;
  * @param exposure how long acknowledged messages were not durable
  * @param deliveries repeats and waits, which decide nothing
  * @param loggedDefects a sentence for each known defect that a node's log proves, harmful or not
+ * @param pending the features that had work pending when the first of the faults began
  */
 public record Results(
     Verdict verdict,
@@ -59,7 +63,8 @@ public record Results(
     AckTable acknowledgements,
     MessageExposure exposure,
     DeliveryFigures deliveries,
-    List<String> loggedDefects) {
+    List<String> loggedDefects,
+    Set<Feature> pending) {
 
   /** Prefix of the counts of {@link #failedSends} in their check; the reason follows. */
   public static final String FAILED_SENDS = "not acknowledged: ";
@@ -72,6 +77,7 @@ public record Results(
     exposure = Objects.requireNonNullElse(exposure, MessageExposure.NONE);
     deliveries = Objects.requireNonNullElse(deliveries, DeliveryFigures.NONE);
     loggedDefects = List.copyOf(Objects.requireNonNullElse(loggedDefects, List.of()));
+    pending = pending == null ? Set.of() : Collections.unmodifiableSet(new TreeSet<>(pending));
     unrecovered = List.copyOf(unrecovered);
     unavailability = List.copyOf(unavailability);
     checks = Map.copyOf(checks);
@@ -151,7 +157,8 @@ public record Results(
         acknowledgements,
         exposure,
         deliveries,
-        loggedDefects);
+        loggedDefects,
+        pending);
   }
 
   /**

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
@@ -232,7 +233,8 @@ class OrdealExtensionIT {
         AckTable.NONE,
         MessageExposure.NONE,
         DeliveryFigures.NONE,
-        List.of());
+        List.of(),
+        Set.of());
   }
 
   @Test

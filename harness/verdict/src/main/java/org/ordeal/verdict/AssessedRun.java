@@ -13,11 +13,13 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.ordeal.checks.Gap;
 import org.ordeal.checks.availability.Availability;
 import org.ordeal.checks.delivery.DeliveryMeter;
+import org.ordeal.checks.delivery.PendingWork;
 import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.FaultProof;
@@ -214,7 +216,11 @@ final class AssessedRun {
         seen.acknowledgements,
         exposure.during(span),
         whole ? figures : figures.ofFaults(first, proofs.size()),
-        recognizer.logged(part.verdict() == Verdict.FAIL));
+        recognizer.logged(part.verdict() == Verdict.FAIL),
+        span.faults().isEmpty()
+            ? Set.of()
+            : PendingWork.at(
+                history, FaultTimeline.of(history).injectedNanos(span.faults().getFirst())));
   }
 
   private String reason(

@@ -44,6 +44,7 @@ import org.apache.rocketmq.remoting.protocol.header.PopMessageRequestHeader;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.messaging.DeliveryOperations;
 import org.ordeal.history.messaging.MessageType;
+import org.ordeal.history.messaging.MessageVariant;
 import org.ordeal.history.messaging.Subscription;
 import org.ordeal.history.messaging.Subscription.ConsumerKind;
 import org.ordeal.history.settings.HarnessSetting;
@@ -62,6 +63,8 @@ import org.ordeal.workloads.recorder.RecordedProcess;
  */
 public final class ClassicLibrary implements ClientLibrary {
 
+  static final String TRANSACTION_GROUP = "ordeal-transactions";
+
   private static final int INTERVAL_MILLIS = 1_000;
 
   /** As long as a push consumer's, so that a poll which is not woken shows. */
@@ -79,7 +82,7 @@ public final class ClassicLibrary implements ClientLibrary {
     this.environment = environment;
     this.load = load;
     this.signer = environment.wire().access().signer();
-    this.transactions = new TransactionMQProducer("ordeal-transactions", signer);
+    this.transactions = new TransactionMQProducer(TRANSACTION_GROUP, signer);
     configure(transactions, "transactions");
     transactions.setSendMsgTimeout(Math.toIntExact(load.sendTimeoutMillis()));
     transactions.setTransactionListener(
@@ -118,7 +121,10 @@ public final class ClassicLibrary implements ClientLibrary {
 
   @Override
   public Sent send(Layout.Queue queue, List<WholeMessage> messages) {
-    List<Message> batch = messages.stream().map(message -> message.to(queue.topic())).toList();
+    // Old releases, which get no variants, append the id of a batch to each of its messages.
+    boolean ids = messages.size() == 1 || MessageVariant.isUnusual(messages.getFirst().value());
+    String topic = queue.topic();
+    List<Message> batch = messages.stream().map(m -> ids ? m.withId(topic) : m.to(topic)).toList();
     return batch.size() == 1
         ? environment.sender().send(queue, batch.getFirst(), load.sendTimeoutMillis())
         : environment.sender().sendBatch(queue, batch, load.sendTimeoutMillis());
@@ -126,8 +132,12 @@ public final class ClassicLibrary implements ClientLibrary {
 
   @Override
   public Sent sendLater(Layout.Queue queue, WholeMessage whole, long delayMillis, int level) {
-    Message message = whole.to(queue.topic());
-    if (level > 0) {
+    Message message = whole.withId(queue.topic());
+    if (MessageVariant.RARE_OPTIONS.marks(whole.value())) {
+      // A level has priority over a timer, and one beyond the last means the last.
+      message.setDelayTimeLevel(level > 0 ? Integer.MAX_VALUE : 0);
+      message.setDelayTimeSec(level > 0 ? 1 : Math.ceilDiv(delayMillis, 1_000));
+    } else if (level > 0) {
       message.setDelayTimeLevel(level);
     } else if (delayMillis % 2 == 0) {
       message.setDeliverTimeMs(System.currentTimeMillis() + delayMillis);
@@ -139,9 +149,12 @@ public final class ClassicLibrary implements ClientLibrary {
 
   @Override
   public SendOutcome transact(String topic, WholeMessage message, Supplier<LocalDecision> local) {
+    Message half = message.withId(topic);
+    if (MessageVariant.RARE_OPTIONS.marks(message.value())) {
+      half.putUserProperty(MessageConst.PROPERTY_CHECK_IMMUNITY_TIME_IN_SECONDS, "4");
+    }
     try {
-      return Outcomes.of(
-          transactions.sendMessageInTransaction(message.to(topic), local).getSendStatus());
+      return Outcomes.of(transactions.sendMessageInTransaction(half, local).getSendStatus());
     } catch (MQClientException e) {
       return Outcomes.of(e);
     }
@@ -289,7 +302,8 @@ public final class ClassicLibrary implements ClientLibrary {
     PopMessageRequestHeader header = new PopMessageRequestHeader();
     header.setOrder(attempt != null);
     header.setAttemptId(attempt);
-    header.setConsumerGroup(subscription.group());
+    String group = Groups.onBrokers(subscription.group());
+    header.setConsumerGroup(group);
     header.setTopic(topic);
     header.setQueueId(-1);
     header.setMaxMsgNums(POP_MESSAGES);
@@ -305,8 +319,7 @@ public final class ClassicLibrary implements ClientLibrary {
     List<MessageExt> found = ((PopResult) answer.await()).getMsgFoundList();
     return (found == null ? List.<MessageExt>of() : found)
         .stream()
-            .<Popped>map(
-                message -> new ClassicReceipt(subscription.group(), brokers, master, message))
+            .<Popped>map(message -> new ClassicReceipt(group, brokers, master, message))
             .toList();
   }
 

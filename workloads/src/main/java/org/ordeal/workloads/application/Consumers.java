@@ -22,6 +22,7 @@ import org.apache.rocketmq.common.message.MessageExt;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.messaging.DeliveryOperations;
 import org.ordeal.history.messaging.Feature;
+import org.ordeal.history.messaging.MessageVariant;
 import org.ordeal.history.messaging.Subscription;
 import org.ordeal.history.messaging.Subscription.ConsumerKind;
 import org.ordeal.history.messaging.Subscription.Filter;
@@ -84,7 +85,8 @@ public final class Consumers implements AutoCloseable {
   }
 
   private void start(Feature feature, Subscription subscription, boolean first) {
-    if (feature == Feature.POP) {
+    boolean pops = subscription.kind() == ConsumerKind.POP;
+    if (pops) {
       change(DeliveryOperations.JOIN, subscription, subscription.value(), () -> true);
     } else if (first
         || !Set.of(Feature.RESETS, Feature.START_AT_END, Feature.BACKLOG).contains(feature)) {
@@ -96,7 +98,7 @@ public final class Consumers implements AutoCloseable {
     // A gRPC client asks the broker groups in turn, by itself.
     boolean inTurn = groups.layout().groups().size() > 1 && environment.config().speaksGrpc();
     for (String brokers : groups.layout().groups()) {
-      for (String topic : feature == Feature.POP ? subscription.topics() : List.<String>of()) {
+      for (String topic : pops ? subscription.topics() : List.<String>of()) {
         readers.add(
             Thread.ofVirtual().start(() -> pop(subscription, topic, inTurn ? "" : brokers)));
       }
@@ -216,7 +218,8 @@ public final class Consumers implements AutoCloseable {
       LockSupport.parkNanos(Duration.ofMillis(choice == 2 ? 200 : 1).toNanos());
     }
     boolean poison = choice == 0 && subscription.retries() != Subscription.ENDLESS;
-    boolean fails = poison || (choice == 1 && message.retries() == 0 && groups.fails(subscription));
+    boolean once = choice == 1 || MessageVariant.isUnusual(message.value());
+    boolean fails = poison || (once && message.retries() == 0 && groups.fails(subscription));
     if (fails) {
       process.fail(null, held, "given back");
     } else {
@@ -241,7 +244,7 @@ public final class Consumers implements AutoCloseable {
             all.isEmpty() ? null : all.getFirst().node(),
             messages.stream().map(one -> List.<Object>of(one.offset(), one.value())).toList());
         for (int i = 0; i < all.size(); i++) {
-          finish(process, key, all.get(i), messages.get(i), 2 * hidden);
+          finish(process, key, all.get(i), messages.get(i));
         }
         wait = all.isEmpty() ? PAUSE_MILLIS : 0;
       } catch (Exception e) {
@@ -253,17 +256,22 @@ public final class Consumers implements AutoCloseable {
 
   /**
    * Acknowledges most; the first two times, some are hidden for longer, left to come again, or
-   * both.
+   * both. An unusual message always comes again.
    */
-  private void finish(
-      RecordedProcess process, String key, Popped popped, Received message, long longer)
+  private void finish(RecordedProcess process, String key, Popped popped, Received message)
       throws Exception {
+    int choices = message.retries() == 0 && MessageVariant.isUnusual(message.value()) ? 2 : 12;
     int choice =
-        message.retries() > 1 ? -1 : Filter.hash(seed + message.value(), 4 + message.retries(), 12);
+        message.retries() > 1
+            ? -1
+            : Filter.hash(seed + message.value(), 4 + message.retries(), choices);
+    // A time of 0 gives the message back at once.
+    long millis =
+        choice == 0 && MessageVariant.MANY_KEYS.marks(message.value()) ? 0 : Groups.BUFFERED_MILLIS;
     if ((choice == 0 || choice == 2) && groups.features().contains(Feature.INVISIBLE_TIME)) {
-      List<Object> asked = List.of(message.value(), longer);
+      List<Object> asked = List.of(message.value(), millis);
       process.invoke(DeliveryOperations.HIDE, key, popped.node(), asked);
-      popped.hide(longer);
+      popped.hide(millis);
       process.ok(popped.node(), asked);
     }
     if (choice != 0 && choice != 1) {

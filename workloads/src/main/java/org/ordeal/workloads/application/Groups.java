@@ -21,6 +21,7 @@ import org.ordeal.history.messaging.Subscription.ConsumerKind;
 import org.ordeal.history.messaging.Subscription.Filter;
 import org.ordeal.workloads.client.ClientEnvironment;
 import org.ordeal.workloads.control.Layout;
+import org.ordeal.workloads.features.MetadataChurn.NameKind;
 
 /** The consumer groups that stand for some features, and what an operator does with them. */
 public record Groups(ClientEnvironment environment, Layout layout, Set<Feature> features) {
@@ -29,6 +30,10 @@ public record Groups(ClientEnvironment environment, Layout layout, Set<Feature> 
   private static final long FIRST_RETRY_MILLIS = 10_000;
 
   private static final long INVISIBLE_MILLIS = 3_000;
+
+  /** With {@code enablePopBufferMerge}, only pops of over 4.5 s stay in a broker's memory. */
+  static final long BUFFERED_MILLIS = 6_000;
+
   private static final int MAX_RETRIES = 10_000;
   private static final long REQUEST_MILLIS = 5_000;
 
@@ -56,6 +61,15 @@ public record Groups(ClientEnvironment environment, Layout layout, Set<Feature> 
       case POP ->
           new Subscription(
               group, ConsumerKind.POP, all, popped, false, Subscription.ENDLESS, INVISIBLE_MILLIS);
+      case LIMITS ->
+          new Subscription(
+              group,
+              ConsumerKind.POP,
+              normal,
+              popped,
+              false,
+              Subscription.ENDLESS,
+              BUFFERED_MILLIS);
       case FIFO -> plain(feature, orderly, topics(MessageType.FIFO), Filter.ALL);
       case FIFO_POP -> plain(feature, ConsumerKind.ORDERLY_POP, topics(MessageType.FIFO), popped);
       case TAG_FILTERS -> plain(feature, push, all, Filter.TAGS);
@@ -71,9 +85,18 @@ public record Groups(ClientEnvironment environment, Layout layout, Set<Feature> 
           RETRIES,
           INVISIBLE_TIME,
           CHURN,
+          RECALLS,
           OFFSETS ->
           null;
     };
+  }
+
+  /**
+   * Returns the name by which brokers know a group. That of {@link Feature#LIMITS} is so long that
+   * its retry topics need the second format of records, for topics of over 127 bytes.
+   */
+  public static String onBrokers(String group) {
+    return group.equals(Feature.LIMITS.group()) ? NameKind.GROUP.longest(group) : group;
   }
 
   private static Subscription plain(

@@ -1,16 +1,31 @@
 package org.ordeal.workloads.application;
 
+import static org.ordeal.workloads.client.MasterRoute.OnFailure.BY_OUTCOME;
+import static org.ordeal.workloads.client.MasterRoute.OnFailure.NO_EFFECT;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Function;
+import org.apache.rocketmq.client.exception.MQBrokerException;
+import org.apache.rocketmq.remoting.protocol.RemotingCommand;
+import org.apache.rocketmq.remoting.protocol.ResponseCode;
+import org.apache.rocketmq.remoting.protocol.header.RecallMessageRequestHeader;
+import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.delivery.BatchCheck;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.messaging.DeliveryOperations;
+import org.ordeal.history.messaging.MessageType;
+import org.ordeal.history.messaging.MessageVariant;
 import org.ordeal.workloads.application.ClientLibrary.LocalDecision;
 import org.ordeal.workloads.application.ClientLibrary.Received;
+import org.ordeal.workloads.client.ClientEnvironment;
+import org.ordeal.workloads.client.MasterRoute;
+import org.ordeal.workloads.client.MasterRoute.MasterCall;
 import org.ordeal.workloads.client.MessageSizes;
 import org.ordeal.workloads.client.Operations;
 import org.ordeal.workloads.client.SendOutcome;
@@ -23,27 +38,33 @@ import org.ordeal.workloads.recorder.Recorder;
 
 /**
  * Sends of every kind, recorded. A message that the broker holds back is acknowledged with its
- * value alone, since the offset that the broker names is of another queue. Thread-safe.
+ * value alone, since the offset that the broker names is of another queue. A {@code mark} is that
+ * of a {@link MessageVariant}, or empty. Thread-safe.
  */
 public final class Producers {
 
   private static final String LATER = "later.";
 
+  /** Too short to roll in the timer wheel, and long enough for the recall to be in time. */
+  private static final long RECALLED_MILLIS = 6_501;
+
+  private static final long REQUEST_MILLIS = 3_000;
+
   private final ClientLibrary library;
-  private final Recorder recorder;
+  private final ClientEnvironment environment;
   private final MessageSizes sizes;
 
   /** Processes for the messages behind the first of a batch. */
   private final Queue<RecordedProcess> idle = new ConcurrentLinkedQueue<>();
 
-  public Producers(ClientLibrary library, Recorder recorder, MessageSizes sizes) {
+  public Producers(ClientLibrary library, ClientEnvironment environment, MessageSizes sizes) {
     this.library = library;
-    this.recorder = recorder;
+    this.environment = environment;
     this.sizes = sizes;
   }
 
-  public void send(RecordedProcess process, Layout.Queue queue) {
-    WholeMessage message = begin(process, queue.key(), sizes.message(process.uniqueValue()));
+  public void send(RecordedProcess process, Layout.Queue queue, String mark) {
+    WholeMessage message = begin(process, queue.key(), sizes.message(process.uniqueValue() + mark));
     Operations.complete(process, message.value(), library.send(queue, List.of(message)));
   }
 
@@ -53,13 +74,13 @@ public final class Producers {
   }
 
   /** Sends a batch: one {@code send} for each message, so that the checks find them all. */
-  public void sendBatch(RecordedProcess first, Layout.Queue queue, int size) {
-    String batch = first.uniqueValue();
+  public void sendBatch(RecordedProcess first, Layout.Queue queue, int size, String mark) {
+    String batch = first.uniqueValue() + mark;
     List<RecordedProcess> processes = new ArrayList<>();
     List<WholeMessage> messages = new ArrayList<>();
     for (int i = 0; i < size; i++) {
       RecordedProcess process = i == 0 ? first : idle.poll();
-      processes.add(process == null ? recorder.newProcess() : process);
+      processes.add(process == null ? environment.recorder().newProcess() : process);
       messages.add(
           begin(
               processes.get(i),
@@ -77,15 +98,64 @@ public final class Producers {
   }
 
   /** Sends {@code "<milliseconds>ms-<unique>"}; see {@link ClientLibrary#sendLater}. */
-  public void sendLater(RecordedProcess process, Layout.Queue queue, long delayMillis, int level) {
-    WholeMessage message =
-        begin(process, queue.key(), sizes.message(delayMillis + "ms-" + process.uniqueValue()));
-    Sent sent = library.sendLater(queue, message, delayMillis, level);
+  public void sendLater(
+      RecordedProcess process, Layout.Queue queue, long delayMillis, int level, String mark) {
+    hold(process, queue, delayMillis + "ms-" + process.uniqueValue() + mark, level);
+  }
+
+  /** Returns the handle that recalls the message; null if there is none. */
+  private @Nullable String hold(
+      RecordedProcess process, Layout.Queue queue, String value, int level) {
+    WholeMessage message = begin(process, queue.key(), sizes.message(value));
+    Sent sent = library.sendLater(queue, message, DeliveryOperations.delayMillis(value), level);
     if (sent.outcome().kind() == Certainty.ACKNOWLEDGED) {
       process.ok(sent.node(), message.value());
     } else {
       Operations.complete(process, message.value(), sent);
     }
+    return sent.recallHandle();
+  }
+
+  /** Sends a timer, and recalls it. */
+  public void recall(RecordedProcess process, Layout.Queue queue) throws InterruptedException {
+    String value = RECALLED_MILLIS + "ms-" + process.uniqueValue();
+    RecallMessageRequestHeader header = new RecallMessageRequestHeader();
+    header.setRecallHandle(hold(process, queue, value, 0));
+    header.setTopic(queue.topic());
+    header.setProducerGroup(ClassicLibrary.TRANSACTION_GROUP);
+    List<Object> told = List.of(value, DeliveryOperations.ROLLBACK);
+    MasterCall call =
+        master -> {
+          environment.sender().requests().recallMessage(master, header, REQUEST_MILLIS);
+          return told;
+        };
+    if (header.getRecallHandle() != null) {
+      MasterRoute.of(environment, queue.group(), false, REQUEST_MILLIS)
+          .record(process, DeliveryOperations.RECALL, queue.key(), told, BY_OUTCOME, call);
+    }
+  }
+
+  /** Sends what the broker must refuse. If it acknowledges instead, it owes the message. */
+  public void sendInvalid(RecordedProcess process, Layout.Queue queue, InvalidSend invalid)
+      throws InterruptedException {
+    String value = process.uniqueValue() + "-" + invalid.label();
+    RemotingCommand request = invalid.request(queue, new WholeMessage(value, 64));
+    MasterCall call =
+        master -> {
+          try {
+            var answer = environment.wire().invoke(master, request, REQUEST_MILLIS).getExtFields();
+            String offset = answer == null ? "0" : answer.getOrDefault("queueOffset", "0");
+            Object placed = List.of(Long.valueOf(offset), value);
+            RecordedProcess owed = environment.recorder().newProcess();
+            owed.invoke(LogOperations.SEND, queue.key(), null, value);
+            owed.ok(null, MessageType.of(queue.topic()).isHeld() ? value : placed);
+            return ResponseCode.SUCCESS;
+          } catch (MQBrokerException refused) {
+            return refused.getResponseCode();
+          }
+        };
+    MasterRoute.of(environment, queue.group(), false, REQUEST_MILLIS)
+        .record(process, DeliveryOperations.INVALID_SEND, queue.key(), value, NO_EFFECT, call);
   }
 
   /**
@@ -95,8 +165,8 @@ public final class Producers {
    * @param later whether nothing is decided until the broker asks
    */
   public void transact(
-      RecordedProcess process, String topic, LocalDecision decision, boolean later) {
-    String value = (later ? LATER : "") + word(decision) + "-" + process.uniqueValue();
+      RecordedProcess process, String topic, LocalDecision decision, boolean later, String mark) {
+    String value = (later ? LATER : "") + word(decision) + "-" + process.uniqueValue() + mark;
     LocalDecision now = later ? LocalDecision.UNKNOWN : decision;
     List<Object> told = List.of(value, word(now));
     boolean[] decided = {false};
@@ -124,8 +194,11 @@ public final class Producers {
    */
   public static Function<Received, LocalDecision> checker(Recorder recorder, List<String> topics) {
     RecordedProcess process = recorder.newProcess();
+    Set<String> asked = ConcurrentHashMap.newKeySet();
     return half -> {
-      String intent = half.value().replace(LATER, "");
+      boolean undecided =
+          MessageVariant.RARE_OPTIONS.marks(half.value()) && asked.add(half.value());
+      String intent = undecided ? "" : half.value().replace(LATER, "");
       LocalDecision decision =
           intent.startsWith(DeliveryOperations.COMMIT)
               ? LocalDecision.COMMIT

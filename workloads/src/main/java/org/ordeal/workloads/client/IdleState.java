@@ -18,6 +18,7 @@ import org.apache.rocketmq.remoting.protocol.subscription.SubscriptionGroupConfi
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.anomaly.AnomalyDetails.MetadataKind;
+import org.ordeal.history.messaging.MetadataOperations;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Leadership;
 import org.ordeal.workloads.control.Request;
@@ -141,6 +142,19 @@ record IdleState(BrokerWire wire, RecordedProcess process, FinalRead cluster) {
   private void askProgress(ServingNode node, Map<String, Object> state)
       throws RemotingException, MQBrokerException, InterruptedException {
     offsets(node, this::isOwn).forEach((what, offset) -> state.put(what, offset.toString()));
+    state.putAll(names(node));
+  }
+
+  /** Returns the settings of the topics and groups that the load has created. */
+  private Map<String, String> names(ServingNode node)
+      throws RemotingException, MQBrokerException, InterruptedException {
+    Map<String, String> all = new TreeMap<>();
+    wire.topicSettings(node.address(), REQUEST_MILLIS)
+        .forEach((name, topic) -> all.put(MetadataKind.TOPIC.key(name), topic.toString()));
+    wire.groupSettings(node.address(), REQUEST_MILLIS)
+        .forEach((name, group) -> all.put(MetadataKind.GROUP.key(name), group.toString()));
+    all.keySet().removeIf(key -> !key.contains(" " + MetadataOperations.PREFIX));
+    return all;
   }
 
   /** Includes the brokers that do not tell, so that their silence is recorded. */
@@ -188,7 +202,8 @@ record IdleState(BrokerWire wire, RecordedProcess process, FinalRead cluster) {
       var wanted = offsets(master, this::isOwn).entrySet();
       for (ServingNode node : cluster.nodes()) {
         if (node.group().equals(master.group())
-            && !offsets(node, this::isOwn).entrySet().containsAll(wanted)) {
+            && !(offsets(node, this::isOwn).entrySet().containsAll(wanted)
+                && names(node).equals(names(master)))) {
           return false;
         }
       }

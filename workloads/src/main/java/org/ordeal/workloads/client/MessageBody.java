@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Random;
 import java.util.zip.CRC32C;
+import org.ordeal.history.messaging.MessageVariant;
 
 /**
  * The body of a {@link WholeMessage}. Every byte follows from the message's value and length.
@@ -39,7 +40,7 @@ public final class MessageBody {
     byte[] body = Arrays.copyOf(head, length);
     // The algorithm of Random is part of its specification: any JVM generates the same bytes.
     Random random = new Random(crc(head));
-    boolean compressible = random.nextBoolean();
+    boolean compressible = random.nextBoolean() && !MessageVariant.LARGEST.marks(value);
     byte[] filler = new byte[length - head.length];
     random.nextBytes(filler);
     for (int i = 0; i < filler.length; i++) {

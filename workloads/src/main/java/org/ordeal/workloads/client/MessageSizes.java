@@ -1,6 +1,8 @@
 package org.ordeal.workloads.client;
 
 import java.util.SplittableRandom;
+import org.ordeal.history.messaging.MessageVariant;
+import org.ordeal.history.settings.HarnessSetting;
 
 /**
  * Lengths of the messages of a load; each follows from the seed and the message's value. Immutable.
@@ -15,6 +17,12 @@ import java.util.SplittableRandom;
  * @param perSecond messages a second of the whole load
  */
 public record MessageSizes(int min, int max, double perSecond, long seed) {
+
+  /** The brokers' limit on a body, in bytes, where the load has the feature {@code limits}. */
+  public static final int LIMIT = Integer.parseInt(HarnessSetting.MESSAGE_SIZE.value());
+
+  /** Compression makes random bytes longer, by less than this. */
+  private static final int COMPRESSION_BYTES = 128;
 
   private static final int SHORT_BYTES = 512;
   private static final int MEDIUM_BYTES = 16 << 10;
@@ -41,6 +49,10 @@ public record MessageSizes(int min, int max, double perSecond, long seed) {
 
   /** Returns the message that carries a value. */
   public WholeMessage message(String value) {
+    // A much lower maximum means a batch, or files that are too small for the limit.
+    if (MessageVariant.LARGEST.marks(value) && max > LIMIT / 2) {
+      return new WholeMessage(value, LIMIT - COMPRESSION_BYTES);
+    }
     SplittableRandom random =
         new SplittableRandom(seed * 31 + MessageBody.crc(MessageBody.utf8(value)));
     double kind = random.nextDouble();

@@ -70,8 +70,17 @@ public final class Sender implements AutoCloseable {
    * @param outcome how much is known
    * @param offset the queue offset that the broker named, or null
    * @param node the node that the client addressed; null where it had no route
+   * @param recallHandle cancels a timer; null for any other message
    */
-  public record Sent(SendOutcome outcome, @Nullable Long offset, @Nullable String node) {}
+  public record Sent(
+      SendOutcome outcome,
+      @Nullable Long offset,
+      @Nullable String node,
+      @Nullable String recallHandle) {
+    public Sent(SendOutcome outcome, @Nullable Long offset, @Nullable String node) {
+      this(outcome, offset, node, null);
+    }
+  }
 
   /**
    * Sends one message.
@@ -105,7 +114,8 @@ public final class Sender implements AutoCloseable {
               ? attempt.to(producer, target, timeoutMillis)
               : attempt.to(other.producer, target, other.timeoutMillis);
       SendOutcome outcome = Outcomes.of(result.getSendStatus());
-      return new Sent(outcome, result.getQueueOffset(), addressed.takeNode());
+      return new Sent(
+          outcome, result.getQueueOffset(), addressed.takeNode(), result.getRecallHandle());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return new Sent(Outcomes.of(e), null, addressed.takeNode());

@@ -15,10 +15,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.rocketmq.common.message.Message;
 import org.apache.rocketmq.common.message.MessageAccessor;
+import org.apache.rocketmq.common.message.MessageClientIDSetter;
 import org.apache.rocketmq.common.message.MessageConst;
 import org.apache.rocketmq.common.message.MessageExt;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.anomaly.AnomalyDetails;
+import org.ordeal.history.messaging.MessageVariant;
 import org.ordeal.history.messaging.Subscription.Filter;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Request;
@@ -35,7 +37,7 @@ import org.ordeal.workloads.control.Request;
  */
 public record WholeMessage(String value, int bytes) {
 
-  /** Every message has one of these tags. */
+  /** The tags of messages. */
   public static final List<String> TAGS = Filter.ALL_TAGS;
 
   /** Prefix of what {@code read} returns for a damaged message. */
@@ -47,6 +49,13 @@ public record WholeMessage(String value, int bytes) {
   /** Prefix of the names of our properties. Brokers and clients add others. */
   private static final String PROPERTY = "ordeal_";
 
+  /** Property with a copy of the id that the client gave the message. */
+  private static final String SENT_ID = "sent_id";
+
+  /** The limit is 32,767 bytes. Brokers add properties to delayed, half and retried messages. */
+  private static final int LARGEST_PROPERTIES_BYTES = 31_500;
+
+  private static final String MORE_KEYS = " 键  Aa BB a#b".repeat(8);
   private static final byte[] PROBE_BODY = MessageBody.of(Request.Probe.VALUE, 0);
   private static final String LETTERS = "abcXYZ019 =:;,\"\\{}é单";
   private static final Pattern HEAD =
@@ -66,7 +75,7 @@ public record WholeMessage(String value, int bytes) {
     return body.length == bytes ? body : Arrays.copyOf(body, bytes);
   }
 
-  /** Returns one of {@link #TAGS}. */
+  /** Returns one of {@link #TAGS}; empty if it has no tag. */
   public String tag() {
     return Filter.tag(value);
   }
@@ -83,7 +92,9 @@ public record WholeMessage(String value, int bytes) {
   public Map<String, String> properties() {
     Map<String, String> properties = new TreeMap<>();
     properties.put(MessageConst.PROPERTY_TAGS, tag());
-    properties.put(MessageConst.PROPERTY_KEYS, value + " " + MessageBody.head(value, bytes));
+    properties.remove(MessageConst.PROPERTY_TAGS, "");
+    String keys = MessageVariant.MANY_KEYS.marks(value) ? value + MORE_KEYS : value;
+    properties.put(MessageConst.PROPERTY_KEYS, keys + " " + MessageBody.head(value, bytes));
     properties.put(PROPERTY + "rank", Integer.toString(Filter.rank(value)));
     Random random = new Random(flag());
     for (int left = random.nextInt(4); left > 0; left--) {
@@ -94,6 +105,10 @@ public record WholeMessage(String value, int bytes) {
       }
       properties.put(PROPERTY + left, text.append('>').toString());
     }
+    if (MessageVariant.LARGEST.marks(value)) {
+      int room = LARGEST_PROPERTIES_BYTES - MessageBody.utf8(properties.toString()).length;
+      properties.put(PROPERTY + "padding", "x单".repeat(room / 4));
+    }
     return properties;
   }
 
@@ -102,6 +117,14 @@ public record WholeMessage(String value, int bytes) {
     Message message = new Message(topic, body());
     message.setFlag(flag());
     properties().forEach((name, text) -> MessageAccessor.putProperty(message, name, text));
+    return message;
+  }
+
+  /** Does the same, and gives the message its id now, so that {@code read} compares that too. */
+  public Message withId(String topic) {
+    Message message = to(topic);
+    MessageClientIDSetter.setUniqID(message);
+    message.putUserProperty(SENT_ID, MessageClientIDSetter.getUniqID(message));
     return message;
   }
 
@@ -148,6 +171,8 @@ public record WholeMessage(String value, int bytes) {
       wrong.add("flag");
     }
     Map<String, String> properties = sent.properties();
+    properties.compute(
+        MessageConst.PROPERTY_UNIQ_CLIENT_MESSAGE_ID_KEYIDX, (_, _) -> found.get(SENT_ID));
     properties.keySet().stream()
         .filter(name -> !Objects.equals(properties.get(name), found.get(name)))
         .forEach(wrong::add);

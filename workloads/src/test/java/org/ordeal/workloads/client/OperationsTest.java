@@ -33,10 +33,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
+import org.ordeal.history.typed.History;
+import org.ordeal.history.typed.Op.NameChangeOp;
+import org.ordeal.history.typed.Op.SendOp;
+import org.ordeal.workloads.application.InvalidSend;
+import org.ordeal.workloads.application.Producers;
 import org.ordeal.workloads.client.MasterRoute.OnFailure;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.features.MetadataChurn;
-import org.ordeal.workloads.features.MetadataChurn.NameKind;
 import org.ordeal.workloads.recorder.HistoryMerge;
 import org.ordeal.workloads.recorder.RecordedProcess;
 import org.ordeal.workloads.recorder.Recorder;
@@ -72,6 +76,43 @@ class OperationsTest {
     config.setBindAddress("127.0.0.1");
     config.setListenPort(0);
     return config;
+  }
+
+  @Test
+  @SuppressWarnings("NullAway") // An invalid send needs no library.
+  void shouldRecordAnInvalidMessageAsSentOnlyIfItIsAcknowledged() throws Exception {
+    try (Recorder recorder = Recorder.open(directory, 0, 10, System.nanoTime())) {
+      var producers = new Producers(null, environment(recorder), MessageSizes.exactly(1));
+      RecordedProcess process = recorder.newProcess();
+      node.otherwise = ResponseCode.MESSAGE_ILLEGAL;
+      for (InvalidSend invalid : InvalidSend.values()) {
+        producers.sendInvalid(process, QUEUE, invalid);
+      }
+      node.otherwise = ResponseCode.SUCCESS;
+      producers.sendInvalid(process, QUEUE, InvalidSend.LONG_BODY);
+    }
+    assertThat(history().ok(SendOp.class)).hasSize(1);
+    assertThat(ends()).containsOnly(OperationType.OK);
+  }
+
+  @Test
+  void shouldKeepItsFirstNamesAndBoundTheRest() throws Exception {
+    node.otherwise = ResponseCode.SUCCESS;
+    try (Recorder recorder = Recorder.open(directory, 0, 10, System.nanoTime())) {
+      MetadataChurn churn = new MetadataChurn(environment(recorder), "g0", true);
+      RecordedProcess process = recorder.newProcess();
+      for (int step = 0; step < 100; step++) {
+        churn.step(process, 1);
+      }
+    }
+    var changes = history().ok(NameChangeOp.class).toList();
+    var deleted = changes.stream().filter(one -> !one.creates()).map(NameChangeOp::name).toList();
+    assertThat(deleted).hasSizeGreaterThan(30).doesNotHaveDuplicates();
+    assertThat(changes.subList(0, 6)).noneMatch(one -> deleted.contains(one.name()));
+  }
+
+  private History history() throws IOException {
+    return History.of(HistoryMerge.open(List.of(directory), Collections.emptyIterator()));
   }
 
   @Test
@@ -217,12 +258,10 @@ class OperationsTest {
   @Test
   void shouldGiveNewTopicsAMessageTypeAndOthersNone() throws Exception {
     try (Recorder recorder = Recorder.open(directory, 0, 10, System.nanoTime())) {
-      assertThat(
-              new MetadataChurn(environment(recorder), "x-", 10_000)
-                  .create(recorder.newProcess(), "g0", NameKind.TOPIC))
-          .startsWith("topic/x-");
+      new MetadataChurn(environment(recorder), "g0", true).step(recorder.newProcess(), 1);
     }
-    assertThat(node.created).containsEntry("attributes", "+message.type=NORMAL");
+    assertThat(node.created).containsEntry("attributes", "+message.type=FIFO");
+    assertThat(node.created.get("topic")).hasSize(127);
 
     wire.createTopic("127.0.0.1:" + server.localListenPort(), "t1", 4, 10_000);
     assertThat(node.created).containsEntry("topic", "t1").doesNotContainKey("attributes");

@@ -13,6 +13,7 @@ import org.apache.rocketmq.common.message.MessageAccessor;
 import org.apache.rocketmq.common.message.MessageDecoder;
 import org.apache.rocketmq.common.message.MessageExt;
 import org.junit.jupiter.api.Test;
+import org.ordeal.history.messaging.MessageVariant;
 import org.ordeal.workloads.control.Layout;
 import org.ordeal.workloads.control.Request;
 
@@ -22,6 +23,31 @@ class WholeMessageTest {
     Message message = new WholeMessage("17.42", bytes).to("t");
     damage.accept(message);
     return WholeMessage.read(message);
+  }
+
+  @Test
+  void shouldReadEachVariantAndNoticeAnotherId() {
+    for (MessageVariant variant : MessageVariant.values()) {
+      String value = "1#2" + variant.mark();
+      Message message = new MessageSizes(1, 122_880, 10, 1).message(value).withId("t");
+      String wire = MessageDecoder.messageProperties2String(message.getProperties());
+      MessageAccessor.setProperties(message, MessageDecoder.string2messageProperties(wire));
+
+      assertThat(WholeMessage.read(message)).isEqualTo(value);
+      assertThat(message.getTags() == null).isEqualTo(variant == MessageVariant.UNTAGGED);
+      MessageAccessor.putProperty(message, "UNIQ_KEY", "another");
+      assertThat(WholeMessage.read(message)).startsWith(WholeMessage.CORRUPT).endsWith("UNIQ_KEY");
+    }
+  }
+
+  @Test
+  void shouldKeepTheLargestMessageJustWithinTheLimits() throws IOException {
+    WholeMessage largest = new MessageSizes(1, 122_880, 10, 1).message("1#2~largest");
+    String properties = MessageDecoder.messageProperties2String(largest.properties());
+
+    assertThat(new ZlibCompressor().compress(largest.body(), 5).length)
+        .isBetween(MessageSizes.LIMIT - 100, MessageSizes.LIMIT);
+    assertThat(MessageBody.utf8(properties).length).isBetween(31_400, 31_600);
   }
 
   @Test

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -300,7 +301,8 @@ class EventsTest {
         AckTable.NONE,
         MessageExposure.NONE,
         DeliveryFigures.NONE,
-        List.of());
+        List.of(),
+        Set.of());
   }
 
   @Test

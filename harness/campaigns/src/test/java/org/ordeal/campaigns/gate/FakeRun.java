@@ -513,7 +513,8 @@ final class FakeRun {
         table,
         exposure,
         DeliveryFigures.NONE,
-        List.of());
+        List.of(),
+        Set.of());
   }
 
   private void writeLatency(Path run) throws IOException {

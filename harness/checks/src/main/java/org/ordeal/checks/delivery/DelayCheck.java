@@ -1,5 +1,7 @@
 package org.ordeal.checks.delivery;
 
+import static org.ordeal.history.typed.Op.TransactionDecision.ROLLBACK;
+
 import java.time.Duration;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -12,6 +14,7 @@ import org.ordeal.checks.explanation.TimeSpans;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.ObligationLog.ObligationStatus;
+import org.ordeal.history.Obligations.ObligationState;
 import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.history.anomaly.AnomalyDetails.DeliveryStage;
 import org.ordeal.history.messaging.Feature;
@@ -34,6 +37,8 @@ import org.ordeal.history.typed.Sighting;
  *   <li>{@code early-delivery}: a read that returned the message was complete before the send's
  *       invocation plus the delay (less {@link #EARLY_TOLERANCE}, for clocks in milliseconds);
  *   <li>{@code unexpected}: nobody sent the message to the queue in which it is;
+ *   <li>{@code rolled-back-visible}: it came although it was recalled in the first half of its
+ *       delay;
  *   <li>{@code never-delivered}: acknowledged, and in no queue when the run had waited for it.
  * </ul>
  */
@@ -71,10 +76,12 @@ public final class DelayCheck extends DescribedCheck {
       reason =
           "No consumer received a delayed message while all clocks were right, so nobody knows when they came.";
     }
+    long recalled = delayed.ok(SendOp.class).filter(DelayCheck::wasRecalled).count();
+    anomalies.count(Feature.RECALLS.label(), recalled);
     long acknowledged = delayed.ok(SendOp.class).count();
     String passed =
         "%d delayed messages came; %d were seen to arrive while all clocks were right, none early."
-            .formatted(acknowledged, timed);
+            .formatted(acknowledged - recalled, timed);
     return queues.result(name(), reason, passed, acknowledged, Map.of());
   }
 
@@ -104,6 +111,12 @@ public final class DelayCheck extends DescribedCheck {
           timer(value).earlyMillis(millis),
           send.invocation(),
           read.witness());
+    } else if (wasRecalled(send)) {
+      AnomalyKind kind = AnomalyKind.ROLLED_BACK_VISIBLE;
+      String summary = "Message %s was seen though it was recalled.".formatted(value);
+      AnomalyDetails details = AnomalyDetails.of(value).stage(DeliveryStage.RECALL);
+      anomalies.end(send.completion(), ObligationStatus.violated(kind));
+      anomalies.add(kind, send.key(), summary, details, send.invocation(), read.witness());
     } else if (delay >= 0
         && send.held()
         && !read.isFinal()
@@ -111,6 +124,12 @@ public final class DelayCheck extends DescribedCheck {
       // A level is a number of seconds; the timers of a workload are not.
       anomalies.count((delay % 1_000 == 0 ? Feature.DELAY_LEVELS : Feature.TIMERS).label(), 1);
     }
+  }
+
+  /** A later recall races with the delivery. */
+  private static boolean wasRecalled(SendOp send) {
+    long halfway = send.startNanos() + send.delayMillis() * 500_000;
+    return send.message().decided(ROLLBACK).anyMatch(op -> op.ok() && op.endNanos() < halfway);
   }
 
   private static AnomalyDetails timer(String value) {
@@ -122,7 +141,9 @@ public final class DelayCheck extends DescribedCheck {
       DeliveryHistory queues, SendOp send, TimeSpans clockSkew, long waitedUntil) {
     IndexedMessage message = send.message();
     long lastDueSend = waitedUntil - Math.max(0, send.delayMillis()) * 1_000_000;
-    if (send.endNanos() > lastDueSend) {
+    if (message.decided(ROLLBACK).findAny().isPresent()) {
+      queues.end(message, ObligationStatus.of(ObligationState.SATISFIED, "recalled"));
+    } else if (send.endNanos() > lastDueSend) {
       queues.end(message, ObligationStatus.untested("the run did not wait for them"));
     } else if (clockSkew.overlaps(lastDueSend, Long.MAX_VALUE)) {
       queues.end(

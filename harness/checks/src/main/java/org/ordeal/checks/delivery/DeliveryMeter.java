@@ -13,7 +13,6 @@ import org.HdrHistogram.Histogram;
 import org.ordeal.checks.delivery.GroupModel.ConsumerStep;
 import org.ordeal.checks.delivery.GroupModel.Delivery;
 import org.ordeal.checks.delivery.GroupModel.Group;
-import org.ordeal.checks.explanation.AnomalyCollector;
 import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.history.FaultRecord;
 import org.ordeal.history.messages.DeliveryFigures;
@@ -61,9 +60,8 @@ public final class DeliveryMeter {
   /** Returns the figures of a run with these faults. */
   public static DeliveryFigures measure(History history, List<FaultRecord> faults) {
     DeliveryMeter meter = new DeliveryMeter(history, faults);
-    GroupModel model = new GroupModel(history, new AnomalyCollector(history), kind -> true);
 
-    for (Group group : model.groups.values()) {
+    for (Group group : GroupModel.ofAll(history).groups.values()) {
       group.deliveries.forEach(
           (message, delivery) -> meter.consumed(group, message.send, delivery));
     }

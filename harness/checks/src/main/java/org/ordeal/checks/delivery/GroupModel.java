@@ -229,6 +229,12 @@ final class GroupModel {
     lastSendNanos = history.all(SendOp.class).mapToLong(Op::startNanos).max().orElse(0);
   }
 
+  /** Returns the model of all groups that the readers of a history share. Do not change it. */
+  static GroupModel ofAll(History history) {
+    return history.shared(
+        GroupModel.class, all -> new GroupModel(all, new AnomalyCollector(all), kind -> true));
+  }
+
   private void take(int position) {
     Op op = history.op(position);
     now = settled ? now : history.line(position).time();

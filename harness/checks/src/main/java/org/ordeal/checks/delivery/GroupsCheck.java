@@ -93,7 +93,7 @@ public class GroupsCheck extends DescribedCheck {
 
   private static Stream<DeliveryRules> rules(History history) {
     AnomalyCollector ignored = new AnomalyCollector(history);
-    GroupModel model = new GroupModel(history, ignored, kind -> true);
+    GroupModel model = GroupModel.ofAll(history);
 
     return model.groups.values().stream().map(group -> new DeliveryRules(model, group, ignored));
   }

@@ -2,7 +2,9 @@ package org.ordeal.checks.metadata;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.ordeal.checks.explanation.AnomalyCollector;
@@ -12,6 +14,7 @@ import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.FaultProof.Hit;
 import org.ordeal.history.FaultProof.NodeRole;
 import org.ordeal.history.anomaly.AnomalyDetails;
+import org.ordeal.history.anomaly.AnomalyDetails.MetadataKind;
 import org.ordeal.history.anomaly.AnomalyDetails.ObservedState;
 import org.ordeal.history.typed.History;
 import org.ordeal.history.typed.Op.IdleStateOp;
@@ -23,8 +26,9 @@ import org.ordeal.history.typed.Sighting;
 /**
  * Checks progress where no timer matters. The run lets the cluster idle for as long as its settings
  * need, and records {@link LogOperations#PROGRESS}. By then followers must have their master's
- * offsets. After the closing restart no offset may be lower or have passed the end of its queue,
- * and no delayed message may come to its queue again. For one thread.
+ * offsets, topics and groups, whatever the faults were. After the closing restart no offset may be
+ * lower or have passed the end of its queue, and no delayed message may come to its queue again.
+ * For one thread.
  */
 final class IdleProgress {
   private static final AnomalyDetails DETAILS =
@@ -81,24 +85,36 @@ final class IdleProgress {
   }
 
   private void compare(IdleStateOp master, IdleStateOp other, String when) {
-    new TreeMap<>(master.state())
-        .forEach(
-            (what, offset) -> {
-              String found = other.state().getOrDefault(what, "0");
-              long gain = Long.parseLong(found) - Long.parseLong(offset);
-              if (gain < 0 || (gain > 0 && Long.parseLong(found) > end(what, master.node()))) {
-                String summary =
-                    "%s, %s has the offset %s of %s, though %s had %s."
-                        .formatted(when, other.node(), found, what, master.node(), offset);
-                anomalies.add(
-                    AnomalyKind.GROUP_OFFSET_REGRESSION,
-                    null,
-                    summary,
-                    DETAILS.node(other.node()),
-                    master.completion().withValue(Map.of(what, offset)),
-                    other.completion().withValue(Map.of(what, found)));
-              }
-            });
+    Set<String> all = new TreeSet<>(master.state().keySet());
+    all.addAll(other.state().keySet());
+    for (String what : all) {
+      boolean offset = MetadataKind.of(what) == null;
+      String wanted = master.state().getOrDefault(what, "none");
+      String found = other.state().getOrDefault(what, offset ? "0" : "none");
+      if (offset ? isWrongOffset(what, master, Long.parseLong(found)) : !found.equals(wanted)) {
+        AnomalyKind ofName = wanted.equals("none") ? AnomalyKind.RESURRECTED : AnomalyKind.VANISHED;
+        String has = offset ? "the offset " + found : "the settings " + found;
+        anomalies.add(
+            offset ? AnomalyKind.GROUP_OFFSET_REGRESSION : ofName,
+            null,
+            "%s, %s has %s of %s, though %s had %s."
+                .formatted(
+                    when,
+                    other.node(),
+                    found.equals("none") ? "no copy" : has,
+                    what,
+                    master.node(),
+                    wanted),
+            DETAILS.node(other.node()),
+            master.completion().withValue(Map.of(what, wanted)),
+            other.completion().withValue(Map.of(what, found)));
+      }
+    }
+  }
+
+  private boolean isWrongOffset(String what, IdleStateOp master, long found) {
+    long gain = found - Long.parseLong(master.state().getOrDefault(what, "" + found));
+    return gain < 0 || (gain > 0 && found > end(what, master.node()));
   }
 
   /** Returns the highest end that a node served of the queue of {@code TOPIC@GROUP/NUMBER}. */
@@ -116,6 +132,10 @@ final class IdleProgress {
   /** Returns false if an answer is missing, or a broker had no offset that it could lose. */
   boolean wasCompared() {
     return before.values().stream()
-        .allMatch(one -> after.containsKey(one.node()) && !one.state().isEmpty());
+        .allMatch(one -> after.containsKey(one.node()) && hasOffset(one));
+  }
+
+  private static boolean hasOffset(IdleStateOp answer) {
+    return answer.state().keySet().stream().anyMatch(what -> MetadataKind.of(what) == null);
   }
 }

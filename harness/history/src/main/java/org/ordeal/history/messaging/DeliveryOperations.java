@@ -55,6 +55,15 @@ public final class DeliveryOperations {
   /** The local transaction decided; value {@code [value, decision]}. */
   public static final String END = "end";
 
+  /** A producer cancels a timer; value {@code [value, "rollback"]}, key the queue. */
+  public static final String RECALL = "recall";
+
+  /**
+   * A send beyond a limit; ok value the broker's answer. It is no {@code send}, so its refusal is
+   * no outage, and a reader that gets its message has one that nobody sent.
+   */
+  public static final String INVALID_SEND = "send-invalid";
+
   /** The broker asked what became of a transaction; value {@code [value, decision]}. */
   public static final String ANSWER = "answer";
 

@@ -34,7 +34,14 @@ public enum Feature implements Labeled {
   /** A consumer that commits its offsets itself, and asks for them again. */
   OFFSETS("consumption"),
   /** A group that leaves after its first messages, and gets the rest when the load has ended. */
-  BACKLOG("deliveries");
+  BACKLOG("deliveries"),
+  /**
+   * Each {@link MessageVariant}, invalid sends, attributes and long names of topics and groups, and
+   * a second group that pops, whose name has the greatest length.
+   */
+  LIMITS("pops"),
+  /** Timers that their producer cancels. */
+  RECALLS("delay");
 
   private final String check;
 
@@ -61,7 +68,7 @@ public enum Feature implements Labeled {
   /** Returns the type of the topics that it sends to, or needs. */
   public MessageType type() {
     return switch (this) {
-      case DELAY_LEVELS, TIMERS -> MessageType.DELAY;
+      case DELAY_LEVELS, TIMERS, RECALLS -> MessageType.DELAY;
       case TRANSACTIONS -> MessageType.TRANSACTION;
       case FIFO, FIFO_POP -> MessageType.FIFO;
       default -> MessageType.NORMAL;
@@ -74,20 +81,27 @@ public enum Feature implements Labeled {
       case RETRIES -> PUSH;
       case INVISIBLE_TIME -> POP;
       case FIFO_POP -> FIFO;
+      case RECALLS -> TIMERS;
       default -> SENDS;
     };
   }
 
   /** Returns whether it needs the timer wheel, which came with RocketMQ 5. */
   public boolean needsTimers() {
-    return EnumSet.of(TIMERS, POP, INVISIBLE_TIME, PUSH_POP, FIFO_POP).contains(this);
+    return EnumSet.of(TIMERS, POP, INVISIBLE_TIME, PUSH_POP, FIFO_POP, LIMITS, RECALLS)
+        .contains(this);
+  }
+
+  /** Returns whether it rests on the limits and requests of RocketMQ 5.5. */
+  public boolean needsRecentRelease() {
+    return this == LIMITS || this == RECALLS;
   }
 
   /** Returns whether Apache's gRPC client has it, or it needs no client but an operator. */
   public boolean worksWithGrpc() {
     return switch (this) {
       case BATCHES, DELAY_LEVELS, LITE_PULL, PUSH_POP, RESETS, FIFO_POP, OFFSETS -> false;
-      default -> true;
+      default -> !needsRecentRelease();
     };
   }
 

@@ -7,6 +7,9 @@ package org.ordeal.history.messaging;
  */
 public final class MetadataOperations {
 
+  /** The start of the names that a load creates and deletes. */
+  public static final String PREFIX = "ordeal-churn-";
+
   /** Create a name; value the name. */
   public static final String CREATE = "create";
 

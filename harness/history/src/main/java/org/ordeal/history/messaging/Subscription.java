@@ -63,7 +63,7 @@ public record Subscription(
     TAGS("A || 已付款"),
     SQL("(ordeal_rank BETWEEN 20 AND 59 AND TAGS <> 'A') OR ordeal_rank > 89");
 
-    /** Every message has one of these tags. Brokers filter by hash codes, which have both signs. */
+    /** The tags of messages. Brokers filter by hash codes, which have both signs. */
     public static final List<String> ALL_TAGS = List.of("A", "shipped", "refunded", "已付款");
 
     private final String expression;
@@ -77,14 +77,17 @@ public record Subscription(
       return expression;
     }
 
-    /** Returns the tag of a message. */
+    /** Returns the tag of a message; empty if it has none. */
     public static String tag(String value) {
-      return ALL_TAGS.get(hash(value, 1, ALL_TAGS.size()));
+      return MessageVariant.UNTAGGED.marks(value)
+          ? ""
+          : ALL_TAGS.get(hash(value, 1, ALL_TAGS.size()));
     }
 
     /** Returns the property {@code ordeal_rank} of a message, 0 to 99. */
     public static int rank(String value) {
-      return hash(value, 2, 100);
+      // Releases differ in how they compare a missing tag, so the rank alone decides.
+      return MessageVariant.UNTAGGED.marks(value) ? 99 : hash(value, 2, 100);
     }
 
     /** Returns a number below a bound that follows from a value, and another for each purpose. */

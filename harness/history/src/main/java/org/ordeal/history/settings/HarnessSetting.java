@@ -58,6 +58,13 @@ public enum HarnessSetting {
       Need.TUNING,
       "each flush of the timer wheel compares 37 MB, byte by byte",
       "timerFlushIntervalMs: 1000 -> 3000"),
+  /** Only with the feature {@code limits}. */
+  TIMER_ROLL(
+      BROKER,
+      Need.TUNING,
+      "long timers and the files of their log must roll within the run",
+      "timerRollWindowSlot: 172800 -> 9",
+      "mappedFileSizeTimerLog: 104857600 -> 131072"),
   REGISTRATION(
       BROKER,
       Need.TUNING,
@@ -79,7 +86,7 @@ public enum HarnessSetting {
       BROKER,
       Need.CHECKS,
       "delays and retries must come due within the run",
-      "messageDelayLevel: 18 levels -> 1s 5s 10s 30s 1m"),
+      "messageDelayLevel: 18 levels -> 1s 5s 10s"),
   /** As by default, a decision is stored before the next check, which would repeat it. */
   TRANSACTIONS(
       BROKER,
@@ -90,6 +97,8 @@ public enum HarnessSetting {
       "transactionOpBatchInterval: 3000 -> 1500",
       "transactionCheckMax: 15 -> 1000"),
   SQL_FILTERS(BROKER, Need.CHECKS, "a group filters by SQL", "enablePropertyFilter: false -> true"),
+  MESSAGE_SIZE(BROKER, Need.CHECKS, "the load reaches it", "maxMessageSize: 4194304 -> 131072"),
+  RECALLS(BROKER, Need.CHECKS, "the load recalls timers", "recallMessageEnable: false -> true"),
   ACCOUNTS(
       BROKER, Need.CHECKS, "a run keeps none of your secrets", "ACL accounts: yours -> an admin"),
   WHITELIST(

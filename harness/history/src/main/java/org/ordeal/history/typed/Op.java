@@ -150,7 +150,10 @@ public sealed interface Op extends Recorded {
     UNKNOWN
   }
 
-  /** A producer tells the state of a transaction: by itself, or because the broker has asked. */
+  /**
+   * A producer tells the state of a transaction: by itself, or because the broker has asked. The
+   * recall of a timer is a rollback.
+   */
   record DecisionOp(
       OpSpan span, IndexedMessage message, TransactionDecision decision, boolean asked)
       implements Op {}

@@ -121,7 +121,7 @@ final class OpDecoder {
       case DeliveryOperations.LEAVE -> new LeaveOp(span);
       case DeliveryOperations.RESET -> new ResetOp(span, line.time() - asked.number() * 1_000_000);
       case DeliveryOperations.DEAD_LETTER -> new DeadLetterOp(span, asked.message());
-      case DeliveryOperations.END -> decision(span, asked, false);
+      case DeliveryOperations.END, DeliveryOperations.RECALL -> decision(span, asked, false);
       case DeliveryOperations.ANSWER -> decision(span, asked, true);
       case DeliveryOperations.SETTLE -> new SettleOp(span);
       case MetadataOperations.CREATE -> new NameChangeOp(span, asked.text(), true);

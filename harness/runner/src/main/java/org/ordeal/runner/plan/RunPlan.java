@@ -481,6 +481,8 @@ public record RunPlan(
     }
     if (savesProcessors && workload.features().contains(Feature.TIMERS.label())) {
       properties.putAll(HarnessSetting.TIMER_FLUSH.settings());
+      boolean rolls = workload.features().contains(Feature.LIMITS.label());
+      properties.putAll(rolls ? HarnessSetting.TIMER_ROLL.settings() : Map.of());
     }
 
     int clients =

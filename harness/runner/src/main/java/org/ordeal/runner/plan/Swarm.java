@@ -1,6 +1,7 @@
 package org.ordeal.runner.plan;
 
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -11,6 +12,7 @@ import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.configuration.SystemTraits.Lineage;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.RunSpec;
+import org.ordeal.verdict.findings.KnownDefect.Releases;
 import org.ordeal.workloads.ApplicationWorkload;
 import org.ordeal.workloads.RehearsalWorkload;
 import org.ordeal.workloads.Workload;
@@ -20,6 +22,8 @@ import org.ordeal.workloads.Workload;
  * even seeds leave some out (Groce et al., "Swarm Testing", 2012).
  */
 final class Swarm {
+
+  private static final Releases RECENT = new Releases("5.5.0", false, null, List.of());
 
   private Swarm() {}
 
@@ -93,6 +97,8 @@ final class Swarm {
     boolean pops = grpc && feature.check().equals(Feature.PUSH.check());
     return ((feature.needsTimers() || pops) && !timers)
         || (grpc && !feature.worksWithGrpc())
+        || (feature.needsRecentRelease() && !RECENT.contain(system.release()))
+        || (feature == Feature.LIMITS && request.load().shape().messageBytes() != null)
         || (feature == Feature.SQL_FILTERS && unknown)
         || ApplicationWorkload.contradicts(given, feature);
   }

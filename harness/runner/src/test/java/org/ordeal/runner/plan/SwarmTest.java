@@ -48,6 +48,9 @@ class SwarmTest {
     assertThat(chosen(ALL.withSystem("rocketmq:4.9.8")).features())
         .contains("retries", "sql-filters")
         .doesNotContain("timers", "pop", "invisible-time", "push-pop");
+    assertThat(chosen(ALL.withSystem("rocketmq:5.3.3")).features())
+        .contains("pop")
+        .doesNotContain("limits", "recalls");
     Map<String, String> levels = Map.of("messageDelayLevel", "1h");
     Workload workload = chosen(ALL.withCluster(ALL.cluster().withProperties(levels)));
     assertThat(workload.features()).contains("timers").doesNotContain("delay-levels", "retries");

@@ -1095,7 +1095,7 @@
         fault: {effects: [ends-process], hits: LEADER, sinceSeconds: 0, lasts: true, onNode: true}
       - anomalies: [divergence, unexpected] # a stale entry has another size, and cuts off a record's end
         beside: divergence
-        match: [{damaged: 'KEYS|TAGS|ordeal_\w+'}]
+        match: [{damaged: 'UNIQ_KEY|KEYS|TAGS|ordeal_\w+'}]
         trace: this is usually happened on the old leader
         most: 4
         fault: {effects: [ends-process], hits: LEADER, sinceSeconds: 0, lasts: true}
@@ -1573,7 +1573,7 @@
     stores: [torn-message]
     runs:
       - anomalies: [unexpected]
-        match: [{damaged: 'KEYS|TAGS|flag|ordeal_\w+'}]
+        match: [{damaged: 'UNIQ_KEY|KEYS|TAGS|flag|ordeal_\w+'}]
         most: 10
         fault: {effects: [drops-unsynced], hits: BROKER, sinceSeconds: 30}
       - anomalies: [damaged-store]

@@ -42,6 +42,27 @@ class DelayCheckTest {
     return script.at(100_000).done("settle", null, null).readToEnd(values).check(check);
   }
 
+  private static Script recalled(long millis) {
+    List<String> told = List.of(VALUE, "rollback");
+    return sent().at(millis).done("recall", told, told);
+  }
+
+  @Test
+  void shouldFindARecalledMessageThatComesUnlessTheRecallWasLate() {
+    CheckResult inTime = readToEnd(seen(recalled(100), 1_100), VALUE);
+
+    assertThat(inTime.verdict()).isEqualTo(Verdict.FAIL);
+    assertThat(inTime.counts()).containsEntry("rolled-back-visible", 1L);
+    assertThat(readToEnd(seen(recalled(900), 1_100), VALUE).verdict()).isEqualTo(Verdict.PASS);
+  }
+
+  @Test
+  void shouldNotMissARecalledMessageButItsNeighbour() {
+    assertThat(readToEnd(recalled(100)).counts()).containsOnlyKeys("recalls");
+    assertThat(readToEnd(recalled(100).done("send", "900ms-b", "900ms-b")).counts())
+        .containsEntry("never-delivered", 1L);
+  }
+
   @Test
   void shouldGiveTheFieldsThatKnownDefectsMatch() {
     AnomalyDetails timer = AnomalyDetails.of(VALUE).stage(DeliveryStage.TIMER);

@@ -51,6 +51,29 @@ class FinalStateCheckTest {
   private Map<String, String> settings = Map.of();
   private RunSpec system = WithWaivers.REFERENCE;
 
+  @ParameterizedTest
+  @CsvSource({
+    "the topic a, 2 queues, 0, 0",
+    "the topic a, 1 queue, 1, 0",
+    "the group deleted, 2 retries, 1, 1"
+  })
+  void shouldWantTheMastersTopicsAndGroupsOnAnIdleSlave(
+      String name, String settings, long vanished, long resurrected) throws IOException {
+    Script script =
+        new Script()
+            .event(new RoleChanged("n0", "g0", BrokerRole.LEADER, OptionalLong.empty()))
+            .event(new RoleChanged("n1", "g0", BrokerRole.FOLLOWER, OptionalLong.empty()))
+            .on(LogOperations.PROGRESS);
+    script.by("n0").done(LogOperations.IDLE_STATE, null, Map.of("the topic a", "2 queues"));
+    script.by("n1").done(LogOperations.IDLE_STATE, null, Map.of(name, settings));
+    History.of(script.source()).forEach((line, _) -> history.add(line));
+    system = WithWaivers.APACHE;
+
+    assertThat(result().count(AnomalyKind.VANISHED)).isEqualTo(vanished);
+    assertThat(result().count(AnomalyKind.RESURRECTED)).isEqualTo(resurrected);
+    assertThat(result().verdict() == Verdict.FAIL).isEqualTo(vanished > 0);
+  }
+
   @Test
   void shouldGiveTheFieldsThatKnownDefectsMatch() throws IOException {
     add(
