@@ -13,18 +13,26 @@ public interface GroupCommands {
   void transferLeadership(PlannedNode leader, PlannedNode successor) throws FaultException;
 
   /** Returns whether members can be removed and added while the group runs. */
-  boolean changesMembers();
+  default boolean changesMembers() {
+    return false;
+  }
 
   /** The members of a group as its leader knows them: addresses by name. */
-  Map<String, String> members(PlannedNode leader) throws FaultException;
+  default Map<String, String> members(PlannedNode leader) throws FaultException {
+    throw new FaultException("This group has no command that lists its members.");
+  }
 
   /** Removes a member, which goes on running. */
-  void remove(PlannedNode leader, PlannedNode member) throws FaultException;
+  default void remove(PlannedNode leader, PlannedNode member) throws FaultException {
+    throw new FaultException("This group has no command that removes a member.");
+  }
 
   /**
    * Adds a member that runs; returns once it has caught up.
    *
    * @param address as {@link #members} gave it
    */
-  void add(PlannedNode leader, PlannedNode member, String address) throws FaultException;
+  default void add(PlannedNode leader, PlannedNode member, String address) throws FaultException {
+    throw new FaultException("This group has no command that adds a member.");
+  }
 }

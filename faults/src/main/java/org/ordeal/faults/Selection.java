@@ -30,6 +30,8 @@ public final class Selection {
           new TargetOption(FaultTarget.MAJORITY, "the smallest majority of every group"),
           new TargetOption(FaultTarget.ALL, "every broker", true),
           new TargetOption(FaultTarget.FOLLOWER, "a random broker that does not lead", true),
+          new TargetOption(FaultTarget.FOLLOWERS, "every broker that does not lead", true),
+          new TargetOption(FaultTarget.FORMER_LEADER, "the leader that another fault hit", true),
           new TargetOption(
               FaultTarget.OTHERS,
               "every member of the groups that another fault hit, but not those that it hit",
@@ -85,7 +87,7 @@ public final class Selection {
     int minimum =
         switch (target) {
           case MINORITY -> 3;
-          case FOLLOWER, NEW_LEADER, OTHERS, ANOTHER -> 2;
+          case FOLLOWER, FOLLOWERS, FORMER_LEADER, NEW_LEADER, OTHERS, ANOTHER -> 2;
           default -> 1;
         };
     return smallGroup(members, minimum, "The target " + target);
@@ -123,6 +125,7 @@ public final class Selection {
       case ONE, NAMESERVER, PROXY, CLIENT ->
           List.of(candidates.get(random.nextInt(candidates.size())).name());
       case LEADER, FOLLOWER, OTHERS, ANOTHER, NEW_LEADER, CONTROLLER_LEADER, LEADERS -> List.of();
+      case FOLLOWERS, FORMER_LEADER -> List.of();
       case LAST_GROUP -> lastGroup(members);
       case MINORITY -> share(members, random, size -> (size - 1) / 2);
       case MAJORITY -> share(members, random, size -> size / 2 + 1);
@@ -153,6 +156,14 @@ public final class Selection {
     return switch (request.target()) {
       case LEADER -> List.of(leader(environment, random));
       case FOLLOWER -> List.of(follower(environment, members, random));
+      case FOLLOWERS -> {
+        List<String> brokers = new ArrayList<>(choose(members, FaultTarget.ALL, random));
+        for (String group : groups(members).keySet()) {
+          brokers.remove(leaderOf(environment, group));
+        }
+        yield brokers;
+      }
+      case FORMER_LEADER -> List.of(hitBroker(members, request).name());
       case OTHERS -> others(members, request);
       case ANOTHER -> {
         List<String> others = others(members, request);
@@ -206,23 +217,24 @@ public final class Selection {
         .toList();
   }
 
+  private static PlannedNode hitBroker(List<PlannedNode> members, InjectionRequest request)
+      throws FaultException {
+    String nobody = "The target %s selects nobody: no other fault has hit a broker yet.";
+    return of(members, NodeKind.BROKER).stream()
+        .filter(broker -> request.hitByOthers().contains(broker.name()))
+        .findFirst()
+        .orElseThrow(() -> new FaultException(nobody.formatted(request.target())));
+  }
+
   private static String newLeader(
       FaultEnvironment environment, List<PlannedNode> members, InjectionRequest request)
       throws FaultException, InterruptedException {
-    Optional<String> group =
-        of(members, NodeKind.BROKER).stream()
-            .filter(broker -> request.hitByOthers().contains(broker.name()))
-            .map(PlannedNode::group)
-            .findFirst();
-    if (group.isEmpty()) {
-      throw new FaultException(
-          "The target new-leader selects nobody: no other fault has hit a broker yet.");
-    }
+    String group = hitBroker(members, request).group();
     return await(
         environment,
-        () -> environment.leader(group.get()).filter(name -> !request.hitByOthers().contains(name)),
+        () -> environment.leader(group).filter(name -> !request.hitByOthers().contains(name)),
         "No broker of %s took the place of %s"
-            .formatted(group.get(), String.join(", ", request.hitByOthers())));
+            .formatted(group, String.join(", ", request.hitByOthers())));
   }
 
   private static String controllerLeader(FaultEnvironment environment)

@@ -48,7 +48,9 @@ class SelectionTest {
   @Test
   void shouldWaitForALeaderThatNoOtherFaultHit() throws Exception {
     group.leaders.addAll(List.of("n1", "n1", "n2"));
+    assertThat(hit("former-leader", 1, "n1")).containsExactly("n1");
     assertThat(hit("new-leader", 1, "n1")).containsExactly("n2");
+    assertThat(hit("followers", 1)).containsExactly("n0", "n1");
     assertThatThrownBy(() -> hit("new-leader", 1)).isInstanceOf(FaultException.class);
   }
 

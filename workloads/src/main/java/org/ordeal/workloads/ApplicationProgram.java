@@ -225,11 +225,7 @@ class ApplicationProgram implements ClientProgram {
         return new LaneStep(lane, own -> producers.sendInvalid(own, queues.get(lane), invalid));
       }
       int[] lanes = lanes(feature.type());
-      int lane =
-          lanes[
-              feature.type() == MessageType.NORMAL
-                  ? nextQueue(lanes.length)
-                  : random.nextInt(lanes.length)];
+      int lane = lanes[random.nextInt(lanes.length)];
       return new LaneStep(lane, step(feature, queues.get(lane), false));
     }
 

@@ -61,7 +61,7 @@ public final class LogWorkload extends DescribedWorkload {
 
     @Override
     public LaneStep next() {
-      int lane = nextQueue(queues.size());
+      int lane = random.nextInt(queues.size());
       Layout.Queue queue = queues.get(lane);
       double kind = random.nextDouble();
       if (kind < ENDS) {

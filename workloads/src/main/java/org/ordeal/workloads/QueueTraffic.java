@@ -30,9 +30,6 @@ public abstract class QueueTraffic implements Traffic {
   /** Option: how many client nodes there are. */
   static final String CLIENT_COUNT = "clientCount";
 
-  /** Option: one step in so many goes to the other queues in turn, and the rest to the first. */
-  public static final String QUIET_EVERY = "quietEvery";
-
   /** For a cluster whose limit is not known, and which may be in use. */
   private static final int CAUTIOUS_BODY_BYTES = 32 << 10;
 
@@ -48,8 +45,6 @@ public abstract class QueueTraffic implements Traffic {
   /** Every queue of the load; the number of a queue here is that of its lane. */
   protected final List<Layout.Queue> queues;
 
-  private long steps;
-
   /** Traffic of one load. */
   protected QueueTraffic(Request.Load load, RandomGenerator random) {
     this.load = load;
@@ -61,17 +56,6 @@ public abstract class QueueTraffic implements Traffic {
   @Override
   public List<Integer> lanes() {
     return Collections.nCopies(queues.size(), load.processesPerQueue());
-  }
-
-  /**
-   * Chooses among some queues for the next step: at random, unless the load asks for quiet ones.
-   */
-  protected final int nextQueue(int count) {
-    int every = options.integer(QUIET_EVERY, 0);
-    if (every == 0 || count == 1) {
-      return random.nextInt(count);
-    }
-    return ++steps % every == 0 ? 1 + (int) (steps / every % (count - 1)) : 0;
   }
 
   /** Returns the lengths of the load's messages. */

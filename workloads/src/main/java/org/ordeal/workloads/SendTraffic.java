@@ -26,7 +26,7 @@ class SendTraffic extends QueueTraffic {
 
   @Override
   public LaneStep next() {
-    int lane = nextQueue(queues.size());
+    int lane = random.nextInt(queues.size());
     return new LaneStep(lane, process -> operations.send(process, queues.get(lane)));
   }
 

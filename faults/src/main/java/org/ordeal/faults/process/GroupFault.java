@@ -23,7 +23,7 @@ abstract class GroupFault extends ProcessFault {
 
   @Override
   public final List<TargetOption> options() {
-    return Selection.options(FaultTarget.FOLLOWER);
+    return Selection.options(FaultTarget.FOLLOWER, FaultTarget.FORMER_LEADER);
   }
 
   @Override

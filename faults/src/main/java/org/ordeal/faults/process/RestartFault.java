@@ -5,12 +5,15 @@ import static org.ordeal.history.FaultTraits.Trait.ENDS_PROCESS;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.ordeal.faults.Attribute;
 import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultException;
+import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.Injection;
 import org.ordeal.faults.InjectionRequest;
 import org.ordeal.faults.NodeActions;
-import org.ordeal.faults.NodeActions.NodeAction;
 import org.ordeal.faults.Selection;
 import org.ordeal.faults.TargetNode;
 import org.ordeal.faults.WitnessedInjection;
@@ -20,34 +23,35 @@ import org.ordeal.history.NodeKind;
 /** {@code restart}: nodes end in order (SIGTERM), all at once, and are started again. */
 public final class RestartFault extends ProcessFault {
 
+  /** Attribute that names the system which the brokers run until this restart. */
+  public static final String FROM = "from";
+
+  /** Attribute that makes the fault fail if a node does not end by itself in so many ms. */
+  public static final String CLEAN = "clean_ms";
+
   private static final int EXIT_AFTER_SIGKILL = 137;
 
-  private final NodeAction<TargetNode> stop;
-
-  /** Makes the fault that kills a node which outlasts the usual grace period. */
   public RestartFault() {
-    this(TargetNode::stop);
-  }
-
-  /** Returns the fault that fails if a node does not end by itself within a grace period. */
-  public static RestartFault clean(Duration grace) {
-    return new RestartFault(
-        node -> {
-          node.stop(grace);
-          if (node.exitCode().orElse(0) == EXIT_AFTER_SIGKILL) {
-            throw new FaultException(
-                "%s does not end within %d s of SIGTERM."
-                    .formatted(node.name(), grace.toSeconds()));
-          }
-        });
-  }
-
-  private RestartFault(NodeAction<TargetNode> stop) {
     super(
         "restart",
         "stops nodes with SIGTERM, all at the same time, and starts them again",
-        FaultTraits.of(ENDS_PROCESS).worded("{nodes} {was} restarted {at}."));
-    this.stop = stop;
+        FaultTraits.of(ENDS_PROCESS).worded("{nodes} {was} restarted {at}."),
+        Attribute.number(
+            CLEAN, "time in which a node must end; 0: killed after 30 s", 0, 0, 600_000),
+        new Attribute(FROM, "system that the brokers run until then", "", null, null, List.of()));
+  }
+
+  /** Leaves out the attributes that are not used. */
+  @Override
+  public Map<String, Object> complete(Map<String, Object> given) {
+    Map<String, Object> complete = super.complete(given);
+    attributes().forEach(one -> complete.remove(one.name(), one.defaultValue()));
+    return complete;
+  }
+
+  @Override
+  public Set<FaultRequirement> needs(Map<String, Object> attributes) {
+    return attributes.containsKey(FROM) ? new UpgradeFault().needs() : needs();
   }
 
   @Override
@@ -58,14 +62,11 @@ public final class RestartFault extends ProcessFault {
   @Override
   public Injection inject(FaultEnvironment environment, InjectionRequest request)
       throws FaultException, InterruptedException {
-    Restarting restarting = new Restarting(environment, resolve(environment, request));
-    restarting.stop = stop;
-    return restarting.apply(false);
+    return new Restarting(environment, resolve(environment, request)).apply(false);
   }
 
   /** Waves of nodes that are restarted one wave after the other. */
   static class Restarting extends WitnessedInjection {
-    private NodeAction<TargetNode> stop = TargetNode::stop;
 
     Restarting(FaultEnvironment environment, InjectionRequest request) {
       super(environment, request);
@@ -92,7 +93,7 @@ public final class RestartFault extends ProcessFault {
     boolean restart(List<? extends TargetNode> wave) throws FaultException, InterruptedException {
       List<Long> before = pids(wave);
       wave.forEach(node -> log.add(node.name(), "before: " + node.stateEvidence()));
-      NodeActions.onEach(wave, stop);
+      NodeActions.onEach(wave, this::stop);
       for (TargetNode node : wave) {
         log.add(node.name(), "after SIGTERM: " + node.stateEvidence());
         whileDown(node);
@@ -111,8 +112,24 @@ public final class RestartFault extends ProcessFault {
       return all;
     }
 
+    private void stop(TargetNode node) throws FaultException, InterruptedException {
+      if (!(attributes().get(CLEAN) instanceof Long millis)) {
+        node.stop();
+        return;
+      }
+      node.stop(Duration.ofMillis(millis));
+      if (node.exitCode().orElse(0) == EXIT_AFTER_SIGKILL) {
+        throw new FaultException(
+            "%s does not end within %d s of SIGTERM.".formatted(node.name(), millis / 1000));
+      }
+    }
+
     /** Does more to a node between its end and its new start. */
-    protected void whileDown(TargetNode node) throws FaultException {}
+    protected void whileDown(TargetNode node) throws FaultException {
+      if (attributes().get(FROM) instanceof String old) {
+        log.add(node.name(), "changes from %s to %s".formatted(old, node.changeSystem(false)));
+      }
+    }
 
     /** A group that is being restarted in turn must be healthy before the next node is stopped. */
     private void awaitLeaders(List<? extends TargetNode> wave)

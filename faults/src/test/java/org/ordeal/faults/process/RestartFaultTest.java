@@ -20,12 +20,18 @@ import org.ordeal.history.NodeKind;
 class RestartFaultTest {
   private final List<String> steps = new ArrayList<>();
 
-  private void restart(RestartFault fault, int exitCode) throws Exception {
+  private void restart(Map<String, Object> given, int exitCode) throws Exception {
     TargetNode node =
         new StandInBroker("ns0", NodeKind.NAMESERVER) {
           @Override
           public void stop(Duration grace) {
             steps.add("stop " + grace.toSeconds());
+          }
+
+          @Override
+          public String changeSystem(boolean other) {
+            steps.add(other ? "other" : "own");
+            return "new";
           }
 
           @Override
@@ -43,22 +49,29 @@ class RestartFaultTest {
             getClass().getClassLoader(),
             new Class<?>[] {FaultEnvironment.class},
             (_, method, _) -> method.getName().equals("nanos") ? (Object) 0L : node);
-    fault.inject(
-        (FaultEnvironment) cluster,
-        new InjectionRequest("f0", FaultTarget.NAMESERVER, List.of("ns0"), Map.of(), 0));
+    new RestartFault()
+        .inject(
+            (FaultEnvironment) cluster,
+            new InjectionRequest("f0", FaultTarget.NAMESERVER, List.of("ns0"), given, 0));
+  }
+
+  @Test
+  void shouldChangeToItsOwnSystemWhileTheNodeIsDown() throws Exception {
+    restart(Map.of(RestartFault.FROM, "old"), 143);
+    assertThat(steps).containsExactly("stop 30", "own", "start");
   }
 
   @Test
   void shouldRestartCleanlyWithItsOwnGracePeriod() throws Exception {
-    restart(RestartFault.clean(Duration.ofSeconds(90)), 143);
+    restart(Map.of(RestartFault.CLEAN, 90_000), 143);
     assertThat(steps).containsExactly("stop 90", "start");
   }
 
   @Test
   void shouldFailOnAKillOnlyIfItMustBeClean() throws Exception {
-    restart(new RestartFault(), 137);
+    restart(Map.of(), 137);
     assertThat(steps).containsExactly("stop 30", "start");
-    assertThatThrownBy(() -> restart(RestartFault.clean(Duration.ofSeconds(90)), 137))
+    assertThatThrownBy(() -> restart(Map.of(RestartFault.CLEAN, 90_000), 137))
         .hasMessage("ns0 does not end within 90 s of SIGTERM.");
   }
 }

@@ -9,16 +9,18 @@ import org.jspecify.annotations.Nullable;
  * @param clocks whether each broker and NameServer gets a wall clock of its own
  * @param upgrade what brokers and NameServers can be restarted with; null for nothing else
  * @param upgraded the cluster whose files the nodes get with that system; null for their own
+ * @param upgradeFirst whether the brokers begin with that system, and change to their own later
  */
 public record Provisions(
     @Nullable StoreDisks disks,
     boolean clocks,
     @Nullable SystemUnderTest upgrade,
-    @Nullable ClusterSpec upgraded) {
+    @Nullable ClusterSpec upgraded,
+    boolean upgradeFirst) {
 
   /** Makes provisions for nodes that keep their files. */
   public Provisions(@Nullable StoreDisks disks, boolean clocks, @Nullable SystemUnderTest upgrade) {
-    this(disks, clocks, upgrade, null);
+    this(disks, clocks, upgrade, null, false);
   }
 
   /** Nodes use the machine's disk and clock, and keep their version. */

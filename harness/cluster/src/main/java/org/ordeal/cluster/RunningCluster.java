@@ -92,6 +92,11 @@ public interface RunningCluster extends FaultEnvironment, AutoCloseable {
     return false;
   }
 
+  /** Sends 2 MB to a queue that no check reads, and returns whether the leader took them. */
+  default boolean burst(String leader) {
+    return false;
+  }
+
   /** Returns the ids of the cluster's processes on this machine, by name. */
   default Map<String, Long> processes() {
     return Map.of();

@@ -69,7 +69,7 @@ final class AreaCluster implements Brokers {
    * Apache's broker needs about 30 s. What follows a stop that ended in a kill would say nothing
    * about a clean restart.
    */
-  private static final Fault CLEAN_RESTART = RestartFault.clean(Duration.ofSeconds(90));
+  private static final Fault CLEAN_RESTART = new RestartFault();
 
   /** Longer than most delays and invisible times of a sequence. */
   private static final Duration FULL_TIME = Duration.ofSeconds(5);
@@ -276,8 +276,10 @@ final class AreaCluster implements Brokers {
   private Injection inject(Fault fault, List<ClusterNode> nodes)
       throws FaultException, InterruptedException {
     List<String> names = nodes.stream().map(ClusterNode::name).toList();
+    Map<String, Object> given =
+        fault.equals(CLEAN_RESTART) ? Map.of(RestartFault.CLEAN, 90_000) : Map.of();
     return fault.inject(
-        cluster, new InjectionRequest("event-" + events, FaultTarget.ALL, names, Map.of(), events));
+        cluster, new InjectionRequest("event-" + events, FaultTarget.ALL, names, given, events));
   }
 
   private void hit(Fault fault, List<ClusterNode> nodes)

@@ -17,6 +17,8 @@ public enum FaultTarget implements Labeled {
   MAJORITY,
   ALL,
   FOLLOWER(Role.FOLLOWER),
+  FOLLOWERS(Role.FOLLOWER),
+  FORMER_LEADER(Role.FOLLOWER),
   OTHERS,
   ANOTHER,
   NEW_LEADER(Role.LEADER),
@@ -94,7 +96,7 @@ public enum FaultTarget implements Labeled {
 
   /** Returns whether it selects by the nodes that other faults have hit. */
   public boolean isRelative() {
-    return this == OTHERS || this == ANOTHER || this == NEW_LEADER;
+    return this == OTHERS || this == ANOTHER || this == NEW_LEADER || this == FORMER_LEADER;
   }
 
   /** Returns whether it is possible only in a topology with controllers. */

@@ -196,7 +196,9 @@ public record Schedule(
     /** The log ends in the first quarter of a file that was begun in this round. */
     FILE_ROLLED("a commit log file that had just rolled"),
     /** An acknowledged delayed message comes due while the fault is active on the leader. */
-    WORK_DUE("delayed messages that came due under the fault");
+    WORK_DUE("delayed messages that came due under the fault"),
+    /** The leader is restarted under the fault, and is the next to lead. */
+    SAME_LEADER("a restarted master that was the master again");
 
     private final String phrase;
 

@@ -176,6 +176,11 @@ record Readiness(Launch launch, ServingCluster cluster) {
   private void startAll(List<? extends ClusterNode> nodes)
       throws ClusterException, InterruptedException {
     try {
+      for (ClusterNode node : nodes) {
+        if (launch.provisions().upgradeFirst() && node.member().kind() == NodeKind.BROKER) {
+          node.changeSystem(true);
+        }
+      }
       NodeActions.<ClusterNode>onEach(nodes, ClusterNode::start);
     } catch (FaultException refused) {
       if (refused.getCause() instanceof ExecutionException defect) {

@@ -365,6 +365,11 @@ public final class ServingCluster implements RunningCluster {
   }
 
   @Override
+  public boolean burst(String leader) {
+    return OldMessages.burst(dialled(node(leader).member()));
+  }
+
+  @Override
   public void openSlaves(boolean open) {
     String key = HarnessSetting.SLAVE_READS.key();
     for (PlannedNode broker : spec().members(NodeKind.BROKER)) {

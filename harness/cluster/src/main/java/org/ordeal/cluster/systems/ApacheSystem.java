@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.ZipEntry;
@@ -156,6 +157,13 @@ record ApacheSystem(
   @Override
   public Optional<GroupCommands> commands(
       ClusterSpec spec, BiFunction<PlannedNode, Port, InetSocketAddress> addresses) {
+    if (spec.topology() == Topology.CONTROLLER) {
+      Function<PlannedNode, Port> port =
+          node -> node.kind() == NodeKind.BROKER ? ANNOUNCED.listen() : ANNOUNCED.controller();
+      return Optional.of(
+          new ControllerCommands(
+              spec, node -> new ClusterSecurity(spec).at(addresses.apply(node, port.apply(node)))));
+    }
     return spec.topology() == Topology.DLEDGER
         ? Optional.of(
             new DledgerCommands(

@@ -44,11 +44,6 @@ record DledgerCommands(ClusterSpec spec, Function<PlannedNode, WireEndpoint> add
   }
 
   @Override
-  public boolean changesMembers() {
-    return false;
-  }
-
-  @Override
   public Map<String, String> members(PlannedNode leader) throws FaultException {
     Map<String, String> members = new TreeMap<>();
     call(leader, METADATA, request(leader))
@@ -56,16 +51,6 @@ record DledgerCommands(ClusterSpec spec, Function<PlannedNode, WireEndpoint> add
         .properties()
         .forEach(peer -> members.put(peer.getKey(), peer.getValue().asText()));
     return members;
-  }
-
-  @Override
-  public void remove(PlannedNode leader, PlannedNode member) throws FaultException {
-    throw new FaultException("DLedger has no command that removes a member.");
-  }
-
-  @Override
-  public void add(PlannedNode leader, PlannedNode member, String address) throws FaultException {
-    throw new FaultException("DLedger has no command that adds a member.");
   }
 
   private ObjectNode request(PlannedNode to) {

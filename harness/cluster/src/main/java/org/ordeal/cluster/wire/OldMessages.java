@@ -12,9 +12,11 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.ordeal.history.LogOperations;
+import org.ordeal.workloads.client.ClusterAccess;
 
-/** Fills the beginning of a log with messages that no client reads. */
+/** Fills a log with messages that no client reads. */
 public final class OldMessages {
 
   private static final String TOPIC = LogOperations.PAST;
@@ -36,8 +38,6 @@ public final class OldMessages {
    */
   public static boolean send(WireEndpoint leader, int number) {
     Map<String, String> topic = WireRequests.topic(TOPIC, 3, 2);
-    Map<String, String> header = WireRequests.send(TOPIC, TOPIC, number == 0 ? 1 : 0, "WAIT\1true");
-    header.put("m", "true"); // a batch
     try {
       if (number == 0) {
         WireConnection.call(leader, UPDATE_AND_CREATE_TOPIC, topic, TIMEOUT);
@@ -46,6 +46,30 @@ public final class OldMessages {
       } else if (number == 2) {
         commit(leader);
       }
+      return send(leader, TOPIC, number == 0 ? 1 : 0, number);
+    } catch (IOException silent) {
+      return false;
+    }
+  }
+
+  /**
+   * Adds three pages of entries to the probe queue, and returns whether all were acknowledged.
+   * RocketMQ syncs a consume queue within a second once two pages are dirty ({@code
+   * flushConsumeQueueLeastPages}), and otherwise once a minute.
+   */
+  public static boolean burst(WireEndpoint leader) {
+    int batches = 3 * 4096 / 20 / MESSAGES + 1;
+    return IntStream.range(0, 2 * batches) // A busy broker refuses some.
+            .filter(i -> send(leader, ClusterAccess.OWN.probeTopic(), 0, i))
+            .limit(batches)
+            .count()
+        == batches;
+  }
+
+  private static boolean send(WireEndpoint leader, String topic, int queue, int number) {
+    Map<String, String> header = WireRequests.send(topic, topic, queue, "WAIT\1true");
+    header.put("m", "true"); // a batch
+    try {
       WireCommand answer =
           WireConnection.call(leader, SEND_BATCH_MESSAGE, header, batch(number), TIMEOUT);
       // DLedger takes no batch before 4.8.0, and maxMessageSize may forbid this batch.

@@ -65,6 +65,17 @@ public enum HarnessSetting {
       "long timers and the files of their log must roll within the run",
       "timerRollWindowSlot: 172800 -> 9",
       "mappedFileSizeTimerLog: 104857600 -> 131072"),
+  /** Only for {@code application}: the workload {@code pop} keeps the number. */
+  REVIVE_QUEUES(
+      BROKER,
+      Need.TUNING,
+      "a clean stop waits up to 4 s for each of these queues",
+      "reviveQueueNum: 8 -> 2"),
+  DISK_CHECKS(
+      BROKER,
+      Need.TUNING,
+      "a fault waits until the broker notices its disk",
+      "cleanResourceInterval: 10000 -> 1000"),
   REGISTRATION(
       BROKER,
       Need.TUNING,

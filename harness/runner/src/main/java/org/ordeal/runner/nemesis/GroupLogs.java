@@ -1,13 +1,12 @@
 package org.ordeal.runner.nemesis;
 
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.ordeal.history.Schedule.Precondition;
 import org.ordeal.history.messages.MessageSet;
 import org.ordeal.history.messaging.DeliveryOperations;
@@ -32,12 +31,6 @@ record GroupLogs(
     List<String> followers,
     Map<String, Map<MessageSet.Id, LogPlace>> logs) {
 
-  /**
-   * Three pages of 20-byte entries. RocketMQ syncs a consume queue within a second once two pages
-   * are dirty ({@code flushConsumeQueueLeastPages}), and otherwise once a minute.
-   */
-  static final int BUSY_MESSAGES = 615;
-
   /** Time for a fault to take effect. A message that is due sooner may be delivered before. */
   private static final long INJECTION_NANOS = 1_000_000_000L;
 
@@ -59,7 +52,8 @@ record GroupLogs(
       case REPLICA_CATCHING_UP ->
           followers.stream()
               .anyMatch(node -> !hit.contains(node) && isCatchingUp(node, earlier.missing(node)));
-      case QUIET_QUEUE -> hasQuietQueue();
+      case QUIET_QUEUE -> files().count() > earlier.files().count();
+      case SAME_LEADER -> true;
       case FILE_ROLLED -> hasJustRolled();
       case WORK_DUE -> comesDue(nowNanos + INJECTION_NANOS, Long.MAX_VALUE);
     };
@@ -106,25 +100,13 @@ record GroupLogs(
         .toList();
   }
 
-  /** Returns whether a queue has filled pages in later files than a quiet queue's first message. */
-  private boolean hasQuietQueue() {
-    Map<String, List<Path>> queues = new HashMap<>();
-    for (SendOp send : sends) {
-      LogPlace place = log(leader).get(id(send));
-      if (place != null && send.ok() && !send.held()) {
-        queues.computeIfAbsent(send.key(), _ -> new ArrayList<>()).add(place.file());
-      }
-    }
-    for (List<Path> quiet : queues.values()) {
-      Path oldest = Collections.min(quiet);
-      for (List<Path> busy : queues.values()) {
-        if (quiet.size() <= BUSY_MESSAGES / 10
-            && busy.stream().filter(file -> file.compareTo(oldest) > 0).count() >= BUSY_MESSAGES) {
-          return true;
-        }
-      }
-    }
-    return false;
+  /** Returns the files of the leader's log that hold acknowledged messages. */
+  Stream<Path> files() {
+    return sends.stream()
+        .filter(send -> send.ok() && !send.held())
+        .flatMap(send -> Stream.ofNullable(log(leader).get(id(send))))
+        .map(LogPlace::file)
+        .distinct();
   }
 
   private boolean hasJustRolled() {

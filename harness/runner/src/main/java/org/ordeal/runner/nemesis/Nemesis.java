@@ -150,6 +150,7 @@ public final class Nemesis {
 
   /** Starts all entries at their times since the start of the load, and returns at once. */
   public void startAll() {
+    expectRound();
     launch(actions, loadStartNanos);
   }
 
@@ -165,6 +166,13 @@ public final class Nemesis {
     launch(actions.subList(first, first + round.steps().size()), origin);
   }
 
+  /** Lets only later messages count for preconditions. Call it when all replicas agree. */
+  public void expectRound() {
+    if (preconditions != null) {
+      preconditions.beginRound();
+    }
+  }
+
   /** Counts an entry's delay from its event: the caller has seen the recovery since then. */
   public void recoveredBefore(int number) {
     promptEntry = number;
@@ -172,9 +180,6 @@ public final class Nemesis {
 
   private void launch(List<FaultAction> some, long origin) {
     originNanos = origin;
-    if (preconditions != null) {
-      preconditions.beginRound();
-    }
     some.forEach(action -> action.launched = true);
     for (FaultAction action : some) {
       clock.start(
@@ -285,10 +290,7 @@ public final class Nemesis {
             injection.completeNanos() + action.entry.durationMillis() * 1_000_000);
         awaitSuccessor(action);
         awaitTried(other -> within(other, action));
-        if (action.watched != null) {
-          action.watched.awaitMet(injection);
-        }
-        heal(action);
+        healWhenMet(action, injection);
       }
       if (clients != null && (action.stage != null || action.trouble != null)) {
         clients.after();
@@ -296,6 +298,21 @@ public final class Nemesis {
     } finally {
       action.finished = true;
       clock.signal();
+    }
+  }
+
+  /** Heals a fault. One that spares the leader is held until that leader is back, if it must be. */
+  private void healWhenMet(FaultAction action, Injection injection) throws InterruptedException {
+    FaultPreconditions watched = action.watched;
+    boolean hitLeader = watched != null && injection.nodes().contains(watched.leader());
+    if (watched != null) {
+      watched.awaitMet(injection);
+      if (!hitLeader) {
+        watched.awaitSameLeader();
+      }
+    }
+    if (heal(action) && watched != null && hitLeader) {
+      watched.awaitSameLeader();
     }
   }
 

@@ -8,6 +8,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.ordeal.cluster.ClusterNode;
@@ -33,6 +35,9 @@ import org.ordeal.workloads.recorder.HistoryMerge;
  */
 final class PreconditionWatch {
   private static final long LOOK_NANOS = 50_000_000L;
+
+  /** Time in which a broker syncs a busy queue, and then its checkpoint. */
+  private static final Duration QUEUE_FLUSH = Duration.ofSeconds(2);
 
   private final RunningCluster cluster;
   private final List<Path> clients;
@@ -76,6 +81,7 @@ final class PreconditionWatch {
     final long sinceNanos;
     private final Duration timeout;
     private final List<String> followers;
+    private OptionalLong pid = OptionalLong.empty();
     private List<Precondition> ready = List.of();
     private GroupLogs earlier = new GroupLogs(List.of(), "", List.of(), Map.of());
 
@@ -110,7 +116,19 @@ final class PreconditionWatch {
           action.entry.preconditions().stream()
               .filter(precondition -> !arisesUnderFault(precondition))
               .toList();
-      earlier = read();
+      pid = cluster.target(leader).pid();
+      boolean quiet = wanted.contains(Precondition.QUIET_QUEUE);
+      poll(
+          group -> {
+            earlier = group;
+            return !quiet || group.files().findAny().isPresent();
+          });
+      if (quiet) {
+        if (!cluster.burst(leader)) {
+          return;
+        }
+        events.clock().sleep(QUEUE_FLUSH);
+      }
       poll(
           group -> {
             ready =
@@ -149,6 +167,7 @@ final class PreconditionWatch {
                     case LEADER_AHEAD -> hitLeader && group.leaderIsAhead();
                     case FOLLOWER_AHEAD ->
                         hitLeader && group.followerIsAhead(injection.startNanos());
+                    case SAME_LEADER -> false; // see awaitSameLeader
                     case REPLICA_BEHIND, REPLICA_CATCHING_UP -> ready.contains(precondition);
                     case QUIET_QUEUE, FILE_ROLLED -> hitLeader && ready.contains(precondition);
                     // A restart is over when its injection is complete.
@@ -168,6 +187,24 @@ final class PreconditionWatch {
             }
             return done || !hitLeader || action.entry.durationMillis() == 0;
           });
+    }
+
+    /** Waits for a leader other than the old process, and records whether it is the same broker. */
+    void awaitSameLeader() throws InterruptedException {
+      if (action.entry.preconditions().contains(Precondition.SAME_LEADER)) {
+        var node = cluster.target(leader);
+        Optional<String> next =
+            events
+                .clock()
+                .poll(
+                    timeout,
+                    () ->
+                        node.pid().equals(pid)
+                            ? Optional.<String>empty()
+                            : cluster.leader(node.member().group()),
+                    found -> found.isPresent() || events.stopped());
+        action.preconditions.put(Precondition.SAME_LEADER, next.equals(Optional.of(leader)));
+      }
     }
 
     private void poll(Predicate<GroupLogs> done) throws InterruptedException {

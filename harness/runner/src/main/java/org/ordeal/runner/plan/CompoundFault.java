@@ -1,6 +1,7 @@
 package org.ordeal.runner.plan;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -15,12 +16,22 @@ import org.ordeal.model.run.ScriptStep;
  * file {@code compound/NAME.json}.
  */
 public enum CompoundFault implements Labeled {
+  BLACKOUT,
+  CLEAN_RESTART,
+  CLOCK_STEP,
   CUT_OFF,
   CUT_OFF_AHEAD,
+  CUT_OFF_AND_BACK,
   KILL_AHEAD,
+  KILL_AND_BACK,
+  KILL_WORK_DUE,
+  MASTER_AND_CONTROLLER,
   PROGRAM_KILL,
   PROGRAM_STOP,
   QUIET_QUEUE,
+  REFUSED_WRITES,
+  SAME_LEADER,
+  SAME_MASTER,
   SLAVE_AHEAD,
   SLOW_SYNCS,
   STALE_CANDIDATE,
@@ -41,6 +52,10 @@ public enum CompoundFault implements Labeled {
               .formatted(request.fault()));
     }
     return named;
+  }
+
+  FaultRequest request() {
+    return new FaultRequest(label(), null, Map.of());
   }
 
   /** Returns its file, which has one round. */

@@ -66,6 +66,7 @@ final class FaultDecks {
       List<FaultTarget> targets =
           fault.targets().stream()
               .filter(target -> target.kind() == kind && !target.isRelative())
+              .filter(target -> target != FaultTarget.FOLLOWERS) // leaves no quorum
               .filter(target -> fair.test(new FaultRequest(fault.name(), target, attributes)))
               .toList();
       if (targets.isEmpty()) {

@@ -11,7 +11,9 @@ import org.ordeal.faults.DiskSetup;
 import org.ordeal.faults.Fault;
 import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.disk.WriteBackPolicy;
+import org.ordeal.faults.process.RestartFault;
 import org.ordeal.faults.process.UpgradeFault;
+import org.ordeal.history.FaultTarget;
 import org.ordeal.history.Schedule;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.store.SpecFile;
@@ -22,7 +24,7 @@ import org.ordeal.model.store.SpecFile;
  * @param requirements each with the name of the first fault that has it
  * @param disks the fault disks under every broker's store; null for none
  * @param durableSetup whether the disks are written back before the load begins
- * @param upgradeTo the system that nodes change to; empty where none does
+ * @param upgradeTo the system that nodes change to or from; empty where none does
  */
 public record FaultNeeds(
     Map<FaultRequirement, String> requirements,
@@ -43,8 +45,16 @@ public record FaultNeeds(
       Fault fault = catalogue.named(entry.fault());
       fault.needs(entry.attributes()).forEach(need -> requirements.putIfAbsent(need, fault.name()));
       fault.diskSetup(entry.attributes()).ifPresent(setups::add);
-      if (fault.needs().contains(FaultRequirement.UPGRADE)) {
-        systems.add(SpecFile.systemName(String.valueOf(entry.attributes().get(UpgradeFault.TO))));
+      Object from = entry.attributes().get(RestartFault.FROM);
+      if (fault.needs(entry.attributes()).contains(FaultRequirement.UPGRADE)) {
+        // Else faults would test the other system, and count for this one.
+        if (from != null
+            && !(entry.equals(schedule.faults().getFirst()) && entry.target() == FaultTarget.ALL)) {
+          throw new UsageException(
+              "A restart from another system must be the first fault and hit all brokers, once: give restart:all and --rounds 1.");
+        }
+        Object other = from != null ? from : entry.attributes().get(UpgradeFault.TO);
+        systems.add(SpecFile.systemName(String.valueOf(other)));
       }
     }
     WriteBackPolicy writeBack =

@@ -7,6 +7,7 @@ import static org.ordeal.history.FaultTraits.Trait.UNKNOWN;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import org.ordeal.history.FaultTarget;
 import org.ordeal.history.Schedule.Entry;
 import org.ordeal.history.Schedule.Trigger;
 
@@ -35,6 +36,12 @@ public record FaultRound(List<Entry> steps) {
   /** Returns whether it may leave damage that no read shows, and a later fault brings out. */
   public boolean hidesDamage() {
     return steps.stream().anyMatch(s -> s.traits().has(DAMAGES_FILES, ROLLS_BACK_FILES, UNKNOWN));
+  }
+
+  /** Returns the steps without a last one that aims at the former leader. */
+  public List<Entry> untilFailBack() {
+    boolean back = steps.size() > 1 && steps.getLast().target() == FaultTarget.FORMER_LEADER;
+    return back ? steps.subList(0, steps.size() - 1) : steps;
   }
 
   FaultRound map(UnaryOperator<Entry> change) {

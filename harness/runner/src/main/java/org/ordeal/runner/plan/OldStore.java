@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import org.ordeal.cluster.Systems;
+import org.ordeal.faults.process.RestartFault;
 import org.ordeal.history.NodeKind;
 import org.ordeal.history.Schedule;
 import org.ordeal.history.Schedule.Precondition;
@@ -17,6 +18,7 @@ import org.ordeal.model.configuration.StoreChoice;
 import org.ordeal.model.run.RunInfo;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.run.RunSpec.LoadSpec;
+import org.ordeal.workloads.ApplicationWorkload;
 import org.ordeal.workloads.Workloads;
 
 /**
@@ -64,9 +66,12 @@ public record OldStore(Map<String, String> properties, boolean required) {
     Map<String, String> given = request.cluster().properties();
     LoadSpec load = request.load();
     Map<String, String> generated = new TreeMap<>();
-    if (mustRoll(schedule)) {
+    if (mustRoll(load, schedule)) {
       // The first alternatives are the smallest files, and the default kind of store.
       choices.forEach(choice -> generated.putAll(choice.alternatives().getFirst()));
+      if (!schedule.preconditions(Precondition.FILE_ROLLED)) {
+        return new OldStore(generated, false);
+      }
       // A queue that fills a file is synced for that reason, and no longer by its dirty pages.
       generated.remove("mappedFileSizeConsumeQueue");
       int bytes =
@@ -137,9 +142,13 @@ public record OldStore(Map<String, String> properties, boolean required) {
     return repetition.withCluster(repetition.cluster().withProperties(recorded));
   }
 
-  /** Returns whether a schedule waits for files to roll, and so decides the store, not the seed. */
-  public static boolean mustRoll(Schedule schedule) {
-    return schedule.preconditions(Precondition.FILE_ROLLED, Precondition.QUIET_QUEUE);
+  /** Returns whether a run is a test of certain states, whose store the seed must not decide. */
+  private static boolean mustRoll(LoadSpec load, Schedule schedule) {
+    return load.workload().equals(ApplicationWorkload.NAME)
+        ? schedule.preconditions(Precondition.values())
+            || schedule.faults().stream()
+                .anyMatch(one -> one.attributes().containsKey(RestartFault.FROM))
+        : schedule.preconditions(Precondition.FILE_ROLLED, Precondition.QUIET_QUEUE);
   }
 
   /** Returns a run whose servers have the required properties, whatever their files say. */

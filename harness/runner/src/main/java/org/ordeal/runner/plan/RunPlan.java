@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.ClusterRuntime;
 import org.ordeal.cluster.ClusterSpec;
@@ -337,9 +338,6 @@ public record RunPlan(
       options.put(DurabilityWorkload.NO_READERS, true);
       options.putIfAbsent(QueueTraffic.BODY_BYTES, SPEED_MESSAGE_BYTES);
     }
-    if (schedule().preconditions(Precondition.QUIET_QUEUE)) {
-      options.put(QueueTraffic.QUIET_EVERY, 10);
-    }
     return new Request.Load(
         program(), layout, seed, rate, processes, startNanos, millis, SEND_TIMEOUT_MILLIS, options);
   }
@@ -480,9 +478,11 @@ public record RunPlan(
       properties.putAll(HarnessSetting.TRANSACTION_BATCHES.settings());
     }
     if (savesProcessors && workload.features().contains(Feature.TIMERS.label())) {
-      properties.putAll(HarnessSetting.TIMER_FLUSH.settings());
       boolean rolls = workload.features().contains(Feature.LIMITS.label());
       properties.putAll(rolls ? HarnessSetting.TIMER_ROLL.settings() : Map.of());
+      Stream.of(
+              HarnessSetting.TIMER_FLUSH, HarnessSetting.REVIVE_QUEUES, HarnessSetting.DISK_CHECKS)
+          .forEach(row -> properties.putAll(row.settings()));
     }
 
     int clients =

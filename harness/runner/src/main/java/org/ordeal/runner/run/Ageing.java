@@ -75,7 +75,10 @@ record Ageing(RunPlan plan, RunningCluster cluster, RunClock clock, Progress pro
       }
     }
     if (!expired(old) && plan.store().required()) {
-      progress.log("waiting for old files to expire: Apache deletes none in its first minute");
+      boolean apache = plan.traits().lineage() == SystemTraits.Lineage.APACHE;
+      progress.log(
+          "waiting for old files to expire"
+              + (apache ? ": Apache deletes none in its first minute" : ""));
       if (!clock.poll(EXPIRY_TIMEOUT, () -> expired(old), done -> done)) {
         facts.addInconclusive(
             InconclusiveReason.Kind.NOTHING_AT_STAKE,

@@ -103,12 +103,14 @@ record RoundLoop(
       nemesis.holdUntilFailOver(Math.max(FAIL_OVER_MILLIS, reaction));
     }
     Flow flow = flow();
+    long busyNanos = 0;
+    nemesis.expectRound();
     for (int round = 0; round < rounds(); round++) {
       int first = plan.timetable().starts().get(round);
       FaultRound steps = plan.timetable().rounds().get(round);
       List<Schedule.Entry> faults = steps.steps();
       long due = eager && round > 0 ? 0 : startNanos + steps.startMillis() * 1_000_000;
-      if (!awaitFlow(round, flow, due)) {
+      if (!awaitFlow(round, flow, Math.max(due, busyNanos))) {
         facts.recovered(recovery.await(timeout()));
         facts.endsBefore(first, NoteKind.SERIES_ENDED, "no messages were acknowledged");
         return;
@@ -127,10 +129,11 @@ record RoundLoop(
         nemesis.recoveredBefore(first);
       }
       nemesis.startRound(first, steps);
+      List<Schedule.Entry> outage = steps.untilFailBack();
       while (nemesis.busy()) {
         watch.look(LOOK_MILLIS, expectedEnd(round));
-        if (hurried && endsWithFailOver(faults)) {
-          nemesis.healAfterFailOver(first + faults.size() - 1, Criteria.MIN_SAMPLES, FLOW_NANOS);
+        if (hurried && endsWithFailOver(outage)) {
+          nemesis.healAfterFailOver(first + outage.size() - 1, Criteria.MIN_SAMPLES, FLOW_NANOS);
         }
       }
       boolean last = steps.hidesDamage() || round + 1 == Timetable.MAX_ROUNDS;
@@ -139,7 +142,7 @@ record RoundLoop(
       HistoryMerge.Tail sinceBack = catchUp.begin();
       unfit = unfit == null ? read(round, faults, reader) : unfit;
       if (unfit == null) {
-        fleet.hold(false);
+        busyNanos = resume();
         unfit = awaitCaughtUp(round + 1, sinceBack);
         late = clock.nanos() + (clock.nanos() - firstRoundNanos()) / (round + 1) > limitNanos;
         if (unfit == null && (last || late || round + 1 == rounds())) {
@@ -170,6 +173,17 @@ record RoundLoop(
       awaitPlannedEnd();
       facts.recovered(recovery.await(timeout())); // a node may have ended meanwhile
     }
+  }
+
+  /** Resumes the load, and returns the time from which every feature has work pending again. */
+  private long resume() throws InterruptedException {
+    nemesis.expectRound();
+    fleet.hold(false);
+    if (plan.workload().features().isEmpty()) {
+      return 0;
+    }
+    fleet.sweep();
+    return clock.nanos() + Math.max(5 * FLOW_NANOS, watch.sweepNanos());
   }
 
   /** Keeps the load going for its planned time, and beyond it while a fault is not over. */

@@ -22,6 +22,7 @@ import org.ordeal.cluster.runtime.ClusterSecurity;
 import org.ordeal.cluster.systems.ProxiedSystem;
 import org.ordeal.faults.FaultRequirement;
 import org.ordeal.faults.PlannedNode;
+import org.ordeal.faults.process.RestartFault;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.ClusterEvent.LoadPaused;
 import org.ordeal.history.NodeKind;
@@ -257,7 +258,9 @@ public final class Run {
             plan.needs().disks(),
             plan.needs().requirements().containsKey(FaultRequirement.CLOCK),
             context.upgrade(),
-            plan.upgraded()),
+            plan.upgraded(),
+            plan.schedule().faults().stream()
+                .anyMatch(fault -> fault.attributes().containsKey(RestartFault.FROM))),
         progress::log);
   }
 

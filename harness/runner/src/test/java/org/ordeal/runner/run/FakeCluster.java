@@ -177,7 +177,12 @@ final class FakeCluster implements RunningCluster {
 
   @Override
   public Optional<String> leader(String group) {
-    return Optional.of("n0");
+    return Optional.of(world.leader);
+  }
+
+  @Override
+  public boolean burst(String leader) {
+    return world.takesBurst;
   }
 
   @Override

@@ -62,7 +62,7 @@ final class FakeNode implements ClusterNode {
 
   @Override
   public OptionalLong pid() {
-    return OptionalLong.empty();
+    return world.pid;
   }
 
   @Override

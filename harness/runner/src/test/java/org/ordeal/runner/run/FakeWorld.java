@@ -3,6 +3,7 @@ package org.ordeal.runner.run;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -73,6 +74,9 @@ public final class FakeWorld {
   /** Waits in which n0 does not serve, and whether it uses a processor meanwhile. */
   final AtomicInteger waitsForStart = new AtomicInteger();
 
+  volatile String leader = "n0";
+  volatile OptionalLong pid = OptionalLong.empty();
+  volatile boolean takesBurst = true;
   volatile boolean worksInStart;
 
   final Flaw flaw;

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -49,7 +50,6 @@ import org.ordeal.runner.plan.FaultCatalogue;
 import org.ordeal.runner.plan.RunPlan;
 import org.ordeal.runner.plan.ScheduleFile;
 import org.ordeal.runner.plan.Timetable;
-import org.ordeal.workloads.QueueTraffic;
 import org.ordeal.workloads.client.MessageBody;
 import org.ordeal.workloads.control.Request;
 
@@ -66,9 +66,10 @@ class PreconditionsTest {
   private final FaultCatalogue catalogue =
       new FaultCatalogue(
           List.of(
-              FakeFault.of("kill", FaultRequirement.PROCESS, "leader", "follower", "others"),
+              FakeFault.of(
+                  "kill", FaultRequirement.PROCESS, "leader", "follower", "followers", "others"),
               FakeFault.of("bandwidth", FaultRequirement.NETWORK, "all"),
-              FakeFault.of("pause", FaultRequirement.PROCESS, "one"),
+              FakeFault.of("pause", FaultRequirement.PROCESS, "one", "follower"),
               FakeFault.of("partition", FaultRequirement.NETWORK, "one", "leader", "leader-site"),
               FakeFault.of("disk-stall", FaultRequirement.DISK, "leader"),
               FakeFault.of(
@@ -169,27 +170,37 @@ class PreconditionsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "1, 620, 1, true, true",
-    "1, 500, 1, false, true",
-    "100, 620, 1, false, true",
-    "1, 400, 300, true, false"
+    "true,1,1,true,true",
+    "false,1,1,false,false",
+    "true,0,1,false,false",
+    "true,1,30,true,false"
   })
   void shouldSeeAQuietQueueAndARoll(
-      int quiet, int busy, int newest, boolean isQuiet, boolean rolled) throws Throwable {
-    FaultRecord cut =
-        run(
-                "quiet-queue",
-                () -> {
-                  send("t-g0-1", quiet, "n0");
-                  file++;
-                  send(QUEUE, busy, "n0");
-                  file++;
-                  send(QUEUE, newest, "n0");
-                })
-            .getFirst();
-
-    assertThat(cut.preconditions())
+      boolean burst, int rolls, int newest, boolean isQuiet, boolean rolled) throws Throwable {
+    world.takesBurst = burst;
+    Executable brokers =
+        () -> {
+          send(QUEUE, 20, "n0");
+          world.clock.sleep(Duration.ofSeconds(1));
+          file += rolls;
+          send(QUEUE, newest, "n0");
+        };
+    assertThat(run("quiet-queue", brokers).getFirst().preconditions())
         .isEqualTo(Map.of(Precondition.QUIET_QUEUE, isQuiet, Precondition.FILE_ROLLED, rolled));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, n0, true", "2, n1, false", "1, n0, false"})
+  void shouldSeeTheSameLeaderOnlyAfterItsRestart(long pid, String next, boolean seen)
+      throws Throwable {
+    world.pid = OptionalLong.of(1);
+    Executable brokers =
+        () -> {
+          world.leader = next;
+          world.pid = OptionalLong.of(pid);
+        };
+    assertThat(run("same-master", brokers).get(1).preconditions())
+        .containsEntry(Precondition.SAME_LEADER, seen);
   }
 
   @ParameterizedTest
@@ -223,12 +234,10 @@ class PreconditionsTest {
   }
 
   @Test
-  void shouldPlanSmallFilesAndASkewedLoadForAQuietQueue() {
+  void shouldPlanSmallFilesForAQuietQueue() {
     RunPlan plan = plan(ScheduleFile.builtIn("compound/quiet-queue"), 1);
 
     assertThat(plan.spec().brokerProperties()).containsEntry("mappedFileSizeCommitLog", "262144");
-    assertThat(plan.load(plan.layout("t", List.of("g0")), 1, 1, 1, 0, 1).options())
-        .containsKey(QueueTraffic.QUIET_EVERY);
   }
 
   @ParameterizedTest
@@ -300,6 +309,7 @@ class PreconditionsTest {
               cluster, catalogue, plan.schedule(), journal, new RunEvents(world.clock), _ -> {});
       nemesis.watchPreconditions(cluster, List.of(directory), nemesis.logs(cluster));
       nemesis.loadStarts(0, plan.request().faults().recovery());
+      nemesis.expectRound();
       nemesis.startRound(0, plan.timetable().rounds().getFirst());
       world.clock.sleep(Duration.ofMillis(10_010));
       brokers.execute();

@@ -48,8 +48,10 @@ public record Recognizer(
       List<FaultProof> proofs,
       RunEvidence.Nodes nodes,
       FaultTimeline timeline) {
+    // After a restart from another system, every fault hits the system of the run.
     List<KnownDefect> possible =
         info.setup().upgrade() == null
+                || faults.stream().anyMatch(fault -> fault.attributes().containsKey("from"))
             ? KnownDefects.of(info.traits(), info.configuration())
             : List.of();
     return new Recognizer(info, possible, faults, proofs, nodes, timeline);
