@@ -1,5 +1,6 @@
 package org.ordeal.campaigns;
 
+import java.util.concurrent.Future;
 import com.google.common.base.Throwables;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -75,7 +76,7 @@ public final class Campaign<R> {
   }
 
   /**
-   * Creates a campaign that runs each job once, one after the other, on a cluster of its own.
+   * Creates a campaign that runs each job once, on a cluster of its own.
    *
    * @param conclusive tells the results that need no repetition
    */
@@ -127,23 +128,20 @@ public final class Campaign<R> {
   /**
    * Runs jobs until none is wanted that has no result.
    *
-   * @param wanted is asked before each cluster, with the results so far, for the jobs in the order
+   * @param wanted is asked whenever no cluster runs, with the results so far, for the jobs in the order
    *     in which to run them; it may list finished jobs again
    * @return one result for each finished job, in the order in which they finished
    * @throws InterruptedException where the user asked to stop, and a job is left
    * @throws org.ordeal.model.failure.OrdealException where a job cannot be planned or started
    */
   public List<R> run(Function<List<R>, List<Job<R>>> wanted) throws InterruptedException {
-    Callable<Boolean> worker =
-        () -> {
-          for (List<JobState> batch = next(wanted); !batch.isEmpty(); batch = next(wanted)) {
-            finish(batch, execute(batch.stream().map(state -> state.job).toList()));
-          }
-          return true;
-        };
     // Ctrl-C interrupts the thread of a job, and the caller must still be able to write files.
-    try (ExecutorService thread = Executors.newSingleThreadExecutor()) {
-      thread.submit(worker).get();
+    try (ExecutorService threads = Executors.newFixedThreadPool(testbed.clusters())) {
+      for (var wave = next(wanted); !wave.isEmpty(); wave = next(wanted)) {
+        for (Future<Boolean> ended : threads.invokeAll(wave)) {
+          ended.get();
+        }
+      }
     } catch (ExecutionException failed) {
       Throwables.propagateIfPossible(failed.getCause(), InterruptedException.class);
       throw new IllegalStateException(failed);
@@ -151,8 +149,8 @@ public final class Campaign<R> {
     return List.copyOf(results);
   }
 
-  /** Takes the jobs of the next cluster; none if nothing is left to do. */
-  private synchronized List<JobState> next(Function<List<R>, List<Job<R>>> wanted)
+  /** Takes the work of the next clusters, which run side by side; none if nothing is left. */
+  private synchronized List<Callable<Boolean>> next(Function<List<R>, List<Job<R>>> wanted)
       throws InterruptedException {
     List<JobState> open;
     int known;
@@ -169,10 +167,18 @@ public final class Campaign<R> {
               .distinct()
               .toList();
     } while (results.size() > known);
-    if (open.isEmpty()) {
-      return List.of();
+    boolean timed = open.stream().limit(testbed.clusters()).anyMatch(state -> state.job.measuresSpeed());
+    List<Callable<Boolean>> wave = new ArrayList<>();
+    while (!open.isEmpty() && wave.size() < (timed ? 1 : testbed.clusters())) {
+      testbed.stopIfAsked();
+      wave.add(take(open));
+      open = open.stream().filter(state -> !state.taken).toList();
     }
-    testbed.stopIfAsked();
+    return wave;
+  }
+
+  /** Takes the first job, and those that share its cluster. */
+  private Callable<Boolean> take(List<JobState> open) {
     JobState first = open.getFirst();
     List<JobState> batch =
         open.stream()
@@ -186,7 +192,10 @@ public final class Campaign<R> {
           timeLeft(Duration.ofNanos(System.nanoTime() - startNanos), executed, open.size());
       testbed.output().log("%d to go%s: %s".formatted(open.size(), left, titles));
     }
-    return batch;
+    return () -> {
+      finish(batch, execute(batch.stream().map(state -> state.job).toList()));
+      return true;
+    };
   }
 
   private JobState resume(Job<R> job) {
@@ -272,11 +281,6 @@ public final class Campaign<R> {
       worst = worst == null || BY_HARM.compare(run.results(), worst.results()) > 0 ? run : worst;
       int begun = testbed.roundsBegun(run);
       List<Schedule> rest = begun == 0 ? List.of() : next.timetable().from(begun);
-      // A run of a given length has its answer with the first failure.
-      boolean answered =
-          plan.request().faults().pace() == Pace.PLANNED
-              && verdict == Verdict.FAIL
-              && !run.results().failedOnlyByKnownExposure();
       boolean late =
           !rest.isEmpty() && invocation.nanosLeft() < (System.nanoTime() - begunNanos) / 2;
       if (late) {
@@ -284,7 +288,7 @@ public final class Campaign<R> {
       }
       if (rest.isEmpty()
           || late
-          || answered
+          || isAnswered(plan, run.results())
           || (testbed.interrupted() && worst.results().verdict() != Verdict.PASS)) {
         worst.directory().makeLatest(invocation.store().toAbsolutePath().normalize());
         return worst;
@@ -297,6 +301,13 @@ public final class Campaign<R> {
                   .formatted(run.directory().path(), verdict.label(), rest.size()));
       next = joined(plan, rest);
     }
+  }
+
+  /** A run of a given length has its answer with the first failure. */
+  private boolean isAnswered(RunPlan plan, Results run) {
+    return plan.request().faults().pace() == Pace.PLANNED
+        ? run.verdict() == Verdict.FAIL && !run.failedOnlyByKnownExposure()
+        : testbed.failsFast && run.failures().stream().anyMatch(Results.Failure::isNew);
   }
 
   /** Stores the results of a batch, and reopens the jobs that need a try or another one. */

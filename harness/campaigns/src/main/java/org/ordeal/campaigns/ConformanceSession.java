@@ -1,5 +1,6 @@
 package org.ordeal.campaigns;
 
+import java.util.TreeMap;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -51,11 +52,14 @@ public record ConformanceSession(
         Instant.now().truncatedTo(ChronoUnit.MILLIS).toString().replaceAll("[-:Z]", ""));
   }
 
-  /** Returns the digest of a system that is started as it comes; otherwise nothing. */
+  /** Returns {@link #build(String, Map)} for a system that is started; otherwise nothing. */
   public String build() {
-    return running == null && properties.isEmpty()
-        ? Systems.resolve(system, testbed.output()::log).digest()
-        : "";
+    return running == null ? build(Systems.resolve(system, testbed.output()::log).digest(), properties) : "";
+  }
+
+  /** Returns the digest of a system, followed by a digest of its properties if it has any. */
+  public static String build(String digest, Map<String, String> properties) {
+    return properties.isEmpty() ? digest : digest + "+" + Documents.digest(new TreeMap<>(Secrets.hidden(properties)));
   }
 
   /** Returns the cases of a suite that this broker can be given. */

@@ -49,6 +49,10 @@ public record Job<R>(int number, String title, String digest, JobBody<R> body) {
     return new Job<>(0, title, Documents.digest(spec), work);
   }
 
+  boolean measuresSpeed() {
+    return body instanceof OnCluster<R> run && run.spec().load().measuresSpeed();
+  }
+
   /** Returns the same work under another number. */
   public Job<R> numbered(int other) {
     return new Job<>(other, title, digest, body);

@@ -52,6 +52,8 @@ public class Testbed {
   private final Map<String, SystemUnderTest> instrumented = new ConcurrentHashMap<>();
   private Progress progress;
   private List<Note> notes = List.of();
+  private int clusters = 1;
+  boolean failsFast;
 
   /** Creates a testbed that prints only the verdicts of rounds. */
   public Testbed(Output output, Interruption interruption) {
@@ -64,6 +66,23 @@ public class Testbed {
   public Testbed showing(Progress listener) {
     progress = listener;
     return this;
+  }
+
+  /** Runs one cluster at a time for each 3 processors and 4 GiB of free memory, at most four. */
+  public Testbed sideBySide(int processors, long freeMebibytes) {
+    clusters = Math.clamp(Math.min(processors / 3, freeMebibytes / 4096), 1, 4);
+    // The counters of several runs cannot share one line.
+    return clusters == 1 ? this : showing(Progress.onlyVerdicts(output::log));
+  }
+
+  /** Sets whether a new failure ends its job, so that no cluster takes the remaining rounds. */
+  public Testbed failingFast(boolean wanted) {
+    failsFast = wanted;
+    return this;
+  }
+
+  int clusters() {
+    return clusters;
   }
 
   /** Sets further notes for each run's results. */

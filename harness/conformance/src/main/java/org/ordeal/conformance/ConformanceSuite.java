@@ -97,6 +97,11 @@ public final class ConformanceSuite {
     return suite.only(each -> ids.contains(each.id()));
   }
 
+  /** Returns the suite without the cases that have one of these names as their area or id. */
+  public ConformanceSuite without(List<String> names) {
+    return only(each -> !names.contains(each.area()) && !names.contains(each.id()));
+  }
+
   private ConformanceSuite only(Predicate<ConformanceCase> wanted) {
     return new ConformanceSuite(areas.stream().map(area -> area.only(wanted)).toList(), seed);
   }

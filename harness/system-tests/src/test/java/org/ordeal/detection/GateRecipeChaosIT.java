@@ -28,7 +28,7 @@ import org.ordeal.faults.disk.FuseSupport;
  * gate are kept.
  */
 class GateRecipeChaosIT {
-  private static final String SHORT = "stage-1,recovery,linearizable-*";
+  private static final String SHORT = "acks-dledger-sync,crash-images,single";
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   private Path scratch;

@@ -1,5 +1,6 @@
 package org.ordeal.verdict;
 
+import java.util.stream.Stream;
 import static org.ordeal.history.InconclusiveReason.Kind.HARNESS;
 import static org.ordeal.history.InconclusiveReason.Kind.INCOMPLETE_READ;
 
@@ -94,6 +95,11 @@ public final class Judge {
    */
   public Results judge(CheckBudget budget) {
     return assess(budget, AssessedRun::whole);
+  }
+
+  /** Returns the results of the run and then those of each round, from one pass. */
+  public List<Results> wholeAndRounds(CheckBudget budget) {
+    return assess(budget, all -> Stream.concat(Stream.of(all.whole()), all.rounds().stream()).toList());
   }
 
   /** Returns the results of each round of a series; none for another run. */

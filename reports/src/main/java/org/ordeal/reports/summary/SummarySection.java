@@ -1,9 +1,14 @@
 package org.ordeal.reports.summary;
 
+import java.util.stream.Stream;
 import java.util.List;
 
-/** Further text of a {@link Summary}, under a heading. Immutable. */
-public record SummarySection(String title, SectionStyle style, List<String> lines) {
+/**
+ * Further text of a {@link Summary}, under a heading. Immutable.
+ *
+ * @param table shown before the lines; its first row and column are headings; may be empty
+ */
+public record SummarySection(String title, SectionStyle style, List<String> lines, List<List<String>> table) {
 
   /** The way in which the lines are shown. */
   public enum SectionStyle {
@@ -18,5 +23,16 @@ public record SummarySection(String title, SectionStyle style, List<String> line
 
   public SummarySection {
     lines = List.copyOf(lines);
+    table = table.stream().map(List::copyOf).toList();
+  }
+
+  /** Creates a section without a table. */
+  public SummarySection(String title, SectionStyle style, List<String> lines) {
+    this(title, style, lines, List.of());
+  }
+
+  /** Returns the table and the lines as plain text. */
+  public List<String> plain() {
+    return Stream.concat(SummaryWriter.aligned(table).stream(), lines.stream()).toList();
   }
 }

@@ -119,7 +119,7 @@ public final class SummaryWriter {
                     "(?s)^(.{%d}\\S*) .*".formatted(PREVIEW), "$1 ... (see the page)"));
       } else {
         lines.add(section.title() + ":");
-        section.lines().forEach(line -> lines.add("  " + line));
+        section.plain().forEach(line -> lines.add("  " + line));
       }
     }
     lines.addAll(summary.howTested());
@@ -146,7 +146,7 @@ public final class SummaryWriter {
     return Stream.concat(Stream.of(first), rest.stream()).toList();
   }
 
-  private static List<String> aligned(List<List<String>> table) {
+  static List<String> aligned(List<List<String>> table) {
     Map<Integer, Integer> widths = new TreeMap<>();
     table.forEach(
         row ->

@@ -19,5 +19,5 @@
     <system-out>{{ row.text }}{% for line in row.advice | merge(row.details) %}&#10;{{ line }}{% endfor %}{% for run in row.evidence %}&#10;{{ links.to(run) }}{% endfor %}</system-out>
   </testcase>
 {% endfor %}
-  <system-out>{{ summary.subject }}&#10;{{ summary.headline }}{% for note in summary.howTested %}&#10;{{ note }}{% endfor %}{% for section in summary.sections %}&#10;{{ section.title }}:{% for line in section.lines %}&#10;  {{ line }}{% endfor %}{% endfor %}</system-out>
+  <system-out>{{ summary.subject }}&#10;{{ summary.headline }}{% for note in summary.howTested %}&#10;{{ note }}{% endfor %}{% for section in summary.sections %}&#10;{{ section.title }}:{% for line in section.plain %}&#10;  {{ line }}{% endfor %}{% endfor %}</system-out>
 </testsuite>

@@ -50,7 +50,7 @@ record Admission(Policy policy, LocalDate today, BuildResults release, BuildResu
     }
     release.runs().forEach(run -> ruleResults.addAll(evaluate(run)));
     if (release.differsFrom(baseline)) {
-      ruleResults.addAll(AckCells.compare(release.runs(), baseline.runs()));
+      ruleResults.addAll(Regression.ofTables(release.runs(), baseline.runs()));
     }
     release.explorations().forEach((path, each) -> ruleResults.addAll(evaluate(path, each)));
     return ruleResults;
@@ -61,7 +61,7 @@ record Admission(Policy policy, LocalDate today, BuildResults release, BuildResu
     Status status = run.is(Verdict.FAIL) ? failure(run, 0, "").status() : Status.FAIL;
     return status == Status.FAIL
         ? run
-        : new JudgedRun(run.stored(), run.results(), run.withoutFact(), Optional.of(status));
+        : new JudgedRun(run.stored(), run.results(), run.rounds(), run.withoutFact(), Optional.of(status));
   }
 
   private List<RunRule> rules(JudgedRun run) {

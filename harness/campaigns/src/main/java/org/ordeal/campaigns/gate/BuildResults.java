@@ -78,7 +78,7 @@ record BuildResults(
     Map<Path, ExplorationResults> explorations = new TreeMap<>(store.explorations());
     explorations.values().removeIf(each -> !each.subject().digest().equals(build.digest()));
     Map<Path, ConformanceReport> conformance = new TreeMap<>(store.conformance());
-    conformance.values().removeIf(r -> r.build().isEmpty() || !r.build().equals(build.digest()));
+    conformance.values().removeIf(r -> build.digest().isEmpty() || !(r.build() + "+").startsWith(build.digest() + "+"));
     return new BuildResults(
         build, baseline, List.copyOf(runs.values()), unsettled, explorations, conformance);
   }

@@ -1,5 +1,9 @@
 package org.ordeal.campaigns.gate;
 
+import java.util.Map;
+import com.google.common.collect.Maps;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.campaigns.ConformanceSession;
 import static java.util.stream.Collectors.joining;
 
 import java.nio.file.Path;
@@ -21,21 +25,32 @@ import org.ordeal.reports.ConformanceReport.CaseStatus;
  * baseline. A case that differs in one result fails, whatever other results say.
  *
  * @param areas empty for all
+ * @param except areas and ids of cases that are left out
  */
-record ConformanceRule(Scope scope, List<String> areas) implements PolicyRule {
-  static final List<String> KEYS = List.of("name", "stage", "system", "areas");
+record ConformanceRule(Scope scope, List<String> areas, List<String> except) implements PolicyRule {
+  static final List<String> KEYS = List.of("name", "stage", "system", "profile", "areas", "except");
 
   static ConformanceRule of(PolicyEntry entry) {
     return new ConformanceRule(
         Scope.of(entry),
-        entry.list("areas", PolicyEntry.among("area", ConformanceSuite.areaNames().stream())));
+        entry.list("areas", PolicyEntry.among("area", ConformanceSuite.areaNames().stream())), entry.list("except", name -> name));
+  }
+
+  @Override
+  public PolicyRule on(String system, @Nullable String baseline) {
+    return new ConformanceRule(scope.on(system), areas, except);
+  }
+
+  private Map<Path, ConformanceReport> reports(BuildResults of) {
+    String build = ConformanceSession.build(of.build().digest(), scope.properties());
+    return Maps.filterValues(of.conformance(), report -> report.build().equals(build));
   }
 
   @Override
   public List<RuleResult> evaluate(BuildResults release, BuildResults baseline) {
     List<RuleResult> ruleResults = new ArrayList<>();
     List<ConformanceCase> cases = cases(release);
-    int impossible = ConformanceSuite.of(areas).cases().size() - cases.size();
+    int impossible = ConformanceSuite.of(areas).without(except).cases().size() - cases.size();
     List<Case> against = refused(release, baseline);
     int old = 0;
     int alike = 0;
@@ -59,13 +74,14 @@ record ConformanceRule(Scope scope, List<String> areas) implements PolicyRule {
             + (impossible == 0
                 ? ""
                 : " %d more cannot be run on this system.".formatted(impossible))
-            + untested(release);
++ (except.isEmpty() ? "" : " Left out: %s.".formatted(String.join(", ", except)))
+ + untested(release);
     ruleResults.add(new RuleResult(scope.entry().line(), status, message, null));
     return ruleResults;
   }
 
-  private static String untested(BuildResults build) {
-    return build.conformance().values().stream()
+  private String untested(BuildResults build) {
+    return reports(build).values().stream()
         .flatMap(report -> report.untested().stream())
         .distinct()
         .map(" "::concat)
@@ -74,21 +90,21 @@ record ConformanceRule(Scope scope, List<String> areas) implements PolicyRule {
 
   /** An area that the policy names is demanded even where it cannot be run. */
   private List<ConformanceCase> cases(BuildResults build) {
-    ConformanceSuite suite = ConformanceSuite.of(areas);
+    ConformanceSuite suite = ConformanceSuite.of(areas).without(except);
     if (!areas.contains(ConformanceCase.NAMESERVER)) {
       suite = suite.answeredBy(build.build().system());
     }
     return (areas.isEmpty() ? suite.possibleFor(build.build().system(), true) : suite).cases();
   }
 
-  private static List<Case> results(BuildResults build) {
-    return build.conformance().values().stream()
+  private List<Case> results(BuildResults build) {
+    return reports(build).values().stream()
         .flatMap(report -> report.cases().stream())
         .filter(result -> result.outcome().decided())
         .toList();
   }
 
-  private static List<Case> results(BuildResults build, ConformanceCase one) {
+  private List<Case> results(BuildResults build, ConformanceCase one) {
     return of(results(build), one);
   }
 
@@ -136,7 +152,7 @@ record ConformanceRule(Scope scope, List<String> areas) implements PolicyRule {
   }
 
   /** Returns whether the only result of a case is flaky, as it may be on a busy machine. */
-  private static boolean retries(BuildResults release, List<Case> against, ConformanceCase one) {
+  private boolean retries(BuildResults release, List<Case> against, ConformanceCase one) {
     return results(release, one).size() == 1
         && of(against, one).stream().anyMatch(result -> result.outcome() == CaseStatus.FLAKY);
   }
@@ -148,11 +164,11 @@ record ConformanceRule(Scope scope, List<String> areas) implements PolicyRule {
 
     return open.isEmpty()
         ? Optional.empty()
-        : Optional.of(build.work(number, scope, new OfConformance(open)));
+        : Optional.of(build.work(number, scope, new OfConformance(open, except, scope.properties())));
   }
 
   @Override
   public List<Path> evidence(BuildResults release) {
-    return List.copyOf(release.conformance().keySet());
+    return cases(release).stream().allMatch(one -> results(release, one).isEmpty()) ? List.of() : List.copyOf(reports(release).keySet());
   }
 }

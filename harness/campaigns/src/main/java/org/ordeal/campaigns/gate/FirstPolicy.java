@@ -1,5 +1,7 @@
 package org.ordeal.campaigns.gate;
 
+import org.jspecify.annotations.Nullable;
+import org.ordeal.model.configuration.Profile;
 import static java.util.stream.Collectors.joining;
 import static org.ordeal.model.configuration.Flush.ASYNC;
 import static org.ordeal.model.configuration.Flush.SYNC;
@@ -49,16 +51,15 @@ import org.yaml.snakeyaml.DumperOptions;
 import org.yaml.snakeyaml.Yaml;
 
 /**
- * Writes the policy of {@code ordeal gate --init}. Stage 1 has the cheapest test of flush, of
- * replication and of recovery. Stage 2 adds the other kinds of fault, and stage 3 the
- * configurations that guarantee less. The static methods are thread-safe.
+ * Writes the policy of {@code ordeal gate --init}. The rules are in the order of the bugs that they have caught for each minute. What does not fit into the time of a release is nightly. The static methods are thread-safe.
  */
 public final class FirstPolicy {
   /** The fault of a run that measures exposure. */
   static final String SLOW_DISKS = "slow-fsync:all@latency_ms=30";
 
+  private static final String NIGHTLY = "nightly";
   private static final String LOG_FILES = HarnessSetting.COMMIT_LOG_FILES.key();
-  private static final Pattern FINDING = Pattern.compile("(?m)^  - \\{finding: ([\\w-]+).*\\n");
+  private static final Pattern ENTRY = Pattern.compile("(?m)^  - \\{(finding|name): ([\\w-]+)[^}]*}\\n");
 
   private final String system;
   private final SystemTraits traits;
@@ -71,8 +72,8 @@ public final class FirstPolicy {
   private final List<String> tolerated = new ArrayList<>(List.of("known", "old"));
   private final Set<String> defects = new HashSet<>();
 
-  /** The defects whose remedy is set in each rule that could meet them. */
-  private final Set<String> avoided = new HashSet<>();
+  /** Entries of the template to drop: rules that do not apply, and defects with their remedy. */
+  private final Set<String> absent = new HashSet<>();
 
   private FirstPolicy(String system, List<Servers> clusters) {
     this.system = system;
@@ -92,27 +93,71 @@ public final class FirstPolicy {
    * @throws UsageException if there is no such system
    */
   public static String of(String system) {
+    return of(system, null);
+  }
+
+  /**
+   * Returns the YAML of a policy for one topology, or for all if it is null.
+   *
+   * @throws OrdealException if the system cannot have this topology
+   */
+  public static String of(String system, @Nullable Topology only) {
     List<Servers> clusters = new ArrayList<>();
     for (Flush flush : List.of(SYNC, ASYNC)) {
-      for (Topology topology : List.of(SYNC_MASTER, CONTROLLER, DLEDGER, SINGLE, ASYNC_MASTER)) {
-        clusters.add(cluster(topology, flush, topology.hardened()));
-      }
+      (only == null ? List.of(SINGLE, CONTROLLER, DLEDGER, SYNC_MASTER, ASYNC_MASTER) : List.of(only))
+          .forEach(topology -> clusters.add(cluster(topology, flush, topology.hardened())));
+    }
+    if (only != null) {
+      check(system, clusters.getFirst());
     }
     clusters.removeIf(cluster -> !has(system, cluster));
-    // Only a master that waits for two slaves can show that it counts them wrongly.
-    Servers three =
-        cluster(SYNC_MASTER, ASYNC, Map.of("inSyncReplicas", "3", "totalReplicas", "3"))
-            .withNodes(3);
-    if (has(system, three)) {
-      clusters.replaceAll(
-          one -> one.topology() == SYNC_MASTER && one.flush() == ASYNC ? three : one);
-    }
-    String omitted =
-        "settings other than those of the rules; several broker groups or NameServers; proxies";
     FirstPolicy policy = new FirstPolicy(system, clusters);
     clusters.replaceAll(one -> policy.avoiding(one, "short-queues"));
-    Servers timers = policy.avoiding(policy.prefer(SYNC, SINGLE), "timer-loop", "dropped-timers");
-    return policy.write(timers, List.of(omitted));
+    policy.addProfiles(only == null);
+    List<Servers> waiting = new ArrayList<>();
+    for (Topology topology : List.of(SYNC_MASTER, DLEDGER, CONTROLLER)) {
+      waiting.add(policy.prefer(SYNC, topology, DLEDGER));
+    }
+    // Only a master that waits for two slaves can show that it counts them wrongly.
+    Servers three = cluster(SYNC_MASTER, SYNC, Map.of("inSyncReplicas", "3", "totalReplicas", "3")).withNodes(3);
+    waiting.replaceAll(one -> one.topology() == SYNC_MASTER && has(system, three) ? three : one);
+    return policy.write(waiting, List.of("settings other than those of the rules; several NameServers"));
+  }
+
+  /** Adds the transitions of each topology, and the conformance of each profile. */
+  private void addProfiles(boolean allTopologies) {
+    List<Profile> profiles = new ArrayList<>(List.of(Profile.DEFAULT));
+    for (Profile profile : List.of(Profile.ROCKSDB, Profile.BUFFERS)) {
+      if (profile.properties(traits, SINGLE).isEmpty()) {
+        sections.put("omitted", "the profile %s, which this build lacks".formatted(profile.label()));
+        absent.add("conformance-" + profile.label());
+      } else {
+        profiles.add(profile);
+      }
+    }
+    for (Servers cluster : clusters.stream().filter(one -> one.flush() == SYNC).toList()) {
+      List<Profile> own =
+          switch (cluster.topology()) {
+            case SINGLE -> List.of(Profile.ROCKSDB, Profile.DEFAULT);
+            case CONTROLLER -> List.of(Profile.DEFAULT, Profile.ROCKSDB, Profile.BUFFERS);
+            case SYNC_MASTER -> List.of(Profile.BUFFERS, Profile.DEFAULT);
+            case DLEDGER, ASYNC_MASTER -> List.of(Profile.DEFAULT);
+          };
+      // Without its wait for a slave, sync-master is async-master.
+      boolean daily = cluster.topology() != ASYNC_MASTER;
+      for (Profile profile : own.stream().filter(profiles::contains).toList()) {
+        daily |= !allTopologies && profile == Profile.DEFAULT;
+        transitions(avoiding(cluster, "timer-loop", "dropped-timers"), profile, daily ? 2 : NIGHTLY);
+        daily = false;
+      }
+    }
+  }
+
+  private void transitions(Servers cluster, Profile profile, Object stage) {
+    boolean plain = profile == Profile.DEFAULT;
+    String name = cluster.topology() + (plain ? "" : "-" + profile.label());
+    rule("transitions", name, stage, rolling(cluster)).putAll(plain ? Map.of() : Map.of("profile", profile.label()));
+    defects.addAll(plain ? List.of() : defects(cluster.withProperties(profile.properties(traits, cluster.topology()))));
   }
 
   /**
@@ -127,9 +172,10 @@ public final class FirstPolicy {
     policy.tolerated.add("waived");
     policy.defaults.put("nodes", cluster.groupSize());
     policy.defaults.put("properties", new TreeMap<>(cluster.properties()));
-    return policy.write(
-        cluster,
-        Stream.concat(Stream.of("several broker groups; proxies"), caveats.stream()).toList());
+    policy.transitions(cluster, Profile.DEFAULT, 2);
+    policy.absent.addAll(List.of("conformance-rocksdb", "conformance-buffers"));
+    policy.sections.put("omitted", "conformance with your settings: it has the default settings");
+    return policy.write(List.of(cluster), caveats);
   }
 
   private static Servers cluster(Topology topology, Flush flush, Map<String, String> properties) {
@@ -147,7 +193,7 @@ public final class FirstPolicy {
     }
   }
 
-  private static boolean has(String system, Servers cluster) {
+  static boolean has(String system, Servers cluster) {
     try {
       check(system, cluster);
       return true;
@@ -172,92 +218,79 @@ public final class FirstPolicy {
    * and the remedies replace the way of writing and of recovery that the rules must test.
    */
   private Servers avoiding(Servers cluster, String... ids) {
-    KnownKeys keys = KnownKeys.load();
-    String release = traits.release().isEmpty() ? keys.newest() : traits.release();
     Map<String, String> properties = new TreeMap<>(cluster.properties());
     for (String id : ids) {
       Map<String, String> remedy = KnownDefects.named(id).orElseThrow().remedy().properties();
       if (defects(cluster).contains(id)
-          && remedy.keySet().stream()
-              .map(name -> keys.key(ServerKind.BROKER, name))
-              .allMatch(key -> key != null && !keys.lacks(release, key))) {
+          && KnownKeys.load().hasAll(traits, remedy)) {
         properties.putAll(remedy);
-        avoided.add(id);
+        absent.add(id);
       }
     }
     return cluster.withProperties(properties);
   }
 
-  /** Returns the YAML; {@code timers} is the cluster for the workload with all kinds of message. */
-  private String write(Servers timers, List<String> omitted) {
+  /** Returns the YAML; {@code waiting} has a cluster for each way of waiting. */
+  private String write(List<Servers> waiting, List<String> omitted) {
+    sections.put("omitted", "light queues; the tiered store; several broker groups; proxies; crash images of replicated brokers");
     sections.putAll("omitted", omitted);
-    Servers single = prefer(SYNC, SINGLE);
-    Servers replicated = prefer(SYNC, SYNC_MASTER, DLEDGER);
-    Servers elected = prefer(SYNC, CONTROLLER, DLEDGER);
-    Servers raft = prefer(ASYNC, DLEDGER);
-    for (Servers cluster : clusters) {
-      int stage =
-          cluster.equals(replicated)
-              ? 1
-              : cluster.flush() == SYNC && cluster.topology().elects() ? 2 : 3;
+    for (Servers cluster : waiting) {
       String name = "acks-%s-%s".formatted(cluster.topology(), cluster.flush());
-      Map<String, Object> table = rule("guarantees", name, stage, cluster);
-      table.put("workload", HoldTrial.NAME);
-      if (defects(cluster).contains("dledger-unsynced")) {
-        table.put("quorum-exposure", "10s"); // The defect must not hide a build that never syncs.
-      }
+      rule("guarantees", name, cluster.equals(waiting.getFirst()) ? 1 : 3, cluster).put("workload", HoldTrial.NAME);
     }
-    trials("recovery", 2, rolling(single), "durability", "quiet-queue");
-    // A clean stop saves the progress while messages wait. After a crash, the saved one is old.
-    trials("all-messages", 2, rolling(timers), "application", "restart:all,work-due");
-    linearizable(flushing(SYNC, elected));
-    linearizable(flushing(ASYNC, raft));
-    if (elected.groupSize() > 1) {
-      String cut = elected.topology().elects() ? "cut-off-ahead" : "partition:leader";
-      trials("partitioned-master", 2, small(elected), "durability", cut);
-      if (!elected.equals(single)) {
-        trials("master-without-power", 2, small(elected), "durability", "slave-ahead");
-      }
+    Servers raft = prefer(SYNC, DLEDGER);
+    if (defects(raft).contains("dledger-unsynced")) { // It must not hide a build that never syncs.
+      trials("dledger-syncs", 3, raft, "durability", SLOW_DISKS).put("quorum-exposure", "10s");
     }
-    staleElection("stale-replica", CONTROLLER, elected);
-    staleElection("stale-candidate", DLEDGER, raft);
-    String stall = "disk-stall:leader" + (replicated.groupSize() > 1 ? ",kill:follower" : "");
-    trials("stall-and-catch-up", 2, small(replicated), "durability", stall);
+    Servers single = prefer(SYNC, SINGLE);
     Servers lazy = prefer(ASYNC, SINGLE);
     if (lazy.flush() == ASYNC) {
-      long interval =
-          traits.longerFlushInterval(settings(lazy)).map(Duration::toSeconds).orElse(10L);
-      String limit = interval * 3 / 2 + "s";
-      trials("recovery-point", 3, lazy, "durability", SLOW_DISKS).put("exposure", limit);
-      // A busy log is synced whenever four pages are full. This one needs over 20 s for them.
+      long interval = traits.longerFlushInterval(settings(lazy)).map(Duration::toSeconds).orElse(10L);
+      // A busy log is synced whenever four pages are full. A quiet log needs over 20 s for them.
+      var rule = trials("recovery-point", 3, lazy, "durability", interval <= 10 ? "slow-syncs" : SLOW_DISKS);
+      rule.put("exposure", interval * 3 / 2 + "s");
       if (interval <= 10) {
-        trials("recovery-point-quiet", 3, lazy, "durability", "slow-syncs")
-            .putAll(ImmutableMap.of("exposure", limit, "rate", 1));
+        rule.put("rate", 1);
       } else {
         sections.put("omitted", "the recovery point of a quiet log");
       }
     }
-    Servers alone = rolling(cluster(SINGLE, single.flush(), single.properties()));
-    rule("explorations", "crash-images", 1, alone).put("images", 50);
+    Servers elected = prefer(SYNC, CONTROLLER, DLEDGER);
+    linearizable(flushing(SYNC, elected));
+    linearizable(flushing(ASYNC, prefer(ASYNC, DLEDGER)));
+    String cut = elected.topology().elects() ? "cut-off-ahead" : "partition:leader";
+    String faults = "disk-stall:leader" + (elected.groupSize() > 1 ? "," + cut + ",slave-ahead" : "");
+    trials("lagging-copies", NIGHTLY, small(elected), "durability", faults);
+    staleElection("stale-replica", CONTROLLER, elected);
+    staleElection("stale-candidate", DLEDGER, prefer(ASYNC, DLEDGER));
     // Only with ASYNC_FLUSH can a queue be ahead of the commit log.
+    explore("crash-images", 1, single);
     if (!lazy.equals(single)) {
-      rule("explorations", "crash-images-async", 2, lazy).put("images", 50);
+      explore("crash-images-async", lazy.topology() == SINGLE ? 3 : NIGHTLY, lazy);
     }
-    sections.put("omitted", "crash images of replicated brokers");
-    control("loss-by-disk", cluster(SINGLE, ASYNC, Map.of()), "power-loss:all@setup=durable");
-    control(
-        "loss-by-replication",
-        cluster(CONTROLLER, ASYNC, Map.of("allAckInSyncStateSet", "false")),
-        "kill-ahead");
+    control("loss-by-disk", 3, cluster(SINGLE, ASYNC, Map.of()), "power-loss:all@setup=durable");
+    Servers alone = cluster(CONTROLLER, ASYNC, Map.of("allAckInSyncStateSet", "false"));
+    control("loss-by-replication", NIGHTLY, alone, "kill-ahead");
+    return text();
+  }
 
-    defects.removeAll(avoided);
+  private void explore(String name, Object stage, Servers like) {
+    var own = defaults.containsKey("properties") ? like.properties() : Map.<String, String>of();
+    rule("explorations", name, stage, rolling(cluster(SINGLE, like.flush(), own))).put("images", 50);
+  }
+
+  private String text() {
     String text =
-        FINDING
+ENTRY
             .matcher(Documents.resource(FirstPolicy.class, "policy.yaml"))
-            .replaceAll(line -> defects.contains(line.group(1)) ? "$0" : "");
+            .replaceAll(line -> applies(line.group(1), line.group(2)) ? "$0" : "");
     return Pattern.compile("(?m)^(\\w+): GENERATED$")
         .matcher(text.replaceFirst("(?m)^known:\\n(?!  -)", "known: []\n"))
         .replaceAll(key -> Matcher.quoteReplacement(key.group(1) + ":" + section(key.group(1))));
+  }
+
+  private boolean applies(String key, String value) {
+    return !absent.contains(value) && (key.equals("name") || defects.contains(value));
   }
 
   /** Adds the election that a replica without some acknowledged messages must not win. */
@@ -266,7 +299,7 @@ public final class FirstPolicy {
     boolean certain = topology != DLEDGER || cluster.groupSize() == 3;
     if (cluster.topology() == topology && certain && goesOnWithoutASlave(cluster)) {
       // The load must fit the narrow links of stale-replica, or nothing is acknowledged.
-      trials(schedule, 2, small(cluster), "durability", schedule)
+      trials(schedule, NIGHTLY, small(cluster), "durability", schedule)
           .putAll(topology == CONTROLLER ? Map.of("rate", 25) : Map.of());
     } else if (cluster.topology() == topology) {
       sections.put("omitted", "an election in which a replica lacks acknowledged messages");
@@ -290,7 +323,7 @@ public final class FirstPolicy {
       faults += ",cut-off-ahead";
     }
     // A cold broker that is overloaded answers reads late, which leaves the check undecided.
-    trials("linearizable-" + cluster.flush(), 2, small(cluster), "log", faults).put("rate", 50);
+    trials("linearizable-" + cluster.flush(), NIGHTLY, small(cluster), "log", faults).put("rate", 50);
   }
 
   private List<String> defects(Servers cluster) {
@@ -337,7 +370,7 @@ public final class FirstPolicy {
   }
 
   private Map<String, Object> trials(
-      String name, int stage, Servers cluster, String workload, String faults) {
+      String name, Object stage, Servers cluster, String workload, String faults) {
     Map<String, Object> rule = rule("guarantees", name, stage, cluster);
     rule.put("workload", workload);
     rule.put("faults", List.of(faults.split(",")));
@@ -347,9 +380,9 @@ public final class FirstPolicy {
     return rule;
   }
 
-  private void control(String name, Servers cluster, String fault) {
+  private void control(String name, Object stage, Servers cluster, String fault) {
     if (has(system, cluster)) {
-      rule("controls", name, 3, cluster).put("faults", List.of(fault));
+      rule("controls", name, stage, cluster).put("faults", List.of(fault));
     } else {
       sections.put(
           "omitted",
@@ -358,7 +391,7 @@ public final class FirstPolicy {
   }
 
   /** Adds a rule, and returns it for further keys. */
-  private Map<String, Object> rule(String section, String name, int stage, Servers cluster) {
+  private Map<String, Object> rule(String section, String name, Object stage, Servers cluster) {
     Map<String, Object> rule = new LinkedHashMap<>();
     rule.put("name", name);
     rule.put("stage", stage);

@@ -1,5 +1,6 @@
 package org.ordeal.campaigns.gate;
 
+import org.ordeal.model.configuration.Topology;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toSet;
 
@@ -44,7 +45,7 @@ import org.ordeal.runner.run.Invocation;
 /** Checks stored results against a policy. Judges each run once. Not thread-safe. */
 public final class Gate {
   /** The name in lacking work where nothing tells the system. */
-  private static final String ANY_SYSTEM = "SYSTEM";
+  static final String ANY_SYSTEM = "SYSTEM";
 
   /**
    * One thing that the policy asks for, and whether the results show it.
@@ -79,6 +80,7 @@ public final class Gate {
    * @param tools sentences on the Toxiproxy servers that ran, and on the answers of Knossos
    * @param coverage of the lines that differ from the baseline; null if it was not measured
    * @param rows the same findings, by rule
+   * @param grids the pairs of feature and transition, for each rule that has a run
    * @param counted the runs behind the figures of the summary
    */
   public record GateResult(
@@ -95,6 +97,7 @@ public final class Gate {
       List<String> tools,
       @Nullable LineCoverage coverage,
       List<SummaryRow> rows,
+      List<SummarySection> grids,
       @JsonIgnore List<SummaryRun> counted) {
 
     /** Returns the decision for people, with the headline for its verdict. */
@@ -111,13 +114,12 @@ public final class Gate {
           headline.apply(verdict),
           rows,
           counted,
-          List.of(
-              list("Missing results", lacking.stream().map(Work::describe)),
+Stream.concat(grids.stream(), Stream.of(list("Missing results", lacking.stream().map(Work::describe)),
               list("Baseline", comparedWith.stream().map(Build::describe)),
               list("Other builds, left out", leftOut.stream().map(Build::describe)),
               list("Coverage", Stream.ofNullable(coverage).flatMap(LineCoverage::describe)),
               list("Not tested", untested.stream()),
-              new SummarySection("Tools", SectionStyle.LIST, tools)));
+              new SummarySection("Tools", SectionStyle.LIST, tools))).toList());
     }
 
     private static SummarySection list(String title, Stream<String> lines) {
@@ -141,6 +143,7 @@ public final class Gate {
   private final Map<StoredRun, JudgedRun> judged = new HashMap<>();
   private SecondOpinion secondOpinion = new SecondOpinion(SecondOpinion::knossos);
   private List<String> part = List.of();
+  private @Nullable Topology topology;
   private Function<List<Path>, @Nullable LineCoverage> coverage = _ -> null;
 
   /** Creates a gate that judges each run anew from its history, as of today in UTC. */
@@ -157,11 +160,17 @@ public final class Gate {
   /**
    * Asks only for some rules of the policy. A failed run of any other rule still closes the gate.
    *
-   * @param patterns names of rules, in which {@code *} is any text, {@code stage-N}, or {@code
-   *     line-N} for a rule without a name; empty for all
+   * @param patterns names of rules, in which {@code *} is any text, {@code stage-N}, {@code nightly}, or {@code
+   *     line-N} for a rule without a name; empty for all but the nightly rules
    */
   public Gate only(List<String> patterns) {
     part = List.copyOf(patterns);
+    return this;
+  }
+
+  /** Leaves out the guarantees of other topologies; null leaves out none. */
+  public Gate only(@Nullable Topology wanted) {
+    topology = wanted;
     return this;
   }
 
@@ -220,10 +229,7 @@ public final class Gate {
       List<Path> baseline,
       List<String> builds,
       Predicate<StoredRun> wanted) {
-    List<PolicyRule> rules =
-        policy.only(part).stream()
-            .sorted(Comparator.comparingInt(rule -> rule.scope().stage()))
-            .toList();
+    List<PolicyRule> rules = policy.only(part, topology);
     for (Path path : Stream.concat(results.stream(), baseline.stream()).toList()) {
       if (!hasResults(path)) {
         throw new UsageException("There is no run at or below %s.".formatted(path));
@@ -234,7 +240,7 @@ public final class Gate {
         && policy.rules().stream()
             .noneMatch(
                 d ->
-                    (d instanceof GuaranteeRule || d instanceof ScenarioRule)
+                    d.isGuarantee()
                         && Scope.names(d.scope().system(), release))) {
       throw new UsageException(
           "No guarantee of %s is about %s. Remove 'system' from the entries of 'guarantees'."
@@ -270,7 +276,7 @@ public final class Gate {
     List<Work> lacking = new ArrayList<>();
     List<Work> comparisons = new ArrayList<>();
     for (int i = 0; i < subjects.size(); i++) {
-      PolicyRule rule = rules.get(i);
+      PolicyRule rule = rules.get(i).on(subjects.get(i).system(), named.baseline());
       BuildResults now = Objects.requireNonNull(releases.get(subjects.get(i)));
       BuildResults before = Objects.requireNonNull(baselines.get(subjects.get(i)));
       List<RuleResult> findings;
@@ -292,24 +298,19 @@ public final class Gate {
       if (named.baseline() != null && rule instanceof RunRule ofRuns) {
         // The frequency of a failure is compared too, so both builds make all runs of its rule.
         comparisons.addAll(
-            now.runs(rule.scope()).stream().anyMatch(ofRuns::needsBaseline) ? work : List.of());
+            ofRuns.runs(now).stream().anyMatch(ofRuns::needsBaseline) ? work : List.of());
       } else {
         work.stream().filter(Work::baseline).forEach(comparisons::add);
       }
     }
-    List<String> untested = new ArrayList<>(policy.omitted());
-    Omissions.line(
-            "rules",
-            policy.rules().stream().map(rule -> rule.scope().id()),
-            rules.stream().map(rule -> rule.scope().id()))
-        .ifPresent(untested::addFirst);
-    untested.addAll(Omissions.of(releases.values()));
+    List<String> untested = Omissions.of(policy, rules, releases.values());
+    List<String> asked = Stream.concat(part.stream(), Stream.ofNullable(topology).map(Topology::label)).filter(word -> !word.equals("*")).toList();
     var own = releases.values().stream().filter(each -> each.build().system().equals(release));
     LineCoverage lines = coverage.apply(own.flatMap(BuildResults::decided).toList());
     if (lines == null && (named.baseline() != null || !baseline.isEmpty())) {
       untested.add("the coverage of changed lines, which " + RuleRows.COVERAGE_NEEDS);
     }
-    if (part.isEmpty()) {
+    if (asked.isEmpty()) {
       policy.coverage().ifPresent(minimum -> ruleResults.add(rows.addCoverage(lines, minimum)));
     } else if (policy.coverage().isPresent()) {
       untested.add("the minimum of 'coverage', which applies to the whole policy");
@@ -317,7 +318,7 @@ public final class Gate {
 
     boolean failed = ruleResults.stream().anyMatch(result -> result.status() == Status.FAIL);
     return new GateResult(
-        policy.name() + (part.isEmpty() ? "" : " (only %s)".formatted(String.join(", ", part))),
+        policy.name() + (asked.isEmpty() ? "" : " (only %s)".formatted(String.join(", ", asked))),
         ruleResults.stream().allMatch(RuleResult::held),
         releases.values().stream().mapToInt(each -> each.runs().size()).sum(),
         releases.keySet().stream().filter(b -> b.runs() > 0 || !b.digest().isEmpty()).toList(),
@@ -337,6 +338,7 @@ public final class Gate {
         List.copyOf(tools),
         lines,
         rows.with(admissions),
+List.copyOf(rows.grids),
         releases.values().stream().flatMap(BuildResults::summarized).toList());
   }
 

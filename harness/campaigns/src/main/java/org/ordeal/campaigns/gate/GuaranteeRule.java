@@ -83,13 +83,14 @@ record GuaranteeRule(
   /** Amounts that the runs with a trial must reach together. */
   record Minimums(long trials, long runs, long seeds, long acknowledged) {}
 
-  static GuaranteeRule of(PolicyEntry entry) {
+  static GuaranteeRule of(Scope scope) {
+PolicyEntry entry = scope.entry();
     Function<String, Tolerance> parser =
         word -> UsageException.named("harm", word, List.of(Tolerance.values()), Tolerance::label);
     List<Tolerance> tolerated = new ArrayList<>(entry.list("tolerate", parser));
     entry.factor("regression").ifPresent(_ -> tolerated.add(Tolerance.OLD));
     return new GuaranteeRule(
-        Scope.of(entry),
+        scope,
         entry.count("nodes"),
         new Minimums(
             entry.count("trials").orElse(1L),
@@ -260,9 +261,9 @@ record GuaranteeRule(
     ruleResults.addAll(limits.evaluate(scope, limited, other.runs(scope), exceeded));
     if (scope.hasTable()
         && release.differsFrom(baseline)
-        && !AckCells.byCluster(other.runs())
+        && !Regression.byCluster(other.runs())
             .keySet()
-            .containsAll(AckCells.byCluster(counting).keySet())) {
+            .containsAll(Regression.byCluster(counting).keySet())) {
       ruleResults.add(
           scope.result(
               "workload",

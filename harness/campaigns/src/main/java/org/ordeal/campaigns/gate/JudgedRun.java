@@ -46,7 +46,7 @@ import org.ordeal.verdict.guarantee.Waivers;
  * @param accepted {@code KNOWN} or {@code OLD} once {@link Admission} has accepted its failure
  */
 record JudgedRun(
-    StoredRun stored, Results results, Map<String, Long> withoutFact, Optional<Status> accepted) {
+    StoredRun stored, Results results, List<Results> rounds, Map<String, Long> withoutFact, Optional<Status> accepted) {
 
   private static final Set<InconclusiveReason.Kind> OF_NODES_THAT_STAY_DOWN =
       Set.of(
@@ -75,8 +75,14 @@ record JudgedRun(
   /** Judges a run anew from its history. */
   static JudgedRun of(StoredRun stored) {
     RunDirectory run = new RunDirectory(stored.path());
-    Results results = Judge.of(run).judge(CheckBudget.standard());
-    return new JudgedRun(stored, results, MessageFacts.withoutFact(run, results), Optional.empty());
+    List<Results> all = Judge.of(run).wholeAndRounds(CheckBudget.standard());
+    var withoutFact = MessageFacts.withoutFact(run, all.getFirst());
+    return new JudgedRun(stored, all.getFirst(), all.subList(1, all.size()), withoutFact, Optional.empty());
+  }
+
+  /** Returns one of its rounds as a run. */
+  JudgedRun during(Results round) {
+    return new JudgedRun(stored, round, List.of(), withoutFact, accepted);
   }
 
   /** Returns whether Ordeal has held syncs or links, and so prolonged the exposure itself. */

@@ -1,5 +1,6 @@
 package org.ordeal.campaigns.gate;
 
+import org.ordeal.runner.store.StoreVerdict;
 import com.google.common.collect.Multimaps;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -21,7 +22,7 @@ final class Omissions {
   private Omissions() {}
 
   /** Returns a line for each kind of thing of which some were not tested. */
-  static List<String> of(Collection<BuildResults> builds) {
+  static List<String> of(Policy policy, List<PolicyRule> asked, Collection<BuildResults> builds) {
     List<JudgedRun> runs =
         builds.stream()
             .flatMap(build -> build.runs().stream())
@@ -29,6 +30,14 @@ final class Omissions {
             .toList();
     List<String> faults = runs.stream().flatMap(Omissions::faults).distinct().sorted().toList();
     List<Optional<String>> lines = new ArrayList<>();
+    for (boolean nightly : List.of(false, true)) {
+      var all = policy.rules().stream().map(PolicyRule::scope).filter(one -> one.nightly() == nightly);
+      String kind = nightly ? "nightly rules (--only nightly)" : "rules";
+      lines.add(line(kind, all.map(Scope::id), asked.stream().map(rule -> rule.scope().id())));
+    }
+    policy.omitted().forEach(what -> lines.add(Optional.of(what)));
+    var unread = runs.stream().flatMap(run -> StoreVerdict.unread(run.results())).sorted();
+    lines.add(line("files that the check of stores cannot read:", unread, Stream.empty()));
     var clusters =
         Stream.of(Topology.values())
             .flatMap(topology -> Stream.of(Flush.values()).map(flush -> topology + " " + flush));
@@ -48,7 +57,7 @@ final class Omissions {
     var cases = reports.flatMap(report -> report.cases().stream());
     var areas = cases.filter(result -> result.outcome().decided()).map(Case::area);
     lines.add(line("conformance areas", ConformanceSuite.areaNames().stream(), areas));
-    return lines.stream().flatMap(Optional::stream).toList();
+    return new ArrayList<>(lines.stream().flatMap(Optional::stream).toList());
   }
 
   private static Stream<String> faults(JudgedRun run) {
@@ -56,7 +65,7 @@ final class Omissions {
   }
 
   /** Lists the things of a kind that are not among the tested ones; empty if all were tested. */
-  static Optional<String> line(String kind, Stream<String> all, Stream<String> tested) {
+  private static Optional<String> line(String kind, Stream<String> all, Stream<String> tested) {
     List<String> done = tested.distinct().toList();
     return all.filter(one -> !done.contains(one))
         .distinct()

@@ -1,5 +1,9 @@
 package org.ordeal.campaigns.gate;
 
+import org.jspecify.annotations.Nullable;
+import org.ordeal.model.configuration.Topology;
+import java.util.Comparator;
+import java.util.function.Predicate;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -70,6 +74,7 @@ public record Policy(
                 "guarantees",
                 "promises",
                 "scenarios",
+"transitions",
                 "controls",
                 "explorations",
                 "conformance",
@@ -80,12 +85,13 @@ public record Policy(
     // Earlier versions wrote 'promises'.
     Stream.of("guarantees", "promises")
         .flatMap(key -> rules(policy, key, GuaranteeRule.KEYS))
-        .map(GuaranteeRule::of)
+        .map(entry -> GuaranteeRule.of(Scope.of(entry)))
         .flatMap(GuaranteeRule::parts)
         .forEach(rules::add);
     policy
         .entries("scenarios", "rule", ScenarioRule.KEYS)
         .forEach(entry -> rules.add(ScenarioRule.of(entry, specs)));
+    rules(policy, "transitions", TransitionRule.KEYS).map(TransitionRule::of).forEach(rules::add);
     if (rules.isEmpty()) {
       throw policy.error(
           "The policy asks for no guarantee under 'guarantees', so it would let everything pass.");
@@ -112,23 +118,30 @@ public record Policy(
   }
 
   /**
-   * Returns a part of the rules; all of them for no pattern.
+   * Returns a part of the rules, by stage and then by line.
    *
-   * @param patterns names of rules, in which {@code *} is any text, or {@code stage-N}
-   * @throws UsageException if a pattern fits no rule
+   * @param patterns see {@link Gate#only(List)}
+   * @param topology see {@link Gate#only(Topology)}
+   * @throws UsageException if a pattern or the topology fits no rule
    */
-  List<PolicyRule> only(List<String> patterns) {
+  List<PolicyRule> only(List<String> patterns, @Nullable Topology topology) {
     List<String> names =
         rules.stream().flatMap(rule -> rule.scope().selectors()).distinct().toList();
-    List<String> chosen = new ArrayList<>(patterns.isEmpty() ? names : List.of());
+    List<String> chosen = new ArrayList<>();
     for (String pattern : patterns) {
       String regex = Pattern.quote(pattern).replace("*", "\\E.*\\Q");
       if (!chosen.addAll(names.stream().filter(one -> one.matches(regex)).toList())) {
         throw UsageException.unknownName("rule", pattern, names);
       }
     }
-    return rules.stream()
-        .filter(rule -> rule.scope().selectors().anyMatch(chosen::contains))
-        .toList();
+    List<PolicyRule> part = new ArrayList<>(rules);
+    part.removeIf(rule -> patterns.isEmpty() ? rule.scope().nightly() : rule.scope().selectors().noneMatch(chosen::contains));
+    Predicate<PolicyRule> fits = rule -> topology == null || rule.scope().topology().equals(Optional.of(topology));
+    if (part.stream().noneMatch(fits)) {
+      throw new UsageException("No rule is left to judge. Add --only '*' for the nightly rules, or write a policy with --init --topology.");
+    }
+    part.removeIf(rule -> rule.isGuarantee() && rule.scope().topology().isPresent() && !fits.test(rule));
+    part.sort(Comparator.comparing(PolicyRule::scope, Comparator.comparingInt(Scope::stage).thenComparingInt(one -> one.entry().line())));
+    return part;
   }
 }

@@ -1,5 +1,6 @@
 package org.ordeal.campaigns.gate;
 
+import org.jspecify.annotations.Nullable;
 import java.nio.file.Path;
 import java.util.List;
 import org.ordeal.campaigns.gate.Gate.RuleResult;
@@ -12,6 +13,16 @@ interface PolicyRule {
 
   /** Returns the results that the rule is about. */
   Scope scope();
+
+  /** Returns the rule as it applies to a system and its baseline, which may be null. */
+  default PolicyRule on(String system, @Nullable String baseline) {
+    return this;
+  }
+
+  /** Returns whether the rule asks for runs that pass. Every policy needs such a rule. */
+  default boolean isGuarantee() {
+    return this instanceof GuaranteeRule || this instanceof TransitionRule || this instanceof ScenarioRule;
+  }
 
   /** Returns the directories of the results that the rule is about. */
   List<Path> evidence(BuildResults release);

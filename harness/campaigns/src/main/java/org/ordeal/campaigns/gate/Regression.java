@@ -1,5 +1,16 @@
 package org.ordeal.campaigns.gate;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toCollection;
+import static java.util.stream.Collectors.toList;
+import com.google.common.collect.Sets;
+import java.util.LinkedHashMap;
+import java.util.Set;
+import java.util.TreeSet;
+import org.ordeal.campaigns.gate.Gate.RuleResult;
+import org.ordeal.campaigns.gate.Gate.Status;
+import org.ordeal.history.holds.AckTable.Waits;
+import org.ordeal.model.run.RunSpec.Servers;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -13,7 +24,7 @@ import org.ordeal.history.text.Plurals;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.run.RunSpec.LoadSpec;
 
-/** The rule that tells a new failure from one that a baseline has too. In doubt, it is new. */
+/** The ways in which a build can be worse than its baseline. In doubt, a failure is new. */
 final class Regression {
   private Regression() {}
 
@@ -120,5 +131,54 @@ final class Regression {
       excess.add("no evidence of the same cause");
     }
     return excess;
+  }
+
+  /**
+   * Returns a result for each cluster of which both builds have a table. A cell that the baseline
+   * always waited for must be "yes" in some run of the release, and "no" in none. Only the workload {@code acknowledgements} counts: in other runs, a request may have waited by chance.
+   */
+  static List<RuleResult> ofTables(List<JudgedRun> release, List<JudgedRun> baseline) {
+    Map<Servers, List<JudgedRun>> earlier = byCluster(baseline);
+    List<RuleResult> ruleResults = new ArrayList<>();
+    for (var runs : byCluster(release).entrySet()) {
+      Servers cluster = runs.getKey();
+      List<JudgedRun> before = earlier.getOrDefault(cluster, List.of());
+      Set<String> bound = Sets.difference(cells(before, Waits.YES), cells(before, Waits.NO));
+      Set<String> lost = Sets.intersection(bound, cells(runs.getValue(), Waits.NO));
+      Set<String> untested = Sets.difference(bound, cells(runs.getValue(), Waits.YES));
+      Status status = !lost.isEmpty() ? Status.FAIL : untested.isEmpty() ? Status.OK : Status.UNMET;
+      String build =
+          switch (status) {
+            case FAIL -> "does not: " + String.join(", ", lost);
+            case UNMET -> "was not tested: " + String.join(", ", untested);
+            default -> "does too, in all %d cells".formatted(bound.size());
+          };
+      String message =
+          "%s %s: the baseline waits before it says OK, and this build %s."
+              .formatted(cluster.topology(), cluster.flush(), build);
+      if (!bound.isEmpty()) {
+        ruleResults.add(runs.getValue().getLast().result(0, status, message));
+      }
+    }
+    return ruleResults;
+  }
+
+  /** Returns the runs that have a table, by those parts of their cluster that decide it. */
+  static Map<Servers, List<JudgedRun>> byCluster(List<JudgedRun> runs) {
+    return runs.stream()
+        .filter(run -> run.hasTable() && !run.results().acknowledgements().cells().isEmpty())
+        .collect(
+            groupingBy(
+                run -> run.info().spec().cluster().withNameServers(1).withRuntime(""),
+                LinkedHashMap::new,
+                toList()));
+  }
+
+  private static Set<String> cells(List<JudgedRun> runs, Waits waits) {
+    return runs.stream()
+        .flatMap(run -> run.results().acknowledgements().cells().stream())
+        .filter(cell -> cell.waits() == waits)
+        .map(cell -> "%s (%s)".formatted(cell.request().describe(), cell.awaited().describe()))
+        .collect(toCollection(TreeSet::new));
   }
 }

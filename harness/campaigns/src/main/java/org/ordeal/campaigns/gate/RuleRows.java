@@ -1,5 +1,7 @@
 package org.ordeal.campaigns.gate;
 
+import java.util.ArrayList;
+import org.ordeal.reports.summary.SummarySection;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.mapping;
@@ -48,6 +50,8 @@ final class RuleRows {
   /** For each result, the rule that planned it, or else the first that is about it. */
   private final Map<Path, RuleRow> owners = new HashMap<>();
 
+  final List<SummarySection> grids = new ArrayList<>();
+
   /** Adds a rule with its own findings. */
   void add(PolicyRule rule, BuildResults release, List<RuleResult> findings) {
     Scope scope = rule.scope();
@@ -57,6 +61,9 @@ final class RuleRows {
     row.evidence.addAll(rule.evidence(release));
     row.evidence.forEach(path -> owners.putIfAbsent(path, row));
     release.runs().forEach(run -> runs.put(run.stored().path(), run));
+    if (rule instanceof TransitionRule pairs && !row.evidence.isEmpty()) {
+      grids.add(pairs.grid(release));
+    }
     if (rule instanceof RunRule ofRuns) {
       ofRuns.ownRuns(release).forEach(run -> owners.put(run.stored().path(), row));
     }

@@ -23,6 +23,16 @@ interface RunRule extends PolicyRule {
   /** Returns the specification of a run, for whichever system and seed. */
   RunSpec spec();
 
+  /** Returns the specification of the run that follows some runs of this rule. */
+  default RunSpec specAfter(List<JudgedRun> earlier) {
+    return spec();
+  }
+
+  /** Returns the runs that the rule is about. */
+  default List<JudgedRun> runs(BuildResults build) {
+    return build.runs(scope());
+  }
+
   /** Returns the least number of runs that must be added to some runs in the scope. */
   long missing(List<JudgedRun> runs);
 
@@ -63,26 +73,27 @@ interface RunRule extends PolicyRule {
 
   @Override
   default List<Path> evidence(BuildResults release) {
-    return release.runs(scope()).stream().map(run -> run.stored().path()).toList();
+    return runs(release).stream().map(run -> run.stored().path()).toList();
   }
 
   @Override
   default List<Work> lacking(
       int number, BuildResults release, BuildResults baseline, boolean alreadyFailed) {
-    List<JudgedRun> runs = release.runs(scope());
+    List<JudgedRun> runs = runs(release);
     long missing = missing(runs);
     boolean compared =
         !baseline.equals(BuildResults.NONE)
             && (compares() || runs.stream().anyMatch(this::needsBaseline));
     List<Work> work = new ArrayList<>();
 
-    RunSpec model = spec();
-    long first = release.seed(SpecFile.digest(model));
+    List<JudgedRun> earlier = new ArrayList<>();
+    long first = release.seed(SpecFile.digest(spec()));
     // Even seeds leave some features out, which only mixed runs want.
     int step = scope().faults().stream().anyMatch(RequiredFault::isMixed) ? 1 : 2;
     // Not every fault is a trial, but a rule that no run can meet must come to an end.
     for (int i = 0; i < 2 * planned() + 2; i++) {
-      RunSpec spec = model.withSeed(first + (long) i * step);
+      RunSpec spec = specAfter(earlier).withSeed(first + (long) i * step);
+      runs.stream().filter(run -> run.info().seed() == spec.seed()).forEach(earlier::add);
       boolean ran = release.ran(spec);
       boolean needed = !ran && missing > 0 && (!alreadyFailed || i < planned());
       List<Work> pair = new ArrayList<>();

@@ -1,5 +1,7 @@
 package org.ordeal.campaigns.gate;
 
+import java.util.TreeMap;
+import org.ordeal.model.configuration.Profile;
 import static java.util.stream.Collectors.joining;
 import static org.ordeal.campaigns.gate.PolicyEntry.among;
 
@@ -96,7 +98,37 @@ record Scope(
 
   /** Returns when the rule's results are made: those of stage 1 come first. */
   int stage() {
-    return entry.size("stage").orElse(1);
+    return nightly() ? Integer.MAX_VALUE : entry.size("stage").orElse(1);
+  }
+
+  /** Returns whether the rule runs only on request. */
+  boolean nightly() {
+    return entry.value("stage", "nightly"::equals).orElse(false);
+  }
+
+  Profile profile() {
+    return entry.value("profile", name -> UsageException.parse("profile", Profile.class, name)).orElse(Profile.DEFAULT);
+  }
+
+  Map<String, String> switches(String build) {
+    return profile().properties(Systems.traits(build), topology.orElse(Topology.SINGLE));
+  }
+
+  /**
+   * Returns the same scope with the switches of its profile that a system has.
+   *
+   * @throws UsageException if it has none of them
+   */
+  Scope on(String build) {
+    if (profile() == Profile.DEFAULT || build.equals(Gate.ANY_SYSTEM)) {
+      return this;
+    }
+    var all = new TreeMap<>(switches(build));
+    if (all.isEmpty()) {
+      throw entry.error("%s has no switch of this profile. Write its own policy with --init.".formatted(build));
+    }
+    all.putAll(properties);
+    return new Scope(entry, workload, system, topology, flush, runtimes, all, size, faults);
   }
 
   /** Returns the name of the rule, or else {@code line-N}. */
@@ -106,7 +138,7 @@ record Scope(
 
   /** Returns the words by which {@code --only} finds the rule. */
   Stream<String> selectors() {
-    return Stream.of(id(), "stage-" + stage());
+    return Stream.of(id(), nightly() ? "nightly" : "stage-" + stage());
   }
 
   /** Returns whether the rule is about the table of acknowledgements. */
@@ -116,17 +148,11 @@ record Scope(
 
   /** Returns the same clusters under a steady load, with syncs as slow as those of a hard disk. */
   Scope withoutHolds() {
-    var slow = List.of(RequiredFault.parse(FirstPolicy.SLOW_DISKS, false));
-    return new Scope(
-        entry,
-        Optional.of("durability"),
-        system,
-        topology,
-        flush,
-        runtimes,
-        properties,
-        size,
-        slow);
+    return with("durability", List.of(RequiredFault.parse(FirstPolicy.SLOW_DISKS, false)));
+  }
+
+  Scope with(String load, List<RequiredFault> under) {
+    return new Scope(entry, Optional.of(load), system, topology, flush, runtimes, properties, size, under);
   }
 
   /** Reads the key {@code system}. Checks the family alone: the versions are not known here. */
@@ -200,6 +226,10 @@ record Scope(
             .flatMap(_ -> faults.stream())
             .map(fault -> fault.round(failsOver, run.cluster().groupSize() > 1))
             .toList();
+    return inRounds(run, rounds);
+  }
+
+  static RunSpec inRounds(RunSpec run, List<List<ScriptStep>> rounds) {
     FaultScript script = new FaultScript(null, null, List.of(), rounds);
     // The rounds decide the length; the time only decides how long the load runs before them.
     return run.withFaults(FaultSpec.of(script, run.faults().recovery(), Pace.EAGER))

@@ -1,5 +1,6 @@
 package org.ordeal.campaigns.gate;
 
+import org.ordeal.model.store.RunDirectory;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.io.IOException;
@@ -48,7 +49,7 @@ public record Work(
   record OfExploration(Configuration configuration, Duration time, long seed) implements WorkSpec {}
 
   /** The conformance cases of some areas. */
-  record OfConformance(List<String> areas) implements WorkSpec {}
+  record OfConformance(List<String> areas, List<String> except, Map<String, String> properties) implements WorkSpec {}
 
   /**
    * Returns the specification for {@code ordeal run --spec}, without secrets; null unless the work
@@ -71,7 +72,7 @@ public record Work(
           case OfExploration(Configuration group, Duration time, _) ->
               "exploration of %s, %s, %s, %d s"
                   .formatted(system, group.topology(), group.flush(), time.toSeconds());
-          case OfConformance(List<String> areas) ->
+          case OfConformance(List<String> areas, _, _) ->
               "conformance of %s, %s"
                   .formatted(
                       system,
@@ -124,13 +125,14 @@ public record Work(
         exploration.instrument(testbed::instrumented);
         return log(testbed, exploration.run(null, List.of()).verdict(), exploration.directory());
       }
-      ConformanceSuite suite = ConformanceSuite.of(((OfConformance) spec).areas);
-      ConformanceSession session = new ConformanceSession(testbed, system, Map.of(), null);
+      OfConformance cases = (OfConformance) spec;
+ConformanceSuite suite = ConformanceSuite.of(cases.areas).without(cases.except);
+      ConformanceSession session = new ConformanceSession(testbed, system, cases.properties, null);
       Optional<String> impossible = session.impossibleAreas(suite);
       if (impossible.isPresent()) {
         throw new UsageException(impossible.get());
       }
-      Path directory = ConformanceSession.directoryIn(store.resolve("conformance"));
+      Path directory = RunDirectory.create(store, "conformance").path();
       var report = session.compare(suite, directory, each -> testbed.output().log(each.text()));
       testbed.stopIfAsked();
       return log(testbed, report.verdict(), report.write(directory));

@@ -1,9 +1,20 @@
 # What a release must show. `ordeal gate --run --system SYSTEM` makes the missing results, stage by stage,
 # and stops at the first failure. `--only stage-1` or `--only 'acks-*'` runs a part.
+# The stage nightly runs only on request: `--only nightly`, or `--only '*'` for everything.
 name: release
 
 # For each rule that does not set the key itself.
 defaults: GENERATED
+
+# Answers like those of Apache RocketMQ, or of the baseline. Without 'areas', all cases run.
+conformance:
+  - {name: conformance, stage: 1, except: [sequences, retention, leases]}
+  - {name: conformance-rocksdb, stage: 2, profile: rocksdb, areas: [message, sending, pulling, selectors, offsets, topics, retry, transactions, timers, pop, restarts]}
+  - {name: conformance-buffers, stage: 2, profile: buffers, areas: [message, sending, pulling, pop]}
+  - {name: conformance-all, stage: nightly}
+
+# One cluster each. Every feature must have work pending in every transition that the cluster can have.
+transitions: GENERATED
 
 # The workload acknowledgements tests what a cluster waits for before it says OK. The other rules ask for
 # trials: faults that met a state which recovery must handle. Raise 'trials' when the gate works for you.
@@ -15,10 +26,6 @@ guarantees: GENERATED
 
 # Stores that a power loss can leave of one broker.
 explorations: GENERATED
-
-# Answers like those of Apache RocketMQ, or of the baseline. Without 'areas', all cases run.
-conformance:
-  - {name: conformance, stage: 3, areas: [sending, pulling, restarts]}
 
 # Losses that must be seen, or the faults were too weak for a pass to mean anything.
 controls: GENERATED
@@ -33,6 +40,7 @@ known:
   - {finding: delivered-unsynced, anomalies: 50}
   - {finding: unsynced-retries, anomalies: 10}
   - {finding: timer-loop, anomalies: 500}
+  - {finding: early-timers, anomalies: 500}
   - {finding: vanished-topic, anomalies: 20}
   - {finding: unflushed-queue-file, messages: 60}
   - {finding: torn-queue-entry, messages: 32, anomalies: 20}

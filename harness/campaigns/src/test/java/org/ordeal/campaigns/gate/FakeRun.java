@@ -84,7 +84,7 @@ final class FakeRun {
   /** Returns a judge for which each missing message has the fact that its label needs. */
   static Function<StoredRun, JudgedRun> believing(Function<RunDirectory, Results> results) {
     return run ->
-        new JudgedRun(run, results.apply(new RunDirectory(run.path())), Map.of(), Optional.empty());
+        new JudgedRun(run, results.apply(new RunDirectory(run.path())), List.of(), Map.of(), Optional.empty());
   }
 
   static final Hit LEADER = new Hit("n0", "g0", NodeRole.LEADER);

@@ -65,7 +65,8 @@ class SchemasTest {
     Map.of(
             "guarantees",
             GuaranteeRule.KEYS,
-            "scenarios",
+"transitions", TransitionRule.KEYS,
+"scenarios",
             ScenarioRule.KEYS,
             "controls",
             ControlRule.KEYS,

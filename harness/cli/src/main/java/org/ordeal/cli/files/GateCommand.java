@@ -1,5 +1,6 @@
 package org.ordeal.cli.files;
 
+import org.ordeal.model.configuration.Topology;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -97,8 +98,11 @@ public final class GateCommand extends Subcommand {
       names = "--only",
       paramLabel = "RULE",
       split = ",",
-      description = "Only these rules: names, such as 'acks-*', or stage-N.")
+      description = "Only these rules: names, such as 'acks-*', stage-N or nightly. Default: all but the nightly rules; '*' is all.")
   List<String> only = List.of();
+
+  @Option(names = "--topology", paramLabel = "TOPOLOGY", description = "With --init: write a policy for this topology. Otherwise: leave out the clusters of other topologies.")
+  @Nullable Topology topology;
 
   @Option(names = "--keep-going", description = "With --run: do not stop at the first failure.")
   boolean keepGoing;
@@ -161,7 +165,7 @@ public final class GateCommand extends Subcommand {
         name -> systems.computeIfAbsent(name, _ -> Systems.resolve(name, console::log));
     String earlier = storedBaseline().isEmpty() ? baseline : null;
     Gate gate =
-        new Gate(new Gate.Named(system, earlier, name -> build.apply(name).digest())).only(only);
+        new Gate(new Gate.Named(system, earlier, name -> build.apply(name).digest())).only(only).only(topology);
     Optional<ChangedLines> changes =
         system == null || earlier == null
             ? Optional.empty()
@@ -180,7 +184,7 @@ public final class GateCommand extends Subcommand {
           "The policy has disk faults, which need FUSE. %s For a weaker test, choose the rules without disk faults by --only."
               .formatted(fuse.reason()));
     }
-    Testbed testbed = output.testbed();
+    Testbed testbed = output.testbed().failingFast(!keepGoing).sideBySide(Runtime.getRuntime().availableProcessors(), Machine.availableMebibytes().orElse(0L));
     changes.ifPresent(
         lines -> testbed.recordCoverage(lines.instrumented(Machine.cache("coverage"))));
     return output.run(
@@ -233,13 +237,14 @@ public final class GateCommand extends Subcommand {
     }
     SystemOptions options = new SystemOptions();
     options.system = Objects.requireNonNullElse(system, "");
+    options.topology = Objects.requireNonNullElse(topology, options.topology);
     Servers cluster = like.adoptOne(options);
     String tested = options.system;
     like.messages().forEach(out()::println);
     Documents.saveText(
         policy,
         like.files.isEmpty()
-            ? FirstPolicy.of(tested)
+            ? FirstPolicy.of(tested, topology)
             : FirstPolicy.like(tested, cluster, like.caveats(tested)));
     out()
         .printf(

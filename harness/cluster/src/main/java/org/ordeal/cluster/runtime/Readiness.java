@@ -1,5 +1,6 @@
 package org.ordeal.cluster.runtime;
 
+import org.ordeal.model.configuration.Profile;
 import static java.util.stream.Collectors.joining;
 
 import java.time.Duration;
@@ -139,7 +140,7 @@ record Readiness(Launch launch, ServingCluster cluster) {
           confirmed++;
         } else if (told.entrySet().contains(line)
             && (HarnessSetting.setting(KnownKeys.spelling("", key), line.getValue()).isPresent()
-                || Configuration.DURABILITY_KEYS.contains(key))) {
+                || Profile.isSwitch(line) || Configuration.DURABILITY_KEYS.contains(key))) {
           throw new ClusterException(
               "%s was given %s, but runs with %s: a verdict would be about another cluster."
                   .formatted(node, line, value));

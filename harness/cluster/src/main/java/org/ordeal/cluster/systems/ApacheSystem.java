@@ -1,5 +1,7 @@
 package org.ordeal.cluster.systems;
 
+import java.util.stream.Stream;
+import org.ordeal.model.configuration.Profile;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
@@ -130,6 +132,33 @@ record ApacheSystem(
     if (spec.topology() == Topology.DLEDGER && release().startsWith("4.4.")) {
       return Optional.of("%s has no topology dledger: it came with 4.5.0.".formatted(name));
     }
+    // A broker reports any key of its file. Only its classes tell whether a fork has kept a switch.
+    return spec.brokerProperties().entrySet().stream()
+        .filter(one -> Profile.isSwitch(one) && !jars.isEmpty() && spec.files().isEmpty())
+        .map(Map.Entry::getKey)
+        .filter(key -> !hasField(key))
+        .findFirst()
+        .map(key -> "%s has no setting %s, and would ignore it.".formatted(name, key));
+  }
+
+  private boolean hasField(String key) {
+    return Stream.of("common/BrokerConfig", "store/config/MessageStoreConfig")
+        .flatMap(type -> resource(jars, "org/apache/rocketmq/" + type + ".class").stream())
+        .anyMatch(constants -> constants.contains(key));
+  }
+
+  /** Returns the first file of a name in some jars, as text. */
+  private static Optional<String> resource(List<Path> jars, String name) {
+    for (Path jar : jars) {
+      try (ZipFile zip = new ZipFile(jar.toFile())) {
+        ZipEntry entry = zip.getEntry(name);
+        if (entry != null) {
+          return Optional.of(new String(zip.getInputStream(entry).readAllBytes(), UTF_8));
+        }
+      } catch (IOException noJar) {
+        // The JVM skips it too.
+      }
+    }
     return Optional.empty();
   }
 
@@ -223,16 +252,7 @@ record ApacheSystem(
   static List<String> logMilliseconds(
       List<Path> jars, String module, Path home, Map<String, String> files) {
     String name = "rmq.%s.logback.xml".formatted(module);
-    for (Path jar : jars.reversed()) { // The first on the class path wins.
-      try (ZipFile zip = new ZipFile(jar.toFile())) {
-        ZipEntry entry = zip.getEntry(name);
-        if (entry != null) {
-          files.put(name, new String(zip.getInputStream(entry).readAllBytes(), UTF_8));
-        }
-      } catch (IOException noJar) {
-        // At worst, the logs keep their whole seconds.
-      }
-    }
+    resource(jars, name).ifPresent(text -> files.put(name, text));
     files.replaceAll((_, text) -> text.replace(":ss,GMT+8}", ":ss.SSS,GMT+8}"));
     return files.containsKey(name)
         ? List.of("-Drmq.logback.configurationFile=" + home.resolve(name))

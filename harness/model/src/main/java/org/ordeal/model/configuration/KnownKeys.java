@@ -154,6 +154,13 @@ public final class KnownKeys {
     return key != null && !isBefore(version, key.since()) && !lacks(version, key);
   }
 
+  /** Returns whether a system is Apache's, and has these broker keys. No release is the newest. */
+  public boolean hasAll(SystemTraits system, Map<String, String> properties) {
+    String release = system.release().isEmpty() ? newest() : system.release();
+    return system.lineage() == SystemTraits.Lineage.APACHE
+        && properties.keySet().stream().allMatch(name -> has(release, ServerKind.BROKER, name));
+  }
+
   /** Returns a key as a version spells it; two keys were corrected in 4.5.2. */
   public static String spelling(String version, String key) {
     String word = version.matches("4\\.([0-4]\\..*|5\\.[01])") ? "maped" : "mapped";

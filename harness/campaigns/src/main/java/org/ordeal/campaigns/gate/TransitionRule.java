@@ -1,0 +1,191 @@
+package org.ordeal.campaigns.gate;
+
+import java.util.function.Function;
+import java.util.EnumSet;
+import java.util.Set;
+import com.google.common.collect.Maps;
+import java.util.Map;
+import org.ordeal.model.configuration.Topology;
+import org.ordeal.model.configuration.Secrets;
+import org.ordeal.model.store.SpecFile;
+import org.ordeal.model.run.RunSpec.Servers;
+import org.ordeal.model.run.RunSpec;
+import org.ordeal.cluster.Systems;
+import static java.util.stream.Collectors.joining;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.campaigns.gate.Gate.RuleResult;
+import org.ordeal.history.Results;
+import org.ordeal.history.Verdict;
+import org.ordeal.history.messaging.Feature;
+import org.ordeal.reports.summary.SummarySection;
+import org.ordeal.reports.summary.SummarySection.SectionStyle;
+import org.ordeal.runner.plan.Transition;
+import org.ordeal.workloads.ApplicationWorkload;
+
+/**
+ * One cluster on which every feature must meet every transition, with work pending. Pairs count
+ * round by round, so the rounds of a damaged cluster and of its replacement add up. A further run
+ * gets only the transitions that still have holes.
+ *
+ * @param base gives the cluster, and the harm with which a round counts
+ * @param from the system from which the cluster is upgraded; empty for none
+ */
+record TransitionRule(GuaranteeRule base, String from) implements RunRule {
+  static final List<String> KEYS =
+      List.of("name stage system topology flush profile runtime properties nodes nameservers rate clients hardened tolerate regression".split(" "));
+
+  /** Operations a second. Each message goes to ten groups. */
+  private static final int RATE = 10;
+
+  /** The reason why a pair did not count, and whether the rule demands the pair. */
+  private record Hole(String reason, boolean demanded) {}
+
+  static TransitionRule of(PolicyEntry entry) {
+    return new TransitionRule(GuaranteeRule.of(Scope.of(entry).with(ApplicationWorkload.NAME, List.of())), "");
+  }
+
+  @Override
+  public TransitionRule on(String system, @Nullable String baseline) {
+    GuaranteeRule own = GuaranteeRule.of(scope().on(system));
+    Servers cluster = own.spec().cluster();
+    boolean upgrades =
+        baseline != null && !system.equals(Gate.ANY_SYSTEM)
+            && cluster.runtime().equals("process")
+            && Systems.traits(baseline).lineage() == Systems.traits(system).lineage()
+            && scope().switches(baseline).equals(scope().switches(system))
+            && FirstPolicy.has(baseline, cluster);
+    return new TransitionRule(own, upgrades ? String.valueOf(baseline) : "");
+  }
+
+  @Override
+  public Scope scope() {
+    return base.scope();
+  }
+
+  @Override
+  public Optional<Double> regression() {
+    return base.regression();
+  }
+
+  @Override
+  public int planned() {
+    return 1;
+  }
+
+  @Override
+  public RunSpec spec() {
+    return specAfter(List.of());
+  }
+
+  @Override
+  public RunSpec specAfter(List<JudgedRun> earlier) {
+    RunSpec run = base.spec();
+    List<Transition> open = open(missing(earlier) == 0 ? List.of() : earlier);
+    // A DLedger leader is cut off together with one of the clients.
+    int clients = run.cluster().topology() == Topology.DLEDGER ? 2 : 1;
+    return Scope.inRounds(run, open.stream().map(one -> one.round(run.cluster(), from)).toList())
+        .withRate(scope().size().rate().orElse(RATE))
+        .withClients(scope().size().clients().orElse(clients));
+  }
+
+  /** Further properties may be another profile, and an even seed leaves features out. */
+  @Override
+  public List<JudgedRun> runs(BuildResults build) {
+    Servers cluster = SpecFile.withoutSecrets(base.spec()).cluster();
+    return build.runs(scope()).stream()
+        .filter(run -> run.info().seed() % 2 != 0 && run.info().spec().load().shape().features().isEmpty())
+        .filter(run -> run.info().topology() == cluster.topology() && run.info().spec().cluster().groupSize() == cluster.groupSize())
+        .filter(run -> run.info().spec().cluster().settings().equals(cluster.properties()))
+        .toList();
+  }
+
+  @Override
+  public Stream<JudgedRun> ownRuns(BuildResults release) {
+    return runs(release).stream();
+  }
+
+  @Override
+  public long missing(List<JudgedRun> runs) {
+    return open(runs).isEmpty() ? 0 : 1;
+  }
+
+  private List<Transition> open(List<JudgedRun> runs) {
+    return Stream.of(Transition.values())
+        .filter(one -> column(one, runs).values().stream().anyMatch(Hole::demanded))
+        .toList();
+  }
+
+  /** Returns the holes of a transition. */
+  private Map<Feature, Hole> column(Transition transition, List<JudgedRun> runs) {
+    Servers cluster = base.spec().cluster();
+    Optional<String> refusal =
+        transition == Transition.UPGRADE && from.isEmpty()
+            ? Optional.of("an upgrade needs the process runtime, and a system as --baseline that can run this cluster")
+            : transition.refusal(cluster);
+    String reason = "no run has made this transition";
+    Set<Feature> lacking = EnumSet.allOf(Feature.class);
+    for (JudgedRun run : refusal.isPresent() ? List.<JudgedRun>of() : runs) {
+      for (Results round : run.rounds()) {
+        if (transition.isOf(cluster, round.faults())) {
+          Optional<String> why = whyUncounted(run, round);
+          lacking.removeIf(one -> why.isEmpty() && round.pending().contains(one));
+          reason = why.orElse("the feature had no work pending");
+        }
+      }
+    }
+    Hole hole = new Hole(refusal.orElse(reason), refusal.isEmpty());
+    Hole off = new Hole("the load does not use this feature with this system and these settings", false);
+    var used = runs.stream().flatMap(run -> run.info().criteria().features().stream()).toList();
+    return Maps.toMap(lacking, one -> used.isEmpty() || used.contains(one.label()) ? hole : off);
+  }
+
+  private Optional<String> whyUncounted(JudgedRun run, Results round) {
+    if (!Transition.happened(round.faults())) {
+      return Optional.of("a fault took no effect, or did not meet its precondition");
+    }
+    // A failure that belongs to no round, such as a damaged store, may come from any of them.
+    boolean sound = run.is(Verdict.PASS) || (run.accepted().isPresent() && !run.spoiled());
+    return (sound ? run.during(round) : run).whyUnproven(base.tolerated());
+  }
+
+  @Override
+  public List<RuleResult> evaluate(BuildResults release, BuildResults baseline) {
+    List<RuleResult> results = new ArrayList<>();
+    for (Transition one : Transition.values()) {
+      var holes = Maps.filterValues(column(one, runs(release)), Hole::demanded);
+      String features = holes.keySet().stream().map(Feature::label).collect(joining(", "));
+      holes.values().stream()
+          .distinct()
+          .map(hole -> "The transition %s does not count, since %s: %s.".formatted(one.label(), hole.reason, features))
+          .forEach(text -> results.add(scope().result("name", false, text)));
+    }
+    return results.isEmpty()
+        ? List.of(scope().result("name", true, "every possible pair of feature and transition counts."))
+        : results;
+  }
+
+  /** Returns the pairs as a table, with a numbered reason for each hole. */
+  SummarySection grid(BuildResults release) {
+    var columns = Stream.of(Transition.values()).map(one -> column(one, runs(release))).toList();
+    List<Hole> holes = columns.stream().flatMap(one -> one.values().stream()).toList();
+    List<Hole> kinds = holes.stream().distinct().toList();
+    Function<Hole, String> mark = hole -> (hole.demanded ? "MISSING " : "n/a ") + (kinds.indexOf(hole) + 1);
+    List<List<String>> table = new ArrayList<>();
+    table.add(Stream.concat(Stream.of("feature"), Stream.of(Transition.values()).map(Transition::label)).toList());
+    for (Feature one : Feature.values()) {
+      var cells = columns.stream().map(own -> Optional.ofNullable(own.get(one)).map(mark).orElse("yes"));
+      table.add(Stream.concat(Stream.of(one.label()), cells).toList());
+    }
+    int all = columns.size() * Feature.values().length;
+    List<String> lines = new ArrayList<>();
+    lines.add("%d of %d pairs count. Settings: %s.".formatted(all - holes.size(), all, Secrets.hidden(base.spec().cluster().properties()).entrySet()));
+    kinds.forEach(hole -> lines.add(mark.apply(hole) + ": " + hole.reason));
+    return new SummarySection("Pairs of " + scope().id(), SectionStyle.LIST, lines, table);
+  }
+}
