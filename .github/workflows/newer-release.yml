@@ -28,7 +28,7 @@ jobs:
           SYSTEM: ${{ steps.release.outputs.system }}
         run: |
           ./ordeal gate --init --system "$SYSTEM"
-          ./ordeal gate --run --keep-going --system "$SYSTEM" --baseline rocketmq --summary "$GITHUB_STEP_SUMMARY"
+          ./ordeal gate --run --keep-going --only '*' --system "$SYSTEM" --baseline rocketmq --summary "$GITHUB_STEP_SUMMARY"
           ./ordeal conformance --system "$SYSTEM"
           ./ordeal run application --faults mixed --system "$SYSTEM" --topology controller --hardened
       - uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4

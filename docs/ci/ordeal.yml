@@ -22,7 +22,7 @@ jobs:
         with:
           system: dist:candidate # your build, unpacked
           baseline: rocketmq:5.5.1 # your last release
-          # only: stage-1 # a few minutes, for pull requests
+          only: "*" # with the nightly rules; stage-1 takes a few minutes, for pull requests
       - uses: actions/upload-artifact@v4
         if: always()
         with:

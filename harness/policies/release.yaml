@@ -4,6 +4,10 @@ name: release
 
 defaults: {stage: 2, workload: durability, topology: dledger, flush: sync}
 
+transitions:
+  - {name: dledger}
+  - {name: single, topology: single}
+
 guarantees:
   - {name: acks-dledger-sync, stage: 1, workload: acknowledgements}
   - {name: acks-dledger-async, workload: acknowledgements, flush: async}
@@ -16,7 +20,6 @@ guarantees:
   - {name: damaged-replicas, faults: ["bit-flip:majority"], keeps: true, trials: 3}
   - {name: full-disks, faults: ["disk-full:all"], trials: 3}
   - {name: recovery, topology: single, faults: [quiet-queue], trials: 8}
-  - {name: all-messages, workload: application, faults: [work-due], trials: 3}
   - {name: linearizable-sync, workload: log, faults: [kill-ahead, cut-off-ahead], trials: 3}
   - {name: linearizable-async, workload: log, flush: async, faults: [kill-ahead, cut-off-ahead], trials: 3}
   - {name: mixed, stage: 3, workload: application, faults: [mixed], seeds: 3, trials: 8}
@@ -25,7 +28,7 @@ explorations:
   - {name: crash-images, stage: 1, topology: single, images: 1000}
 
 conformance:
-  - {name: conformance, stage: 3}
+  - {name: conformance, stage: 1}
 
 # Losses that must have been seen, or the harness was too weak for its passes to mean anything.
 controls:

@@ -1,5 +1,7 @@
 package org.ordeal.campaigns;
 
+import java.util.concurrent.Phaser;
+import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.ordeal.history.Verdict.FAIL;
@@ -55,6 +57,7 @@ class CampaignTest {
   private final List<RunPlan> clusters = new CopyOnWriteArrayList<>();
   private final List<Invocation> invocations = new CopyOnWriteArrayList<>();
   private Runnable duringRun = () -> {};
+  private int processors = 2;
 
   /**
    * Returns a campaign whose clusters end after two rounds, with these verdicts and then the last.
@@ -83,7 +86,7 @@ class CampaignTest {
             return Collections.nCopies(roundsBegun(run), run.results());
           }
         };
-    return new Campaign<>(fake, verdict -> verdict != UNKNOWN);
+    return new Campaign<>(fake.sideBySide(processors, 1 << 16), verdict -> verdict != UNKNOWN);
   }
 
   private Job<Verdict> job(RunSpec spec) {
@@ -102,6 +105,26 @@ class CampaignTest {
 
   private ResultJournal<Verdict> journal(String build) {
     return new ResultJournal<>(store.resolve("journal"), Verdict.class, build);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, false, 1", "6, false, 2", "64, false, 4", "64, true, 1"})
+  @Timeout(60)
+  void shouldRunClustersSideBySideUnlessTheyMeasureSpeed(int cores, boolean timed, int together) throws Exception {
+    processors = cores;
+    Phaser allStarted = new Phaser(together);
+    duringRun = allStarted::arriveAndAwaitAdvance;
+    RunSpec spec = KILL.withWarmUp(timed ? Duration.ofMinutes(1) : null);
+    var jobs = IntStream.range(0, 4).mapToObj(seed -> job(spec.withSeed(seed))).toList();
+    List<Integer> asked = new ArrayList<>();
+
+    campaign(PASS).run(done -> {
+      assertThat(done).as("no run is under way").hasSameSizeAs(clusters);
+      asked.add(done.size());
+      return jobs;
+    });
+
+    assertThat(asked).startsWith(0, together).endsWith(4);
   }
 
   @Test

@@ -99,7 +99,7 @@ record TransitionRule(GuaranteeRule base, String from) implements RunRule {
   public List<JudgedRun> runs(BuildResults build) {
     Servers cluster = SpecFile.withoutSecrets(base.spec()).cluster();
     return build.runs(scope()).stream()
-        .filter(run -> run.info().seed() % 2 != 0 && run.info().spec().load().shape().features().isEmpty())
+        .filter(run -> run.info().seed() % 2 != 0 && run.info().spec().load().shape().features() == null)
         .filter(run -> run.info().topology() == cluster.topology() && run.info().spec().cluster().groupSize() == cluster.groupSize())
         .filter(run -> run.info().spec().cluster().settings().equals(cluster.properties()))
         .toList();

@@ -1,5 +1,6 @@
 package org.ordeal.campaigns.gate;
 
+import org.ordeal.model.failure.UsageException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -51,11 +52,11 @@ class FirstPolicyTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"reference, 4, 1", "rocketmq:5.5.1, 11, 2", "rocketmq:4.9.7, 9, 1"})
+  @CsvSource({"reference, 1, 1", "rocketmq:5.5.1, 3, 2", "rocketmq:4.9.7, 2, 1"})
   void shouldAskForEveryPartThatASystemCanHave(String system, int tables, int controls)
       throws IOException {
     String policy = FirstPolicy.of(system);
-    GateResult all = decide(policy, system, "aa11");
+    GateResult all = decide(policy, system, "aa11", "*");
 
     assertPossible(all);
     assertThat(decide(policy, system, "aa11", "acks-*").lacking()).hasSize(tables);
@@ -71,9 +72,6 @@ class FirstPolicyTest {
     assertThat(policy).contains("exposure: 15s");
     assertThat(runs(decide(policy, system, "aa11", "recovery-point")))
         .singleElement()
-        .matches(run -> run.load().time().toSeconds() > 15 && run.faults().count() == null);
-    assertThat(runs(decide(policy, system, "aa11", "recovery-point-quiet")))
-        .singleElement()
         .matches(
             run ->
                 run.load().time().toSeconds() > 15 && Integer.valueOf(1).equals(run.load().rate()));
@@ -88,14 +86,48 @@ class FirstPolicyTest {
 
     assertThat(part.lacking())
         .extracting(Work::rule)
-        .containsExactly("acks-sync-master-sync", "crash-images");
+        .containsExactly("conformance", "acks-sync-master-sync", "crash-images");
     assertThat(decide(policy, APACHE, "aa11").lacking()).containsSequence(part.lacking());
     assertThat(part.policy()).endsWith("(only stage-1)");
     assertThat(part.untested().getFirst())
-        .contains("linearizable-async")
+        .contains("single-rocksdb")
         .doesNotContain("acks-sync-master-sync");
-    assertThatThrownBy(() -> decide(policy, APACHE, "aa11", "recovry"))
-        .hasMessageContaining("Did you mean recovery?");
+    assertThatThrownBy(() -> decide(policy, APACHE, "aa11", "dleger"))
+        .hasMessageContaining("Did you mean dledger?");
+  }
+
+  @Test
+  void shouldRunNightlyRulesOnlyOnRequestAndNameThemOtherwise() throws IOException {
+    String policy = FirstPolicy.of(APACHE);
+    GateResult daily = decide(policy, APACHE, "aa11");
+    List<String> nightly = decide(policy, APACHE, "aa11", "nightly").lacking().stream().map(Work::rule).toList();
+
+    assertThat(daily.lacking()).extracting(Work::rule).doesNotContainAnyElementsOf(nightly);
+    assertThat(daily.untested().getFirst()).contains(nightly);
+    assertThatThrownBy(() -> decide("guarantees: [{stage: nightly}]", APACHE, "aa11")).isInstanceOf(UsageException.class);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void shouldWriteOrChooseTheRulesOfOneTopology(Topology topology) throws IOException {
+    GateResult own = decide(FirstPolicy.of(APACHE, topology), APACHE, "aa11", "stage-1", "stage-2");
+
+    assertPossible(own);
+    assertThat(runs(own)).extracting(run -> run.cluster().topology()).containsOnly(topology);
+    assertThat(Policy.parse("p", FirstPolicy.of(APACHE)).only(List.of("*"), topology))
+        .anyMatch(ConformanceRule.class::isInstance)
+        .filteredOn(PolicyRule::isGuarantee)
+        .extracting(rule -> rule.scope().topology().orElseThrow())
+        .containsOnly(topology);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"5.5.1, 9", "5.3.3, 3", "5.2.0, 1"})
+  void shouldSetTheSwitchesThatTheBuildHas(String release, int switches) throws IOException {
+    String policy = "transitions: [{topology: single, profile: rocksdb}]";
+
+    assertThat(runs(decide(policy, "rocketmq:" + release, "aa11")).getFirst().cluster().properties()).hasSize(switches);
+    assertThatThrownBy(() -> decide(policy, "rocketmq:5.1.0", "aa11")).isInstanceOf(UsageException.class);
   }
 
   @Test
@@ -137,8 +169,8 @@ class FirstPolicyTest {
   @CsvSource({
     "5.5.1, short-queues, recheckReputOffsetFromCq, linearizable-async, true",
     "5.5.1, short-queues, recheckReputOffsetFromCq, acks-dledger-sync, true",
-    "5.5.1, timer-loop, timerWheelSnapshotFlush, all-messages, true",
-    "5.3.3, timer-loop, timerWheelSnapshotFlush, all-messages, false"
+    "5.5.1, timer-loop, timerWheelSnapshotFlush, controller, true",
+    "5.3.3, timer-loop, timerWheelSnapshotFlush, controller, false"
   })
   void shouldAvoidADefectIfTheReleaseHasItsRemedy(
       String release, String id, String remedy, String rule, boolean avoided) throws IOException {
