@@ -1,5 +1,7 @@
 package org.ordeal.campaigns;
 
+import org.ordeal.model.store.Documents;
+import org.ordeal.model.configuration.Profile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,6 +43,11 @@ public record AcceptedDifferences(Map<String, Object> reasons) {
       throw new UsageException(
           "%s is no readable YAML file: %s".formatted(file, e.getMessage()), e);
     }
+  }
+
+  /** Returns the differences that Apache RocketMQ itself has with a profile. */
+  public static AcceptedDifferences of(Profile profile) {
+    return new AcceptedDifferences(profile == Profile.ROCKSDB ? CaseFiles.parse(Documents.resource(AcceptedDifferences.class, "rocksdb.yaml")) : Map.of());
   }
 
   /** Returns a result as chosen if each of its differences is accepted; otherwise unchanged. */

@@ -1,5 +1,6 @@
 package org.ordeal.campaigns.gate;
 
+import org.ordeal.campaigns.AcceptedDifferences;
 import java.util.Map;
 import com.google.common.collect.Maps;
 import org.jspecify.annotations.Nullable;
@@ -70,7 +71,7 @@ record ConformanceRule(Scope scope, List<String> areas, List<String> except) imp
     Status status = alike + old < cases.size() ? Status.UNMET : old > 0 ? Status.OLD : Status.OK;
     String message =
         "conformance: %d of %d cases pass".formatted(alike, cases.size())
-            + (old == 0 ? "." : ", and %d differ as in the baseline.".formatted(old))
+            + (old == 0 ? "." : ", and %d differ as in the baseline%s.".formatted(old, scope.properties().isEmpty() ? "" : ", or as Apache RocketMQ does with this profile"))
             + (impossible == 0
                 ? ""
                 : " %d more cannot be run on this system.".formatted(impossible))
@@ -117,7 +118,8 @@ record ConformanceRule(Scope scope, List<String> areas, List<String> except) imp
    */
   private List<Case> refused(BuildResults release, BuildResults baseline) {
     List<Case> before = release.differsFrom(baseline) ? results(baseline) : List.of();
-    List<Case> results = held(results(release), release, before);
+    var accepted = AcceptedDifferences.of(scope.profile());
+    List<Case> results = held(results(release), release, before).stream().map(accepted::apply).toList();
     List<Case> old = held(before, baseline, before);
     List<String> passed = results.stream().filter(Case::passed).map(Case::id).toList();
     return results.stream()

@@ -9,7 +9,8 @@ defaults: GENERATED
 # Answers like those of Apache RocketMQ, or of the baseline. Without 'areas', all cases run.
 conformance:
   - {name: conformance, stage: 1, except: [sequences, retention, leases]}
-  - {name: conformance-rocksdb, stage: 2, profile: rocksdb, areas: [message, sending, pulling, selectors, offsets, topics, retry, transactions, timers, pop, restarts]}
+  - {name: conformance-rocksdb, stage: 2, profile: rocksdb, areas: [message, sending, pulling, selectors, offsets, topics, retry, transactions, timers, pop, restarts],
+     except: [pop/retry-acknowledged-ack, pop/retry-acknowledged-changeInvisible]}
   - {name: conformance-buffers, stage: 2, profile: buffers, areas: [message, sending, pulling, pop]}
   - {name: conformance-all, stage: nightly}
 

@@ -1,5 +1,6 @@
 package org.ordeal.campaigns.gate;
 
+import org.ordeal.history.messaging.Feature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -495,6 +496,10 @@ final class FakeRun {
               true,
               List.of()));
     }
+    return results(records, proofs, Set.of());
+  }
+
+  Results results(List<FaultRecord> records, List<FaultProof> proofs, Set<Feature> pending) {
     return new Results(
         verdict,
         verdict.exitCode(),
@@ -514,7 +519,7 @@ final class FakeRun {
         exposure,
         DeliveryFigures.NONE,
         List.of(),
-        Set.of());
+        pending);
   }
 
   private void writeLatency(Path run) throws IOException {

@@ -122,7 +122,7 @@ class FirstPolicyTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"5.5.1, 9", "5.3.3, 3", "5.2.0, 1"})
+  @CsvSource({"5.5.1, 5", "5.3.3, 3", "5.2.0, 1"})
   void shouldSetTheSwitchesThatTheBuildHas(String release, int switches) throws IOException {
     String policy = "transitions: [{topology: single, profile: rocksdb}]";
 

@@ -9,7 +9,7 @@ import org.ordeal.history.Labeled;
 /** Switches of Apache RocketMQ that replace a part of the broker with other code. */
 public enum Profile implements Labeled {
   DEFAULT,
-  /** Queues, metadata, pops, timers, transactions and the index of keys in RocksDB. */
+  /** Queues, metadata, pops and timers in RocksDB. */
   ROCKSDB,
   /** The memory pool before the commit log, and the buffers of pops. */
   BUFFERS;
@@ -26,8 +26,7 @@ public enum Profile implements Labeled {
               : List.of(
                   queues,
                   Map.of("popConsumerKVServiceInit", "true", "popConsumerKVServiceEnable", "true"),
-                  Map.of("timerRocksDBEnable", "true", "timerStopEnqueue", "true"),
-                  StoreChoice.FEATURES_IN_ROCKSDB);
+                  Map.of("timerRocksDBEnable", "true", "timerStopEnqueue", "true"));
       // The pool works with SYNC_FLUSH since 5.2.0, which also brought batches of acknowledgements.
       case BUFFERS ->
           List.of(

@@ -19,7 +19,7 @@ import org.ordeal.history.settings.HarnessSetting;
 public record StoreChoice(List<Topology> topologies, List<Map<String, String>> alternatives) {
 
   /** Keys, transactions and pops. Timers there would fail every run: see {@code early-timers}. */
-  static final Map<String, String> FEATURES_IN_ROCKSDB =
+  private static final Map<String, String> FEATURES_IN_ROCKSDB =
       Map.of(
           "indexRocksDBEnable", "true",
           "indexFileReadEnable", "false",
