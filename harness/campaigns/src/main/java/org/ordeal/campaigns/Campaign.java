@@ -1,6 +1,5 @@
 package org.ordeal.campaigns;
 
-import java.util.concurrent.Future;
 import com.google.common.base.Throwables;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -13,6 +12,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -128,8 +128,8 @@ public final class Campaign<R> {
   /**
    * Runs jobs until none is wanted that has no result.
    *
-   * @param wanted is asked whenever no cluster runs, with the results so far, for the jobs in the order
-   *     in which to run them; it may list finished jobs again
+   * @param wanted is asked whenever no cluster runs, with the results so far, for the jobs in the
+   *     order in which to run them; it may list finished jobs again
    * @return one result for each finished job, in the order in which they finished
    * @throws InterruptedException where the user asked to stop, and a job is left
    * @throws org.ordeal.model.failure.OrdealException where a job cannot be planned or started
@@ -167,7 +167,8 @@ public final class Campaign<R> {
               .distinct()
               .toList();
     } while (results.size() > known);
-    boolean timed = open.stream().limit(testbed.clusters()).anyMatch(state -> state.job.measuresSpeed());
+    boolean timed =
+        open.stream().limit(testbed.clusters()).anyMatch(state -> state.job.measuresSpeed());
     List<Callable<Boolean>> wave = new ArrayList<>();
     while (!open.isEmpty() && wave.size() < (timed ? 1 : testbed.clusters())) {
       testbed.stopIfAsked();

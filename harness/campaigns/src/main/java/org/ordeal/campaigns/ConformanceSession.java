@@ -1,6 +1,5 @@
 package org.ordeal.campaigns;
 
-import java.util.TreeMap;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -11,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -54,12 +54,16 @@ public record ConformanceSession(
 
   /** Returns {@link #build(String, Map)} for a system that is started; otherwise nothing. */
   public String build() {
-    return running == null ? build(Systems.resolve(system, testbed.output()::log).digest(), properties) : "";
+    return running == null
+        ? build(Systems.resolve(system, testbed.output()::log).digest(), properties)
+        : "";
   }
 
   /** Returns the digest of a system, followed by a digest of its properties if it has any. */
   public static String build(String digest, Map<String, String> properties) {
-    return properties.isEmpty() ? digest : digest + "+" + Documents.digest(new TreeMap<>(Secrets.hidden(properties)));
+    return properties.isEmpty()
+        ? digest
+        : digest + "+" + Documents.digest(new TreeMap<>(Secrets.hidden(properties)));
   }
 
   /** Returns the cases of a suite that this broker can be given. */

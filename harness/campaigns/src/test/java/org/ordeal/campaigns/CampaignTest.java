@@ -1,7 +1,5 @@
 package org.ordeal.campaigns;
 
-import java.util.concurrent.Phaser;
-import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.ordeal.history.Verdict.FAIL;
@@ -17,8 +15,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Phaser;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -110,7 +110,8 @@ class CampaignTest {
   @ParameterizedTest
   @CsvSource({"2, false, 1", "6, false, 2", "64, false, 4", "64, true, 1"})
   @Timeout(60)
-  void shouldRunClustersSideBySideUnlessTheyMeasureSpeed(int cores, boolean timed, int together) throws Exception {
+  void shouldRunClustersSideBySideUnlessTheyMeasureSpeed(int cores, boolean timed, int together)
+      throws Exception {
     processors = cores;
     Phaser allStarted = new Phaser(together);
     duringRun = allStarted::arriveAndAwaitAdvance;
@@ -118,11 +119,13 @@ class CampaignTest {
     var jobs = IntStream.range(0, 4).mapToObj(seed -> job(spec.withSeed(seed))).toList();
     List<Integer> asked = new ArrayList<>();
 
-    campaign(PASS).run(done -> {
-      assertThat(done).as("no run is under way").hasSameSizeAs(clusters);
-      asked.add(done.size());
-      return jobs;
-    });
+    campaign(PASS)
+        .run(
+            done -> {
+              assertThat(done).as("no run is under way").hasSameSizeAs(clusters);
+              asked.add(done.size());
+              return jobs;
+            });
 
     assertThat(asked).startsWith(0, together).endsWith(4);
   }

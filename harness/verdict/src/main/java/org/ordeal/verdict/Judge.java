@@ -1,6 +1,5 @@
 package org.ordeal.verdict;
 
-import java.util.stream.Stream;
 import static org.ordeal.history.InconclusiveReason.Kind.HARNESS;
 import static org.ordeal.history.InconclusiveReason.Kind.INCOMPLETE_READ;
 
@@ -13,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.HistoryCheck;
@@ -99,7 +99,8 @@ public final class Judge {
 
   /** Returns the results of the run and then those of each round, from one pass. */
   public List<Results> wholeAndRounds(CheckBudget budget) {
-    return assess(budget, all -> Stream.concat(Stream.of(all.whole()), all.rounds().stream()).toList());
+    return assess(
+        budget, all -> Stream.concat(Stream.of(all.whole()), all.rounds().stream()).toList());
   }
 
   /** Returns the results of each round of a series; none for another run. */

@@ -1,14 +1,15 @@
 package org.ordeal.reports.summary;
 
-import java.util.stream.Stream;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Further text of a {@link Summary}, under a heading. Immutable.
  *
  * @param table shown before the lines; its first row and column are headings; may be empty
  */
-public record SummarySection(String title, SectionStyle style, List<String> lines, List<List<String>> table) {
+public record SummarySection(
+    String title, SectionStyle style, List<String> lines, List<List<String>> table) {
 
   /** The way in which the lines are shown. */
   public enum SectionStyle {

@@ -61,7 +61,8 @@ record Admission(Policy policy, LocalDate today, BuildResults release, BuildResu
     Status status = run.is(Verdict.FAIL) ? failure(run, 0, "").status() : Status.FAIL;
     return status == Status.FAIL
         ? run
-        : new JudgedRun(run.stored(), run.results(), run.rounds(), run.withoutFact(), Optional.of(status));
+        : new JudgedRun(
+            run.stored(), run.results(), run.rounds(), run.withoutFact(), Optional.of(status));
   }
 
   private List<RunRule> rules(JudgedRun run) {

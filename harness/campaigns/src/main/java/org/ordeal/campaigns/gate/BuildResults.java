@@ -78,7 +78,10 @@ record BuildResults(
     Map<Path, ExplorationResults> explorations = new TreeMap<>(store.explorations());
     explorations.values().removeIf(each -> !each.subject().digest().equals(build.digest()));
     Map<Path, ConformanceReport> conformance = new TreeMap<>(store.conformance());
-    conformance.values().removeIf(r -> build.digest().isEmpty() || !(r.build() + "+").startsWith(build.digest() + "+"));
+    conformance
+        .values()
+        .removeIf(
+            r -> build.digest().isEmpty() || !(r.build() + "+").startsWith(build.digest() + "+"));
     return new BuildResults(
         build, baseline, List.copyOf(runs.values()), unsettled, explorations, conformance);
   }

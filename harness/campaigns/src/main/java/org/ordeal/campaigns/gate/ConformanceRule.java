@@ -1,17 +1,17 @@
 package org.ordeal.campaigns.gate;
 
-import org.ordeal.campaigns.AcceptedDifferences;
-import java.util.Map;
-import com.google.common.collect.Maps;
-import org.jspecify.annotations.Nullable;
-import org.ordeal.campaigns.ConformanceSession;
 import static java.util.stream.Collectors.joining;
 
+import com.google.common.collect.Maps;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.ordeal.campaigns.AcceptedDifferences;
+import org.ordeal.campaigns.ConformanceSession;
 import org.ordeal.campaigns.gate.Gate.RuleResult;
 import org.ordeal.campaigns.gate.Gate.Status;
 import org.ordeal.campaigns.gate.Work.OfConformance;
@@ -34,7 +34,8 @@ record ConformanceRule(Scope scope, List<String> areas, List<String> except) imp
   static ConformanceRule of(PolicyEntry entry) {
     return new ConformanceRule(
         Scope.of(entry),
-        entry.list("areas", PolicyEntry.among("area", ConformanceSuite.areaNames().stream())), entry.list("except", name -> name));
+        entry.list("areas", PolicyEntry.among("area", ConformanceSuite.areaNames().stream())),
+        entry.list("except", name -> name));
   }
 
   @Override
@@ -71,12 +72,19 @@ record ConformanceRule(Scope scope, List<String> areas, List<String> except) imp
     Status status = alike + old < cases.size() ? Status.UNMET : old > 0 ? Status.OLD : Status.OK;
     String message =
         "conformance: %d of %d cases pass".formatted(alike, cases.size())
-            + (old == 0 ? "." : ", and %d differ as in the baseline%s.".formatted(old, scope.properties().isEmpty() ? "" : ", or as Apache RocketMQ does with this profile"))
+            + (old == 0
+                ? "."
+                : ", and %d differ as in the baseline%s."
+                    .formatted(
+                        old,
+                        scope.properties().isEmpty()
+                            ? ""
+                            : ", or as Apache RocketMQ does with this profile"))
             + (impossible == 0
                 ? ""
                 : " %d more cannot be run on this system.".formatted(impossible))
-+ (except.isEmpty() ? "" : " Left out: %s.".formatted(String.join(", ", except)))
- + untested(release);
+            + (except.isEmpty() ? "" : " Left out: %s.".formatted(String.join(", ", except)))
+            + untested(release);
     ruleResults.add(new RuleResult(scope.entry().line(), status, message, null));
     return ruleResults;
   }
@@ -119,7 +127,8 @@ record ConformanceRule(Scope scope, List<String> areas, List<String> except) imp
   private List<Case> refused(BuildResults release, BuildResults baseline) {
     List<Case> before = release.differsFrom(baseline) ? results(baseline) : List.of();
     var accepted = AcceptedDifferences.of(scope.profile());
-    List<Case> results = held(results(release), release, before).stream().map(accepted::apply).toList();
+    List<Case> results =
+        held(results(release), release, before).stream().map(accepted::apply).toList();
     List<Case> old = held(before, baseline, before);
     List<String> passed = results.stream().filter(Case::passed).map(Case::id).toList();
     return results.stream()
@@ -166,11 +175,14 @@ record ConformanceRule(Scope scope, List<String> areas, List<String> except) imp
 
     return open.isEmpty()
         ? Optional.empty()
-        : Optional.of(build.work(number, scope, new OfConformance(open, except, scope.properties())));
+        : Optional.of(
+            build.work(number, scope, new OfConformance(open, except, scope.properties())));
   }
 
   @Override
   public List<Path> evidence(BuildResults release) {
-    return cases(release).stream().allMatch(one -> results(release, one).isEmpty()) ? List.of() : List.copyOf(reports(release).keySet());
+    return cases(release).stream().allMatch(one -> results(release, one).isEmpty())
+        ? List.of()
+        : List.copyOf(reports(release).keySet());
   }
 }

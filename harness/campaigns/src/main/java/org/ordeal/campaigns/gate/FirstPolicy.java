@@ -1,7 +1,5 @@
 package org.ordeal.campaigns.gate;
 
-import org.jspecify.annotations.Nullable;
-import org.ordeal.model.configuration.Profile;
 import static java.util.stream.Collectors.joining;
 import static org.ordeal.model.configuration.Flush.ASYNC;
 import static org.ordeal.model.configuration.Flush.SYNC;
@@ -12,7 +10,6 @@ import static org.ordeal.model.configuration.Topology.SINGLE;
 import static org.ordeal.model.configuration.Topology.SYNC_MASTER;
 
 import com.google.common.collect.ArrayListMultimap;
-import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Multimap;
 import java.time.Duration;
@@ -26,6 +23,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.ordeal.campaigns.Testbed;
 import org.ordeal.cluster.Systems;
 import org.ordeal.explore.IsolatedMember;
@@ -34,7 +32,7 @@ import org.ordeal.history.settings.HarnessSetting;
 import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.KnownKeys;
-import org.ordeal.model.configuration.KnownKeys.ServerKind;
+import org.ordeal.model.configuration.Profile;
 import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.configuration.SystemTraits.Lineage;
 import org.ordeal.model.configuration.Topology;
@@ -51,7 +49,9 @@ import org.yaml.snakeyaml.DumperOptions;
 import org.yaml.snakeyaml.Yaml;
 
 /**
- * Writes the policy of {@code ordeal gate --init}. The rules are in the order of the bugs that they have caught for each minute. What does not fit into the time of a release is nightly. The static methods are thread-safe.
+ * Writes the policy of {@code ordeal gate --init}. The rules are in the order of the bugs that they
+ * have caught for each minute. What does not fit into the time of a release is nightly. The static
+ * methods are thread-safe.
  */
 public final class FirstPolicy {
   /** The fault of a run that measures exposure. */
@@ -59,7 +59,8 @@ public final class FirstPolicy {
 
   private static final String NIGHTLY = "nightly";
   private static final String LOG_FILES = HarnessSetting.COMMIT_LOG_FILES.key();
-  private static final Pattern ENTRY = Pattern.compile("(?m)^  - \\{(finding|name): ([\\w-]+)[^}]*}\\n");
+  private static final Pattern ENTRY =
+      Pattern.compile("(?m)^  - \\{(finding|name): ([\\w-]+)[^}]*}\\n");
 
   private final String system;
   private final SystemTraits traits;
@@ -104,7 +105,9 @@ public final class FirstPolicy {
   public static String of(String system, @Nullable Topology only) {
     List<Servers> clusters = new ArrayList<>();
     for (Flush flush : List.of(SYNC, ASYNC)) {
-      (only == null ? List.of(SINGLE, CONTROLLER, DLEDGER, SYNC_MASTER, ASYNC_MASTER) : List.of(only))
+      (only == null
+              ? List.of(SINGLE, CONTROLLER, DLEDGER, SYNC_MASTER, ASYNC_MASTER)
+              : List.of(only))
           .forEach(topology -> clusters.add(cluster(topology, flush, topology.hardened())));
     }
     if (only != null) {
@@ -119,9 +122,12 @@ public final class FirstPolicy {
       waiting.add(policy.prefer(SYNC, topology, DLEDGER));
     }
     // Only a master that waits for two slaves can show that it counts them wrongly.
-    Servers three = cluster(SYNC_MASTER, SYNC, Map.of("inSyncReplicas", "3", "totalReplicas", "3")).withNodes(3);
+    Servers three =
+        cluster(SYNC_MASTER, SYNC, Map.of("inSyncReplicas", "3", "totalReplicas", "3"))
+            .withNodes(3);
     waiting.replaceAll(one -> one.topology() == SYNC_MASTER && has(system, three) ? three : one);
-    return policy.write(waiting, List.of("settings other than those of the rules; several NameServers"));
+    return policy.write(
+        waiting, List.of("settings other than those of the rules; several NameServers"));
   }
 
   /** Adds the transitions of each topology, and the conformance of each profile. */
@@ -129,7 +135,8 @@ public final class FirstPolicy {
     List<Profile> profiles = new ArrayList<>(List.of(Profile.DEFAULT));
     for (Profile profile : List.of(Profile.ROCKSDB, Profile.BUFFERS)) {
       if (profile.properties(traits, SINGLE).isEmpty()) {
-        sections.put("omitted", "the profile %s, which this build lacks".formatted(profile.label()));
+        sections.put(
+            "omitted", "the profile %s, which this build lacks".formatted(profile.label()));
         absent.add("conformance-" + profile.label());
       } else {
         profiles.add(profile);
@@ -147,7 +154,8 @@ public final class FirstPolicy {
       boolean daily = cluster.topology() != ASYNC_MASTER;
       for (Profile profile : own.stream().filter(profiles::contains).toList()) {
         daily |= !allTopologies && profile == Profile.DEFAULT;
-        transitions(avoiding(cluster, "timer-loop", "dropped-timers"), profile, daily ? 2 : NIGHTLY);
+        transitions(
+            avoiding(cluster, "timer-loop", "dropped-timers"), profile, daily ? 2 : NIGHTLY);
         daily = false;
       }
     }
@@ -156,8 +164,12 @@ public final class FirstPolicy {
   private void transitions(Servers cluster, Profile profile, Object stage) {
     boolean plain = profile == Profile.DEFAULT;
     String name = cluster.topology() + (plain ? "" : "-" + profile.label());
-    rule("transitions", name, stage, rolling(cluster)).putAll(plain ? Map.of() : Map.of("profile", profile.label()));
-    defects.addAll(plain ? List.of() : defects(cluster.withProperties(profile.properties(traits, cluster.topology()))));
+    rule("transitions", name, stage, rolling(cluster))
+        .putAll(plain ? Map.of() : Map.of("profile", profile.label()));
+    defects.addAll(
+        plain
+            ? List.of()
+            : defects(cluster.withProperties(profile.properties(traits, cluster.topology()))));
   }
 
   /**
@@ -221,8 +233,7 @@ public final class FirstPolicy {
     Map<String, String> properties = new TreeMap<>(cluster.properties());
     for (String id : ids) {
       Map<String, String> remedy = KnownDefects.named(id).orElseThrow().remedy().properties();
-      if (defects(cluster).contains(id)
-          && KnownKeys.load().hasAll(traits, remedy)) {
+      if (defects(cluster).contains(id) && KnownKeys.load().hasAll(traits, remedy)) {
         properties.putAll(remedy);
         absent.add(id);
       }
@@ -232,11 +243,14 @@ public final class FirstPolicy {
 
   /** Returns the YAML; {@code waiting} has a cluster for each way of waiting. */
   private String write(List<Servers> waiting, List<String> omitted) {
-    sections.put("omitted", "light queues; the tiered store; several broker groups; proxies; crash images of replicated brokers");
+    sections.put(
+        "omitted",
+        "light queues; the tiered store; several broker groups; proxies; crash images of replicated brokers");
     sections.putAll("omitted", omitted);
     for (Servers cluster : waiting) {
       String name = "acks-%s-%s".formatted(cluster.topology(), cluster.flush());
-      rule("guarantees", name, cluster.equals(waiting.getFirst()) ? 1 : 3, cluster).put("workload", HoldTrial.NAME);
+      rule("guarantees", name, cluster.equals(waiting.getFirst()) ? 1 : 3, cluster)
+          .put("workload", HoldTrial.NAME);
     }
     Servers raft = prefer(SYNC, DLEDGER);
     if (defects(raft).contains("dledger-unsynced")) { // It must not hide a build that never syncs.
@@ -245,9 +259,12 @@ public final class FirstPolicy {
     Servers single = prefer(SYNC, SINGLE);
     Servers lazy = prefer(ASYNC, SINGLE);
     if (lazy.flush() == ASYNC) {
-      long interval = traits.longerFlushInterval(settings(lazy)).map(Duration::toSeconds).orElse(10L);
+      long interval =
+          traits.longerFlushInterval(settings(lazy)).map(Duration::toSeconds).orElse(10L);
       // A busy log is synced whenever four pages are full. A quiet log needs over 20 s for them.
-      var rule = trials("recovery-point", 3, lazy, "durability", interval <= 10 ? "slow-syncs" : SLOW_DISKS);
+      var rule =
+          trials(
+              "recovery-point", 3, lazy, "durability", interval <= 10 ? "slow-syncs" : SLOW_DISKS);
       rule.put("exposure", interval * 3 / 2 + "s");
       if (interval <= 10) {
         rule.put("rate", 1);
@@ -259,7 +276,8 @@ public final class FirstPolicy {
     linearizable(flushing(SYNC, elected));
     linearizable(flushing(ASYNC, prefer(ASYNC, DLEDGER)));
     String cut = elected.topology().elects() ? "cut-off-ahead" : "partition:leader";
-    String faults = "disk-stall:leader" + (elected.groupSize() > 1 ? "," + cut + ",slave-ahead" : "");
+    String faults =
+        "disk-stall:leader" + (elected.groupSize() > 1 ? "," + cut + ",slave-ahead" : "");
     trials("lagging-copies", NIGHTLY, small(elected), "durability", faults);
     staleElection("stale-replica", CONTROLLER, elected);
     staleElection("stale-candidate", DLEDGER, prefer(ASYNC, DLEDGER));
@@ -276,12 +294,13 @@ public final class FirstPolicy {
 
   private void explore(String name, Object stage, Servers like) {
     var own = defaults.containsKey("properties") ? like.properties() : Map.<String, String>of();
-    rule("explorations", name, stage, rolling(cluster(SINGLE, like.flush(), own))).put("images", 50);
+    rule("explorations", name, stage, rolling(cluster(SINGLE, like.flush(), own)))
+        .put("images", 50);
   }
 
   private String text() {
     String text =
-ENTRY
+        ENTRY
             .matcher(Documents.resource(FirstPolicy.class, "policy.yaml"))
             .replaceAll(line -> applies(line.group(1), line.group(2)) ? "$0" : "");
     return Pattern.compile("(?m)^(\\w+): GENERATED$")
@@ -323,7 +342,8 @@ ENTRY
       faults += ",cut-off-ahead";
     }
     // A cold broker that is overloaded answers reads late, which leaves the check undecided.
-    trials("linearizable-" + cluster.flush(), NIGHTLY, small(cluster), "log", faults).put("rate", 50);
+    trials("linearizable-" + cluster.flush(), NIGHTLY, small(cluster), "log", faults)
+        .put("rate", 50);
   }
 
   private List<String> defects(Servers cluster) {

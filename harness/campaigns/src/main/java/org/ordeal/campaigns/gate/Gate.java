@@ -1,6 +1,5 @@
 package org.ordeal.campaigns.gate;
 
-import org.ordeal.model.configuration.Topology;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toSet;
 
@@ -11,7 +10,6 @@ import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -33,6 +31,7 @@ import org.ordeal.cluster.Systems;
 import org.ordeal.cluster.systems.Digests;
 import org.ordeal.cluster.systems.LineCoverage;
 import org.ordeal.history.Verdict;
+import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.RunInfo;
 import org.ordeal.reports.summary.Summary;
@@ -114,12 +113,16 @@ public final class Gate {
           headline.apply(verdict),
           rows,
           counted,
-Stream.concat(grids.stream(), Stream.of(list("Missing results", lacking.stream().map(Work::describe)),
-              list("Baseline", comparedWith.stream().map(Build::describe)),
-              list("Other builds, left out", leftOut.stream().map(Build::describe)),
-              list("Coverage", Stream.ofNullable(coverage).flatMap(LineCoverage::describe)),
-              list("Not tested", untested.stream()),
-              new SummarySection("Tools", SectionStyle.LIST, tools))).toList());
+          Stream.concat(
+                  grids.stream(),
+                  Stream.of(
+                      list("Missing results", lacking.stream().map(Work::describe)),
+                      list("Baseline", comparedWith.stream().map(Build::describe)),
+                      list("Other builds, left out", leftOut.stream().map(Build::describe)),
+                      list("Coverage", Stream.ofNullable(coverage).flatMap(LineCoverage::describe)),
+                      list("Not tested", untested.stream()),
+                      new SummarySection("Tools", SectionStyle.LIST, tools)))
+              .toList());
     }
 
     private static SummarySection list(String title, Stream<String> lines) {
@@ -160,8 +163,8 @@ Stream.concat(grids.stream(), Stream.of(list("Missing results", lacking.stream()
   /**
    * Asks only for some rules of the policy. A failed run of any other rule still closes the gate.
    *
-   * @param patterns names of rules, in which {@code *} is any text, {@code stage-N}, {@code nightly}, or {@code
-   *     line-N} for a rule without a name; empty for all but the nightly rules
+   * @param patterns names of rules, in which {@code *} is any text, {@code stage-N}, {@code
+   *     nightly}, or {@code line-N} for a rule without a name; empty for all but the nightly rules
    */
   public Gate only(List<String> patterns) {
     part = List.copyOf(patterns);
@@ -238,10 +241,7 @@ Stream.concat(grids.stream(), Stream.of(list("Missing results", lacking.stream()
     String release = named.release();
     if (release != null
         && policy.rules().stream()
-            .noneMatch(
-                d ->
-                    d.isGuarantee()
-                        && Scope.names(d.scope().system(), release))) {
+            .noneMatch(d -> d.isGuarantee() && Scope.names(d.scope().system(), release))) {
       throw new UsageException(
           "No guarantee of %s is about %s. Remove 'system' from the entries of 'guarantees'."
               .formatted(policy.name(), release));
@@ -304,7 +304,10 @@ Stream.concat(grids.stream(), Stream.of(list("Missing results", lacking.stream()
       }
     }
     List<String> untested = Omissions.of(policy, rules, releases.values());
-    List<String> asked = Stream.concat(part.stream(), Stream.ofNullable(topology).map(Topology::label)).filter(word -> !word.equals("*")).toList();
+    List<String> asked =
+        Stream.concat(part.stream(), Stream.ofNullable(topology).map(Topology::label))
+            .filter(word -> !word.equals("*"))
+            .toList();
     var own = releases.values().stream().filter(each -> each.build().system().equals(release));
     LineCoverage lines = coverage.apply(own.flatMap(BuildResults::decided).toList());
     if (lines == null && (named.baseline() != null || !baseline.isEmpty())) {
@@ -338,7 +341,7 @@ Stream.concat(grids.stream(), Stream.of(list("Missing results", lacking.stream()
         List.copyOf(tools),
         lines,
         rows.with(admissions),
-List.copyOf(rows.grids),
+        List.copyOf(rows.grids),
         releases.values().stream().flatMap(BuildResults::summarized).toList());
   }
 

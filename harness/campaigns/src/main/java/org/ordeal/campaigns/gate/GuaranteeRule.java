@@ -84,7 +84,7 @@ record GuaranteeRule(
   record Minimums(long trials, long runs, long seeds, long acknowledged) {}
 
   static GuaranteeRule of(Scope scope) {
-PolicyEntry entry = scope.entry();
+    PolicyEntry entry = scope.entry();
     Function<String, Tolerance> parser =
         word -> UsageException.named("harm", word, List.of(Tolerance.values()), Tolerance::label);
     List<Tolerance> tolerated = new ArrayList<>(entry.list("tolerate", parser));

@@ -46,7 +46,11 @@ import org.ordeal.verdict.guarantee.Waivers;
  * @param accepted {@code KNOWN} or {@code OLD} once {@link Admission} has accepted its failure
  */
 record JudgedRun(
-    StoredRun stored, Results results, List<Results> rounds, Map<String, Long> withoutFact, Optional<Status> accepted) {
+    StoredRun stored,
+    Results results,
+    List<Results> rounds,
+    Map<String, Long> withoutFact,
+    Optional<Status> accepted) {
 
   private static final Set<InconclusiveReason.Kind> OF_NODES_THAT_STAY_DOWN =
       Set.of(
@@ -77,7 +81,8 @@ record JudgedRun(
     RunDirectory run = new RunDirectory(stored.path());
     List<Results> all = Judge.of(run).wholeAndRounds(CheckBudget.standard());
     var withoutFact = MessageFacts.withoutFact(run, all.getFirst());
-    return new JudgedRun(stored, all.getFirst(), all.subList(1, all.size()), withoutFact, Optional.empty());
+    return new JudgedRun(
+        stored, all.getFirst(), all.subList(1, all.size()), withoutFact, Optional.empty());
   }
 
   /** Returns one of its rounds as a run. */

@@ -1,6 +1,5 @@
 package org.ordeal.campaigns.gate;
 
-import org.ordeal.runner.store.StoreVerdict;
 import com.google.common.collect.Multimaps;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -16,6 +15,7 @@ import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.reports.ConformanceReport.Case;
 import org.ordeal.runner.plan.FaultCatalogue;
+import org.ordeal.runner.store.StoreVerdict;
 
 /** Names what the results of a gate have not tested, so that nobody takes an open gate for more. */
 final class Omissions {
@@ -31,7 +31,8 @@ final class Omissions {
     List<String> faults = runs.stream().flatMap(Omissions::faults).distinct().sorted().toList();
     List<Optional<String>> lines = new ArrayList<>();
     for (boolean nightly : List.of(false, true)) {
-      var all = policy.rules().stream().map(PolicyRule::scope).filter(one -> one.nightly() == nightly);
+      var all =
+          policy.rules().stream().map(PolicyRule::scope).filter(one -> one.nightly() == nightly);
       String kind = nightly ? "nightly rules (--only nightly)" : "rules";
       lines.add(line(kind, all.map(Scope::id), asked.stream().map(rule -> rule.scope().id())));
     }

@@ -1,20 +1,20 @@
 package org.ordeal.campaigns.gate;
 
-import org.jspecify.annotations.Nullable;
-import org.ordeal.model.configuration.Topology;
-import java.util.Comparator;
-import java.util.function.Predicate;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.ordeal.history.Note.NoteKind;
+import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.store.SpecFile;
@@ -74,7 +74,7 @@ public record Policy(
                 "guarantees",
                 "promises",
                 "scenarios",
-"transitions",
+                "transitions",
                 "controls",
                 "explorations",
                 "conformance",
@@ -135,13 +135,23 @@ public record Policy(
       }
     }
     List<PolicyRule> part = new ArrayList<>(rules);
-    part.removeIf(rule -> patterns.isEmpty() ? rule.scope().nightly() : rule.scope().selectors().noneMatch(chosen::contains));
-    Predicate<PolicyRule> fits = rule -> topology == null || rule.scope().topology().equals(Optional.of(topology));
+    part.removeIf(
+        rule ->
+            patterns.isEmpty()
+                ? rule.scope().nightly()
+                : rule.scope().selectors().noneMatch(chosen::contains));
+    Predicate<PolicyRule> fits =
+        rule -> topology == null || rule.scope().topology().equals(Optional.of(topology));
     if (part.stream().noneMatch(fits)) {
-      throw new UsageException("No rule is left to judge. Add --only '*' for the nightly rules, or write a policy with --init --topology.");
+      throw new UsageException(
+          "No rule is left to judge. Add --only '*' for the nightly rules, or write a policy with --init --topology.");
     }
-    part.removeIf(rule -> rule.isGuarantee() && rule.scope().topology().isPresent() && !fits.test(rule));
-    part.sort(Comparator.comparing(PolicyRule::scope, Comparator.comparingInt(Scope::stage).thenComparingInt(one -> one.entry().line())));
+    part.removeIf(
+        rule -> rule.isGuarantee() && rule.scope().topology().isPresent() && !fits.test(rule));
+    part.sort(
+        Comparator.comparing(
+            PolicyRule::scope,
+            Comparator.comparingInt(Scope::stage).thenComparingInt(one -> one.entry().line())));
     return part;
   }
 }

@@ -1,8 +1,8 @@
 package org.ordeal.campaigns.gate;
 
-import org.jspecify.annotations.Nullable;
 import java.nio.file.Path;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.ordeal.campaigns.gate.Gate.RuleResult;
 
 /**
@@ -21,7 +21,9 @@ interface PolicyRule {
 
   /** Returns whether the rule asks for runs that pass. Every policy needs such a rule. */
   default boolean isGuarantee() {
-    return this instanceof GuaranteeRule || this instanceof TransitionRule || this instanceof ScenarioRule;
+    return this instanceof GuaranteeRule
+        || this instanceof TransitionRule
+        || this instanceof ScenarioRule;
   }
 
   /** Returns the directories of the results that the rule is about. */

@@ -3,26 +3,27 @@ package org.ordeal.campaigns.gate;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toCollection;
 import static java.util.stream.Collectors.toList;
+
 import com.google.common.collect.Sets;
-import java.util.LinkedHashMap;
-import java.util.Set;
-import java.util.TreeSet;
-import org.ordeal.campaigns.gate.Gate.RuleResult;
-import org.ordeal.campaigns.gate.Gate.Status;
-import org.ordeal.history.holds.AckTable.Waits;
-import org.ordeal.model.run.RunSpec.Servers;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import org.ordeal.campaigns.gate.Gate.RuleResult;
+import org.ordeal.campaigns.gate.Gate.Status;
 import org.ordeal.history.Results.Failure;
 import org.ordeal.history.Verdict;
+import org.ordeal.history.holds.AckTable.Waits;
 import org.ordeal.history.text.Plurals;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.run.RunSpec.LoadSpec;
+import org.ordeal.model.run.RunSpec.Servers;
 
 /** The ways in which a build can be worse than its baseline. In doubt, a failure is new. */
 final class Regression {
@@ -135,7 +136,8 @@ final class Regression {
 
   /**
    * Returns a result for each cluster of which both builds have a table. A cell that the baseline
-   * always waited for must be "yes" in some run of the release, and "no" in none. Only the workload {@code acknowledgements} counts: in other runs, a request may have waited by chance.
+   * always waited for must be "yes" in some run of the release, and "no" in none. Only the workload
+   * {@code acknowledgements} counts: in other runs, a request may have waited by chance.
    */
   static List<RuleResult> ofTables(List<JudgedRun> release, List<JudgedRun> baseline) {
     Map<Servers, List<JudgedRun>> earlier = byCluster(baseline);

@@ -1,13 +1,12 @@
 package org.ordeal.campaigns.gate;
 
-import java.util.ArrayList;
-import org.ordeal.reports.summary.SummarySection;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.mapping;
 import static org.ordeal.history.text.Plurals.counted;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -28,6 +27,7 @@ import org.ordeal.history.Verdict;
 import org.ordeal.reports.html.Figures;
 import org.ordeal.reports.summary.SummaryRow;
 import org.ordeal.reports.summary.SummaryRow.RowStatus;
+import org.ordeal.reports.summary.SummarySection;
 
 /** Gives each finding of a gate to one row of its summary. For one decision and one thread. */
 final class RuleRows {

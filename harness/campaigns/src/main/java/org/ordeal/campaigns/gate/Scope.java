@@ -1,7 +1,5 @@
 package org.ordeal.campaigns.gate;
 
-import java.util.TreeMap;
-import org.ordeal.model.configuration.Profile;
 import static java.util.stream.Collectors.joining;
 import static org.ordeal.campaigns.gate.PolicyEntry.among;
 
@@ -9,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.ordeal.campaigns.gate.Gate.RuleResult;
@@ -20,6 +19,7 @@ import org.ordeal.cluster.Systems;
 import org.ordeal.history.holds.HoldTrial;
 import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.Flush;
+import org.ordeal.model.configuration.Profile;
 import org.ordeal.model.configuration.Secrets;
 import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.UsageException;
@@ -107,7 +107,9 @@ record Scope(
   }
 
   Profile profile() {
-    return entry.value("profile", name -> UsageException.parse("profile", Profile.class, name)).orElse(Profile.DEFAULT);
+    return entry
+        .value("profile", name -> UsageException.parse("profile", Profile.class, name))
+        .orElse(Profile.DEFAULT);
   }
 
   Map<String, String> switches(String build) {
@@ -125,7 +127,8 @@ record Scope(
     }
     var all = new TreeMap<>(switches(build));
     if (all.isEmpty()) {
-      throw entry.error("%s has no switch of this profile. Write its own policy with --init.".formatted(build));
+      throw entry.error(
+          "%s has no switch of this profile. Write its own policy with --init.".formatted(build));
     }
     all.putAll(properties);
     return new Scope(entry, workload, system, topology, flush, runtimes, all, size, faults);
@@ -152,7 +155,8 @@ record Scope(
   }
 
   Scope with(String load, List<RequiredFault> under) {
-    return new Scope(entry, Optional.of(load), system, topology, flush, runtimes, properties, size, under);
+    return new Scope(
+        entry, Optional.of(load), system, topology, flush, runtimes, properties, size, under);
   }
 
   /** Reads the key {@code system}. Checks the family alone: the versions are not known here. */

@@ -1,28 +1,27 @@
 package org.ordeal.campaigns.gate;
 
-import java.util.function.Function;
-import java.util.EnumSet;
-import java.util.Set;
-import com.google.common.collect.Maps;
-import java.util.Map;
-import org.ordeal.model.configuration.Topology;
-import org.ordeal.model.configuration.Secrets;
-import org.ordeal.model.store.SpecFile;
-import org.ordeal.model.run.RunSpec.Servers;
-import org.ordeal.model.run.RunSpec;
-import org.ordeal.cluster.Systems;
 import static java.util.stream.Collectors.joining;
 
+import com.google.common.collect.Maps;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.stream.IntStream;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.campaigns.gate.Gate.RuleResult;
+import org.ordeal.cluster.Systems;
 import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.messaging.Feature;
+import org.ordeal.model.configuration.Secrets;
+import org.ordeal.model.configuration.Topology;
+import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.run.RunSpec.Servers;
+import org.ordeal.model.store.SpecFile;
 import org.ordeal.reports.summary.SummarySection;
 import org.ordeal.reports.summary.SummarySection.SectionStyle;
 import org.ordeal.runner.plan.Transition;
@@ -38,7 +37,9 @@ import org.ordeal.workloads.ApplicationWorkload;
  */
 record TransitionRule(GuaranteeRule base, String from) implements RunRule {
   static final List<String> KEYS =
-      List.of("name stage system topology flush profile runtime properties nodes nameservers rate clients hardened tolerate regression".split(" "));
+      List.of(
+          "name stage system topology flush profile runtime properties nodes nameservers rate clients hardened tolerate regression"
+              .split(" "));
 
   /** Operations a second. Each message goes to ten groups. */
   private static final int RATE = 10;
@@ -47,7 +48,8 @@ record TransitionRule(GuaranteeRule base, String from) implements RunRule {
   private record Hole(String reason, boolean demanded) {}
 
   static TransitionRule of(PolicyEntry entry) {
-    return new TransitionRule(GuaranteeRule.of(Scope.of(entry).with(ApplicationWorkload.NAME, List.of())), "");
+    return new TransitionRule(
+        GuaranteeRule.of(Scope.of(entry).with(ApplicationWorkload.NAME, List.of())), "");
   }
 
   @Override
@@ -55,7 +57,8 @@ record TransitionRule(GuaranteeRule base, String from) implements RunRule {
     GuaranteeRule own = GuaranteeRule.of(scope().on(system));
     Servers cluster = own.spec().cluster();
     boolean upgrades =
-        baseline != null && !system.equals(Gate.ANY_SYSTEM)
+        baseline != null
+            && !system.equals(Gate.ANY_SYSTEM)
             && cluster.runtime().equals("process")
             && Systems.traits(baseline).lineage() == Systems.traits(system).lineage()
             && scope().switches(baseline).equals(scope().switches(system))
@@ -99,8 +102,13 @@ record TransitionRule(GuaranteeRule base, String from) implements RunRule {
   public List<JudgedRun> runs(BuildResults build) {
     Servers cluster = SpecFile.withoutSecrets(base.spec()).cluster();
     return build.runs(scope()).stream()
-        .filter(run -> run.info().seed() % 2 != 0 && run.info().spec().load().shape().features() == null)
-        .filter(run -> run.info().topology() == cluster.topology() && run.info().spec().cluster().groupSize() == cluster.groupSize())
+        .filter(
+            run ->
+                run.info().seed() % 2 != 0 && run.info().spec().load().shape().features() == null)
+        .filter(
+            run ->
+                run.info().topology() == cluster.topology()
+                    && run.info().spec().cluster().groupSize() == cluster.groupSize())
         .filter(run -> run.info().spec().cluster().settings().equals(cluster.properties()))
         .toList();
   }
@@ -126,7 +134,8 @@ record TransitionRule(GuaranteeRule base, String from) implements RunRule {
     Servers cluster = base.spec().cluster();
     Optional<String> refusal =
         transition == Transition.UPGRADE && from.isEmpty()
-            ? Optional.of("an upgrade needs the process runtime, and a system as --baseline that can run this cluster")
+            ? Optional.of(
+                "an upgrade needs the process runtime, and a system as --baseline that can run this cluster")
             : transition.refusal(cluster);
     String reason = "no run has made this transition";
     Set<Feature> lacking = EnumSet.allOf(Feature.class);
@@ -140,7 +149,8 @@ record TransitionRule(GuaranteeRule base, String from) implements RunRule {
       }
     }
     Hole hole = new Hole(refusal.orElse(reason), refusal.isEmpty());
-    Hole off = new Hole("the load does not use this feature with this system and these settings", false);
+    Hole off =
+        new Hole("the load does not use this feature with this system and these settings", false);
     var used = runs.stream().flatMap(run -> run.info().criteria().features().stream()).toList();
     return Maps.toMap(lacking, one -> used.isEmpty() || used.contains(one.label()) ? hole : off);
   }
@@ -162,11 +172,15 @@ record TransitionRule(GuaranteeRule base, String from) implements RunRule {
       String features = holes.keySet().stream().map(Feature::label).collect(joining(", "));
       holes.values().stream()
           .distinct()
-          .map(hole -> "The transition %s does not count, since %s: %s.".formatted(one.label(), hole.reason, features))
+          .map(
+              hole ->
+                  "The transition %s does not count, since %s: %s."
+                      .formatted(one.label(), hole.reason, features))
           .forEach(text -> results.add(scope().result("name", false, text)));
     }
     return results.isEmpty()
-        ? List.of(scope().result("name", true, "every possible pair of feature and transition counts."))
+        ? List.of(
+            scope().result("name", true, "every possible pair of feature and transition counts."))
         : results;
   }
 
@@ -175,16 +189,25 @@ record TransitionRule(GuaranteeRule base, String from) implements RunRule {
     var columns = Stream.of(Transition.values()).map(one -> column(one, runs(release))).toList();
     List<Hole> holes = columns.stream().flatMap(one -> one.values().stream()).toList();
     List<Hole> kinds = holes.stream().distinct().toList();
-    Function<Hole, String> mark = hole -> (hole.demanded ? "MISSING " : "n/a ") + (kinds.indexOf(hole) + 1);
+    Function<Hole, String> mark =
+        hole -> (hole.demanded ? "MISSING " : "n/a ") + (kinds.indexOf(hole) + 1);
     List<List<String>> table = new ArrayList<>();
-    table.add(Stream.concat(Stream.of("feature"), Stream.of(Transition.values()).map(Transition::label)).toList());
+    table.add(
+        Stream.concat(Stream.of("feature"), Stream.of(Transition.values()).map(Transition::label))
+            .toList());
     for (Feature one : Feature.values()) {
-      var cells = columns.stream().map(own -> Optional.ofNullable(own.get(one)).map(mark).orElse("yes"));
+      var cells =
+          columns.stream().map(own -> Optional.ofNullable(own.get(one)).map(mark).orElse("yes"));
       table.add(Stream.concat(Stream.of(one.label()), cells).toList());
     }
     int all = columns.size() * Feature.values().length;
     List<String> lines = new ArrayList<>();
-    lines.add("%d of %d pairs count. Settings: %s.".formatted(all - holes.size(), all, Secrets.hidden(base.spec().cluster().properties()).entrySet()));
+    lines.add(
+        "%d of %d pairs count. Settings: %s."
+            .formatted(
+                all - holes.size(),
+                all,
+                Secrets.hidden(base.spec().cluster().properties()).entrySet()));
     kinds.forEach(hole -> lines.add(mark.apply(hole) + ": " + hole.reason));
     return new SummarySection("Pairs of " + scope().id(), SectionStyle.LIST, lines, table);
   }

@@ -1,6 +1,5 @@
 package org.ordeal.campaigns.gate;
 
-import org.ordeal.model.store.RunDirectory;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.io.IOException;
@@ -25,6 +24,7 @@ import org.ordeal.model.run.FaultRequest;
 import org.ordeal.model.run.FaultScript;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.run.ScriptStep;
+import org.ordeal.model.store.RunDirectory;
 import org.ordeal.model.store.SpecFile;
 import org.ordeal.runner.run.Invocation;
 
@@ -49,7 +49,8 @@ public record Work(
   record OfExploration(Configuration configuration, Duration time, long seed) implements WorkSpec {}
 
   /** The conformance cases of some areas. */
-  record OfConformance(List<String> areas, List<String> except, Map<String, String> properties) implements WorkSpec {}
+  record OfConformance(List<String> areas, List<String> except, Map<String, String> properties)
+      implements WorkSpec {}
 
   /**
    * Returns the specification for {@code ordeal run --spec}, without secrets; null unless the work
@@ -126,7 +127,7 @@ public record Work(
         return log(testbed, exploration.run(null, List.of()).verdict(), exploration.directory());
       }
       OfConformance cases = (OfConformance) spec;
-ConformanceSuite suite = ConformanceSuite.of(cases.areas).without(cases.except);
+      ConformanceSuite suite = ConformanceSuite.of(cases.areas).without(cases.except);
       ConformanceSession session = new ConformanceSession(testbed, system, cases.properties, null);
       Optional<String> impossible = session.impossibleAreas(suite);
       if (impossible.isPresent()) {

@@ -1,6 +1,5 @@
 package org.ordeal.campaigns.gate;
 
-import org.ordeal.history.messaging.Feature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -53,6 +52,7 @@ import org.ordeal.history.holds.RequestKind;
 import org.ordeal.history.messages.DeliveryFigures;
 import org.ordeal.history.messages.MessageExposure;
 import org.ordeal.history.messages.MessageExposure.TimeToDurable;
+import org.ordeal.history.messaging.Feature;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.configuration.Topology;
@@ -85,7 +85,12 @@ final class FakeRun {
   /** Returns a judge for which each missing message has the fact that its label needs. */
   static Function<StoredRun, JudgedRun> believing(Function<RunDirectory, Results> results) {
     return run ->
-        new JudgedRun(run, results.apply(new RunDirectory(run.path())), List.of(), Map.of(), Optional.empty());
+        new JudgedRun(
+            run,
+            results.apply(new RunDirectory(run.path())),
+            List.of(),
+            Map.of(),
+            Optional.empty());
   }
 
   static final Hit LEADER = new Hit("n0", "g0", NodeRole.LEADER);

@@ -1,6 +1,5 @@
 package org.ordeal.campaigns.gate;
 
-import org.ordeal.model.failure.UsageException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -20,6 +19,7 @@ import org.ordeal.campaigns.gate.Gate.GateResult;
 import org.ordeal.faults.disk.FuseSupport;
 import org.ordeal.model.configuration.Flush;
 import org.ordeal.model.configuration.Topology;
+import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.run.RunSpec.Servers;
 
@@ -100,11 +100,13 @@ class FirstPolicyTest {
   void shouldRunNightlyRulesOnlyOnRequestAndNameThemOtherwise() throws IOException {
     String policy = FirstPolicy.of(APACHE);
     GateResult daily = decide(policy, APACHE, "aa11");
-    List<String> nightly = decide(policy, APACHE, "aa11", "nightly").lacking().stream().map(Work::rule).toList();
+    List<String> nightly =
+        decide(policy, APACHE, "aa11", "nightly").lacking().stream().map(Work::rule).toList();
 
     assertThat(daily.lacking()).extracting(Work::rule).doesNotContainAnyElementsOf(nightly);
     assertThat(daily.untested().getFirst()).contains(nightly);
-    assertThatThrownBy(() -> decide("guarantees: [{stage: nightly}]", APACHE, "aa11")).isInstanceOf(UsageException.class);
+    assertThatThrownBy(() -> decide("guarantees: [{stage: nightly}]", APACHE, "aa11"))
+        .isInstanceOf(UsageException.class);
   }
 
   @ParameterizedTest
@@ -126,8 +128,11 @@ class FirstPolicyTest {
   void shouldSetTheSwitchesThatTheBuildHas(String release, int switches) throws IOException {
     String policy = "transitions: [{topology: single, profile: rocksdb}]";
 
-    assertThat(runs(decide(policy, "rocketmq:" + release, "aa11")).getFirst().cluster().properties()).hasSize(switches);
-    assertThatThrownBy(() -> decide(policy, "rocketmq:5.1.0", "aa11")).isInstanceOf(UsageException.class);
+    assertThat(
+            runs(decide(policy, "rocketmq:" + release, "aa11")).getFirst().cluster().properties())
+        .hasSize(switches);
+    assertThatThrownBy(() -> decide(policy, "rocketmq:5.1.0", "aa11"))
+        .isInstanceOf(UsageException.class);
   }
 
   @Test

@@ -1,10 +1,5 @@
 package org.ordeal.campaigns.gate;
 
-import org.ordeal.campaigns.ConformanceSession;
-import org.ordeal.model.configuration.Topology;
-import org.ordeal.cluster.Systems;
-import org.ordeal.model.configuration.Profile;
-import org.ordeal.model.failure.UsageException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
@@ -23,17 +18,22 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.ordeal.campaigns.ConformanceSession;
 import org.ordeal.campaigns.Shard;
 import org.ordeal.campaigns.gate.Gate.GateResult;
 import org.ordeal.campaigns.gate.Gate.RuleResult;
 import org.ordeal.campaigns.gate.Gate.Status;
 import org.ordeal.campaigns.gate.Work.OfConformance;
+import org.ordeal.cluster.Systems;
 import org.ordeal.conformance.ConformanceSuite;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.InconclusiveReason.Kind;
 import org.ordeal.history.Schedule;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.holds.AckTable.Waits;
+import org.ordeal.model.configuration.Profile;
+import org.ordeal.model.configuration.Topology;
+import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.store.Documents;
 import org.ordeal.model.store.Pruning;
@@ -220,19 +220,45 @@ class LackingWorkTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"rocksdb, rocksdb, 1, true", "rocksdb, rocksdb, 17, false", "default, default, 1, false", "rocksdb, default, '', false", "default, rocksdb, '', false"})
-  void shouldKeepTheAnswersOfProfilesApart(String asked, String had, String code, boolean open) throws IOException {
+  @CsvSource({
+    "rocksdb, rocksdb, 1, true",
+    "rocksdb, rocksdb, 17, false",
+    "default, default, 1, false",
+    "rocksdb, default, '', false",
+    "default, rocksdb, '', false"
+  })
+  void shouldKeepTheAnswersOfProfilesApart(String asked, String had, String code, boolean open)
+      throws IOException {
     String system = "rocketmq:5.5.1";
     new FakeRun().system(system, "aa11", LATER).writeTo(store);
-    var same = new ConformanceReport.Comparison(CaseStatus.SAME, List.of("5.5.1"), List.of(), "", 1, 0);
+    var same =
+        new ConformanceReport.Comparison(CaseStatus.SAME, List.of("5.5.1"), List.of(), "", 1, 0);
     var other = code.isEmpty() ? same : answers(store, "", code).cases().getFirst().comparison();
-    List<Case> cases = ConformanceSuite.of(List.of("pulling")).cases().stream()
-        .map(one -> new Case(one.area(), one.name(), "", one.name().equals("at-most-0") ? other : same, 0)).toList();
-    var switches = UsageException.parse("profile", Profile.class, had).properties(Systems.traits(system), Topology.SINGLE);
-    Documents.save(store.resolve("conformance").resolve(ConformanceReport.FILE), new ConformanceReport(system, ConformanceSession.build("aa11", switches), "", 0, cases, List.of()));
-    Path policy = Files.writeString(store.resolve("policy.yaml"), "guarantees: [{}]\nconformance: [{areas: [pulling], profile: %s}]".formatted(asked));
+    List<Case> cases =
+        ConformanceSuite.of(List.of("pulling")).cases().stream()
+            .map(
+                one ->
+                    new Case(
+                        one.area(),
+                        one.name(),
+                        "",
+                        one.name().equals("at-most-0") ? other : same,
+                        0))
+            .toList();
+    var switches =
+        UsageException.parse("profile", Profile.class, had)
+            .properties(Systems.traits(system), Topology.SINGLE);
+    Documents.save(
+        store.resolve("conformance").resolve(ConformanceReport.FILE),
+        new ConformanceReport(
+            system, ConformanceSession.build("aa11", switches), "", 0, cases, List.of()));
+    Path policy =
+        Files.writeString(
+            store.resolve("policy.yaml"),
+            "guarantees: [{}]\nconformance: [{areas: [pulling], profile: %s}]".formatted(asked));
 
-    assertThat(FakeRun.gate().decide(policy, List.of(store), List.of(), List.of()).open()).isEqualTo(open);
+    assertThat(FakeRun.gate().decide(policy, List.of(store), List.of(), List.of()).open())
+        .isEqualTo(open);
   }
 
   /** Stores results whose cases all answer with a wrong code; with the right one if it is empty. */

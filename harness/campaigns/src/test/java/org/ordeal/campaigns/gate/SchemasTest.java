@@ -65,8 +65,9 @@ class SchemasTest {
     Map.of(
             "guarantees",
             GuaranteeRule.KEYS,
-"transitions", TransitionRule.KEYS,
-"scenarios",
+            "transitions",
+            TransitionRule.KEYS,
+            "scenarios",
             ScenarioRule.KEYS,
             "controls",
             ControlRule.KEYS,

@@ -1,47 +1,50 @@
 package org.ordeal.campaigns.gate;
 
-import com.google.common.collect.ListMultimap;
-import org.ordeal.reports.summary.SummaryWriter;
-import org.ordeal.history.InconclusiveReason;
-import org.junit.jupiter.api.Test;
-import java.util.stream.Stream;
-import org.ordeal.model.run.RunSpec;
-import com.google.common.collect.Maps;
-import java.util.Objects;
-import org.ordeal.history.SampleFaults;
-import org.ordeal.model.run.FaultRequest;
-import org.ordeal.model.run.ScriptStep;
-import org.ordeal.history.FaultRecord;
-import java.util.List;
-import java.nio.file.Files;
-import java.util.Optional;
-import java.util.Map;
-import org.ordeal.model.store.RunDirectory;
-import java.io.IOException;
-import org.ordeal.campaigns.gate.Gate.GateResult;
-import org.jspecify.annotations.Nullable;
-import org.ordeal.history.Results;
-import com.google.common.collect.ArrayListMultimap;
-import java.nio.file.Path;
-import org.junit.jupiter.api.io.TempDir;
-import java.util.EnumSet;
-import org.ordeal.history.messaging.Feature;
-import java.util.Set;
-import org.ordeal.model.configuration.Flush;
-import org.ordeal.model.configuration.Topology;
-import org.ordeal.model.run.RunSpec.Servers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.ordeal.runner.plan.Transition.CLOCK_STEP;
 import static org.ordeal.runner.plan.Transition.KILL;
 import static org.ordeal.runner.plan.Transition.POWER_LOSS;
 import static org.ordeal.runner.plan.Transition.REFUSED_WRITES;
 import static org.ordeal.runner.plan.Transition.RESTART;
+
+import com.google.common.collect.ArrayListMultimap;
+import com.google.common.collect.ListMultimap;
+import com.google.common.collect.Maps;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.ordeal.campaigns.gate.Gate.GateResult;
+import org.ordeal.history.FaultRecord;
+import org.ordeal.history.InconclusiveReason;
+import org.ordeal.history.Results;
+import org.ordeal.history.SampleFaults;
+import org.ordeal.history.messaging.Feature;
+import org.ordeal.model.configuration.Flush;
+import org.ordeal.model.configuration.Topology;
+import org.ordeal.model.run.FaultRequest;
+import org.ordeal.model.run.RunSpec;
+import org.ordeal.model.run.RunSpec.Servers;
+import org.ordeal.model.run.ScriptStep;
+import org.ordeal.model.store.RunDirectory;
+import org.ordeal.reports.summary.SummaryWriter;
 import org.ordeal.runner.plan.Transition;
 
 class TransitionRuleTest {
   private static final Servers SINGLE = Servers.of(Topology.SINGLE, Flush.SYNC);
   private static final Set<Feature> ALL = EnumSet.allOf(Feature.class);
-  private static final Transition[] POSSIBLE = {CLOCK_STEP, REFUSED_WRITES, RESTART, KILL, POWER_LOSS};
+  private static final Transition[] POSSIBLE = {
+    CLOCK_STEP, REFUSED_WRITES, RESTART, KILL, POWER_LOSS
+  };
 
   @TempDir Path store;
   private final ListMultimap<Path, Results> rounds = ArrayListMultimap.create();
@@ -50,12 +53,24 @@ class TransitionRuleTest {
   private boolean preconditionsMet = true;
 
   private GateResult decide() throws IOException {
-    String policy = "transitions: [{topology: single, %s}]\nknown: [{finding: timer-loop, anomalies: 9}]";
+    String policy =
+        "transitions: [{topology: single, %s}]\nknown: [{finding: timer-loop, anomalies: 9}]";
     return new Gate(
-            run -> new JudgedRun(run, new RunDirectory(run.path()).readResults(), rounds.get(run.path()), Map.of(), Optional.empty()),
+            run ->
+                new JudgedRun(
+                    run,
+                    new RunDirectory(run.path()).readResults(),
+                    rounds.get(run.path()),
+                    Map.of(),
+                    Optional.empty()),
             FakeRun.TODAY,
-            new Gate.Named("rocketmq:5.5.1", baseline, name -> name.equals(baseline) ? "bb22" : "aa11"))
-        .decide(Files.writeString(store.resolve("policy.yaml"), policy.formatted(keys)), rounds.isEmpty() ? List.of() : List.of(store), List.of(), List.of());
+            new Gate.Named(
+                "rocketmq:5.5.1", baseline, name -> name.equals(baseline) ? "bb22" : "aa11"))
+        .decide(
+            Files.writeString(store.resolve("policy.yaml"), policy.formatted(keys)),
+            rounds.isEmpty() ? List.of() : List.of(store),
+            List.of(),
+            List.of());
   }
 
   private FakeRun asked() throws IOException {
@@ -72,7 +87,17 @@ class TransitionRuleTest {
 
   private FaultRecord injected(ScriptStep step) {
     FaultRequest request = step.request();
-    return new FaultRecord(request.fault(), SampleFaults.traits("kill", Map.of()), Objects.requireNonNull(request.target()), List.of("n0"), request.attributes(), 0, 1L, true, List.of(), Maps.toMap(step.preconditions(), _ -> preconditionsMet));
+    return new FaultRecord(
+        request.fault(),
+        SampleFaults.traits("kill", Map.of()),
+        Objects.requireNonNull(request.target()),
+        List.of("n0"),
+        request.attributes(),
+        0,
+        1L,
+        true,
+        List.of(),
+        Maps.toMap(step.preconditions(), _ -> preconditionsMet));
   }
 
   private void assertAsksFor(Transition... wanted) throws IOException {
@@ -86,7 +111,15 @@ class TransitionRuleTest {
   @Test
   void shouldAddUpTheRoundsOfADamagedClusterAndOfItsReplacement() throws IOException {
     assertAsksFor(POSSIBLE);
-    store(asked().unrecovered("n0").known("timer-loop").inconclusive(InconclusiveReason.Kind.INCOMPLETE_READ, "Down."), ALL, CLOCK_STEP, REFUSED_WRITES, RESTART);
+    store(
+        asked()
+            .unrecovered("n0")
+            .known("timer-loop")
+            .inconclusive(InconclusiveReason.Kind.INCOMPLETE_READ, "Down."),
+        ALL,
+        CLOCK_STEP,
+        REFUSED_WRITES,
+        RESTART);
     assertAsksFor(KILL, POWER_LOSS);
     store(asked(), ALL, KILL, POWER_LOSS);
 
@@ -107,10 +140,15 @@ class TransitionRuleTest {
 
     assertThat(decision.open()).isFalse();
     assertThat(decision.lacking()).isEmpty();
-    assertThat(decision.grids().getFirst().table()).filteredOn(row -> row.contains("MISSING 2")).extracting(List::getFirst).containsExactly("timers");
+    assertThat(decision.grids().getFirst().table())
+        .filteredOn(row -> row.contains("MISSING 2"))
+        .extracting(List::getFirst)
+        .containsExactly("timers");
     assertThat(writer.lines()).anyMatch(line -> line.matches(" *timers .*MISSING 2"));
     for (String file : List.of("index.html", "summary.md", "junit.xml")) {
-      assertThat(store.resolve(file)).content().contains("master-and-controller", "MISSING 2: the feature had no work pending");
+      assertThat(store.resolve(file))
+          .content()
+          .contains("master-and-controller", "MISSING 2: the feature had no work pending");
     }
   }
 

@@ -1,6 +1,5 @@
 package org.ordeal.cli.files;
 
-import org.ordeal.model.configuration.Topology;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -35,6 +34,7 @@ import org.ordeal.cluster.systems.ChangedLines;
 import org.ordeal.faults.disk.FuseSupport;
 import org.ordeal.history.Verdict;
 import org.ordeal.kubernetes.job.PodMain;
+import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.failure.UsageException;
@@ -98,10 +98,15 @@ public final class GateCommand extends Subcommand {
       names = "--only",
       paramLabel = "RULE",
       split = ",",
-      description = "Only these rules: names, such as 'acks-*', stage-N or nightly. Default: all but the nightly rules; '*' is all.")
+      description =
+          "Only these rules: names, such as 'acks-*', stage-N or nightly. Default: all but the nightly rules; '*' is all.")
   List<String> only = List.of();
 
-  @Option(names = "--topology", paramLabel = "TOPOLOGY", description = "With --init: write a policy for this topology. Otherwise: leave out the clusters of other topologies.")
+  @Option(
+      names = "--topology",
+      paramLabel = "TOPOLOGY",
+      description =
+          "With --init: write a policy for this topology. Otherwise: leave out the clusters of other topologies.")
   @Nullable Topology topology;
 
   @Option(names = "--keep-going", description = "With --run: do not stop at the first failure.")
@@ -165,7 +170,9 @@ public final class GateCommand extends Subcommand {
         name -> systems.computeIfAbsent(name, _ -> Systems.resolve(name, console::log));
     String earlier = storedBaseline().isEmpty() ? baseline : null;
     Gate gate =
-        new Gate(new Gate.Named(system, earlier, name -> build.apply(name).digest())).only(only).only(topology);
+        new Gate(new Gate.Named(system, earlier, name -> build.apply(name).digest()))
+            .only(only)
+            .only(topology);
     Optional<ChangedLines> changes =
         system == null || earlier == null
             ? Optional.empty()
@@ -184,7 +191,13 @@ public final class GateCommand extends Subcommand {
           "The policy has disk faults, which need FUSE. %s For a weaker test, choose the rules without disk faults by --only."
               .formatted(fuse.reason()));
     }
-    Testbed testbed = output.testbed().failingFast(!keepGoing).sideBySide(Runtime.getRuntime().availableProcessors(), Machine.availableMebibytes().orElse(0L));
+    Testbed testbed =
+        output
+            .testbed()
+            .failingFast(!keepGoing)
+            .sideBySide(
+                Runtime.getRuntime().availableProcessors(),
+                Machine.availableMebibytes().orElse(0L));
     changes.ifPresent(
         lines -> testbed.recordCoverage(lines.instrumented(Machine.cache("coverage"))));
     return output.run(

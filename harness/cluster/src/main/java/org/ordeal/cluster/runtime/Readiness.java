@@ -1,6 +1,5 @@
 package org.ordeal.cluster.runtime;
 
-import org.ordeal.model.configuration.Profile;
 import static java.util.stream.Collectors.joining;
 
 import java.time.Duration;
@@ -30,6 +29,7 @@ import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.KnownKeys;
 import org.ordeal.model.configuration.KnownKeys.ServerKind;
 import org.ordeal.model.configuration.NodeFile;
+import org.ordeal.model.configuration.Profile;
 import org.ordeal.model.configuration.Secrets;
 
 /** Starts the nodes of a cluster and waits until it serves; reports why if it does not. */
@@ -140,7 +140,8 @@ record Readiness(Launch launch, ServingCluster cluster) {
           confirmed++;
         } else if (told.entrySet().contains(line)
             && (HarnessSetting.setting(KnownKeys.spelling("", key), line.getValue()).isPresent()
-                || Profile.isSwitch(line) || Configuration.DURABILITY_KEYS.contains(key))) {
+                || Profile.isSwitch(line)
+                || Configuration.DURABILITY_KEYS.contains(key))) {
           throw new ClusterException(
               "%s was given %s, but runs with %s: a verdict would be about another cluster."
                   .formatted(node, line, value));

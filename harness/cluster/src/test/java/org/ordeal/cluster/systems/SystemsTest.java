@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.io.StringReader;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,6 +46,21 @@ class SystemsTest {
     Properties properties = new Properties();
     properties.load(new StringReader(program.files().getOrDefault("broker.conf", "")));
     return properties;
+  }
+
+  @ParameterizedTest
+  @CsvSource({"enablePopBufferMerge, false", "renamedSwitch, true"})
+  void shouldRefuseASwitchThatAForkLacks(String field, boolean refused) throws IOException {
+    Path jar = directory.resolve("rocketmq-broker-5.5.1.jar");
+    try (var out = new ZipOutputStream(Files.newOutputStream(jar))) {
+      out.putNextEntry(new ZipEntry("org/apache/rocketmq/common/BrokerConfig.class"));
+      out.write(field.getBytes(StandardCharsets.UTF_8));
+    }
+    var on = Map.of("enablePopBufferMerge", "true");
+    var spec = new ClusterSpec(Topology.SINGLE, Flush.SYNC, 1, 1, 1, 0, 0, on, Map.of(), false);
+
+    assertThat(new ApacheSystem("dist:fork", "0", List.of(jar)).refusal(spec).isPresent())
+        .isEqualTo(refused);
   }
 
   @Test

@@ -1,7 +1,5 @@
 package org.ordeal.runner.store;
 
-import java.util.stream.Stream;
-import org.ordeal.history.Results;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -10,9 +8,11 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.ordeal.history.Anomaly;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
+import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.history.anomaly.DamageKind;
@@ -60,18 +60,25 @@ public final class StoreVerdict {
     return new CheckResult(
         NAME,
         Verdict.of(!found.isEmpty(), false),
-        found.isEmpty() ? "The files of each broker agree, as far as they were read." : found.getFirst().summary(),
+        found.isEmpty()
+            ? "The files of each broker agree, as far as they were read."
+            : found.getFirst().summary(),
         reports.stream().mapToLong(StoreReport::messages).sum(),
         0,
         Map.of(AnomalyKind.DAMAGED_STORE.id(), (long) found.size()),
         found,
-        Map.of("report", reports.stream().flatMap(one -> one.lines().stream()).toList(),
- "unread", reports.stream().flatMap(one -> one.unread().stream()).distinct().toList()));
+        Map.of(
+            "report",
+            reports.stream().flatMap(one -> one.lines().stream()).toList(),
+            "unread",
+            reports.stream().flatMap(one -> one.unread().stream()).distinct().toList()));
   }
 
   /** Returns the parts of a run's stores that this check did not examine. */
   public static Stream<String> unread(Results run) {
     CheckResult own = run.checks().get(NAME);
-    return own != null && own.details().get("unread") instanceof List<?> parts ? parts.stream().map(String::valueOf) : Stream.empty();
+    return own != null && own.details().get("unread") instanceof List<?> parts
+        ? parts.stream().map(String::valueOf)
+        : Stream.empty();
   }
 }
