@@ -189,14 +189,17 @@ record JudgedRun(
         .toList();
   }
 
+  /** Returns the tolerance with which its accepted failure counts. */
+  Optional<Tolerance> needed() {
+    return accepted.map(status -> status == Status.OLD ? Tolerance.OLD : Tolerance.KNOWN);
+  }
+
   /** Returns why the run does not show that a guarantee is kept; empty if it does. */
   Optional<String> whyUnproven(Collection<Tolerance> tolerated) {
-    Optional<Tolerance> needed =
-        accepted.map(status -> status == Status.OLD ? Tolerance.OLD : Tolerance.KNOWN);
-    if (!is(Verdict.PASS) && needed.filter(tolerated::contains).isEmpty()) {
+    if (!is(Verdict.PASS) && needed().filter(tolerated::contains).isEmpty()) {
       return Optional.of(
           "the run did not pass"
-              + needed
+              + needed()
                   .map(one -> " ('tolerate: [%s]' would count it)".formatted(one.label()))
                   .orElse(""));
     }

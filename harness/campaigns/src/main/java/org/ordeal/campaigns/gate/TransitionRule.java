@@ -160,7 +160,9 @@ record TransitionRule(GuaranteeRule base, String from) implements RunRule {
       return Optional.of("a fault took no effect, or did not meet its precondition");
     }
     // A failure that belongs to no round, such as a damaged store, may come from any of them.
-    boolean sound = run.is(Verdict.PASS) || (run.accepted().isPresent() && !run.spoiled());
+    boolean sound =
+        run.is(Verdict.PASS)
+            || (run.needed().filter(base.tolerated()::contains).isPresent() && !run.spoiled());
     return (sound ? run.during(round) : run).whyUnproven(base.tolerated());
   }
 

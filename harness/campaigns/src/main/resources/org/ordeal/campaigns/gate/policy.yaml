@@ -42,6 +42,8 @@ known:
   - {finding: unsynced-retries, anomalies: 10}
   - {finding: timer-loop, anomalies: 500}
   - {finding: early-timers, anomalies: 500}
+  - {finding: dropped-timers, anomalies: 50}
+  - {finding: dropped-pops, anomalies: 50}
   - {finding: vanished-topic, anomalies: 20}
   - {finding: unflushed-queue-file, messages: 60}
   - {finding: torn-queue-entry, messages: 32, anomalies: 20}

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -207,7 +208,7 @@ class LackingWorkTest {
     assertThat(decide(policy, OLD).open()).isFalse();
     assertThat(lacking(policy))
         .extracting(Work::spec)
-        .containsExactly(new OfConformance(List.of("reply")));
+        .containsExactly(new OfConformance(List.of("reply"), List.of(), Map.of()));
 
     ConformanceReport release = answers(store, "aa11", now);
     assertThat(decide(policy, OLD).lacking())

@@ -1,10 +1,10 @@
 package org.ordeal.model.configuration;
 
-import org.ordeal.history.text.Labeled;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.ordeal.history.text.Labeled;
 
 /** Switches of Apache RocketMQ that replace a part of the broker with other code. */
 public enum Profile implements Labeled {
@@ -48,5 +48,10 @@ public enum Profile implements Labeled {
     return Stream.of(values())
         .flatMap(profile -> profile.groups(Topology.SINGLE).stream())
         .anyMatch(group -> group.entrySet().contains(property));
+  }
+
+  @Override
+  public String toString() {
+    return label();
   }
 }
