@@ -20,7 +20,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.history.InconclusiveReason;
 import org.ordeal.model.run.Guarantee;
 import org.ordeal.model.run.RunEvidence;
@@ -35,14 +34,6 @@ class BadInputTest {
   private final StringWriter err = new StringWriter();
 
   @TempDir private Path store;
-
-  @ParameterizedTest
-  @ValueSource(strings = {"delete-pod:all", "restart:slave", "restart,delete-pod:master", "none"})
-  void shouldReadTheFaultsOfPodsAsThoseOfARun(String faults) {
-    assertThat(ordeal("audit", "--kubernetes", "demo", "--faults", faults, "--print"))
-        .isEqualTo(64);
-    assertThat(err.toString()).contains("needs Ordeal's image");
-  }
 
   @Test
   void shouldRefuseAFaultThatTheTopologyCannotTake() {

@@ -12,10 +12,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.cli.console.Console;
-import org.ordeal.kubernetes.audit.FaultPlan;
-import org.ordeal.kubernetes.audit.PodFault;
-import org.ordeal.kubernetes.audit.PodInjector;
-import org.ordeal.kubernetes.audit.Survey;
+import org.ordeal.kubernetes.audit.Installation;
+import org.ordeal.kubernetes.audit.PodNames;
 import org.ordeal.kubernetes.job.JobPlan;
 import org.ordeal.kubernetes.job.JobRun;
 import org.ordeal.kubernetes.job.JobRun.Uploads;
@@ -23,10 +21,9 @@ import org.ordeal.kubernetes.job.Namespace;
 import org.ordeal.kubernetes.job.PodMain;
 import org.ordeal.kubernetes.job.PodTemplate;
 import org.ordeal.live.audit.AuditRequest;
-import org.ordeal.live.audit.Injector;
+import org.ordeal.live.audit.BrokerNames;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.failure.UsageException;
-import org.ordeal.model.run.FaultRequest;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.workloads.client.ClusterAccess.Credentials;
 import picocli.CommandLine.Model.CommandSpec;
@@ -38,27 +35,17 @@ public final class AuditJobOptions extends JobOptions {
   private static final String IN_POD = "--in-pod";
 
   @Option(
-      names = "--faults",
-      paramLabel = "FAULT[:TARGET]",
-      split = ",",
-      description = "With --kubernetes: delete-pod, of the leader, a follower, one or all brokers.")
-  private List<String> faults = List.of();
-
-  @Option(
       names = "--selector",
       paramLabel = "LABELS",
       description = "The pods of the cluster, if the namespace has several clusters.")
   private @Nullable String selector;
-
-  @Option(names = "--yes", description = "Do not ask before faults are injected.")
-  private boolean yes;
 
   /** True in the Job's pod. */
   @Option(names = IN_POD, hidden = true)
   private boolean inPod;
 
   /**
-   * Runs an audit as a Job, or, in the Job's pod, with the faults.
+   * Runs an audit as a Job, or, in the Job's pod, in this process.
    *
    * @param audit runs the audit in this process
    * @return the exit code
@@ -67,18 +54,13 @@ public final class AuditJobOptions extends JobOptions {
       CommandSpec command,
       Console console,
       AuditRequest request,
-      Function<Injector, Integer> audit) {
+      Function<BrokerNames, Integer> audit) {
     refuse(command, "--during", "--fault-log");
     PodTemplate template = template();
-    FaultPlan plan =
-        new FaultPlan(
-            FaultRequest.parse(faults).stream().map(PodFault::of).toList(),
-            selector,
-            request.load().recovery());
     try (Namespace where = open()) {
       return inPod
-          ? audit.apply(new PodInjector(where, plan))
-          : where.translated(() -> launch(command, console, request, where, plan, template));
+          ? audit.apply(new PodNames(where, selector))
+          : where.translated(() -> launch(command, console, request, where, template));
     }
   }
 
@@ -87,13 +69,12 @@ public final class AuditJobOptions extends JobOptions {
       Console console,
       AuditRequest request,
       Namespace where,
-      FaultPlan plan,
       PodTemplate template) {
     String harness = image(template);
-    Survey survey = new Survey(where, plan);
+    Installation found = Installation.require(where, selector);
     List<String> arguments = arguments(command, Set.of(), new HashMap<>());
     if (request.target().nameServers().isEmpty()) {
-      arguments.add("--namesrv=" + String.join(",", survey.nameServers()));
+      arguments.add("--namesrv=" + String.join(",", found.nameServers()));
     }
     arguments.add(IN_POD);
     arguments.add("--store=" + PodMain.RESULTS);
@@ -103,7 +84,7 @@ public final class AuditJobOptions extends JobOptions {
             arguments,
             1,
             new JobPlan.Needs("500m", "1Gi", false),
-            survey.rules(),
+            PodNames.RIGHTS,
             template);
     if (print) {
       console.result(job.print(where).stripTrailing());
@@ -119,11 +100,8 @@ public final class AuditJobOptions extends JobOptions {
             new Uploads(Map.of(), account, _ -> store, false),
             terminal(command, console, true));
     console.log(where.describe());
-    survey.describe().forEach(console::log);
+    found.describe().forEach(console::log);
     run.check();
-    if (!yes && !plan.faults().isEmpty()) {
-      confirm(command);
-    }
     return console.interruptible(
         "The audit was interrupted.",
         () -> {
@@ -142,20 +120,6 @@ public final class AuditJobOptions extends JobOptions {
       return all.toList();
     } catch (IOException unwritable) {
       throw new UsageException("The store %s cannot be written.".formatted(store), unwritable);
-    }
-  }
-
-  @SuppressWarnings("SystemConsoleNull") // null again since Java 25
-  private static void confirm(CommandSpec command) {
-
-    var terminal = System.console();
-    if (terminal == null || !terminal.isTerminal()) {
-      throw new UsageException("Nothing was changed. Add --yes to inject these faults.");
-    }
-    command.commandLine().getErr().print("Inject these faults? [y/N] ");
-    command.commandLine().getErr().flush();
-    if (!String.valueOf(terminal.readLine()).strip().matches("(?i)y|yes")) {
-      throw new UsageException("Nothing was changed.");
     }
   }
 }

@@ -27,7 +27,7 @@ abstract class JobOptions {
 
   /** Options that mean something only on the user's machine. */
   private static final Set<String> LOCAL =
-      Set.of("--context", "--pod-template", "--print", "--yes", "--store", "--dir");
+      Set.of("--context", "--pod-template", "--print", "--store", "--dir");
 
   @Option(
       names = "--kubernetes",

@@ -11,6 +11,7 @@ import org.ordeal.live.audit.AuditRequest;
 import org.ordeal.live.audit.AuditRequest.Breaker;
 import org.ordeal.live.audit.AuditRequest.ClusterAddress;
 import org.ordeal.live.audit.Audits;
+import org.ordeal.live.audit.BrokerNames;
 import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.failure.UsageException;
 import picocli.CommandLine.Command;
@@ -23,12 +24,12 @@ import picocli.CommandLine.Option;
     description = {
       "Sends messages through a running cluster, whoever breaks it, and reports whether all that it"
           + " acknowledged are there in the end.",
-      "It creates one topic and one consumer group, and but for --faults touches nothing else. An account comes from"
+      "It creates one topic and one consumer group, and touches nothing else. An account comes from"
           + " the variables ORDEAL_ACCESS_KEY and ORDEAL_SECRET_KEY."
     },
     footer = {
       "  ordeal audit --namesrv rocketmq-namesrv:9876 --time 30m",
-      "  ordeal audit --kubernetes rocketmq --faults delete-pod,delete-pod:all --time 5m",
+      "  ordeal audit --kubernetes rocketmq --time 5m",
       "  ordeal audit resume store/latest"
     },
     subcommands = AuditResumeCommand.class)
@@ -105,13 +106,15 @@ public final class AuditCommand extends Subcommand {
     }
     Console console = Console.of(spec, json);
     return asJob
-        ? kubernetes.run(spec, console, request, pods -> audit(request.with(pods), console))
-        : audit(request, console);
+        ? kubernetes.run(spec, console, request, pods -> audit(request, pods, console))
+        : audit(request, BrokerNames.HOSTS, console);
   }
 
-  private int audit(AuditRequest request, Console console) {
+  private int audit(AuditRequest request, BrokerNames names, Console console) {
     return console.interruptible(
         "The audit was interrupted.",
-        () -> console.outcome(Audits.audit(request, console.progress(), console.interruption())));
+        () ->
+            console.outcome(
+                Audits.audit(request, names, console.progress(), console.interruption())));
   }
 }

@@ -3,8 +3,6 @@ package org.ordeal.kubernetes.audit;
 import static java.util.stream.Collectors.joining;
 
 import io.fabric8.kubernetes.api.model.Container;
-import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
 import java.util.ArrayList;
@@ -15,6 +13,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.kubernetes.job.Namespace;
+import org.ordeal.model.failure.UsageException;
 
 /**
  * The pods of RocketMQ in a namespace at one moment. They are known by what they run, not by their
@@ -22,7 +21,7 @@ import org.ordeal.kubernetes.job.Namespace;
  *
  * @param services those that lead to any of the pods
  */
-record Installation(List<ServerPod> servers, List<Service> services) {
+public record Installation(List<ServerPod> servers, List<Service> services) {
 
   /** The programs of RocketMQ. A broker may have a proxy inside, a NameServer a controller. */
   enum PodRole {
@@ -56,22 +55,26 @@ record Installation(List<ServerPod> servers, List<Service> services) {
       return pod.getMetadata().getName();
     }
 
-    /** Returns the object that replaces the pod when it is gone. */
-    Optional<OwnerReference> owner() {
-      return ownerOf(pod);
-    }
-
-    Optional<String> statefulSet() {
-      return owner()
-          .filter(one -> one.getKind().equals("StatefulSet"))
-          .map(OwnerReference::getName);
-    }
-
     private boolean isBehind(Service service) {
       Map<String, String> selector = service.getSpec().getSelector();
       return !selector.isEmpty()
           && pod.getMetadata().getLabels().entrySet().containsAll(selector.entrySet());
     }
+  }
+
+  /**
+   * Finds the pods of a cluster that is to be audited.
+   *
+   * @throws UsageException if no broker runs
+   */
+  public static Installation require(Namespace namespace, @Nullable String selector) {
+    Installation found = find(namespace, selector);
+    if (found.of(PodRole.BROKER).isEmpty()) {
+      throw new UsageException(
+          "No broker runs in %s: no pod starts mqbroker or has the port 10911."
+              .formatted(namespace.describe()));
+    }
+    return found;
   }
 
   /** Finds the pods that run, among those of a label selector; null selects all. */
@@ -97,12 +100,6 @@ record Installation(List<ServerPod> servers, List<Service> services) {
             .toList());
   }
 
-  static Optional<OwnerReference> ownerOf(HasMetadata object) {
-    return object.getMetadata().getOwnerReferences().stream()
-        .filter(owner -> Boolean.TRUE.equals(owner.getController()))
-        .findAny();
-  }
-
   List<ServerPod> of(PodRole role) {
     return servers.stream().filter(server -> server.role() == role).toList();
   }
@@ -126,8 +123,15 @@ record Installation(List<ServerPod> servers, List<Service> services) {
     return found.size() == 1 ? Optional.of(found.getFirst()) : Optional.empty();
   }
 
-  /** Returns {@code host:port} of the NameServers, by names that outlast a pod where they exist. */
-  List<String> nameServers() {
+  /**
+   * Returns {@code host:port} of the NameServers, by names that outlast a pod where they exist.
+   *
+   * @throws UsageException if there is none
+   */
+  public List<String> nameServers() {
+    if (of(PodRole.NAMESERVER).isEmpty()) {
+      throw new UsageException("No NameServer runs in the namespace: name one with --namesrv.");
+    }
     return of(PodRole.NAMESERVER).stream().map(this::address).distinct().toList();
   }
 
@@ -149,14 +153,14 @@ record Installation(List<ServerPod> servers, List<Service> services) {
   }
 
   /** Returns a line for each role that has pods. */
-  List<String> describe() {
+  public List<String> describe() {
     return Stream.of(PodRole.values())
         .filter(role -> !of(role).isEmpty())
         .map(role -> "%-12s %s".formatted(role.plural, names(of(role))))
         .toList();
   }
 
-  static String names(List<ServerPod> servers) {
+  private static String names(List<ServerPod> servers) {
     return servers.stream().map(ServerPod::name).collect(joining(", "));
   }
 }

@@ -1,4 +1,4 @@
-/** Finds RocketMQ in a namespace, and injects the faults of an audit through Kubernetes' API. */
+/** Finds RocketMQ in a namespace, and names the brokers of an audit by their pods. */
 @NullMarked
 package org.ordeal.kubernetes.audit;
 

@@ -24,8 +24,7 @@ import org.ordeal.model.failure.UsageException;
  * @param image of the harness
  * @param arguments of {@code ordeal}; see {@link PodMain} for their placeholders
  * @param shards number of pods, at least 1
- * @param rules the pods' rights. A Job that has any injects faults: it is never started again, and
- *     no second one runs beside it.
+ * @param rules the pods' rights. Only an audit has any, and it is never started again.
  * @param template overrides the requests, and adds to the pods
  */
 public record JobPlan(
@@ -48,7 +47,7 @@ public record JobPlan(
    */
   public record Needs(String cpu, String memory, boolean faultDisks) {}
 
-  boolean injects() {
+  boolean hasRights() {
     return !rules.isEmpty();
   }
 
@@ -66,14 +65,14 @@ public record JobPlan(
                 "shards",
                 shards,
                 "retries",
-                injects() ? 0 : RETRIES,
+                hasRights() ? 0 : RETRIES,
                 "cpu",
                 needs.cpu(),
                 "memory",
                 needs.memory()));
     job.getSpec().setTemplate(template.over(job.getSpec().getTemplate()));
     PodSpec pod = job.getSpec().getTemplate().getSpec();
-    if (injects()) {
+    if (hasRights()) {
       pod.setServiceAccountName(name);
       pod.setAutomountServiceAccountToken(true);
     }
@@ -93,7 +92,9 @@ public record JobPlan(
   /** Returns the service account with its Role; nothing where the pods need no rights. */
   List<HasMetadata> account(Namespace namespace, String name) {
     String text = namespace.fill("account", Map.of("name", name, "rules", rules));
-    return injects() ? namespace.client().getKubernetesSerialization().unmarshal(text) : List.of();
+    return hasRights()
+        ? namespace.client().getKubernetesSerialization().unmarshal(text)
+        : List.of();
   }
 
   /**

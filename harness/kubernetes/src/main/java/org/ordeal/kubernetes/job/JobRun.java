@@ -38,7 +38,6 @@ import org.ordeal.kubernetes.job.PodMain.PodCommand;
 import org.ordeal.kubernetes.job.PodMain.PodState;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.ExitCode;
-import org.ordeal.model.failure.UsageException;
 
 /** One Job, from the check of what it needs to its removal. For one use, by one thread. */
 public final class JobRun {
@@ -111,13 +110,13 @@ public final class JobRun {
    */
   public void check() {
     List<PolicyRule> rights = new ArrayList<>(plan.rules()); // one can only grant what one has
-    rights.add(rule("batch", "jobs", List.of(), "create", "get", "list", "patch", "delete"));
-    rights.add(rule("", "pods", List.of(), "create", "get", "list"));
-    rights.add(rule("", "pods/portforward", List.of(), "create", "get"));
-    if (plan.injects()) {
-      rights.add(rule("", "serviceaccounts", List.of(), "create"));
-      rights.add(rule("rbac.authorization.k8s.io", "roles", List.of(), "create"));
-      rights.add(rule("rbac.authorization.k8s.io", "rolebindings", List.of(), "create"));
+    rights.add(rule("batch", "jobs", "create", "get", "list", "patch", "delete"));
+    rights.add(rule("", "pods", "create", "get", "list"));
+    rights.add(rule("", "pods/portforward", "create", "get"));
+    if (plan.hasRights()) {
+      rights.add(rule("", "serviceaccounts", "create"));
+      rights.add(rule("rbac.authorization.k8s.io", "roles", "create"));
+      rights.add(rule("rbac.authorization.k8s.io", "rolebindings", "create"));
     }
     namespace.require(rights);
     // A Job is admitted even if its pods never will be.
@@ -140,7 +139,6 @@ public final class JobRun {
    * @return the exit code of each shard's command; where it did not reach its end, 2 after an
    *     interruption and else 75
    * @throws EnvironmentException where an image cannot be pulled, or no pod starts
-   * @throws UsageException where another Job injects faults into the namespace
    */
   public List<ExitCode> run() throws InterruptedException {
     removeAbandoned();
@@ -187,13 +185,6 @@ public final class JobRun {
       if (command != null && (ended(job) || abandoned(job, command))) {
         log("  removing %s of an earlier command".formatted(job.getMetadata().getName()));
         remove(job);
-      } else if (plan.injects()
-          && !ended(job)
-          && job.getMetadata().getDeletionTimestamp() == null
-          && job.getSpec().getTemplate().getSpec().getServiceAccountName() != null) {
-        throw new UsageException(
-            "The Job %s injects faults into this namespace already: wait for its end, or delete it."
-                .formatted(job.getMetadata().getName()));
       }
     }
   }

@@ -11,7 +11,6 @@ import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -117,17 +116,11 @@ public record Namespace(KubernetesClient client) implements AutoCloseable {
     return client.getKubernetesSerialization().unmarshal(fill(template, values), type);
   }
 
-  /**
-   * Returns a rule of a Role.
-   *
-   * @param names of the objects; none for all
-   */
-  public static PolicyRule rule(
-      String group, String resource, Collection<String> names, String... verbs) {
+  /** Returns a rule of a Role. */
+  public static PolicyRule rule(String group, String resource, String... verbs) {
     return new PolicyRuleBuilder()
         .withApiGroups(group)
         .withResources(resource)
-        .withResourceNames(List.copyOf(names))
         .withVerbs(verbs)
         .build();
   }
@@ -153,8 +146,6 @@ public record Namespace(KubernetesClient client) implements AutoCloseable {
                 parts[0],
                 "subresource",
                 parts[1],
-                "name",
-                rule.getResourceNames().stream().findFirst().orElse(""),
                 "verb",
                 verb);
         // The library's model of this request is in a large jar that is left out.

@@ -23,11 +23,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.runtime.Machine;
-import org.ordeal.cluster.runtime.Polling;
 import org.ordeal.cluster.systems.CarriedSystem;
-import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.ExitCode;
-import org.ordeal.model.store.Documents;
 
 /**
  * Process 1 of a Job's pod: runs {@code ordeal} as a child process, and hands out its results.
@@ -55,9 +52,6 @@ public final class PodMain {
   private static final Duration LEASE = Duration.ofSeconds(60);
   private static final Pattern SHARD = Pattern.compile("\\{shard(?:\\+(-?\\d+))?}");
   private static final Path WORK = Path.of("/data");
-
-  /** File by which the child asks whether the user's command lives: each request deletes it. */
-  private static final Path QUESTION = WORK.resolve("question");
 
   /** The command of a pod, with the variables that it gets. */
   record PodCommand(List<String> arguments, Map<String, String> environment) {}
@@ -93,24 +87,6 @@ public final class PodMain {
   public static void main(String[] arguments) throws IOException, InterruptedException {
     PodMain pod = new PodMain();
     System.exit(arguments.length == 0 ? pod.serve() : pod.runAlone(List.of(arguments)));
-  }
-
-  /**
-   * Waits, in the child, for the next request of the user's command, if the Job has such a command.
-   *
-   * @throws EnvironmentException if none comes, as after {@code kill -9}
-   */
-  public static void awaitCommand() throws InterruptedException {
-    if (System.getenv(TOKEN) != null) {
-      awaitCommand(QUESTION, LEASE.dividedBy(3));
-    }
-  }
-
-  static void awaitCommand(Path question, Duration timeout) throws InterruptedException {
-    Documents.saveText(question, "");
-    if (!Polling.until(timeout, () -> Files.notExists(question))) {
-      throw new EnvironmentException("the command that started this Job does not answer.");
-    }
   }
 
   static List<String> ofShard(List<String> arguments, int shard) {
@@ -171,7 +147,6 @@ public final class PodMain {
         return;
       }
       answering = true;
-      Files.deleteIfExists(QUESTION);
       String number = exchange.getRequestURI().getQuery();
       Process running = child;
       switch (exchange.getRequestURI().getPath()) {

@@ -1,4 +1,4 @@
-# The rights of a Job that injects faults, in its own namespace only.
+# The rights of an audit's Job, in its own namespace only.
 apiVersion: v1
 kind: ServiceAccount
 metadata: {name: {{name}}, labels: {{labels}}}

@@ -2,7 +2,6 @@ package org.ordeal.kubernetes.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.batch.v1.JobStatusBuilder;
@@ -12,7 +11,6 @@ import io.fabric8.kubernetes.client.server.mock.KubernetesMockServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -32,13 +30,13 @@ class JobRunTest {
     return new Namespace(client);
   }
 
-  private static JobPlan plan(boolean faultDisks, boolean injects) {
+  private static JobPlan plan(boolean faultDisks, boolean hasRights) {
     return new JobPlan(
         "image",
         List.of("audit", "--topic=$(HOME)"),
         1,
         new JobPlan.Needs("1", "1Gi", faultDisks),
-        injects ? List.of(Namespace.rule("", "pods", List.of("b-0"), "delete")) : List.of(),
+        hasRights ? List.of(Namespace.rule("", "pods", "list")) : List.of(),
         PodTemplate.NONE);
   }
 
@@ -51,23 +49,13 @@ class JobRunTest {
   }
 
   @Test
-  void shouldBeginAFaultOnlyWhileTheCommandAsks() throws Exception {
-    Path question = folder.resolve("question");
-    Thread.startVirtualThread(() -> await().until(() -> Files.deleteIfExists(question)));
-    PodMain.awaitCommand(question, Duration.ofMinutes(1));
-
-    assertThatThrownBy(() -> PodMain.awaitCommand(question, Duration.ZERO))
-        .hasMessageContaining("does not answer");
-  }
-
-  @Test
   void shouldAskForPrivilegesAndRightsOnlyWhereNeeded() {
     assertThat(plan(false, false).print(namespace()))
         .contains("runAsNonRoot: true", "--topic=$$(HOME)")
         .doesNotContain("privileged", "Role");
     assertThat(plan(true, false).print(namespace())).contains("privileged: true");
     assertThat(plan(false, true).print(namespace()))
-        .contains("RoleBinding", "b-0", "backoffLimitPerIndex: 0");
+        .contains("RoleBinding", "backoffLimitPerIndex: 0");
   }
 
   @Test
@@ -79,12 +67,12 @@ class JobRunTest {
         .andReturn(201, "{\"status\": {\"allowed\": false}}")
         .always();
 
-    assertThatThrownBy(run()::check).hasMessageContainingAll("delete pods", "create jobs");
+    assertThatThrownBy(run()::check).hasMessageContainingAll("list pods", "create jobs");
     assertThat(client.batch().v1().jobs().list().getItems()).isEmpty();
   }
 
   @Test
-  void shouldRemoveEndedJobsAndNotInjectBesideARunningOne() {
+  void shouldRemoveEndedJobsAndKeepARunningOne() {
     Job ended = plan(false, true).job(namespace(), "ended");
     ended.getMetadata().setAnnotations(Map.of(JobRun.COMMAND, "elsewhere 1"));
     ended.setStatus(
@@ -99,7 +87,8 @@ class JobRunTest {
     assertThat(client.batch().v1().jobs().list().getItems()).isEmpty();
 
     client.resource(plan(false, true).job(namespace(), "running")).create();
-    assertThatThrownBy(run()::removeAbandoned).hasMessageContaining("running injects faults");
+    run().removeAbandoned();
+    assertThat(client.batch().v1().jobs().list().getItems()).hasSize(1);
   }
 
   @Test

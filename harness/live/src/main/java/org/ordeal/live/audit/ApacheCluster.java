@@ -56,7 +56,7 @@ final class ApacheCluster implements LiveCluster {
   private final BrokerWire wire;
   private final List<String> nameServers;
   private final String name;
-  private final Injector platform;
+  private final BrokerNames platform;
   private final RunClock clock;
 
   /** The brokers of each group at the time when the most of them answered. */
@@ -71,7 +71,11 @@ final class ApacheCluster implements LiveCluster {
   private @Nullable Boolean unclean;
 
   private ApacheCluster(
-      BrokerWire wire, List<String> nameServers, String name, Injector platform, RunClock clock) {
+      BrokerWire wire,
+      List<String> nameServers,
+      String name,
+      BrokerNames platform,
+      RunClock clock) {
     this.wire = wire;
     this.nameServers = nameServers;
     this.name = name;
@@ -87,7 +91,7 @@ final class ApacheCluster implements LiveCluster {
    * @throws UsageException where the cluster has to be named, or the NameServers are of several
    */
   static ApacheCluster open(
-      BrokerWire wire, ClusterAddress target, Injector platform, RunClock clock)
+      BrokerWire wire, ClusterAddress target, BrokerNames platform, RunClock clock)
       throws InterruptedException {
     Map<String, Set<String>> found = new LinkedHashMap<>();
 
@@ -149,6 +153,11 @@ final class ApacheCluster implements LiveCluster {
   @Override
   public String name() {
     return name;
+  }
+
+  @Override
+  public String brokerAt(String host) {
+    return platform.name(host);
   }
 
   @Override

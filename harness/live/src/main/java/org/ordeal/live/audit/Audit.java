@@ -83,7 +83,7 @@ record Audit(AuditRequest request, Progress progress, Interruption interruption,
       for (long beforeRecovery = 0; ; clock.sleep(POLL_INTERVAL)) {
         // First: the command must not start until an observation has followed enough messages.
         LoadProgress now = sends.progress();
-        AuditedState state = subject.observe(now);
+        AuditedState state = subject.observe();
         boolean healthy = state != AuditedState.DISTURBED;
         Duration elapsed = Duration.ofNanos(clock.nanos() - start);
         tick(elapsed, now, healthy);
@@ -99,9 +99,8 @@ record Audit(AuditRequest request, Progress progress, Interruption interruption,
         boolean last = elapsed.compareTo(load.time().plus(load.recovery())) >= 0;
         boolean emptied = state == AuditedState.EMPTIED;
         boolean recovered = emptied || now.acknowledged() - beforeRecovery >= MIN_ACKNOWLEDGED;
-        boolean injecting = !emptied && !last && subject.advanceFaults(elapsed, recovered);
         // A command that is ended too early may leave brokers stopped.
-        boolean done = recovered && !injecting && (breaker == null || !breaker.running());
+        boolean done = recovered && (breaker == null || !breaker.running());
         if (last || (done && elapsed.compareTo(load.time()) >= 0)) {
           String failure = breaker == null ? "" : breaker.failure().orElse("");
           long acknowledged = sends.stop(2 * MarkedSends.SEND_TIMEOUT.toMillis()).acknowledged();

@@ -33,12 +33,6 @@ public record AuditRequest(
     command = List.copyOf(command);
   }
 
-  /** Returns the same request with faults that the audit injects itself. */
-  public AuditRequest with(Injector injector) {
-    Breaker own = new Breaker(breaker.command(), breaker.log(), injector);
-    return new AuditRequest(command, target, load, own, require, store);
-  }
-
   /** Returns the same request for another cluster, with the same TLS setting and credentials. */
   AuditRequest at(List<String> nameServers, @Nullable String cluster) {
     return new AuditRequest(
@@ -101,13 +95,6 @@ public record AuditRequest(
    *
    * @param command a command of the shell that runs once messages are acknowledged; null for none
    * @param log file in which the faults are recorded, see {@link FaultLog}; null for none
-   * @param injector has the faults that the audit injects itself
    */
-  public record Breaker(@Nullable String command, @Nullable Path log, Injector injector) {
-
-    /** Makes the source of an audit that injects no fault itself. */
-    public Breaker(@Nullable String command, @Nullable Path log) {
-      this(command, log, Injector.NONE);
-    }
-  }
+  public record Breaker(@Nullable String command, @Nullable Path log) {}
 }

@@ -49,7 +49,6 @@ import org.ordeal.verdict.guarantee.Guarantees;
 import org.ordeal.workloads.MarkedSends;
 import org.ordeal.workloads.client.ClusterAccess;
 import org.ordeal.workloads.control.Reply;
-import org.ordeal.workloads.control.Reply.LoadProgress;
 import org.ordeal.workloads.control.Reply.NodeRead;
 import org.ordeal.workloads.control.Reply.ReadStatus;
 import org.ordeal.workloads.control.ServingNode;
@@ -79,7 +78,6 @@ final class AuditedBrokers implements Closeable {
   private final RunClock clock;
   private final RunDirectory run;
   private final Disturbances watch;
-  private final PlatformFaults injections;
   private final Set<String> readToEnd = new HashSet<>();
   private final List<InconclusiveReason> inconclusive = new ArrayList<>();
   private final List<Note> notes = new ArrayList<>();
@@ -121,9 +119,6 @@ final class AuditedBrokers implements Closeable {
     this.clock = context.clock();
     this.run = RunDirectory.create(request.store(), "audit");
     this.watch = new Disturbances(first, topics::isLackedBy, progress::log);
-    this.injections =
-        new PlatformFaults(
-            request.breaker().injector(), request.load().time(), clock, progress::log);
   }
 
   /**
@@ -135,7 +130,6 @@ final class AuditedBrokers implements Closeable {
   static AuditedBrokers of(AuditRequest request, AuditContext context) throws InterruptedException {
     String topic = TopicPlan.topic(request.load(), context.clock());
     ClusterSnapshot first = awaitHealthy(context, topic);
-    request.breaker().injector().check(PlatformFaults.members(first));
     LiveGuarantee guarantee = LiveGuarantee.of(first);
     if (guarantee.weakest().topology() == Topology.CONTROLLER
         && !guarantee.weakest().properties().containsKey(Configuration.UNCLEAN_ELECTION)) {
@@ -185,31 +179,18 @@ final class AuditedBrokers implements Closeable {
     return client;
   }
 
-  /** Observes the cluster once, just after the load had these counts. */
-  AuditedState observe(LoadProgress counts) throws IOException, InterruptedException {
-    boolean injecting = injections.injecting();
+  /** Observes the cluster once. */
+  AuditedState observe() throws IOException, InterruptedException {
     watch.take(context.cluster().look(topics.topic()));
     // In case the audit is killed, its ledger says what may have been lost so far.
     List<ObservedFault> faults = explain(watch.faults(), _ -> {}, _ -> {});
     if (!faults.stream().map(ObservedFault::record).toList().equals(stored)) {
       store(faults);
     }
-    if (injecting || !watch.quiet()) {
+    if (!watch.quiet()) {
       return AuditedState.DISTURBED;
     }
     return watch.forgetful().isEmpty() ? AuditedState.HEALTHY : AuditedState.EMPTIED;
-  }
-
-  /**
-   * Begins the next of the audit's own faults, if it is due and the cluster has recovered.
-   *
-   * @return whether a fault is active or still to come
-   */
-  boolean advanceFaults(Duration elapsed, boolean recovered) {
-    if (recovered) {
-      injections.advance(watch.last(), elapsed);
-    }
-    return injections.unfinished();
   }
 
   /** Returns everything that was observed. */
@@ -217,9 +198,6 @@ final class AuditedBrokers implements Closeable {
     Path operations = run.node(MarkedSends.NODE);
     List<ObservedFault> faults = explain(dated(operations), this::unusable, this::unseen);
     store(faults);
-    injections
-        .shortcomings()
-        .forEach(why -> inconclusive.add(new InconclusiveReason(HARNESS, why)));
     if (faults.stream().noneMatch(fault -> topics.layout().groups().contains(fault.group()))) {
       String why =
           faults.isEmpty()
@@ -247,7 +225,7 @@ final class AuditedBrokers implements Closeable {
             Phases.of(stored, end.nanos()),
             end.nanos(),
             clock.startMillis(),
-            request.breaker().injector()::name),
+            context.cluster()::brokerAt),
         new RunEvidence(
             stored,
             new RunEvidence.Nodes(List.of(), List.of(), withoutMessages),
@@ -266,7 +244,6 @@ final class AuditedBrokers implements Closeable {
 
   /** Reads the messages back into the client's operation log. */
   void finalRead() throws IOException, InterruptedException {
-    injections.close();
     List<String> groups = topics.layout().groups();
     ClusterSnapshot look = context.awaitHealthy(topics.topic(), END_TIMEOUT);
     watch.take(look);
@@ -365,7 +342,7 @@ final class AuditedBrokers implements Closeable {
         unusable.accept("%s cannot be read: %s".formatted(log, unreadable.getMessage()));
       }
     }
-    return injections.with(new FaultLog(entries).explain(seen, watch.names(), unusable, unseen));
+    return new FaultLog(entries).explain(seen, watch.names(), unusable, unseen);
   }
 
   private void unusable(String why) {
@@ -387,7 +364,6 @@ final class AuditedBrokers implements Closeable {
 
   @Override
   public void close() throws IOException {
-    injections.close();
     if (client != null) {
       client.close();
     }

@@ -23,11 +23,12 @@ public final class Audits {
    * @throws org.ordeal.model.failure.EnvironmentException where it does not answer or refuses
    * @throws InterruptedException before anything was sent
    */
-  public static RunOutcome audit(AuditRequest request, Progress progress, Interruption interruption)
+  public static RunOutcome audit(
+      AuditRequest request, BrokerNames names, Progress progress, Interruption interruption)
       throws InterruptedException {
     BreakerCommand.check(request.breaker().command());
     try (BrokerWire wire = wire(request.target())) {
-      AuditContext context = context(wire, request, progress, interruption);
+      AuditContext context = context(wire, request, names, progress, interruption);
       return new Audit(request, progress, interruption, context.clock())
           .execute(AuditedBrokers.of(request, context));
     }
@@ -63,7 +64,7 @@ public final class Audits {
             ? request.at(ledger.audit().nameServers(), ledger.audit().cluster())
             : request;
     try (BrokerWire wire = wire(there.target())) {
-      AuditContext context = context(wire, there, progress, interruption);
+      AuditContext context = context(wire, there, BrokerNames.HOSTS, progress, interruption);
       return new Resume(there, ledger, copy, context).execute();
     }
   }
@@ -73,11 +74,15 @@ public final class Audits {
   }
 
   private static AuditContext context(
-      BrokerWire wire, AuditRequest request, Progress progress, Interruption interruption)
+      BrokerWire wire,
+      AuditRequest request,
+      BrokerNames names,
+      Progress progress,
+      Interruption interruption)
       throws InterruptedException {
     RunClock clock = RunClock.startingNow();
     return new AuditContext(
-        ApacheCluster.open(wire, request.target(), request.breaker().injector(), clock),
+        ApacheCluster.open(wire, request.target(), names, clock),
         AuditClient.of(request.target().nameServers()),
         FaultCatalogue.ofClassPath().traits(),
         progress,

@@ -234,19 +234,6 @@ final class Disturbances {
     }
   }
 
-  /** Returns the brokers of a disturbance that restarted. */
-  static List<String> restarted(FaultRecord disturbance) {
-    return disturbance.evidence().stream()
-        .filter(seen -> List.of(REPLACES, NEW_PROCESS).contains(seen.observation()))
-        .map(Evidence::node)
-        .distinct()
-        .toList();
-  }
-
-  ClusterSnapshot last() {
-    return last;
-  }
-
   /** Returns whether the cluster is healthy. */
   boolean quiet() {
     return open.isEmpty();

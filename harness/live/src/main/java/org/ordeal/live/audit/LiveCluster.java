@@ -13,6 +13,9 @@ interface LiveCluster {
   /** Returns the name by which the brokers know their cluster. */
   String name();
 
+  /** Returns the name of the broker that was last seen at a host. */
+  String brokerAt(String host);
+
   /** Asks every member once, also about a topic; the result lists the silent members too. */
   ClusterSnapshot look(String topic) throws InterruptedException;
 

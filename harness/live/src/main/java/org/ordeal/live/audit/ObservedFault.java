@@ -4,12 +4,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 import org.ordeal.history.ClusterEvent.FaultChanged;
 import org.ordeal.history.ClusterEvent.FaultInfo;
 import org.ordeal.history.ClusterEvent.Stage;
 import org.ordeal.history.FaultRecord;
-import org.ordeal.history.FaultRecord.Evidence;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.FaultTraits;
 import org.ordeal.history.Operation;
@@ -56,24 +54,6 @@ record ObservedFault(String group, ClusterSnapshot before, FaultRecord record) {
       }
     }
     return as(record.fault(), record.traits(), record.target(), record.nodes(), start);
-  }
-
-  /** Returns the fault with what became of it on some nodes; its end is null while it lasts. */
-  ObservedFault ended(
-      List<String> nodes, @Nullable Long end, boolean tookEffect, List<Evidence> seen) {
-    long start = record.startNanos();
-    FaultRecord ended =
-        new FaultRecord(
-            record.fault(),
-            record.traits(),
-            record.target(),
-            nodes,
-            Map.of(),
-            start,
-            end,
-            tookEffect,
-            seen);
-    return new ObservedFault(group, before, ended);
   }
 
   /** Returns the same observations as those of another fault. */

@@ -206,4 +206,9 @@ final class FakeLiveCluster implements LiveCluster {
   public void createGroup(Broker master, String name) {
     setUp.add("group");
   }
+
+  @Override
+  public String brokerAt(String host) {
+    return host;
+  }
 }
