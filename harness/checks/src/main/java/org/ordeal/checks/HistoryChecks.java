@@ -1,5 +1,7 @@
 package org.ordeal.checks;
 
+import static java.util.stream.Collectors.toMap;
+
 import java.util.Map;
 import java.util.ServiceLoader;
 import java.util.TreeMap;
@@ -15,15 +17,7 @@ public final class HistoryChecks {
    * @throws IllegalStateException if two of them have the same name
    */
   public static Map<String, HistoryCheck> byName() {
-    Map<String, HistoryCheck> checks = new TreeMap<>();
-    for (HistoryCheck check : ServiceLoader.load(HistoryCheck.class)) {
-      HistoryCheck other = checks.putIfAbsent(check.name(), check);
-      if (other != null) {
-        throw new IllegalStateException(
-            "two checks are called %s: %s and %s"
-                .formatted(check.name(), other.getClass().getName(), check.getClass().getName()));
-      }
-    }
-    return checks;
+    var checks = ServiceLoader.load(HistoryCheck.class).stream().map(ServiceLoader.Provider::get);
+    return new TreeMap<>(checks.collect(toMap(HistoryCheck::name, check -> check)));
   }
 }

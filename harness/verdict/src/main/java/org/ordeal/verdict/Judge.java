@@ -39,33 +39,16 @@ import org.ordeal.verdict.program.QueueReading;
  * criteria, {@code history.jsonl}, {@code evidence.json}, {@code stores.json} and {@code durable/}
  * have what happened. So the verdict is the same when the run ends and whenever it is asked for
  * again. Writes nothing. Immutable.
+ *
+ * @param run has the durability logs and the files of a program; null for a history without a
+ *     directory
  */
-public final class Judge {
-
-  private final RunInfo info;
-  private final RunEvidence evidence;
-  private final HistorySource source;
-  private final WorkloadChecks checks;
-
-  /** Has the durability logs and the files of a program; null for a history without a directory. */
-  private final @Nullable RunDirectory run;
-
-  Judge(RunInfo info, RunEvidence evidence, HistorySource source, WorkloadChecks checks) {
-    this(info, evidence, source, checks, null);
-  }
-
-  private Judge(
-      RunInfo info,
-      RunEvidence evidence,
-      HistorySource source,
-      WorkloadChecks checks,
-      @Nullable RunDirectory run) {
-    this.run = run;
-    this.info = info;
-    this.evidence = evidence;
-    this.source = source;
-    this.checks = checks;
-  }
+public record Judge(
+    RunInfo info,
+    RunEvidence evidence,
+    HistorySource source,
+    WorkloadChecks checks,
+    @Nullable RunDirectory run) {
 
   /**
    * Returns the judge of a run, with the checks on the class path.

@@ -47,7 +47,8 @@ class GuaranteesAndFiguresTest {
             info.with(spec.apply(info.spec()), info.criteria()),
             evidence.apply(run(name).evidence().orElseThrow()),
             HistorySource.of(run(name).history()),
-            new WorkloadChecks(info.criteria().checks(), HistoryChecks.byName()))
+            new WorkloadChecks(info.criteria().checks(), HistoryChecks.byName()),
+            null)
         .judge(CheckBudget.standard());
   }
 

@@ -46,7 +46,8 @@ class JudgeLimitsTest {
             new RunDirectory(run).info(),
             RunEvidence.of(faults, List.of()),
             script.source(),
-            new WorkloadChecks(List.of("log"), known))
+            new WorkloadChecks(List.of("log"), known),
+            null)
         .judge(CheckBudget.standard());
   }
 

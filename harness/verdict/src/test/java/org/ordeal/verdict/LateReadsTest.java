@@ -85,7 +85,7 @@ class LateReadsTest {
               null);
     }
     WorkloadChecks checks = new WorkloadChecks(info.criteria().checks(), HistoryChecks.byName());
-    return new Judge(info, RunEvidence.of(List.of(), List.of()), history, checks)
+    return new Judge(info, RunEvidence.of(List.of(), List.of()), history, checks, null)
         .judge(CheckBudget.standard());
   }
 

@@ -107,7 +107,7 @@ class LivenessVerdictTest {
   private Results judge(RunDirectory run, RunEvidence evidence) {
     lines.sort(Comparator.comparingLong(Operation::time));
     var checks = new WorkloadChecks(run.info().criteria().checks(), HistoryChecks.byName());
-    return new Judge(run.info(), evidence, History.of(lines.iterator()), checks)
+    return new Judge(run.info(), evidence, History.of(lines.iterator()), checks, null)
         .judge(CheckBudget.standard());
   }
 

@@ -401,7 +401,8 @@ class ProofsTest {
             info,
             new RunEvidence(faults, nodes, 0, List.of(), List.of(), List.of()),
             HistorySource.of(file),
-            new WorkloadChecks(checks, HistoryChecks.byName()))
+            new WorkloadChecks(checks, HistoryChecks.byName()),
+            null)
         .judge(CheckBudget.standard());
   }
 }

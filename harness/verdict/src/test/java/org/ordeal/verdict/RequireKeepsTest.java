@@ -41,7 +41,8 @@ class RequireKeepsTest {
             info.with(info.spec().withRequirement(Requirement.KEEPS), info.criteria()),
             run.evidence().orElseThrow(),
             HistorySource.of(run.history()),
-            new WorkloadChecks(info.criteria().checks(), HistoryChecks.byName()))
+            new WorkloadChecks(info.criteria().checks(), HistoryChecks.byName()),
+            null)
         .judge(CheckBudget.standard())
         .failures();
   }

@@ -41,7 +41,7 @@ class SingleReadingTest {
         new WorkloadChecks(run.info().criteria().checks(), HistoryChecks.byName());
 
     Results results =
-        new Judge(run.info(), run.evidence().orElseThrow(), source, checks)
+        new Judge(run.info(), run.evidence().orElseThrow(), source, checks, null)
             .judge(CheckBudget.standard());
 
     assertThat(results.verdict()).as(results.reason()).isEqualTo(Verdict.PASS);

@@ -1,12 +1,13 @@
 package org.ordeal.checks.availability;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.ordeal.checks.explanation.TimeSpans;
 import org.ordeal.history.Results.Unavailability;
+import org.ordeal.history.Results.Unavailability.Window;
 import org.ordeal.history.typed.History;
 import org.ordeal.history.typed.Op;
 
@@ -49,7 +50,7 @@ public record Availability(List<Unavailability> unavailability) {
 
   /** Measures some writes, which are in the order of their ends. */
   private static Unavailability measure(String key, List<Op> writes, long endOfLoad) {
-    List<Unavailability.Window> single = new ArrayList<>();
+    TimeSpans outages = new TimeSpans();
     PriorityQueue<Long> failed = new PriorityQueue<>();
     writes.stream().filter(op -> !op.ok()).forEach(op -> failed.add(op.startNanos()));
     long lastEnded = Long.MIN_VALUE;
@@ -57,34 +58,17 @@ public record Availability(List<Unavailability> unavailability) {
       long waited = Math.max(success.startNanos(), lastEnded);
       lastEnded = success.endNanos();
       if (lastEnded - waited >= MIN_HANG_NANOS) {
-        single.add(new Unavailability.Window(waited, lastEnded));
+        outages.add(waited, lastEnded);
       }
       while (!failed.isEmpty() && failed.element() < success.startNanos()) {
-        single.add(new Unavailability.Window(failed.remove(), lastEnded));
+        outages.add(failed.remove(), lastEnded);
       }
     }
-    failed.forEach(since -> single.add(new Unavailability.Window(since, endOfLoad, true)));
-    List<Unavailability.Window> windows = joined(single);
-    var nanos = windows.stream().mapToLong(Unavailability.Window::nanos).summaryStatistics();
+    failed.forEach(since -> outages.add(since, endOfLoad));
+    List<Window> windows =
+        outages.map((from, to) -> new Window(from, to, to == endOfLoad && !failed.isEmpty()));
+    var nanos = windows.stream().mapToLong(Window::nanos).summaryStatistics();
     return new Unavailability(
         key, Math.max(0, nanos.getMax()) / 1e6, nanos.getSum() / 1e6, windows);
-  }
-
-  /** Makes one window of those that overlap; the result is in order of time. */
-  private static List<Unavailability.Window> joined(List<Unavailability.Window> single) {
-    single.sort(Comparator.comparingLong(Unavailability.Window::fromNanos));
-    List<Unavailability.Window> windows = new ArrayList<>();
-    for (Unavailability.Window window : single) {
-      int end = windows.size() - 1;
-      Unavailability.Window last = end < 0 ? null : windows.get(end);
-      if (last != null && window.fromNanos() <= last.toNanos()) {
-        long to = Math.max(window.toNanos(), last.toNanos());
-        boolean unended = last.unended() || window.unended();
-        windows.set(end, new Unavailability.Window(last.fromNanos(), to, unended));
-      } else {
-        windows.add(window);
-      }
-    }
-    return windows;
   }
 }

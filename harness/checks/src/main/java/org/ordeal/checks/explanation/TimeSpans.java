@@ -2,6 +2,8 @@ package org.ordeal.checks.explanation;
 
 import com.carrotsearch.hppc.LongArrayList;
 import java.util.Arrays;
+import java.util.List;
+import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 
 /** A union of closed intervals, in nanoseconds. Not thread-safe. */
@@ -11,7 +13,7 @@ public final class TimeSpans {
 
   private final LongArrayList ends = new LongArrayList();
 
-  void add(long from, long to) {
+  public void add(long from, long to) {
 
     long start = overlaps(from, from) ? starts.get(floor(from)) : from;
     long end = endOf(to);
@@ -68,5 +70,12 @@ public final class TimeSpans {
   /** Returns the first moment in an interval between two times; {@code to} if there is none. */
   public long first(long from, long to) {
     return overlaps(from, to) ? Math.max(from, starts.get(firstLasting(from))) : to;
+  }
+
+  /** Maps the start and the end of each span, in the order of time. */
+  public <T> List<T> map(BiFunction<Long, Long, T> span) {
+    return IntStream.range(0, starts.size())
+        .mapToObj(i -> span.apply(starts.get(i), ends.get(i)))
+        .toList();
   }
 }

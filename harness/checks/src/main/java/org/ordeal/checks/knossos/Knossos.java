@@ -40,7 +40,7 @@ import org.ordeal.history.format.HistorySource;
  * Knossos, loaded at run time. Safe for use by several threads. A search that outlives its budget
  * is abandoned on a daemon thread.
  */
-public final class Knossos {
+public record Knossos(ClassLoader loader, IFn program) {
 
   /** Knossos's stack depth grows with the history. */
   private static final long STACK_BYTES = 256L << 20;
@@ -87,14 +87,6 @@ public final class Knossos {
             (str (pr-str (:valid? result)) " " (pr-str (:index (:op result)))
                  " " (pr-str (:cause result))))))
       """;
-
-  private final ClassLoader loader;
-  private final IFn program;
-
-  private Knossos(ClassLoader loader, IFn program) {
-    this.loader = loader;
-    this.program = program;
-  }
 
   /**
    * Loads Clojure and Knossos; takes seconds.

@@ -63,7 +63,7 @@ final class BarPicture {
       return invocation.f().equals("read") && pair.size() == 2 && pair.get(1) == null;
     }
 
-    private Map<String, Object> data() {
+    Map<String, Object> data() {
       Map<String, Object> data = new LinkedHashMap<>();
       data.put("index", invocation.index());
       data.put("process", invocation.process());
@@ -83,11 +83,6 @@ final class BarPicture {
   }
 
   private BarPicture() {}
-
-  /** The bars as plain data. */
-  static List<Map<String, Object>> data(List<Bar> bars) {
-    return bars.stream().map(Bar::data).toList();
-  }
 
   /** The bars as lines of text. */
   static String text(List<Bar> bars) {

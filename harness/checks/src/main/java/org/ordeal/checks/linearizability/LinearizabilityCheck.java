@@ -18,6 +18,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.HistoryCheck;
+import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.checks.linearizability.BarPicture.Bar;
 import org.ordeal.checks.linearizability.BarPicture.Constraint;
 import org.ordeal.checks.linearizability.search.Counterexample;
@@ -236,7 +237,7 @@ public class LinearizabilityCheck implements HistoryCheck {
     witnesses.read(history);
     examples.forEach(
         (partition, example) -> failed.put(partition, anomaly(partition, example, witnesses)));
-    LossesOfObjects losses = new LossesOfObjects(history, compiled);
+    LossesOfObjects losses = new LossesOfObjects(FaultTimeline.ofLines(history), compiled);
     failed.replaceAll((partition, one) -> one.explainedBy(losses.explain(partition, limits)));
     List<Anomaly> anomalies = new ArrayList<>(failed.values());
     anomalies.sort(Comparator.comparingLong(LinearizabilityCheck::failingIndex));
@@ -318,7 +319,7 @@ public class LinearizabilityCheck implements HistoryCheck {
     if (failing != null) {
       details.put("failingIndex", failing.index());
     }
-    details.put("bars", BarPicture.data(bars));
+    details.put("bars", bars.stream().map(Bar::data).toList());
     details.put("picture", BarPicture.text(bars));
     if (!counterexample.configurations().isEmpty()) {
       details.put("configurations", configurations(partition, counterexample, witnesses));

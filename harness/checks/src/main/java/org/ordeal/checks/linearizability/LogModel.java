@@ -57,14 +57,8 @@ final class LogModel extends ObjectModel {
   @Override
   public boolean ignores(String f) {
     return switch (f) {
-      case LogOperations.POLL,
-          LogOperations.FINAL_READ,
-          LogOperations.FINAL_READ_END,
-          LogOperations.FOUND_IN_FILES,
-          LogOperations.COMMIT,
-          LogOperations.COMMITTED ->
-          true;
-      default -> LogOperations.inspects(f);
+      case LogOperations.POLL, LogOperations.COMMIT, LogOperations.COMMITTED -> true;
+      default -> super.ignores(f);
     };
   }
 

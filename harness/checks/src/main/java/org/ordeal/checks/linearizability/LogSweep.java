@@ -33,7 +33,7 @@ final class LogSweep {
 
   static final String NAME = "log-sweep";
 
-  private static final int NONE = -1;
+  static final int NONE = -1;
 
   private final Partition partition;
   private final int appends;
@@ -104,7 +104,7 @@ final class LogSweep {
     return null;
   }
 
-  private static int[] filled(int size) {
+  static int[] filled(int size) {
     int[] rows = new int[size];
     Arrays.fill(rows, NONE);
     return rows;
@@ -152,11 +152,8 @@ final class LogSweep {
         continue;
       }
       int length = lengthShown(row);
-      if (length > 0) {
-        int offset = length - 1;
-        if (deadline[offset] == NONE || partition.ret[row] < partition.ret[deadline[offset]]) {
-          deadline[offset] = row;
-        }
+      if (length > 0 && partition.ret[row] < before(length - 1)) {
+        deadline[length - 1] = row;
       }
       boolean releases = partition.f[row] != LogModel.READ || partition.a[row] == ValueTable.NULL;
       int offset = partition.b[row];
@@ -165,10 +162,8 @@ final class LogSweep {
       }
     }
     for (int offset = needed - 2; offset >= 0; offset--) {
-      int next = deadline[offset + 1];
-      if (deadline[offset] == NONE
-          || (next != NONE && partition.ret[next] < partition.ret[deadline[offset]])) {
-        deadline[offset] = next;
+      if (before(offset + 1) < before(offset)) {
+        deadline[offset] = deadline[offset + 1];
       }
     }
   }

@@ -1,7 +1,6 @@
 package org.ordeal.checks.linearizability;
 
 import com.carrotsearch.hppc.LongArrayList;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -18,7 +17,6 @@ import org.ordeal.checks.linearizability.search.RemainingBudget;
 import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.Explanation;
 import org.ordeal.history.Verdict;
-import org.ordeal.history.format.HistorySource;
 
 /**
  * Tells which objects that are not linearizable would be so if the faults of the history had taken
@@ -31,17 +29,7 @@ import org.ordeal.history.format.HistorySource;
  * where it was linearizable before, between and after the faults, whatever they left of it: what it
  * may have lost is the business of the check {@code log}. Not thread-safe.
  */
-final class LossesOfObjects {
-
-  private final FaultTimeline faults;
-
-  private final CompiledHistory compiled;
-
-  /** Reads the faults of a history. */
-  LossesOfObjects(HistorySource history, CompiledHistory compiled) throws IOException {
-    this.compiled = compiled;
-    faults = FaultTimeline.ofLines(history);
-  }
+record LossesOfObjects(FaultTimeline faults, CompiledHistory compiled) {
 
   /** Returns the explanation of an object that failed; null for none. */
   @Nullable Explanation explain(Partition partition, RemainingBudget limits) {

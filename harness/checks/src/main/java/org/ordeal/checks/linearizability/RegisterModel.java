@@ -14,7 +14,6 @@ import org.ordeal.checks.linearizability.search.Partition;
 import org.ordeal.checks.linearizability.search.RemainingBudget;
 import org.ordeal.checks.linearizability.search.ValueTable;
 import org.ordeal.checks.linearizability.search.Values;
-import org.ordeal.history.LogOperations;
 
 /**
  * A cell that holds one value: {@code write v}, {@code read}, and for {@code cas-register} also
@@ -57,16 +56,6 @@ final class RegisterModel extends ObjectModel {
     this.strict = intact.strict;
     this.initial = intact.initial;
     this.restored = restored;
-  }
-
-  /** A run's register may live on a queue, which the final read covers. */
-  @Override
-  public boolean ignores(String f) {
-    return switch (f) {
-      case LogOperations.FINAL_READ, LogOperations.FINAL_READ_END, LogOperations.FOUND_IN_FILES ->
-          true;
-      default -> LogOperations.inspects(f);
-    };
   }
 
   @Override

@@ -24,7 +24,7 @@ final class RegisterZones {
 
   static final String NAME = "zones";
 
-  private static final int NONE = -1;
+  private static final int NONE = LogSweep.NONE;
 
   private final Partition partition;
   private final int initial;
@@ -39,12 +39,9 @@ final class RegisterZones {
     this.partition = partition;
     this.initial = initial;
     int values = partition.values.size();
-    this.write = new int[values];
-    this.firstRow = new int[values];
-    this.lastRow = new int[values];
-    Arrays.fill(write, NONE);
-    Arrays.fill(firstRow, NONE);
-    Arrays.fill(lastRow, NONE);
+    this.write = LogSweep.filled(values);
+    this.firstRow = LogSweep.filled(values);
+    this.lastRow = LogSweep.filled(values);
   }
 
   /**
@@ -108,8 +105,7 @@ final class RegisterZones {
   }
 
   private Decision sweep() {
-    int[] lowEnd = new int[partition.length + 1];
-    Arrays.fill(lowEnd, NONE);
+    int[] lowEnd = LogSweep.filled(partition.length + 1);
     for (int value = 0; value < write.length; value++) {
       if (value != initial && write[value] != NONE && first(value) != Partition.NEVER) {
         lowEnd[Math.min(first(value), last(value)) + 1] = value;

@@ -30,21 +30,12 @@ import org.ordeal.history.typed.Sighting;
  * {@code rounds}: the read after each round finds every acknowledged message at its offset, on all
  * replicas. Reports only what the final read no longer shows, or has not shown yet. For one use.
  */
-public final class RoundReadCheck {
+public record RoundReadCheck(History history, AnomalyCollector anomalies, Set<String> reported) {
   public static final String NAME = "rounds";
-
-  private final History history;
-  private final AnomalyCollector anomalies;
-  private final Set<String> reported = new HashSet<>();
-
-  private RoundReadCheck(History history) {
-    this.history = history;
-    anomalies = new AnomalyCollector(history);
-  }
 
   /** Checks the reads of a history, and leaves out what the checks of its logs have reported. */
   public static CheckResult check(History history, List<CheckResult> ofLogs) {
-    RoundReadCheck check = new RoundReadCheck(history);
+    var check = new RoundReadCheck(history, new AnomalyCollector(history), new HashSet<>());
     ofLogs.stream()
         .flatMap(one -> one.found().stream())
         .forEach(one -> check.reported.add(identity(one.kind(), one.key(), one.details())));

@@ -9,10 +9,8 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.CheckBudget;
@@ -24,8 +22,12 @@ import org.ordeal.history.CheckResult;
 import org.ordeal.history.HistoryFormatException;
 import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
+import org.ordeal.history.format.HistorySource;
+import org.ordeal.history.format.IndependentHistory;
+import org.ordeal.history.format.MappedHistory;
 import org.ordeal.history.text.Labeled;
 import org.ordeal.model.failure.EnvironmentException;
+import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.store.Documents;
 import org.ordeal.model.store.RunDirectory;
@@ -35,7 +37,6 @@ import org.ordeal.runner.store.StoreReport;
 import org.ordeal.verdict.Judge;
 import org.ordeal.verdict.file.CheckRequest;
 import org.ordeal.verdict.file.CheckRequest.CheckEngine;
-import org.ordeal.verdict.file.Convention;
 import org.ordeal.verdict.file.FileCheck;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -131,33 +132,26 @@ public final class CheckCommand extends Subcommand {
               named,
               value(initial),
               engine(),
-              conventions(),
+              this::resolveConventions,
               CheckBudget.ofTime(budget),
               engine() == CheckEngine.NATIVE ? null : KnossosJars.classPath(err()::println));
-      return request
-          .run(
-              answer -> {
-                out.print(json ? answer.json() + System.lineSeparator() : answer.text());
-                out.flush();
-              })
-          .exitCode();
+      List<String> unjudged = new ArrayList<>();
+      Verdict worst = request.run(this::print, failure -> unjudged.add(message(failure)));
+      unjudged.forEach(why -> err().println("ordeal: " + why));
+      return unjudged.isEmpty() ? worst.exitCode() : ExitCode.USAGE.number();
     } catch (IOException
         | HistoryFormatException
         | IllegalArgumentException
         | UncheckedIOException e) {
-      throw new UsageException(messages(e));
+      throw new UsageException(message(e));
     } catch (KnossosMissingException e) {
       throw new EnvironmentException(String.valueOf(e.getMessage()));
     }
   }
 
-  /** Joins the errors of a file and of each other file that could not be judged. */
-  private static String messages(Exception failure) {
-    String all = message(failure);
-    for (Throwable other : failure.getSuppressed()) {
-      all += System.lineSeparator() + "ordeal: " + message(other);
-    }
-    return all;
+  private void print(FileCheck answer) {
+    out().print(json ? answer.json() + System.lineSeparator() : answer.text());
+    out().flush();
   }
 
   private static String message(Throwable failure) {
@@ -192,7 +186,7 @@ public final class CheckCommand extends Subcommand {
 
   /** Checks runs again, each with the checks of its workload. */
   private Verdict recheck(PrintWriter out) throws IOException {
-    if (initial != null || !conventions().isEmpty() || engine() != CheckEngine.NATIVE) {
+    if (initial != null || independent || unrecordedReads || engine() != CheckEngine.NATIVE) {
       throw new UsageException(
           "--initial, --independent, --unrecorded-reads and --engine need --model.");
     }
@@ -221,8 +215,7 @@ public final class CheckCommand extends Subcommand {
         results.add(verdict(judgement));
       }
       for (CheckResult result : results) {
-        FileCheck answer = new FileCheck(run.history().toString(), result.check(), List.of(result));
-        out.print(json ? answer.json() + System.lineSeparator() : answer.text());
+        print(new FileCheck(run.history().toString(), result.check(), List.of(result)));
       }
       if (!json) {
         out.println(
@@ -252,15 +245,9 @@ public final class CheckCommand extends Subcommand {
         Map.of());
   }
 
-  private Set<Convention> conventions() {
-    Set<Convention> conventions = EnumSet.noneOf(Convention.class);
-    if (independent) {
-      conventions.add(Convention.INDEPENDENT);
-    }
-    if (unrecordedReads) {
-      conventions.add(Convention.UNRECORDED_READS);
-    }
-    return conventions;
+  private HistorySource resolveConventions(HistorySource file) {
+    HistorySource keyed = independent ? IndependentHistory.of(file) : file;
+    return unrecordedReads ? MappedHistory.withUnrecordedReads(keyed) : keyed;
   }
 
   private CheckEngine engine() {

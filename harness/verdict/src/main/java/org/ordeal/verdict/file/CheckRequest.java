@@ -7,8 +7,8 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.knossos.Knossos;
@@ -28,7 +28,7 @@ import org.ordeal.history.text.Labeled;
  * @param initial value of a register, or first offset of a log, before the first operation; null
  *     for none
  * @param engine who decides
- * @param conventions that all files follow
+ * @param conventions resolves the conventions of other tools, such as tuples of key and value
  * @param budget for each file
  * @param knossosClasspath folders and jars with Knossos; null for the class path of this process
  */
@@ -37,7 +37,7 @@ public record CheckRequest(
     String model,
     @Nullable Object initial,
     CheckEngine engine,
-    Set<Convention> conventions,
+    UnaryOperator<HistorySource> conventions,
     CheckBudget budget,
     @Nullable String knossosClasspath) {
 
@@ -53,51 +53,35 @@ public record CheckRequest(
 
   public CheckRequest {
     files = List.copyOf(files);
-    conventions = Set.copyOf(conventions);
   }
 
   /**
-   * Checks all files. One that cannot be judged keeps none of the others from it; the failure of
-   * the first such file is thrown at the end, with those of the others suppressed in it.
+   * Checks all files. One that cannot be judged keeps none of the others from it.
    *
    * @param each takes each answer as soon as it is there
-   * @return the worst verdict
-   * @throws IOException if a file cannot be read; the message names it
-   * @throws org.ordeal.history.HistoryFormatException if a file is corrupt
-   * @throws IllegalArgumentException if there is no such model, or a history does not fit it; the
-   *     message names the file
+   * @param unjudged takes the failure of each file that is unreadable, corrupt or unfit for the
+   *     model; its message names the file
+   * @return the worst verdict of the judged files
+   * @throws IllegalArgumentException if there is no such model
    * @throws org.ordeal.checks.knossos.KnossosMissingException if Knossos is asked for and absent
-   * @throws EngineDisagreement if the engines contradict each other
+   * @throws IllegalStateException if the engines contradict each other
    */
-  public Verdict run(Consumer<FileCheck> each) throws IOException {
+  public Verdict run(Consumer<FileCheck> each, Consumer<Exception> unjudged) {
     LinearizabilityCheck check = new LinearizabilityCheck(model, initial);
     Knossos knossos = engine == CheckEngine.NATIVE ? null : Knossos.load(knossosClasspath);
     Verdict worst = Verdict.PASS;
-    Exception unjudged = null;
     for (Path file : files) {
       try {
         FileCheck answer = new FileCheck(file.toString(), model, results(file, check, knossos));
         each.accept(answer);
         worst = worst.and(answer.verdict());
       } catch (IOException | HistoryFormatException | IllegalArgumentException failure) {
-        unjudged = first(unjudged, failure);
+        unjudged.accept(failure);
       } catch (UncheckedIOException failure) {
-        unjudged = first(unjudged, new IOException(file + ": " + failure.getMessage(), failure));
+        unjudged.accept(new IOException(file + ": " + failure.getMessage(), failure));
       }
     }
-    return switch (unjudged) {
-      case null -> worst;
-      case IOException unreadable -> throw unreadable;
-      default -> throw (RuntimeException) unjudged;
-    };
-  }
-
-  private static Exception first(@Nullable Exception earlier, Exception failure) {
-    if (earlier == null) {
-      return failure;
-    }
-    earlier.addSuppressed(failure);
-    return earlier;
+    return worst;
   }
 
   private List<CheckResult> results(
@@ -108,10 +92,7 @@ public record CheckRequest(
     if (!Files.isRegularFile(file)) {
       throw new IOException(file + ": it is no regular file");
     }
-    HistorySource history = HistorySource.of(file);
-    for (Convention convention : Convention.values()) {
-      history = conventions.contains(convention) ? convention.resolve(history) : history;
-    }
+    HistorySource history = conventions.apply(HistorySource.of(file));
 
     List<CheckResult> results = new ArrayList<>();
     try {
@@ -123,9 +104,6 @@ public record CheckRequest(
       }
     } catch (ModelMismatchException e) {
       throw new ModelMismatchException(file + ": " + e.getMessage());
-    }
-    if (results.size() == 2) {
-      EngineDisagreement.check(file.toString(), results.get(0), results.get(1));
     }
     return results;
   }

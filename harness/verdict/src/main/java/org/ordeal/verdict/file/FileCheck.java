@@ -23,6 +23,13 @@ public record FileCheck(String file, String model, List<CheckResult> results) {
 
   public FileCheck {
     results = List.copyOf(results);
+    var verdicts = results.stream().map(CheckResult::verdict).toList();
+    if (verdicts.contains(Verdict.PASS) && verdicts.contains(Verdict.FAIL)) {
+      var answers = results.stream().map(one -> one.check() + ": " + one.reason()).toList();
+      throw new IllegalStateException(
+          "The engines disagree on %s: %s. One of them has an error: keep the history and report it."
+              .formatted(file, answers));
+    }
   }
 
   /** A pass or a failure where any engine could decide; they do not contradict each other. */

@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.Set;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.ordeal.checks.CheckBudget;
@@ -25,6 +25,7 @@ import org.ordeal.history.CheckResult;
 import org.ordeal.history.HistoryFormatException;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.format.HistorySource;
+import org.ordeal.history.format.IndependentHistory;
 import org.ordeal.verdict.file.CheckRequest.CheckEngine;
 
 class CheckRequestTest {
@@ -49,6 +50,7 @@ class CheckRequestTest {
           """;
 
   @TempDir Path directory;
+  private final List<Exception> unjudged = new ArrayList<>();
 
   private Path file(String name, String text) throws IOException {
     return Files.writeString(directory.resolve(name), text);
@@ -60,7 +62,7 @@ class CheckRequestTest {
         "log",
         null,
         CheckEngine.NATIVE,
-        Set.of(),
+        history -> history,
         CheckBudget.ofTime(Duration.ofSeconds(10)),
         null);
   }
@@ -68,7 +70,9 @@ class CheckRequestTest {
   @Test
   void shouldAnswerEachFileAndReturnTheWorstVerdict() throws IOException {
     List<FileCheck> answers = new ArrayList<>();
-    Verdict worst = request(file("good.jsonl", GOOD), file("bad.jsonl", BAD)).run(answers::add);
+    Verdict worst =
+        request(file("good.jsonl", GOOD), file("bad.jsonl", BAD))
+            .run(answers::add, Assertions::fail);
     assertThat(worst).isEqualTo(Verdict.FAIL);
     assertThat(answers).extracting(FileCheck::verdict).containsExactly(Verdict.PASS, Verdict.FAIL);
     JsonNode json = new ObjectMapper().readTree(answers.get(1).json());
@@ -82,11 +86,11 @@ class CheckRequestTest {
   @Test
   void shouldPassNoHistoryThatWasCutOff() throws IOException {
     List<FileCheck> answers = new ArrayList<>();
-    request(file("cut.jsonl", GOOD + "{\"process\":2,\"ty")).run(answers::add);
+    request(file("cut.jsonl", GOOD + "{\"process\":2,\"ty")).run(answers::add, Assertions::fail);
     assertThat(answers.get(0).text()).contains("cut off");
     assertThat(answers.get(0).verdict()).isEqualTo(Verdict.UNKNOWN);
 
-    request(file("bad.jsonl", BAD + "{\"process\":2,\"ty")).run(answers::add);
+    request(file("bad.jsonl", BAD + "{\"process\":2,\"ty")).run(answers::add, Assertions::fail);
     assertThat(answers.get(1).verdict()).isEqualTo(Verdict.FAIL);
   }
 
@@ -103,7 +107,7 @@ class CheckRequestTest {
             file("failed.jsonl", failed),
             file("info.jsonl", info),
             file("nemesis.jsonl", nemesis))
-        .run(answers::add);
+        .run(answers::add, Assertions::fail);
     assertThat(answers).hasSize(5);
     assertThat(answers)
         .allSatisfy(answer -> assertThat(answer.verdict()).isEqualTo(Verdict.UNKNOWN))
@@ -119,10 +123,11 @@ class CheckRequestTest {
             file("bad.jsonl", BAD),
             directory,
             file("good.jsonl", GOOD));
-    assertThatThrownBy(() -> request.run(answers::add))
+    request.run(answers::add, unjudged::add);
+    assertThat(unjudged.getFirst())
         .isInstanceOf(HistoryFormatException.class)
-        .hasMessageContaining("corrupt.jsonl, line 9")
-        .satisfies(failure -> assertThat(failure.getSuppressed()).hasSize(1));
+        .hasMessageContaining("corrupt.jsonl, line 9");
+    assertThat(unjudged).hasSize(2);
     assertThat(answers).extracting(FileCheck::verdict).containsExactly(Verdict.FAIL, Verdict.PASS);
   }
 
@@ -147,13 +152,14 @@ class CheckRequestTest {
               "register",
               null,
               CheckEngine.NATIVE,
-              independent ? Set.of(Convention.INDEPENDENT) : Set.of(),
+              independent ? IndependentHistory::of : history -> history,
               CheckBudget.standard(),
               null);
       if (independent) {
-        assertThat(request.run(answers::add)).isEqualTo(Verdict.PASS);
+        assertThat(request.run(answers::add, Assertions::fail)).isEqualTo(Verdict.PASS);
       } else {
-        assertThatThrownBy(() -> request.run(answers::add))
+        request.run(answers::add, unjudged::add);
+        assertThat(unjudged.getFirst())
             .isInstanceOf(ModelMismatchException.class)
             .hasMessageContaining("tuples.edn")
             .hasMessageContaining("--independent");
@@ -180,7 +186,8 @@ class CheckRequestTest {
   @Test
   void shouldNameTheFileThatIsMissing() {
     Path missing = directory.resolve("missing.jsonl");
-    assertThatThrownBy(() -> request(missing).run(answer -> {}))
+    request(missing).run(answer -> {}, unjudged::add);
+    assertThat(unjudged.getFirst())
         .isInstanceOf(NoSuchFileException.class)
         .hasMessageContaining("missing.jsonl");
   }
@@ -189,10 +196,11 @@ class CheckRequestTest {
   void shouldBeLoudWhereEnginesDisagree() {
     CheckResult pass = result("linearizable-log", Verdict.PASS);
     CheckResult fail = result("knossos", Verdict.FAIL);
-    assertThatThrownBy(() -> EngineDisagreement.check("h.jsonl", pass, fail))
-        .isInstanceOf(EngineDisagreement.class)
+    assertThatThrownBy(() -> new FileCheck("h.jsonl", "log", List.of(pass, fail)))
+        .isInstanceOf(IllegalStateException.class)
         .hasMessageContaining("disagree on h.jsonl");
-    EngineDisagreement.check("h.jsonl", pass, result("knossos", Verdict.UNKNOWN));
+    var undecided = List.of(pass, result("knossos", Verdict.UNKNOWN));
+    assertThat(new FileCheck("h.jsonl", "log", undecided).verdict()).isEqualTo(Verdict.PASS);
   }
 
   private static CheckResult result(String check, Verdict verdict) {

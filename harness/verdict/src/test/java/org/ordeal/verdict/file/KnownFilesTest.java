@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,13 +18,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.linearizability.search.ModelMismatchException;
 import org.ordeal.history.Verdict;
+import org.ordeal.history.format.MappedHistory;
 import org.ordeal.verdict.file.CheckRequest.CheckEngine;
 
 /** History files of other tools that were once refused, or judged wrongly. */
 class KnownFilesTest {
 
   private static FileCheck check(
-      Path file, String model, @Nullable Object initial, Convention... conventions)
+      Path file, String model, @Nullable Object initial, boolean unrecordedReads)
       throws IOException {
     List<FileCheck> answers = new ArrayList<>();
     new CheckRequest(
@@ -33,10 +33,14 @@ class KnownFilesTest {
             model,
             initial,
             CheckEngine.NATIVE,
-            Set.of(conventions),
+            unrecordedReads ? MappedHistory::withUnrecordedReads : history -> history,
             CheckBudget.standard(),
             null)
-        .run(answers::add);
+        .run(
+            answers::add,
+            failure -> {
+              throw (RuntimeException) failure;
+            });
     return answers.getFirst();
   }
 
@@ -55,7 +59,7 @@ class KnownFilesTest {
     }
     lines.append(operation.formatted(1, "read", "null", 28));
     FileCheck shown =
-        check(Files.writeString(directory.resolve("h.jsonl"), lines), "register", null);
+        check(Files.writeString(directory.resolve("h.jsonl"), lines), "register", null, false);
     assertThat(shown.results().getFirst().anomalies().getFirst().operations())
         .hasSizeLessThanOrEqualTo(10);
     assertThat(shown.text())
@@ -76,16 +80,15 @@ class KnownFilesTest {
       throws IOException, URISyntaxException {
     Path file = Path.of(Objects.requireNonNull(getClass().getResource(name), name).toURI());
 
-    assertThat(check(file, model, initial).verdict()).isEqualTo(verdict);
+    assertThat(check(file, model, initial, false).verdict()).isEqualTo(verdict);
   }
 
   @Test
   void shouldIgnoreReadsOfNilOnRequest() throws IOException, URISyntaxException {
     Path file = Path.of(Objects.requireNonNull(getClass().getResource("nil-reads.edn")).toURI());
 
-    assertThat(check(file, "cas-register", 0L, Convention.UNRECORDED_READS).verdict())
-        .isEqualTo(Verdict.PASS);
-    assertThat(check(file, "cas-register", 0L).text()).contains("--unrecorded-reads");
+    assertThat(check(file, "cas-register", 0L, true).verdict()).isEqualTo(Verdict.PASS);
+    assertThat(check(file, "cas-register", 0L, false).text()).contains("--unrecorded-reads");
   }
 
   @Test
@@ -98,8 +101,8 @@ class KnownFilesTest {
             {:process 0 :type :ok :f :read :value 7}
             """);
 
-    assertThat(check(file, "register", null).text()).contains("say --initial 7.");
-    assertThat(check(file, "register", 7L).verdict()).isEqualTo(Verdict.PASS);
+    assertThat(check(file, "register", null, false).text()).contains("say --initial 7.");
+    assertThat(check(file, "register", 7L, false).verdict()).isEqualTo(Verdict.PASS);
   }
 
   @ParameterizedTest
@@ -116,7 +119,7 @@ class KnownFilesTest {
         Files.writeString(
             directory.resolve("other.edn"), "{:process 0 :type :invoke :f :" + f + "}\n");
 
-    assertThatThrownBy(() -> check(file, "register", null))
+    assertThatThrownBy(() -> check(file, "register", null, false))
         .isInstanceOf(ModelMismatchException.class)
         .hasMessageContaining(advice);
   }

@@ -37,20 +37,12 @@ public record Counterexample(
   /** Finds the counterexample of a partition that was decided to fail. */
   public static Counterexample find(
       Partition partition, Decision decision, RemainingBudget limits) {
-    return new Minimizer(partition, limits.part(Math.max(limits.leftNanos() / 2, MAX_NANOS / 30)))
-        .run(decision);
+    RemainingBudget own = limits.part(Math.max(limits.leftNanos() / 2, MAX_NANOS / 30));
+    return new Minimizer(partition, own, System.nanoTime()).run(decision);
   }
 
   /** The search for one counterexample. */
-  private static final class Minimizer {
-    private final Partition partition;
-    private final RemainingBudget limits;
-    private final long startNanos = System.nanoTime();
-
-    Minimizer(Partition partition, RemainingBudget limits) {
-      this.partition = partition;
-      this.limits = limits;
-    }
+  private record Minimizer(Partition partition, RemainingBudget limits, long startNanos) {
 
     private boolean inTime() {
       return System.nanoTime() - startNanos < MAX_NANOS && limits.leftNanos() > 0;

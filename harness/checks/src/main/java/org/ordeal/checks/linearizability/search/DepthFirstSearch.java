@@ -93,7 +93,6 @@ final class DepthFirstSearch {
     int[] rows = new int[size];
     int[] states = new int[size];
     int[] choices = new int[size];
-    boolean[] crashed = new boolean[size];
     int depth = 0;
     int state = automaton.initial();
     long set = 0;
@@ -122,7 +121,7 @@ final class DepthFirstSearch {
         set -= marks[row];
         state = states[depth];
         choice = choices[depth] + 1;
-        tryCrashed = crashed[depth];
+        tryCrashed = !partition.completed(row);
         event = callOf[row];
         continue;
       }
@@ -140,7 +139,6 @@ final class DepthFirstSearch {
         rows[depth] = row;
         states[depth] = state;
         choices[depth] = choice;
-        crashed[depth] = tryCrashed;
         depth++;
         takeOut(row);
         left -= partition.completed(row) ? 1 : 0;

@@ -2,7 +2,7 @@ package org.ordeal.checks.linearizability.search;
 
 import com.carrotsearch.hppc.IntArrayList;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,13 +54,11 @@ public final class FrontierEngine {
   private final int[] slotKind;
   private final int[] slotOf;
   private final long[] liveObservers;
-  private final int[] freeSlots;
-  private int freeCount;
+
+  private final BitSet usedSlots = new BitSet();
 
   /** Slots of open operations with an effect, by kind, then by completion. */
-  private final int[] liveEffects;
-
-  private int liveEffectCount;
+  private final IntArrayList liveEffects = new IntArrayList();
 
   private final IntArrayList crashedKinds = new IntArrayList();
 
@@ -93,11 +91,7 @@ public final class FrontierEngine {
     this.slotRow = new int[slots];
     this.slotKind = new int[slots];
     this.slotOf = new int[partition.size];
-    this.freeSlots = new int[slots];
-    this.liveEffects = new int[slots];
     this.liveObservers = new long[words];
-    Arrays.setAll(freeSlots, i -> slots - 1 - i);
-    this.freeCount = slots;
     this.usages = new UsageVectors(limits);
     this.frontier = new ConfigurationSet(words, usages, limits);
     this.after = new ConfigurationSet(words, usages, limits);
@@ -180,7 +174,8 @@ public final class FrontierEngine {
   }
 
   private void open(int row) {
-    int slot = freeSlots[--freeCount];
+    int slot = usedSlots.nextClearBit(0);
+    usedSlots.set(slot);
     int kind = kindOf[row];
     slotOf[row] = slot;
     slotRow[slot] = row;
@@ -189,12 +184,11 @@ public final class FrontierEngine {
       liveObservers[slot >> 6] |= 1L << slot;
       return;
     }
-    int at = liveEffectCount++;
-    while (at > 0 && comesAfter(liveEffects[at - 1], kind, partition.ret[row])) {
-      liveEffects[at] = liveEffects[at - 1];
+    int at = liveEffects.size();
+    while (at > 0 && comesAfter(liveEffects.get(at - 1), kind, partition.ret[row])) {
       at--;
     }
-    liveEffects[at] = slot;
+    liveEffects.insert(at, slot);
   }
 
   private boolean comesAfter(int slot, int kind, int ret) {
@@ -210,16 +204,9 @@ public final class FrontierEngine {
   }
 
   private void close(int slot) {
-    freeSlots[freeCount++] = slot;
-    if (kinds[slotKind[slot]].observer()) {
-      liveObservers[slot >> 6] &= ~(1L << slot);
-      return;
-    }
-    int at = 0;
-    while (liveEffects[at] != slot) {
-      at++;
-    }
-    System.arraycopy(liveEffects, at + 1, liveEffects, at, --liveEffectCount - at);
+    usedSlots.clear(slot);
+    liveObservers[slot >> 6] &= ~(1L << slot);
+    liveEffects.removeElement(slot);
   }
 
   /** Moves the frontier over a completion; false if nothing is left of it. */
@@ -283,8 +270,8 @@ public final class FrontierEngine {
     int usage = seen.usage(index);
     seen.copyWords(index, scratchObserved);
     int lastKind = -1;
-    for (int i = 0; i < liveEffectCount; i++) {
-      int other = liveEffects[i];
+    for (int i = 0; i < liveEffects.size(); i++) {
+      int other = liveEffects.get(i);
       int kind = slotKind[other];
       if (kind == lastKind || (scratchObserved[other >> 6] & (1L << other)) != 0) {
         continue;
@@ -331,12 +318,7 @@ public final class FrontierEngine {
 
   private SearchState configuration(int index) {
     frontier.copyWords(index, scratch);
-    List<Integer> tookEffect = new ArrayList<>();
-    for (int slot = 0; slot < slotRow.length; slot++) {
-      if ((scratch[slot >> 6] & (1L << slot)) != 0) {
-        tookEffect.add(partition.originOf(slotRow[slot]));
-      }
-    }
-    return new SearchState(automaton.show(frontier.state(index)), tookEffect);
+    var rows = BitSet.valueOf(scratch).stream().mapToObj(slot -> partition.originOf(slotRow[slot]));
+    return new SearchState(automaton.show(frontier.state(index)), rows.toList());
   }
 }

@@ -2,12 +2,16 @@ package org.ordeal.checks.linearizability.search;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.history.LogOperations;
 
 /**
  * A sequential object: which operations it has, how their values become numbers, and how it can be
  * decided whether a history of it is linearizable. Immutable, thread-safe.
  */
 public abstract class ObjectModel {
+
+  private static final List<String> FINAL_READS =
+      List.of(LogOperations.FINAL_READ, LogOperations.FINAL_READ_END, LogOperations.FOUND_IN_FILES);
 
   private final String name;
   private final List<String> operations;
@@ -42,7 +46,7 @@ public abstract class ObjectModel {
    * history.
    */
   public boolean ignores(String f) {
-    return false;
+    return FINAL_READS.contains(f) || LogOperations.inspects(f);
   }
 
   /**

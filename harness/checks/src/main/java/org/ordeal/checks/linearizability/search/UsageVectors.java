@@ -1,5 +1,6 @@
 package org.ordeal.checks.linearizability.search;
 
+import com.carrotsearch.hppc.IntArrayList;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -18,14 +19,13 @@ final class UsageVectors {
   private static final int BYTES_EACH = 120;
 
   private final List<int[]> vectors = new ArrayList<>();
-  private final Map<List<Integer>, Integer> numbers = new HashMap<>();
+  private final Map<IntArrayList, Integer> numbers = new HashMap<>();
   private final Map<Long, Integer> sums = new HashMap<>();
   private final RemainingBudget limits;
 
   UsageVectors(RemainingBudget limits) {
     this.limits = limits;
     vectors.add(new int[0]);
-    numbers.put(List.of(), NONE);
   }
 
   /** Returns how often a kind is in a multiset. */
@@ -51,13 +51,10 @@ final class UsageVectors {
     int[] sum = Arrays.copyOf(old, old.length + 1);
     sum[old.length] = kind;
     Arrays.sort(sum);
-    List<Integer> members = Arrays.stream(sum).boxed().toList();
-    Integer number = numbers.get(members);
-    if (number == null) {
-      limits.take(BYTES_EACH + 28L * sum.length);
-      number = vectors.size();
+    int number = numbers.computeIfAbsent(IntArrayList.from(sum), added -> vectors.size());
+    if (number == vectors.size()) {
       vectors.add(sum);
-      numbers.put(members, number);
+      limits.take(BYTES_EACH + 28L * sum.length);
     }
     limits.take(BYTES_EACH);
 
