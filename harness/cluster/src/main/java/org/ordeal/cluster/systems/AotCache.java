@@ -60,7 +60,8 @@ public record AotCache(Path directory) {
     try {
       // A cache is good only for the same jars in the same places.
       List<Object> key = new ArrayList<>(training.jvmFlags());
-      key.addAll(List.of(system.digest(), System.getProperty("java.home"), Runtime.version()));
+      key.add(Digests.of(training.classPath())); // not the build's digest, which covers conf/ too
+      key.addAll(List.of(System.getProperty("java.home"), Runtime.version()));
       for (Path jar : training.classPath()) {
         key.addAll(List.of(jar, Files.getLastModifiedTime(jar)));
       }

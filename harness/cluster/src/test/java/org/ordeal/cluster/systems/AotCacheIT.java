@@ -40,7 +40,12 @@ class AotCacheIT {
     NodeProgram training =
         new NodeProgram(
             Listener.class.getName(), List.of(), flags, List.of(), Map.of(), Map.of(), null);
-    return AotCache.of(caches, new ApacheSystem("dist:x", "0", List.of()), training, said::add);
+    // Builds that differ only in conf/ have other digests, and must share a cache.
+    return AotCache.of(
+        caches,
+        new ApacheSystem("dist:x", "digest " + said.size(), List.of()),
+        training,
+        said::add);
   }
 
   @Test
