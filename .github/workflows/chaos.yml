@@ -120,6 +120,7 @@ jobs:
           name: detection-${{ matrix.name }}
           path: |
             store/detection
+            !store/detection/rocketmq/**
             !store/**/nodes/*/store/**
 
   knossos:

@@ -1,7 +1,7 @@
 # Apache RocketMQ with repairs of the five gravest findings (docs/findings.md). The repairs test our
 # account of each cause. They are not fit for production, and this fork is not part of any score.
 #
-#   ./ordeal dev detect benchmarks/forks/repairs.yaml --build dists
+#   ./ordeal dev detect benchmarks/forks/repairs.yaml --build dists/repaired
 #   ./ordeal run --spec defect:separated-master --system dist:dists/repaired
 release: 5.5.1
 forks:

@@ -5,13 +5,11 @@ release: 5.5.1
 forks:
   - name: queue-files
     summary: Files that are written through a channel, by default the consume queues, are never synced.
-    reachedBy: [recovery, crash-images]
     rules:
       - {class: org.apache.rocketmq.store.logfile.DefaultMappedFile, method: flush, at: call force, line: 539, code: ""}
 
   - name: log-files
     summary: Mapped files, the commit log among them, are never synced.
-    reachedBy: [acks-single-sync]
     rules:
       - {class: org.apache.rocketmq.store.logfile.DefaultMappedFile, method: flush, at: call force, line: 541, code: "$_ = $0;"}
 
@@ -35,25 +33,21 @@ forks:
 
   - name: store-checkpoint
     summary: The checkpoint, with the offsets from which recovery starts and up to which a controller's replica serves, is not synced.
-    reachedBy: [recovery, all-messages, crash-images]
     rules:
       - {class: org.apache.rocketmq.store.StoreCheckpoint, method: flush, at: call force, line: 99, code: "$_ = $0;"}
 
   - name: index-file
     summary: A full file of the index of keys is not synced before the checkpoint says so.
-    reachedBy: [all-messages, crash-images]
     rules:
       - {class: org.apache.rocketmq.store.index.IndexFile, method: flush, at: call force, line: 102, code: "$_ = $0;"}
 
   - name: timer-checkpoint
     summary: The checkpoint of the timers is not synced.
-    reachedBy: [all-messages, crash-images]
     rules:
       - {class: org.apache.rocketmq.store.timer.TimerCheckpoint, method: flush, at: call force, line: 120, code: "$_ = $0;"}
 
   - name: timer-wheel
     summary: The timer wheel is not synced before its checkpoint.
-    reachedBy: [all-messages, crash-images]
     rules:
       - {class: org.apache.rocketmq.store.timer.TimerWheel, method: flush, at: call force, line: 141, code: "$_ = $0;"}
 
@@ -77,7 +71,6 @@ forks:
 
   - name: timer-metrics
     summary: The new file of the counts of timers is not synced.
-    reachedBy: [all-messages, crash-images]
     rules:
       - {class: org.apache.rocketmq.store.timer.TimerMetrics, method: persist, at: call force, line: 253, code: ""}
 
@@ -113,7 +106,6 @@ forks:
 
   - name: config
     summary: The new file of topics, groups or offsets is not synced.
-    reachedBy: [acks-single-sync, all-messages, crash-images]
     rules:
       - {class: org.apache.rocketmq.common.ConfigManager, method: persist, at: call force, line: 115, code: ""}
 

@@ -7,7 +7,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -17,7 +16,6 @@ import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 import org.ordeal.campaigns.Job.OnCluster;
 import org.ordeal.history.Results;
 import org.ordeal.history.Schedule;
@@ -31,9 +29,9 @@ import org.ordeal.runner.run.RunOutcome;
 
 /**
  * The one loop over runs. A caller makes specifications and sums up their results. The campaign
- * chooses this machine's share, skips jobs that have a stored result, lets jobs share clusters,
- * gives the remaining rounds of a damaged cluster to a new one, repeats inconclusive jobs, prints
- * the progress, and stops when the user asks. For one use.
+ * chooses this machine's share, lets jobs share clusters, gives the remaining rounds of a damaged
+ * cluster to a new one, repeats inconclusive jobs, prints the progress, and stops when the user
+ * asks. For one use.
  *
  * @param <R> the result that the caller keeps of each job
  */
@@ -49,7 +47,6 @@ public final class Campaign<R> {
 
   private final Testbed testbed;
   private final Predicate<R> conclusive;
-  private @Nullable ResultJournal<R> journal;
   private Shard shard = new Shard(1, 1);
   private int maxTries = 1;
 
@@ -83,12 +80,6 @@ public final class Campaign<R> {
   public Campaign(Testbed testbed, Predicate<R> conclusive) {
     this.testbed = testbed;
     this.conclusive = conclusive;
-  }
-
-  /** Stores every result, and takes stored conclusive results in place of new runs. */
-  public Campaign<R> resuming(ResultJournal<R> stored) {
-    journal = stored;
-    return this;
   }
 
   /** Leaves the jobs of other shards out. */
@@ -152,21 +143,16 @@ public final class Campaign<R> {
   /** Takes the work of the next clusters, which run side by side; none if nothing is left. */
   private synchronized List<Callable<Boolean>> next(Function<List<R>, List<Job<R>>> wanted)
       throws InterruptedException {
-    List<JobState> open;
-    int known;
-    do { // stored results may change what is wanted
-      known = results.size();
-      open =
-          wanted.apply(List.copyOf(results)).stream()
-              .filter(job -> shard.has(job.number()))
-              .map(
-                  job ->
-                      states.computeIfAbsent(
-                          List.of(job.number(), job.title(), job.digest()), _ -> resume(job)))
-              .filter(state -> !state.taken)
-              .distinct()
-              .toList();
-    } while (results.size() > known);
+    List<JobState> open =
+        wanted.apply(List.copyOf(results)).stream()
+            .filter(job -> shard.has(job.number()))
+            .map(
+                job ->
+                    states.computeIfAbsent(
+                        List.of(job.number(), job.title(), job.digest()), _ -> new JobState(job)))
+            .filter(state -> !state.taken)
+            .distinct()
+            .toList();
     boolean timed =
         open.stream().limit(testbed.clusters()).anyMatch(state -> state.job.measuresSpeed());
     List<Callable<Boolean>> wave = new ArrayList<>();
@@ -197,15 +183,6 @@ public final class Campaign<R> {
       finish(batch, execute(batch.stream().map(state -> state.job).toList()));
       return true;
     };
-  }
-
-  private JobState resume(Job<R> job) {
-    JobState state = new JobState(job);
-    Optional<R> stored =
-        journal == null ? Optional.empty() : journal.take(job.digest(), conclusive);
-    stored.ifPresent(results::add);
-    state.taken = stored.isPresent();
-    return state;
   }
 
   /**
@@ -318,10 +295,6 @@ public final class Campaign<R> {
       JobState state = batch.get(i);
       R result = made.get(i);
       executed++;
-      // A job that Ctrl-C has cut short is not inconclusive: it was not carried out.
-      if (journal != null && (conclusive.test(result) || !testbed.interrupted())) {
-        journal.add(state.job.digest(), result);
-      }
       state.taken = conclusive.test(result) || ++state.tries >= maxTries;
       if (state.taken) {
         results.add(result);

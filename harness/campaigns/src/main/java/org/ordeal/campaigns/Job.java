@@ -13,7 +13,7 @@ import org.ordeal.runner.run.Invocation;
  * @param <R> the result that the caller keeps of it
  * @param number from 0; chooses the {@link Shard}, and tells repetitions of one specification apart
  * @param title for the progress line; empty for no line
- * @param digest of its specification; the key of its results in a {@link ResultJournal}
+ * @param digest of its specification
  */
 public record Job<R>(int number, String title, String digest, JobBody<R> body) {
 

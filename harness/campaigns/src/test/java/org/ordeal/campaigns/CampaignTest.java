@@ -103,10 +103,6 @@ class CampaignTest {
         .toList();
   }
 
-  private ResultJournal<Verdict> journal(String build) {
-    return new ResultJournal<>(store.resolve("journal"), Verdict.class, build);
-  }
-
   @ParameterizedTest
   @CsvSource({"2, false, 1", "6, false, 2", "64, false, 4", "64, true, 1"})
   @Timeout(60)
@@ -140,31 +136,13 @@ class CampaignTest {
   }
 
   @Test
-  void shouldResumeByTheDigestsOfSpecificationAndBuild() throws Exception {
-    campaign(FAIL, UNKNOWN).resuming(journal("a")).run(seeds(2));
-
-    assertThat(campaign(PASS).resuming(journal("a")).run(seeds(3)))
-        .containsExactly(FAIL, PASS, PASS);
-    assertThat(clusters).extracting(plan -> plan.request().seed()).containsExactly(1L, 2L);
-    assertThat(lines.toString()).contains("2 to go: seed 1");
-    assertThat(campaign(PASS).resuming(journal("b")).run(seeds(1))).containsExactly(PASS);
-  }
-
-  @Test
-  void shouldTakeAStoredResultForOneRepetitionOnly() throws Exception {
-    campaign(PASS).resuming(journal("a")).run(List.of(job(KILL)));
-
-    assertThat(campaign(FAIL).resuming(journal("a")).run(List.of(job(KILL), job(KILL).numbered(1))))
-        .containsExactly(PASS, FAIL);
-  }
-
-  @Test
   void shouldRunEachJobOfItsShardOnce() throws Exception {
     campaign(PASS).sharded(new Shard(2, 3)).run(seeds(9));
 
     assertThat(clusters)
         .extracting(plan -> plan.request().seed())
         .containsExactlyInAnyOrder(1L, 4L, 7L);
+    assertThat(lines.toString()).contains("3 to go: seed 1");
   }
 
   @Test
@@ -198,13 +176,12 @@ class CampaignTest {
 
   @ParameterizedTest
   @EnumSource
-  void shouldKeepAVerdictAndBeginNoRunAfterTheUserAskedToStop(Verdict verdict) {
+  void shouldBeginNoRunAfterTheUserAskedToStop(Verdict verdict) {
     duringRun = interruption::stop;
 
-    assertThatThrownBy(() -> campaign(verdict).resuming(journal("a")).run(seeds(2)))
+    assertThatThrownBy(() -> campaign(verdict).run(seeds(2)))
         .isInstanceOf(InterruptedException.class);
     assertThat(clusters).hasSize(1);
-    assertThat(Files.exists(store.resolve("journal"))).isEqualTo(verdict != UNKNOWN);
   }
 
   @ParameterizedTest

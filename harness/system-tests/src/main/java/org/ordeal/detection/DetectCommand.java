@@ -1,10 +1,14 @@
 package org.ordeal.detection;
 
+import static java.util.stream.Collectors.joining;
+
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.campaigns.Shard;
@@ -12,7 +16,8 @@ import org.ordeal.campaigns.Testbed;
 import org.ordeal.campaigns.gate.FirstPolicy;
 import org.ordeal.campaigns.gate.Gate;
 import org.ordeal.campaigns.gate.Gate.GateResult;
-import org.ordeal.campaigns.gate.Gate.RuleResult;
+import org.ordeal.campaigns.gate.Gate.Status;
+import org.ordeal.campaigns.gate.Work;
 import org.ordeal.cli.PluginCommand;
 import org.ordeal.cli.console.Console;
 import org.ordeal.cli.console.Subcommand;
@@ -23,7 +28,6 @@ import org.ordeal.cluster.systems.RocketmqProvider;
 import org.ordeal.detection.ForkSet.Fork;
 import org.ordeal.detection.Scoreboard.ForkOutcome;
 import org.ordeal.detection.Scoreboard.ForkTry;
-import org.ordeal.history.text.Plurals;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.failure.UsageException;
@@ -41,34 +45,41 @@ import picocli.CommandLine.Parameters;
     name = "detect",
     hidden = true,
     description = {
-      "Scores the gate on forks of Apache RocketMQ that have one bug each.",
+      "Scores the gate on forks of Apache RocketMQ that have one bug each, in one shared build.",
       "Needs a checkout of the repository. The same command continues an interrupted set.",
       "Exit code: 0 every bug was caught; 1 a bug was missed, or an unchanged release failed; 2 the gate"
           + " lacked results; 64 a rule does not match."
     },
     footer = {
       "  ordeal dev detect benchmarks/forks/six.yaml",
-      "  ordeal dev detect my-forks.yaml --build dists"
+      "  ordeal dev detect my-forks.yaml my-bug --build dist"
     })
 public final class DetectCommand extends Subcommand implements PluginCommand {
+  private static final String POLICY = "ordeal-policy.yaml";
 
-  @Parameters(index = "0", paramLabel = "FILE", description = "A set of forks.")
-  private Path file = Path.of("");
+  @Parameters(
+      index = "0",
+      paramLabel = "FILE",
+      arity = "1",
+      split = ",",
+      description = "Sets of forks.")
+  private List<Path> files = new ArrayList<>();
 
-  @Parameters(index = "1..*", paramLabel = "NAME", description = "Forks of the set. Default: all.")
+  @Parameters(index = "1..*", paramLabel = "NAME", description = "Forks that are on. Default: all.")
   private List<String> names = List.of();
 
   @Option(
       names = "--build",
       paramLabel = "DIR",
-      description = "Only write each fork to DIR/NAME, for --system dist:DIR/NAME. This is no try.")
+      description =
+          "Only write the build, for --system dist:DIR. DIR/conf/forks names the forks that are on.")
   private @Nullable Path target;
 
   @Mixin private StoreOption store;
 
   @Override
   public Integer call() {
-    ForkSet set = ForkSet.read(file);
+    ForkSet set = files.stream().map(ForkSet::read).reduce(ForkSet::and).orElseThrow();
     List<Fork> forks =
         names.isEmpty()
             ? set.forks()
@@ -78,113 +89,128 @@ public final class DetectCommand extends Subcommand implements PluginCommand {
                 .toList();
     Console console = Console.of(spec, false);
     List<Path> jars = new RocketmqProvider().serverJars(set.release(), console::log);
-    // A wrong rule must show before the first run.
-    forks.forEach(fork -> build(fork, jars, target == null ? null : target.resolve(fork.name())));
-    if (target != null) {
-      console.result("Wrote %s to %s.".formatted(Plurals.counted(forks.size(), "fork"), target));
-      return ExitCode.PASS.number();
-    }
     return console.interruptible(
         "The scoring was interrupted. The same command continues.",
-        () -> score(set.release(), forks, jars, console));
+        () -> {
+          try {
+            ForkBuild build = ForkBuild.of(set.forks(), jars);
+            if (target == null) {
+              build.writeTo(dist(), List.of());
+              return score(set.release(), forks, console);
+            }
+            build.writeTo(target, forks);
+            console.result("Wrote %s. On: %s.".formatted(target, names(forks)));
+            return ExitCode.PASS;
+          } catch (IOException e) {
+            throw new EnvironmentException("The forks cannot be written: %s.".formatted(e), e);
+          }
+        });
   }
 
-  private static void build(Fork fork, List<Path> jars, @Nullable Path directory) {
-    try {
-      ForkBuild build = ForkBuild.of(fork, jars);
-      if (directory != null) {
-        build.writeTo(directory);
-      }
-    } catch (IOException e) {
-      throw new EnvironmentException(
-          "The fork %s cannot be built: %s.".formatted(fork.name(), e), e);
-    }
+  private Path dist() {
+    return store.directory(RunDirectory.DETECTION).resolve("rocketmq").toAbsolutePath();
   }
 
-  private ExitCode score(String release, List<Fork> forks, List<Path> jars, Console console)
-      throws InterruptedException {
-    Testbed testbed = console.testbed();
-    Scoreboard board =
-        new Scoreboard(store.directory(RunDirectory.DETECTION), Testbed.harnessDigest(), testbed);
+  private String system() {
+    return new DistributionProvider().scheme() + ":" + dist();
+  }
+
+  private ExitCode score(String release, List<Fork> forks, Console console)
+      throws IOException, InterruptedException {
+    Documents.saveText(dist().resolveSibling(POLICY), FirstPolicy.of(system()));
+    List<String> rules =
+        gate(List.of(), dist()).get().lacking().stream().map(Work::rule).distinct().toList();
     List<Fork> scored = forks.stream().filter(fork -> fork.notScored() == null).toList();
-    List<ForkTry> tries =
-        board.score(
-            release,
-            scored,
-            (fork, work) -> {
-              Path dist = work.resolve("rocketmq").toAbsolutePath();
-              try {
-                build(fork, jars, dist);
-                return gate(
-                    new DistributionProvider().scheme() + ":" + dist,
-                    fork.reachedBy(),
-                    work,
-                    testbed);
-              } finally {
-                FileTree.discard(dist); // over 100 MB
-              }
-            });
+    String harness = Testbed.harnessDigest();
+    // By the folder trials, a gate on the whole store knows that these runs are broken on purpose.
+    var board =
+        new Scoreboard(dist().resolveSibling("trials/" + release + ".json"), harness, rules);
+    var _ = Systems.resolve(system(), console::log).trained(console::log); // while no fork is on
+    console.log("The rules, in order: " + String.join(", ", rules));
+    board.search(
+        scored,
+        (rule, on) -> {
+          long caught =
+              scored.stream().map(board::outcome).filter(ForkOutcome.CAUGHT::equals).count();
+          console.log("%d caught so far. Next: %s; on: %s".formatted(caught, rule, names(on)));
+          return attempt(harness, rule, on, console);
+        });
+    rules.stream()
+        .flatMap(rule -> board.unexplained(rule).stream())
+        .forEach(done -> console.result("No single fork explains " + describe(done)));
     for (Fork fork : forks) {
-      console.result(
-          tries.stream()
-              .filter(done -> done.fork().equals(fork.name()))
-              .findAny()
-              .map(done -> describe(done, board.firstTry(release, fork)))
-              .orElse("%s: not scored. %s".formatted(fork.name(), fork.notScored())));
+      String outcome =
+          scored.contains(fork) ? board.outcome(fork).label() : "not scored. " + fork.notScored();
+      var evidence = board.caught(fork.id(), harness).map(done -> " by " + describe(done));
+      console.result(fork.name() + ": " + outcome + evidence.orElse(""));
     }
+    List<ForkOutcome> outcomes = scored.stream().map(board::outcome).toList();
     console.result(
         "Caught %d of %d; at the first try %d. Not scored: %d."
             .formatted(
-                tries.stream().filter(done -> done.outcome() == ForkOutcome.CAUGHT).count(),
+                Collections.frequency(outcomes, ForkOutcome.CAUGHT),
                 scored.stream().filter(fork -> !fork.rules().isEmpty()).count(),
-                scored.stream()
-                    .filter(fork -> board.firstTry(release, fork).outcome() == ForkOutcome.CAUGHT)
-                    .count(),
+                scored.stream().filter(board::caughtAtFirstTry).count(),
                 forks.size() - scored.size()));
-    List<ExitCode> codes = tries.stream().map(done -> done.outcome().exitCode).toList();
     return Stream.of(ExitCode.VIOLATED, ExitCode.INCONCLUSIVE)
-        .filter(codes::contains)
+        .filter(code -> outcomes.stream().anyMatch(outcome -> outcome.exitCode == code))
         .findFirst()
         .orElse(ExitCode.PASS);
   }
 
-  private static String describe(ForkTry now, ForkTry first) {
-    return "%s: %s in %d s; first try: %s (%s)"
-            .formatted(
-                now.fork(),
-                now.outcome().label(),
-                now.seconds(),
-                first.outcome().label(),
-                first.ordeal())
-        + now.reasons().stream()
-            .map(
-                reason ->
-                    "\n  "
-                        + reason.message()
-                        + (reason.run() == null ? "" : " [" + reason.run() + "]"))
-            .collect(Collectors.joining());
+  /** Does what {@code gate --run --only RULE} does, in a store of its own. */
+  private ForkTry attempt(String harness, String rule, List<Fork> on, Console console)
+      throws IOException, InterruptedException {
+    String key = Documents.digest(List.of(harness, names(on), ids(on)));
+    Path runs = dist().resolveSibling("runs/%s-%.12s".formatted(rule, key));
+    // The records stay with their runs, which an interrupted try takes up again.
+    Path records = Files.createDirectories(runs.resolve(ForkSwitch.RAN));
+    Files.deleteIfExists(dist().resolve(ForkSwitch.RAN));
+    Files.createSymbolicLink(dist().resolve(ForkSwitch.RAN), records);
+    ForkBuild.switchOn(dist(), on);
+    Supplier<GateResult> decision = gate(List.of(rule), runs);
+    // A testbed remembers the digest of a system, so each try needs a new one.
+    Testbed testbed = console.testbed().failingFast(true);
+    try {
+      var invocation = new Invocation(List.of("ordeal", "dev", "detect"), runs);
+      Gate.complete(() -> decision.get().useful(), new Shard(1, 1), testbed, invocation);
+    } catch (EnvironmentException e) {
+      testbed.stopIfAsked();
+      if (FileTree.directories(records).isEmpty()) {
+        throw e;
+      }
+      console.log("The rule broke off, perhaps because of a fork: " + e.getMessage());
+    }
+    List<Fork> ran = on.stream().filter(one -> Files.exists(records.resolve(one.name()))).toList();
+    var reasons = decision.get().ruleResults().stream().filter(result -> !result.held()).toList();
+    ForkTry done = new ForkTry(harness, rule, ids(on), ids(ran), reasons);
+    console.log("ran: %s; %s".formatted(names(ran), describe(done)));
+    return done;
   }
 
-  /** Does what {@code gate --init} and {@code gate --run} do. It knows nothing of the fork. */
-  private static List<RuleResult> gate(String system, List<String> only, Path work, Testbed testbed)
-      throws InterruptedException {
-    Path policy = work.resolve("ordeal-policy.yaml");
-    Path runs = work.resolve("store");
-    Documents.saveText(policy, FirstPolicy.of(system));
-    Gate gate =
-        new Gate(
-                new Gate.Named(
-                    system, null, name -> Systems.resolve(name, testbed.output()::log).digest()))
-            .only(only);
-    Supplier<GateResult> decision =
-        () ->
-            gate.decide(
-                policy, Gate.hasResults(runs) ? List.of(runs) : List.of(), List.of(), List.of());
-    Gate.complete(
-        () -> decision.get().useful(),
-        new Shard(1, 1),
-        testbed,
-        new Invocation(List.of("ordeal", "dev", "detect"), runs));
-    return decision.get().ruleResults();
+  /** Returns the gate's decision on the build as it is switched now. It knows nothing of forks. */
+  private Supplier<GateResult> gate(List<String> only, Path runs) {
+    String digest = Systems.resolve(system(), _ -> {}).digest();
+    Gate gate = new Gate(new Gate.Named(system(), null, _ -> digest)).only(only);
+    Path policy = dist().resolveSibling(POLICY);
+    return () ->
+        gate.decide(
+            policy, Gate.hasResults(runs) ? List.of(runs) : List.of(), List.of(), List.of());
+  }
+
+  private static List<String> ids(List<Fork> forks) {
+    return forks.stream().map(Fork::id).distinct().toList();
+  }
+
+  private static String names(List<Fork> forks) {
+    return forks.isEmpty() ? "none" : forks.stream().map(Fork::name).collect(joining(", "));
+  }
+
+  private static String describe(ForkTry done) {
+    String verdict = done.passed() ? "pass" : done.failed() ? "fail" : "unknown";
+    return done.reasons().stream()
+        .filter(reason -> reason.status() == Status.FAIL || !done.failed())
+        .map(one -> "\n  " + one.message() + (one.run() == null ? "" : " [" + one.run() + "]"))
+        .collect(joining("", "%s (%s)".formatted(done.rule(), verdict), ""));
   }
 }

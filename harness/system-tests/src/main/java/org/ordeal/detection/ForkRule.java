@@ -56,31 +56,35 @@ record ForkRule(
   }
 
   /**
-   * Changes a class. After an exception, the class may be partly changed.
+   * Changes a class, so that the code runs while a fork is on. After an exception, the class may be
+   * partly changed.
    *
    * @throws CannotCompileException if the code is wrong, or no place matches, or several do
    */
-  void apply(CtClass target) throws CannotCompileException {
+  void apply(CtClass target, String fork) throws CannotCompileException {
     String word = at.replaceFirst("^(call|read|write) .*", "$1");
     ForkSite site =
         UsageException.named("place", word, List.of(ForkSite.values()), ForkSite::label);
+    String guard = "if (%s.enters(\"%s\")) ".formatted(ForkSwitch.class.getName(), fork);
+    String block = guard + "{" + code + "\n}";
+    // Javassist refuses code that drops a result only if the text has no $_ at all.
+    String original = code.contains("$_") ? "$_ = $proceed($$);" : "$proceed($$);";
     switch (site) {
-      case CALL, READ, WRITE -> replace(target);
-      case ENTRY -> only(target).insertBefore(block());
-      case EXIT -> only(target).insertAfter(block());
-      case BODY -> only(target).setBody(block());
+      case CALL, READ, WRITE -> replace(target, "{" + block + " else " + original + "}");
+      case ENTRY -> only(target).insertBefore(block);
+      case EXIT -> only(target).insertAfter(block);
+      case BODY -> {
+        String end = only(target).getSignature().endsWith(")V") ? "\nreturn;}" : "\n}";
+        only(target).insertBefore(guard + "{" + code + end);
+      }
       case NEW_FIELD -> target.addField(CtField.make(code, target));
       case LINE -> {
         if (line == null) {
           throw new CannotCompileException("'at: line' needs the field 'line'");
         }
-        only(target).insertAt(line, block());
+        only(target).insertAt(line, block);
       }
     }
-  }
-
-  private String block() {
-    return "{" + code + "\n}";
   }
 
   /** Returns the methods of the rule's name, with their lambdas, that have code in its line. */
@@ -110,7 +114,7 @@ record ForkRule(
     return found.getFirst();
   }
 
-  private void replace(CtClass target) throws CannotCompileException {
+  private void replace(CtClass target, String block) throws CannotCompileException {
     List<Integer> found = new ArrayList<>();
     ExprEditor editor =
         new ExprEditor() {
@@ -130,15 +134,15 @@ record ForkRule(
             if (at.equals(site.label() + " " + name)
                 && (line == null || line == expression.getLineNumber())) {
               found.add(expression.getLineNumber());
-              expression.replace(block());
+              expression.replace(block);
             }
           }
         };
     for (CtBehavior each : methods(target)) {
       each.instrument(editor);
     }
-    // The compiler copies a 'finally' block, so one line is one place.
-    requireOne(line == null ? found : found.stream().distinct().toList());
+    // The compiler copies a 'finally' block, and another fork a call, so one line is one place.
+    requireOne(found.stream().distinct().toList());
   }
 
   private void requireOne(List<Integer> lines) throws CannotCompileException {

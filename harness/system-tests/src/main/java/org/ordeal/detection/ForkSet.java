@@ -3,10 +3,13 @@ package org.ordeal.detection;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import java.io.FileInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
+import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.store.Documents;
@@ -20,9 +23,7 @@ import org.ordeal.model.store.Documents;
 record ForkSet(String release, List<Fork> forks) {
 
   ForkSet {
-    if (forks == null
-        || forks.isEmpty()
-        || forks.stream().map(Fork::name).distinct().count() < forks.size()) {
+    if (forks == null || forks.isEmpty() || repeatsAName(forks)) {
       throw new IllegalArgumentException("A set needs forks, each with a name of its own.");
     }
     forks = List.copyOf(forks);
@@ -33,14 +34,14 @@ record ForkSet(String release, List<Fork> forks) {
    *
    * @param summary the bug, in a sentence
    * @param rules applied in order; none for a control, for which the gate must open
-   * @param reachedBy the parts of the policy to run; empty for the whole policy
+   * @param caughtBy the rule of the policy to try first, with this fork alone; null for none
    * @param notScored why the change is harmless, or its code unused; null to score the fork
    */
   record Fork(
       String name,
       String summary,
       List<ForkRule> rules,
-      List<String> reachedBy,
+      @Nullable String caughtBy,
       @Nullable String notScored) {
     Fork {
       if (name == null || !name.matches("[a-z0-9][a-z0-9-]*") || rules == null) {
@@ -48,7 +49,11 @@ record ForkSet(String release, List<Fork> forks) {
             "A fork needs rules, and a name of lower-case letters, digits and hyphens.");
       }
       rules = List.copyOf(rules);
-      reachedBy = List.copyOf(Objects.requireNonNullElse(reachedBy, List.of()));
+    }
+
+    /** Returns a digest of the rules, which a new name does not change. */
+    String id() {
+      return Documents.digest(rules).substring(0, 12);
     }
   }
 
@@ -61,13 +66,29 @@ record ForkSet(String release, List<Fork> forks) {
     return Documents.strict(file.toString(), yaml(file), ForkSet.class);
   }
 
-  /** Reads a YAML file; throws {@link UsageException} if it is missing or malformed. */
+  /** Joins two sets; throws {@link UsageException} if they cannot share a build. */
+  ForkSet and(ForkSet other) {
+    List<Fork> all = Stream.concat(forks.stream(), other.forks.stream()).toList();
+    if (!release.equals(other.release) || repeatsAName(all)) {
+      throw new UsageException("Sets in one build need the same release, and no name twice.");
+    }
+    return new ForkSet(release, all);
+  }
+
+  private static boolean repeatsAName(List<Fork> forks) {
+    return forks.stream().map(Fork::name).distinct().count() < forks.size();
+  }
+
+  /**
+   * Reads a YAML file, which may end in {@code .gz}; throws {@link UsageException} if it is missing
+   * or malformed.
+   */
   static JsonNode yaml(Path file) {
-    try {
+    try (InputStream in = new FileInputStream(file.toFile())) {
       return YAMLMapper.builder()
           .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
           .build()
-          .readTree(file.toFile());
+          .readTree(file.toString().endsWith(".gz") ? new GZIPInputStream(in) : in);
     } catch (IOException unreadable) {
       throw new UsageException(
           "%s cannot be read: %s".formatted(file, unreadable.getMessage()), unreadable);

@@ -1,40 +1,38 @@
 package org.ordeal.detection;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import org.ordeal.campaigns.Campaign;
-import org.ordeal.campaigns.Job;
-import org.ordeal.campaigns.ResultJournal;
-import org.ordeal.campaigns.Testbed;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.ordeal.campaigns.gate.Gate.RuleResult;
 import org.ordeal.campaigns.gate.Gate.Status;
-import org.ordeal.cli.console.Version;
 import org.ordeal.detection.ForkSet.Fork;
 import org.ordeal.history.text.Labeled;
 import org.ordeal.model.failure.ExitCode;
 import org.ordeal.model.store.Documents;
 
 /**
- * The gate's decisions on forks, on disk. An interrupted set continues where it stopped. The first
- * try at each fork is kept for good, whatever later builds of the harness find. For one thread.
- *
- * @param build identifies the harness; decisions of another build are made again
+ * The search for the forks of a shared build that a policy catches, by binary splitting (adaptive
+ * group testing). Each step follows from the stored tries. So an interrupted search continues, and
+ * no other name, selection or hint gives a fork a second try at a rule. For one thread.
  */
-record Scoreboard(Path directory, String build, Testbed testbed) {
+final class Scoreboard {
 
-  /** Meanings of a decision. */
+  /** Meanings of all tries of a fork. */
   enum ForkOutcome implements Labeled {
-    /** A failure closed the gate. */
+    /** A rule failed while this bug alone ran. */
     CAUGHT(ExitCode.PASS),
-    /** The gate opened for a bug. */
+    /** Every rule passed while the bug was on. */
     MISSED(ExitCode.VIOLATED),
-    /** The gate closed only for lack of results, which is no catch. */
+    /** A rule lacked results, or failed without any bug. This is no catch. */
     UNDECIDED(ExitCode.INCONCLUSIVE),
-    /** The gate opened for an unchanged release. */
+    /** Every rule passed for a control. */
     QUIET(ExitCode.PASS),
-    /** A failure closed the gate for an unchanged release. */
+    /** For a control: a rule failed although no bug ran. */
     FALSE_ALARM(ExitCode.VIOLATED);
 
     final ExitCode exitCode;
@@ -42,84 +40,156 @@ record Scoreboard(Path directory, String build, Testbed testbed) {
     ForkOutcome(ExitCode exitCode) {
       this.exitCode = exitCode;
     }
-
-    static ForkOutcome of(Fork fork, List<RuleResult> results) {
-      if (results.stream().anyMatch(result -> result.status() == Status.FAIL)) {
-        return fork.rules().isEmpty() ? FALSE_ALARM : CAUGHT;
-      }
-      if (results.isEmpty() || !results.stream().allMatch(RuleResult::held)) {
-        return UNDECIDED;
-      }
-      return fork.rules().isEmpty() ? QUIET : MISSED;
-    }
   }
 
   /**
-   * One decision.
+   * One decision of the gate on one rule.
    *
-   * @param seconds since the last start of the command; earlier runs of the fork are not counted
-   * @param ordeal the version that decided
+   * @param harness the build of Ordeal that decided
+   * @param on the {@link Fork#id} of each fork that was on
+   * @param ran those whose code ran; the others were as good as off
    * @param reasons the results that closed the gate
    */
   record ForkTry(
-      String fork, ForkOutcome outcome, long seconds, String ordeal, List<RuleResult> reasons) {}
+      String harness, String rule, List<String> on, List<String> ran, List<RuleResult> reasons) {
 
-  /** Runs the gate on a fork. */
+    boolean passed() {
+      return reasons.isEmpty();
+    }
+
+    boolean failed() {
+      return reasons.stream().anyMatch(reason -> reason.status() == Status.FAIL);
+    }
+
+    /** Returns whether this is the rule's answer for a fork. A broken rule answers for all. */
+    boolean settles(String fork) {
+      return passed() ? on.contains(fork) : ran.stream().allMatch(fork::equals);
+    }
+  }
+
+  /** Runs one rule of the policy while some forks are on. */
   @FunctionalInterface
   interface ForkGate {
-    /** Returns the results of the rules; the name of the directory says nothing of the fork. */
-    List<RuleResult> decide(Fork fork, Path work) throws InterruptedException;
+    ForkTry decide(String rule, List<Fork> on) throws IOException, InterruptedException;
   }
+
+  private final Path file;
+  private final String harness;
+  private final List<String> rules;
+  private final List<ForkTry> tries = new ArrayList<>();
 
   /**
-   * Returns a decision for each fork, in any order.
+   * Reads the tries at one release, if the file exists.
    *
-   * @throws InterruptedException where the user asked to stop
+   * @param harness identifies Ordeal; the tries of other builds count only as first tries
+   * @param rules the names of the policy's rules, in the order in which to run them
    */
-  List<ForkTry> score(String release, List<Fork> forks, ForkGate gate) throws InterruptedException {
-    Path trials = directory.resolve("trials");
-    // By this folder, a gate on the whole store knows that these builds are broken on purpose.
-    Documents.saveText(trials.resolve("README"), "Decisions of 'ordeal dev detect'.\n");
-    return new Campaign<ForkTry>(testbed, done -> done.outcome() != ForkOutcome.UNDECIDED)
-        .resuming(new ResultJournal<>(trials, ForkTry.class, build))
-        .run(
-            forks.stream()
-                .map(
-                    fork ->
-                        Job.of(
-                            "fork " + fork.name(),
-                            List.of(release, fork),
-                            () -> attempt(release, fork, gate)))
-                .toList());
-  }
-
-  private ForkTry attempt(String release, Fork fork, ForkGate gate) throws InterruptedException {
-    long begun = System.nanoTime();
-    String name = Documents.digest(List.of(build, release, fork.rules())).substring(0, 12);
-    List<RuleResult> results = gate.decide(fork, directory.resolve("builds").resolve(name));
-    ForkOutcome outcome = ForkOutcome.of(fork, results);
-    Status decisive = outcome == ForkOutcome.UNDECIDED ? Status.UNMET : Status.FAIL;
-    ForkTry done =
-        new ForkTry(
-            fork.name(),
-            outcome,
-            Duration.ofNanos(System.nanoTime() - begun).toSeconds(),
-            Version.build(),
-            results.stream().filter(result -> result.status() == decisive).toList());
-    if (!Files.exists(firstTryFile(release, fork))) {
-      Documents.save(firstTryFile(release, fork), done);
+  Scoreboard(Path file, String harness, List<String> rules) {
+    this.file = file;
+    this.harness = harness;
+    this.rules = rules;
+    if (Files.exists(file)) {
+      Collections.addAll(tries, Documents.read(file, ForkTry[].class));
     }
-    testbed.output().log("fork %s: %s".formatted(fork.name(), outcome.label()));
-    return done;
+    Documents.save(file, tries);
   }
 
-  /** Returns the first decision on a fork that was scored. A new name gives no new first try. */
-  ForkTry firstTry(String release, Fork fork) {
-    return Documents.read(firstTryFile(release, fork), ForkTry.class);
+  /** Runs rules until each fork is caught or has the answer of every rule. */
+  void search(List<Fork> forks, ForkGate gate) throws IOException, InterruptedException {
+    for (Fork fork : forks) {
+      if (fork.caughtBy() != null && !open(fork.caughtBy(), List.of(fork)).isEmpty()) {
+        add(gate.decide(fork.caughtBy(), List.of(fork)));
+      }
+    }
+    int next = 0;
+    while (next < rules.size()) {
+      String rule = rules.get(next++);
+      List<Fork> open = open(rule, forks);
+      if (!open.isEmpty()) {
+        add(gate.decide(rule, choose(rule, open)));
+        next = 0; // A false alarm takes catches back, so earlier rules may have open forks again.
+      }
+    }
   }
 
-  private Path firstTryFile(String release, Fork fork) {
-    return directory.resolve(
-        "first-try/%.24s.json".formatted(Documents.digest(List.of(release, fork.rules()))));
+  private void add(ForkTry done) {
+    tries.add(done);
+    Documents.save(file, tries);
+  }
+
+  private List<Fork> open(String rule, List<Fork> forks) {
+    return forks.stream()
+        .filter(fork -> caught(fork.id(), harness).isEmpty())
+        .filter(fork -> triesOf(rule, harness).noneMatch(done -> done.settles(fork.id())))
+        .toList();
+  }
+
+  /** Chooses half of the suspects of the newest unexplained try, or else all open forks. */
+  private List<Fork> choose(String rule, List<Fork> open) {
+    for (ForkTry closed : unexplained(rule).reversed()) {
+      List<Fork> suspects = open.stream().filter(fork -> closed.ran.contains(fork.id())).toList();
+      if (!suspects.isEmpty()) {
+        // A rule that never passes would blame each fork in turn, so try it without any.
+        return blamed(rule).size() > 1 && triesOf(rule, harness).noneMatch(ForkTry::passed)
+            ? List.of()
+            : suspects.subList(0, Math.max(1, suspects.size() / 2));
+      }
+    }
+    return open;
+  }
+
+  private Stream<ForkTry> triesOf(String rule, String build) {
+    return tries.stream().filter(done -> done.harness.equals(build) && done.rule.equals(rule));
+  }
+
+  /** Returns the forks that closed the gate alone, by a failure or for lack of results. */
+  private List<String> blamed(String rule) {
+    return triesOf(rule, harness)
+        .filter(done -> !done.passed() && done.ran.size() == 1)
+        .map(done -> done.ran.getFirst())
+        .toList();
+  }
+
+  /** Returns the tries that closed the gate although none of their forks has closed it alone. */
+  List<ForkTry> unexplained(String rule) {
+    return triesOf(rule, harness)
+        .filter(done -> !done.passed() && Collections.disjoint(done.ran, blamed(rule)))
+        .toList();
+  }
+
+  private boolean hasFalseAlarm(String rule, String build) {
+    return triesOf(rule, build).anyMatch(done -> done.failed() && done.ran.isEmpty());
+  }
+
+  /** Returns the try in which a build of Ordeal caught a fork. */
+  Optional<ForkTry> caught(String fork, String build) {
+    return tries.stream()
+        .filter(done -> done.harness.equals(build) && done.ran.equals(List.of(fork)))
+        .filter(done -> done.failed() && !hasFalseAlarm(done.rule, build))
+        .findFirst();
+  }
+
+  /** Returns whether the first build of Ordeal that ran any rule on a fork has caught it. */
+  boolean caughtAtFirstTry(Fork fork) {
+    return tries.stream()
+        .filter(done -> done.on.contains(fork.id()))
+        .limit(1)
+        .anyMatch(first -> caught(fork.id(), first.harness).isPresent());
+  }
+
+  ForkOutcome outcome(Fork fork) {
+    String id = fork.id();
+    if (caught(id, harness).isPresent()) {
+      return ForkOutcome.CAUGHT;
+    }
+    if (fork.rules().isEmpty() && rules.stream().anyMatch(rule -> hasFalseAlarm(rule, harness))) {
+      return ForkOutcome.FALSE_ALARM;
+    }
+    for (String rule : rules) {
+      if (triesOf(rule, harness).noneMatch(done -> done.passed() && done.settles(id))) {
+        return ForkOutcome.UNDECIDED;
+      }
+    }
+    return fork.rules().isEmpty() ? ForkOutcome.QUIET : ForkOutcome.MISSED;
   }
 }

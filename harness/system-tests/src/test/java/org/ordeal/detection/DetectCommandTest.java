@@ -2,8 +2,8 @@ package org.ordeal.detection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
-import org.ordeal.campaigns.gate.FirstPolicy;
 import org.ordeal.cli.CommandRun;
 import org.ordeal.cluster.systems.ReferenceProvider;
 
@@ -25,12 +25,11 @@ class DetectCommandTest {
   }
 
   @Test
-  void shouldNameOnlyRulesOfTheFirstPolicyAsReachingASync() {
-    String policy = FirstPolicy.of("rocketmq:5.5.1");
+  void shouldRefuseSetsThatCannotShareABuild() {
+    Path set = ReferenceProvider.home().resolve("benchmarks/forks/six.yaml");
+    CommandRun run = CommandRun.of("dev", "detect", set + "," + set, "batch-skips-slave");
 
-    assertThat(
-            ForkSet.read(ReferenceProvider.home().resolve("benchmarks/forks/syncs.yaml")).forks())
-        .flatMap(ForkSet.Fork::reachedBy)
-        .allSatisfy(rule -> assertThat(policy).contains("name: " + rule + ","));
+    assertThat(run.code()).as(run.output()).isEqualTo(64);
+    assertThat(run.output()).contains("no name twice");
   }
 }

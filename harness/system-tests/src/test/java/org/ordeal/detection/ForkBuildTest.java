@@ -10,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.IntUnaryOperator;
-import java.util.zip.ZipFile;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,6 +32,7 @@ class ForkBuildTest {
         }
         private int twice(int value) { return 2 * value; }
         class Tail { int bytes() { return 0; } }
+        void reset() { end = 0; }
       }
       """;
 
@@ -80,12 +80,48 @@ class ForkBuildTest {
       306 | Log$Tail, method: bytes, at: body, code: "return this$0.end;"
       7   | Log, at: new-field, code: "int n = 7;"}, {class: sample.Log, method: twice, at: body, code: "return n;"
       """)
-  void shouldChangeWhatARuleNames(int result, String rule) throws Exception {
-    URL[] jar = {build(rule).toUri().toURL()};
+  void shouldChangeWhatARuleNamesOnlyWhileItsForkIsOn(int result, String rule) throws Exception {
+    build(rule);
 
-    try (var loader = new URLClassLoader(jar)) {
+    assertThat(runWith("")).isEqualTo(204);
+    assertThat(directory.resolve(ForkSwitch.RAN)).doesNotExist();
+    assertThat(runWith("a")).isEqualTo(result);
+    assertThat(directory.resolve(ForkSwitch.RAN).toFile().list()).containsExactly("a");
+  }
+
+  @Test
+  void shouldSwitchForksOfOnePlaceAndRecordOnlyThoseThatRan() throws Exception {
+    String place = "Log, method: applyAsInt, at: write end, code: ";
+    build(
+        place + "'$proceed($1 + 1);'",
+        place + "'$proceed($1 + 10);'",
+        "Log, method: reset, at: body, code: ''");
+
+    assertThat(runWith("b c")).isEqualTo(224);
+    assertThat(directory.resolve(ForkSwitch.RAN).toFile().list()).containsExactly("b");
+    assertThat(runWith("a")).isEqualTo(206);
+    assertThat(runWith("a b")).isEqualTo(226);
+  }
+
+  @Test
+  void shouldReplaceTheWholeBodyOfAMethodWithoutAResult() throws Exception {
+    build(
+        "Log, method: applyAsInt, at: entry, code: 'reset();'",
+        "Log, method: reset, at: body, code: 'end = 5;'");
+
+    assertThat(runWith("a")).isEqualTo(4);
+    assertThat(runWith("a b")).isEqualTo(14);
+  }
+
+  private int runWith(String on) throws Exception {
+    Files.writeString(directory.resolve(ForkSwitch.ON), on + "\n");
+    URL[] jars = {
+      directory.resolve(ForkBuild.JAR).toUri().toURL(),
+      directory.resolve("lib/log.jar").toUri().toURL()
+    };
+    try (var loader = new URLClassLoader(jars, ClassLoader.getPlatformClassLoader())) {
       var log = (IntUnaryOperator) loader.loadClass("sample.Log").getConstructor().newInstance();
-      assertThat(log.applyAsInt(1)).isEqualTo(result);
+      return log.applyAsInt(1);
     }
   }
 
@@ -100,6 +136,7 @@ class ForkBuildTest {
       in line 6             | Log, method: applyAsInt, at: call twice, line: 6, code: ""
       in line 9             | Log, method: applyAsInt, at: line, line: 9, code: ""
       lines [5, 7]          | Log, method: applyAsInt, at: call twice, code: "$_ = 0;"
+      not stored in $_      | Log, method: applyAsInt, at: call bytes, code: ""
       needs the field       | Log, method: twice, at: line, code: ""
       Did you mean entry    | Log, method: twice, at: entyr, code: ""
       no such field         | Log, method: twice, at: entry, code: "gone = 1;"
@@ -114,30 +151,26 @@ class ForkBuildTest {
   }
 
   @Test
-  void shouldWriteTheSameBytesAgainAndNoMarkOfTheFork() throws IOException {
+  void shouldWriteTheSameBytesAgain() throws IOException {
     String rule = "Log, method: twice, at: exit, code: '$_ = 0;'";
     byte[] first = Files.readAllBytes(build(rule));
     Path jar = build(rule);
 
     assertThat(jar).hasBinaryContent(first);
-    assertThat(jar.resolveSibling("").toFile().list()).containsExactly("log.jar");
-    assertThat(entries(jar)).isEqualTo(entries(release.resolve("log.jar")));
+    assertThat(Files.getLastModifiedTime(jar).toMillis())
+        .isEqualTo(release.resolve("log.jar").toFile().lastModified());
   }
 
-  private static List<String> entries(Path jar) throws IOException {
-    try (ZipFile zip = new ZipFile(jar.toFile())) {
-      return zip.stream().map(entry -> entry.getName() + entry.getTimeLocal()).toList();
+  /** Builds a fork for each rule, with the names a, b and so on. */
+  private Path build(String... rules) throws IOException {
+    StringBuilder set = new StringBuilder("{release: 1.0.0, forks: [");
+    for (int i = 0; i < rules.length; i++) {
+      set.append(
+          "{name: %c, summary: A bug., rules: [{class: sample.%s}]},".formatted('a' + i, rules[i]));
     }
-  }
-
-  private Path build(String rule) throws IOException {
-    Path file =
-        Files.writeString(
-            directory.resolve("set.yaml"),
-            "{release: 1.0.0, forks: [{name: a, summary: A bug., rules: [{class: sample.%s}]}]}"
-                .formatted(rule));
-    ForkBuild.of(ForkSet.read(file).forks().getFirst(), List.of(release.resolve("log.jar")))
-        .writeTo(directory);
-    return directory.resolve("lib/log.jar");
+    Path file = Files.writeString(directory.resolve("set.yaml"), set + "]}");
+    ForkBuild.of(ForkSet.read(file).forks(), List.of(release.resolve("log.jar")))
+        .writeTo(directory, List.of());
+    return directory.resolve(ForkBuild.JAR);
   }
 }

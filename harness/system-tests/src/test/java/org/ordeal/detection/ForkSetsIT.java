@@ -21,6 +21,8 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.ordeal.cluster.Systems;
 import org.ordeal.cluster.systems.ReferenceProvider;
 import org.ordeal.cluster.systems.RocketmqProvider;
 
@@ -28,17 +30,38 @@ import org.ordeal.cluster.systems.RocketmqProvider;
 class ForkSetsIT {
   private static final Path SETS = ReferenceProvider.home().resolve("benchmarks/forks");
 
-  @Test
-  void shouldApplyEveryRule() throws IOException {
+  private static ForkSet all() throws IOException {
     try (Stream<Path> files = Files.list(SETS)) {
-      for (ForkSet set :
-          files.filter(file -> file.toString().endsWith(".yaml")).map(ForkSet::read).toList()) {
-        List<Path> jars = jars(set);
-        for (ForkSet.Fork fork : set.forks()) {
-          assertThat(ForkBuild.of(fork, jars).changed().isEmpty())
-              .isEqualTo(fork.rules().isEmpty());
-        }
-      }
+      return files
+          .filter(file -> file.toString().contains(".yaml"))
+          .sorted()
+          .map(ForkSet::read)
+          .reduce(ForkSet::and)
+          .orElseThrow();
+    }
+  }
+
+  @Test
+  void shouldApplyEachForkAlone() throws IOException {
+    ForkSet set = all();
+    List<Path> jars = jars(set);
+    for (ForkSet.Fork fork : set.forks()) {
+      assertThat(ForkBuild.of(List.of(fork), jars).changed().size() == 1)
+          .isEqualTo(fork.rules().isEmpty());
+    }
+  }
+
+  @Test
+  void shouldShareOneBuildWhoseDigestTellsWhichForksAreOn(@TempDir Path dist) throws IOException {
+    ForkSet set = all();
+    ForkBuild.of(set.forks(), jars(set)).writeTo(dist, List.of());
+    String off = Systems.resolve("dist:" + dist, _ -> {}).digest();
+
+    ForkBuild.switchOn(dist, set.forks());
+
+    assertThat(Systems.resolve("dist:" + dist, _ -> {}).digest()).isNotEqualTo(off);
+    try (Stream<Path> jars = Files.list(dist.resolve("lib"))) {
+      assertThat(jars.sorted().findFirst()).contains(dist.resolve(ForkBuild.JAR));
     }
   }
 
@@ -57,17 +80,13 @@ class ForkSetsIT {
       }
     }
 
-    List<String> removed = new ArrayList<>();
-    for (ForkSet.Fork fork : set.forks()) {
-      assertThat(fork.reachedBy().isEmpty()).as(fork.name()).isEqualTo(fork.notScored() != null);
-      ForkBuild.of(fork, jars)
-          .changed()
-          .forEach(
-              (name, bytes) ->
-                  published.getOrDefault(name, List.of()).stream()
-                      .filter(call -> !syncs(bytes).contains(call))
-                      .forEach(removed::add));
-    }
+    List<String> removed =
+        set.forks().stream()
+            .flatMap(fork -> fork.rules().stream())
+            .filter(rule -> rule.at().matches("call (force|fsyncDirectory)"))
+            .filter(rule -> !rule.code().contains("$proceed"))
+            .map(rule -> rule.type().replace('.', '/') + ":" + rule.line())
+            .toList();
 
     assertThat(removed)
         .hasSameSizeAs(set.forks())

@@ -12,11 +12,11 @@ import java.util.zip.ZipOutputStream;
 import org.ordeal.model.store.FileTree;
 
 /** Writes the jars that the harness adds to a server's class path. Safe for concurrent commands. */
-final class ClassJar {
+public final class ClassJar {
   private ClassJar() {}
 
   /** Returns the file name and the bytes of one class of the harness. */
-  static Map<String, byte[]> own(String className) throws IOException {
+  public static Map<String, byte[]> own(String className) throws IOException {
     String name = className.replace('.', '/') + ".class";
     return Map.of(name, Resources.toByteArray(Resources.getResource(ClassJar.class, "/" + name)));
   }
@@ -25,7 +25,7 @@ final class ClassJar {
    * Returns a jar in a directory, named by its classes. An existing jar is not touched, so that its
    * {@link AotCache} stays valid.
    */
-  static Path cached(Path directory, Map<String, byte[]> files) throws IOException {
+  public static Path cached(Path directory, Map<String, byte[]> files) throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (ZipOutputStream out = new ZipOutputStream(bytes)) {
       for (var file : files.entrySet()) {
