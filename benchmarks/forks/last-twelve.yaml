@@ -3,6 +3,7 @@ forks:
   # Flush
   - name: flush-waits-for-record-start
     summary: A send waits until the log is synced up to the start of its record instead of the end, so it can be acknowledged before its own bytes are synced.
+    caughtBy: acks-sync-master-sync
     rules:
       - class: org.apache.rocketmq.store.CommitLog$DefaultFlushManager
         method: handleDiskFlush
@@ -11,6 +12,7 @@ forks:
         code: $_ = 0;
   - name: replica-result-hides-flush-timeout
     summary: The result of replication always overwrites the result of the flush, so a send whose flush timed out is reported as stored.
+    caughtBy: acks-sync-master-sync
     rules:
       - class: org.apache.rocketmq.store.CommitLog
         method: handleDiskFlushAndHA
@@ -19,6 +21,7 @@ forks:
         code: $proceed(replicaStatus);
   - name: metadata-syncs-directory-only
     summary: Saving a metadata file syncs its directory but not its content, so a power cut can take away topics that hold acknowledged messages.
+    caughtBy: crash-images
     rules:
       - class: org.apache.rocketmq.common.ConfigManager
         method: persist
@@ -36,6 +39,7 @@ forks:
   # Replication
   - name: sent-counts-as-replicated
     summary: A master counts a slave as soon as it has sent the record to it, without waiting for the slave to report it.
+    caughtBy: acks-sync-master-sync
     rules:
       - class: org.apache.rocketmq.store.ha.GroupTransferService
         method: doWaitTransfer
@@ -44,6 +48,7 @@ forks:
         code: $_ = $0.getTransferFromWhere();
   - name: replica-in-sync-before-catching-up
     summary: A replica joins the in-sync set once it has reached the start of the current epoch, so it can be elected while it still lacks acknowledged messages.
+    caughtBy: stale-replica
     rules:
       - class: org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAService
         method: maybeExpandInSyncStateSet
@@ -58,6 +63,7 @@ forks:
         code: if (truncateOffset >= 0L) $proceed($$);
   - name: sweep-answers-without-quorum
     summary: A DLedger leader's periodic sweep of forgotten requests runs to the end of its own log instead of the quorum's, so it acknowledges entries that no follower has.
+    caughtBy: acks-dledger-sync
     rules:
       - class: io.openmessaging.storage.dledger.DLedgerEntryPusher
         method: checkResponseFuturesElapsed
@@ -73,6 +79,7 @@ forks:
         code: ""
   - name: replay-keeps-previous-file-base
     summary: Crash recovery does not move its base offset when it goes on to the next log file, so it cuts the log inside the file where the replay began.
+    caughtBy: crash-images
     rules:
       - class: org.apache.rocketmq.store.CommitLog
         method: recoverAbnormally
@@ -81,6 +88,7 @@ forks:
         code: $_ = processOffset;
   - name: replay-skips-bodies
     summary: Crash recovery skips message bodies and with them the checksum, so a replica keeps a torn record instead of fetching it again from its master.
+    caughtBy: crash-images
     rules:
       - class: org.apache.rocketmq.store.CommitLog
         method: recoverAbnormally

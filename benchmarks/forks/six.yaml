@@ -4,6 +4,7 @@ release: 5.5.1
 forks:
   - name: position-after-force
     summary: A flush reads the written position after the sync, so bytes appended meanwhile count as synced.
+    caughtBy: crash-images
     rules:
       - class: org.apache.rocketmq.store.logfile.DefaultMappedFile
         method: flush
@@ -13,6 +14,7 @@ forks:
 
   - name: roll-not-forced
     summary: Group commit takes any progress for success, so the first message of a new file is acknowledged unsynced.
+    caughtBy: crash-images
     rules:
       - class: org.apache.rocketmq.store.CommitLog$GroupCommitService
         at: new-field
@@ -30,6 +32,7 @@ forks:
 
   - name: half-does-not-wait
     summary: Half messages wait for neither the disk nor a slave.
+    caughtBy: acks-sync-master-sync
     rules:
       - class: org.apache.rocketmq.broker.transaction.queue.TransactionalMessageBridge
         method: parseHalfMessageInner
@@ -38,6 +41,7 @@ forks:
 
   - name: recovery-skips-quiet-queue
     summary: Recovery after a crash starts at the most advanced queue, so a queue that was synced earlier stays short.
+    caughtBy: crash-images
     rules:
       - class: org.apache.rocketmq.store.queue.ConsumeQueueStore
         method: isMappedFileMatchedRecover
@@ -46,6 +50,7 @@ forks:
 
   - name: batch-skips-slave
     summary: Batches do not wait for a slave.
+    caughtBy: acks-sync-master-sync
     rules:
       - class: org.apache.rocketmq.store.CommitLog
         method: asyncPutMessages
@@ -54,6 +59,7 @@ forks:
 
   - name: slave-timeout-is-ok
     summary: A send is acknowledged when the wait for the slave times out.
+    caughtBy: acks-sync-master-sync
     rules:
       - class: org.apache.rocketmq.store.ha.GroupTransferService
         method: doWaitTransfer

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.ordeal.campaigns.gate.FirstPolicy;
 import org.ordeal.cli.CommandRun;
 import org.ordeal.cluster.systems.ReferenceProvider;
 
@@ -31,5 +34,15 @@ class DetectCommandTest {
 
     assertThat(run.code()).as(run.output()).isEqualTo(64);
     assertThat(run.output()).contains("no name twice");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"real.yaml", "six.yaml", "twelve.yaml", "last-twelve.yaml"})
+  void shouldNameOnlyRulesOfTheFirstPolicy(String set) {
+    String policy = FirstPolicy.of("rocketmq:5.5.1");
+
+    assertThat(ForkSet.read(ReferenceProvider.home().resolve("benchmarks/forks/" + set)).forks())
+        .filteredOn(fork -> fork.caughtBy() != null)
+        .allSatisfy(fork -> assertThat(policy).contains("name: " + fork.caughtBy() + ","));
   }
 }
