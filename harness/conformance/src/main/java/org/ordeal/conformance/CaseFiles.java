@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -25,6 +26,9 @@ import org.yaml.snakeyaml.constructor.SafeConstructor;
  * that the case is about. A table may have a map of such lists, by rows: {@code "a; b": [0, 17]}.
  */
 public final class CaseFiles {
+
+  /** A gate asks for every area before each of its runs. */
+  private static final Map<String, Area> AREAS = new ConcurrentHashMap<>();
 
   private CaseFiles() {}
 
@@ -129,6 +133,10 @@ public final class CaseFiles {
 
   /** Reads an area: its title, what the protocol demands, and its cases in order. */
   public static Area area(String name) {
+    return AREAS.computeIfAbsent(name, CaseFiles::readArea);
+  }
+
+  private static Area readArea(String name) {
     Map<String, Object> document = document("cases/" + name + ".yaml");
     List<CaseEntry> entries = new ArrayList<>();
     map(document.get("cases")).forEach((title, body) -> entries.add(entry(name, title, map(body))));

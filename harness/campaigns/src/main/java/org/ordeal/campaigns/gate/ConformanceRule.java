@@ -2,13 +2,19 @@ package org.ordeal.campaigns.gate;
 
 import static java.util.stream.Collectors.joining;
 
+import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.Maps;
+import com.google.common.collect.Multimap;
+import com.google.common.collect.Multimaps;
+import com.google.common.collect.Sets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.campaigns.AcceptedDifferences;
 import org.ordeal.campaigns.ConformanceSession;
@@ -51,90 +57,58 @@ record ConformanceRule(Scope scope, List<String> areas, List<String> except) imp
   @Override
   public List<RuleResult> evaluate(BuildResults release, BuildResults baseline) {
     List<RuleResult> ruleResults = new ArrayList<>();
-    List<ConformanceCase> cases = cases(release);
-    int impossible = ConformanceSuite.of(areas).without(except).cases().size() - cases.size();
-    List<Case> against = refused(release, baseline);
-    int old = 0;
-    int alike = 0;
-    for (ConformanceCase each : cases) {
-      List<Case> results = results(release, each);
-      List<Case> refused = of(against, each);
-      if (!refused.isEmpty()) {
-        String text = refused.getFirst().text().replaceAll("\\s+", " ");
-        ruleResults.add(
-            new RuleResult(scope.entry().line(), Status.FAIL, "conformance: " + text, null));
-      } else if (results.stream().anyMatch(Case::passed)) {
-        alike++;
-      } else if (!results.isEmpty()) {
-        old++;
-      }
+    Set<String> wanted = cases(release).keySet();
+    var refused = Maps.filterKeys(refused(release, baseline).asMap(), wanted::contains);
+    for (Collection<Case> tries : refused.values()) {
+      String text = "conformance: " + tries.iterator().next().text().replaceAll("\\s+", " ");
+      ruleResults.add(new RuleResult(scope.entry().line(), Status.FAIL, text, null));
     }
-    Status status = alike + old < cases.size() ? Status.UNMET : old > 0 ? Status.OLD : Status.OK;
+    var held =
+        Multimaps.filterKeys(
+            results(release), id -> wanted.contains(id) && !refused.containsKey(id));
+    int alike = Multimaps.filterValues(held, Case::passed).keySet().size();
+    int old = held.keySet().size() - alike;
+    int impossible = ConformanceSuite.of(areas).without(except).cases().size() - wanted.size();
+    Status status = alike + old < wanted.size() ? Status.UNMET : old > 0 ? Status.OLD : Status.OK;
+    String like = scope.properties().isEmpty() ? "" : ", or as in Apache's with this profile";
+    var untested = reports(release).values().stream().flatMap(one -> one.untested().stream());
     String message =
-        "conformance: %d of %d cases pass".formatted(alike, cases.size())
-            + (old == 0
-                ? "."
-                : ", and %d differ as in the baseline%s."
-                    .formatted(
-                        old,
-                        scope.properties().isEmpty()
-                            ? ""
-                            : ", or as Apache RocketMQ does with this profile"))
-            + (impossible == 0
-                ? ""
-                : " %d more cannot be run on this system.".formatted(impossible))
+        "conformance: %d of %d cases pass".formatted(alike, wanted.size())
+            + (old == 0 ? "." : ", and %d differ as in the baseline%s.".formatted(old, like))
+            + (impossible == 0 ? "" : " " + impossible + " more cannot be run on this system.")
             + (except.isEmpty() ? "" : " Left out: %s.".formatted(String.join(", ", except)))
-            + untested(release);
+            + untested.distinct().map(" "::concat).collect(joining());
     ruleResults.add(new RuleResult(scope.entry().line(), status, message, null));
     return ruleResults;
   }
 
-  private String untested(BuildResults build) {
-    return reports(build).values().stream()
-        .flatMap(report -> report.untested().stream())
-        .distinct()
-        .map(" "::concat)
-        .collect(joining());
-  }
-
   /** An area that the policy names is demanded even where it cannot be run. */
-  private List<ConformanceCase> cases(BuildResults build) {
+  private Map<String, ConformanceCase> cases(BuildResults build) {
     ConformanceSuite suite = ConformanceSuite.of(areas).without(except);
     if (!areas.contains(ConformanceCase.NAMESERVER)) {
       suite = suite.answeredBy(build.build().system());
     }
-    return (areas.isEmpty() ? suite.possibleFor(build.build().system(), true) : suite).cases();
+    suite = areas.isEmpty() ? suite.possibleFor(build.build().system(), true) : suite;
+    return Maps.uniqueIndex(suite.cases(), ConformanceCase::id);
   }
 
-  private List<Case> results(BuildResults build) {
-    return reports(build).values().stream()
-        .flatMap(report -> report.cases().stream())
-        .filter(result -> result.outcome().decided())
-        .toList();
+  /** Returns the decided results by the id of their case. */
+  private ImmutableListMultimap<String, Case> results(BuildResults build) {
+    var all = reports(build).values().stream().flatMap(report -> report.cases().stream());
+    return Multimaps.index(all.filter(result -> result.outcome().decided()).toList(), Case::id);
   }
 
-  private List<Case> results(BuildResults build, ConformanceCase one) {
-    return of(results(build), one);
-  }
-
-  private static List<Case> of(List<Case> results, ConformanceCase one) {
-    return results.stream().filter(result -> result.id().equals(one.id())).toList();
-  }
-
-  /**
-   * Returns the results that stand against a build. Only a flaky result yields to one that passed.
-   */
-  private List<Case> refused(BuildResults release, BuildResults baseline) {
-    List<Case> before = release.differsFrom(baseline) ? results(baseline) : List.of();
-    var accepted = AcceptedDifferences.of(scope.profile());
-    List<Case> results =
-        held(results(release), release, before).stream().map(accepted::apply).toList();
+  /** Returns the results that stand against a build. Only a flaky one yields to a pass. */
+  private Multimap<String, Case> refused(BuildResults release, BuildResults baseline) {
+    List<Case> before =
+        release.differsFrom(baseline) ? results(baseline).values().asList() : List.of();
+    List<Case> results = new ArrayList<>(held(results(release).values().asList(), release, before));
+    results.replaceAll(AcceptedDifferences.of(scope.profile())::apply);
     List<Case> old = held(before, baseline, before);
     List<String> passed = results.stream().filter(Case::passed).map(Case::id).toList();
-    return results.stream()
-        .filter(result -> !result.passed() && old.stream().noneMatch(result::differsAs))
-        .filter(result -> result.outcome() != CaseStatus.FLAKY || !passed.contains(result.id()))
-        .toList();
+    results.removeIf(one -> one.passed() || old.stream().anyMatch(one::differsAs));
+    results.removeIf(one -> one.outcome() == CaseStatus.FLAKY && passed.contains(one.id()));
+    return Multimaps.index(results, Case::id);
   }
 
   /** Holds all results of a build to the same release, also those that were stored without that. */
@@ -150,39 +124,27 @@ record ConformanceRule(Scope scope, List<String> areas, List<String> except) imp
   @Override
   public List<Work> lacking(
       int number, BuildResults release, BuildResults baseline, boolean alreadyFailed) {
-    List<Case> against = refused(release, baseline);
-    Predicate<ConformanceCase> own =
-        one -> results(release, one).isEmpty() || retries(release, against, one);
-    Predicate<ConformanceCase> compared =
-        one -> results(baseline, one).isEmpty() && !of(against, one).isEmpty();
-    List<Work> work = new ArrayList<>(ask(release, number, own).stream().toList());
-    if (!baseline.equals(BuildResults.NONE)) {
-      ask(baseline, number, compared).ifPresent(work::add);
-    }
-    return work;
+    var against = refused(release, baseline);
+    var own = results(release);
+    // A case may be flaky on a busy machine, so it gets a second result.
+    var flaky = Multimaps.filterValues(against, one -> one.outcome() == CaseStatus.FLAKY);
+    var work = ask(release, number, id -> own.get(id).size() < (flaky.containsKey(id) ? 2 : 1));
+    var unasked = Sets.difference(against.keySet(), results(baseline).keySet());
+    return baseline.equals(BuildResults.NONE)
+        ? work.toList()
+        : Stream.concat(work, ask(baseline, number, unasked::contains)).toList();
   }
 
-  /** Returns whether the only result of a case is flaky, as it may be on a busy machine. */
-  private boolean retries(BuildResults release, List<Case> against, ConformanceCase one) {
-    return results(release, one).size() == 1
-        && of(against, one).stream().anyMatch(result -> result.outcome() == CaseStatus.FLAKY);
-  }
-
-  /** Returns the work for the areas in which a case is lacking. */
-  private Optional<Work> ask(BuildResults build, int number, Predicate<ConformanceCase> lacks) {
-    List<String> open =
-        cases(build).stream().filter(lacks).map(ConformanceCase::area).distinct().toList();
-
-    return open.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            build.work(number, scope, new OfConformance(open, except, scope.properties())));
+  /** Returns the work for the areas in which a case is lacking, if there are any. */
+  private Stream<Work> ask(BuildResults build, int number, Predicate<String> lacks) {
+    var cases = Maps.filterKeys(cases(build), lacks::test).values();
+    List<String> open = cases.stream().map(ConformanceCase::area).distinct().toList();
+    var spec = new OfConformance(open, except, scope.properties());
+    return open.isEmpty() ? Stream.empty() : Stream.of(build.work(number, scope, spec));
   }
 
   @Override
   public List<Path> evidence(BuildResults release) {
-    return cases(release).stream().allMatch(one -> results(release, one).isEmpty())
-        ? List.of()
-        : List.copyOf(reports(release).keySet());
+    return List.copyOf(reports(release).keySet());
   }
 }

@@ -3,6 +3,9 @@ package org.ordeal.campaigns.gate;
 import static java.util.stream.Collectors.joining;
 import static org.ordeal.model.configuration.Flush.ASYNC;
 import static org.ordeal.model.configuration.Flush.SYNC;
+import static org.ordeal.model.configuration.Profile.BUFFERS;
+import static org.ordeal.model.configuration.Profile.DEFAULT;
+import static org.ordeal.model.configuration.Profile.ROCKSDB;
 import static org.ordeal.model.configuration.Topology.ASYNC_MASTER;
 import static org.ordeal.model.configuration.Topology.CONTROLLER;
 import static org.ordeal.model.configuration.Topology.DLEDGER;
@@ -132,8 +135,8 @@ public final class FirstPolicy {
 
   /** Adds the transitions of each topology, and the conformance of each profile. */
   private void addProfiles(boolean allTopologies) {
-    List<Profile> profiles = new ArrayList<>(List.of(Profile.DEFAULT));
-    for (Profile profile : List.of(Profile.ROCKSDB, Profile.BUFFERS)) {
+    List<Profile> profiles = new ArrayList<>(List.of(DEFAULT));
+    for (Profile profile : List.of(ROCKSDB, BUFFERS)) {
       if (profile.properties(traits, SINGLE).isEmpty()) {
         sections.put(
             "omitted", "the profile %s, which this build lacks".formatted(profile.label()));
@@ -145,15 +148,16 @@ public final class FirstPolicy {
     for (Servers cluster : clusters.stream().filter(one -> one.flush() == SYNC).toList()) {
       List<Profile> own =
           switch (cluster.topology()) {
-            case SINGLE -> List.of(Profile.ROCKSDB, Profile.DEFAULT);
-            case CONTROLLER -> List.of(Profile.DEFAULT, Profile.ROCKSDB, Profile.BUFFERS);
-            case SYNC_MASTER -> List.of(Profile.BUFFERS, Profile.DEFAULT);
-            case DLEDGER, ASYNC_MASTER -> List.of(Profile.DEFAULT);
+            case SINGLE -> List.of(ROCKSDB, DEFAULT);
+            case CONTROLLER -> List.of(DEFAULT, ROCKSDB, BUFFERS);
+            case SYNC_MASTER ->
+                allTopologies ? List.of(profiles.getLast()) : List.of(BUFFERS, DEFAULT);
+            case DLEDGER, ASYNC_MASTER -> List.of(DEFAULT);
           };
       // Without its wait for a slave, sync-master is async-master.
       boolean daily = cluster.topology() != ASYNC_MASTER;
       for (Profile profile : own.stream().filter(profiles::contains).toList()) {
-        daily |= !allTopologies && profile == Profile.DEFAULT;
+        daily |= !allTopologies && profile == DEFAULT;
         transitions(
             avoiding(cluster, "timer-loop", "dropped-timers"), profile, daily ? 2 : NIGHTLY);
         daily = false;
@@ -162,7 +166,7 @@ public final class FirstPolicy {
   }
 
   private void transitions(Servers cluster, Profile profile, Object stage) {
-    boolean plain = profile == Profile.DEFAULT;
+    boolean plain = profile == DEFAULT;
     String name = cluster.topology() + (plain ? "" : "-" + profile.label());
     rule("transitions", name, stage, rolling(cluster))
         .putAll(plain ? Map.of() : Map.of("profile", profile.label()));
@@ -184,7 +188,7 @@ public final class FirstPolicy {
     policy.tolerated.add("waived");
     policy.defaults.put("nodes", cluster.groupSize());
     policy.defaults.put("properties", new TreeMap<>(cluster.properties()));
-    policy.transitions(cluster, Profile.DEFAULT, 2);
+    policy.transitions(cluster, DEFAULT, 2);
     policy.absent.addAll(List.of("conformance-rocksdb", "conformance-buffers"));
     policy.sections.put("omitted", "conformance with your settings: it has the default settings");
     return policy.write(List.of(cluster), caveats);
@@ -249,12 +253,11 @@ public final class FirstPolicy {
     sections.putAll("omitted", omitted);
     for (Servers cluster : waiting) {
       String name = "acks-%s-%s".formatted(cluster.topology(), cluster.flush());
-      rule("guarantees", name, cluster.equals(waiting.getFirst()) ? 1 : 3, cluster)
-          .put("workload", HoldTrial.NAME);
-    }
-    Servers raft = prefer(SYNC, DLEDGER);
-    if (defects(raft).contains("dledger-unsynced")) { // It must not hide a build that never syncs.
-      trials("dledger-syncs", 3, raft, "durability", SLOW_DISKS).put("quorum-exposure", "10s");
+      var table = rule("guarantees", name, cluster.equals(waiting.getFirst()) ? 1 : 3, cluster);
+      table.put("workload", HoldTrial.NAME);
+      if (defects(cluster).contains("dledger-unsynced")) {
+        table.put("quorum-exposure", "10s"); // The defect must not hide a build that never syncs.
+      }
     }
     Servers single = prefer(SYNC, SINGLE);
     Servers lazy = prefer(ASYNC, SINGLE);

@@ -18,7 +18,6 @@ import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.messaging.Feature;
 import org.ordeal.model.configuration.Secrets;
-import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.run.RunSpec.Servers;
 import org.ordeal.model.store.SpecFile;
@@ -90,27 +89,24 @@ record TransitionRule(GuaranteeRule base, String from) implements RunRule {
   public RunSpec specAfter(List<JudgedRun> earlier) {
     RunSpec run = base.spec();
     List<Transition> open = open(missing(earlier) == 0 ? List.of() : earlier);
-    // A DLedger leader is cut off together with one of the clients.
-    int clients = run.cluster().topology() == Topology.DLEDGER ? 2 : 1;
     return Scope.inRounds(run, open.stream().map(one -> one.round(run.cluster(), from)).toList())
         .withRate(scope().size().rate().orElse(RATE))
-        .withClients(scope().size().clients().orElse(clients));
+        .withClients(scope().size().clients().orElse(1));
   }
 
   /** Further properties may be another profile, and an even seed leaves features out. */
   @Override
   public List<JudgedRun> runs(BuildResults build) {
     Servers cluster = SpecFile.withoutSecrets(base.spec()).cluster();
-    return build.runs(scope()).stream()
-        .filter(
-            run ->
-                run.info().seed() % 2 != 0 && run.info().spec().load().shape().features() == null)
-        .filter(
-            run ->
-                run.info().topology() == cluster.topology()
-                    && run.info().spec().cluster().groupSize() == cluster.groupSize())
-        .filter(run -> run.info().spec().cluster().settings().equals(cluster.properties()))
-        .toList();
+    return build.runs(scope()).stream().filter(run -> isLike(cluster, run.info().spec())).toList();
+  }
+
+  private static boolean isLike(Servers cluster, RunSpec run) {
+    return run.seed() % 2 != 0
+        && run.load().shape().features() == null
+        && run.cluster().topology() == cluster.topology()
+        && run.cluster().groupSize() == cluster.groupSize()
+        && run.cluster().settings().equals(cluster.properties());
   }
 
   @Override
@@ -149,8 +145,7 @@ record TransitionRule(GuaranteeRule base, String from) implements RunRule {
       }
     }
     Hole hole = new Hole(refusal.orElse(reason), refusal.isEmpty());
-    Hole off =
-        new Hole("the load does not use this feature with this system and these settings", false);
+    Hole off = new Hole("the load of this cluster does not have the feature", false);
     var used = runs.stream().flatMap(run -> run.info().criteria().features().stream()).toList();
     return Maps.toMap(lacking, one -> used.isEmpty() || used.contains(one.label()) ? hole : off);
   }
@@ -168,22 +163,10 @@ record TransitionRule(GuaranteeRule base, String from) implements RunRule {
 
   @Override
   public List<RuleResult> evaluate(BuildResults release, BuildResults baseline) {
-    List<RuleResult> results = new ArrayList<>();
-    for (Transition one : Transition.values()) {
-      var holes = Maps.filterValues(column(one, runs(release)), Hole::demanded);
-      String features = holes.keySet().stream().map(Feature::label).collect(joining(", "));
-      holes.values().stream()
-          .distinct()
-          .map(
-              hole ->
-                  "The transition %s does not count, since %s: %s."
-                      .formatted(one.label(), hole.reason, features))
-          .forEach(text -> results.add(scope().result("name", false, text)));
-    }
-    return results.isEmpty()
-        ? List.of(
-            scope().result("name", true, "every possible pair of feature and transition counts."))
-        : results;
+    var open = open(runs(release)).stream().map(Transition::label).collect(joining(", "));
+    String missing = "pairs are missing for %s; the grid says why.".formatted(open);
+    return List.of(
+        scope().result("name", open.isEmpty(), open.isEmpty() ? "no pair is missing." : missing));
   }
 
   /** Returns the pairs as a table, with a numbered reason for each hole. */
@@ -204,12 +187,8 @@ record TransitionRule(GuaranteeRule base, String from) implements RunRule {
     }
     int all = columns.size() * Feature.values().length;
     List<String> lines = new ArrayList<>();
-    lines.add(
-        "%d of %d pairs count. Settings: %s."
-            .formatted(
-                all - holes.size(),
-                all,
-                Secrets.hidden(base.spec().cluster().properties()).entrySet()));
+    lines.add("%d of %d pairs count.".formatted(all - holes.size(), all));
+    lines.add("Settings: " + Secrets.hidden(base.spec().cluster().properties()).entrySet());
     kinds.forEach(hole -> lines.add(mark.apply(hole) + ": " + hole.reason));
     return new SummarySection("Pairs of " + scope().id(), SectionStyle.LIST, lines, table);
   }

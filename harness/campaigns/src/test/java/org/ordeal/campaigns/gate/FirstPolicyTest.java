@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,13 +53,27 @@ class FirstPolicyTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"reference, 1, 1", "rocketmq:5.5.1, 3, 2", "rocketmq:4.9.7, 2, 1"})
+  @CsvSource({"reference, 1, 1", "rocketmq:5.5.1, 4, 2", "rocketmq:4.9.7, 3, 1"})
   void shouldAskForEveryPartThatASystemCanHave(String system, int tables, int controls)
       throws IOException {
     String policy = FirstPolicy.of(system);
     GateResult all = decide(policy, system, "aa11", "*");
 
     assertPossible(all);
+    assertThat(all.lacking())
+        .filteredOn(
+            work ->
+                work.run() != null
+                    && !work.rule().startsWith("loss-by")
+                    && FuseSupport.probe().available())
+        .filteredOn(
+            work -> {
+              var plan = Testbed.plan(Objects.requireNonNull(work.run()));
+              return !plan.guarantee(plan.schedule()).keeps();
+            })
+        .extracting(Work::rule)
+        .as("rules that no run could meet")
+        .isEmpty();
     assertThat(decide(policy, system, "aa11", "acks-*").lacking()).hasSize(tables);
     assertThat(decide(policy, system, "aa11", "stale-*").lacking()).isNotEmpty();
     assertThat(decide(policy, system, "aa11", "loss-by-*").lacking()).hasSize(controls);

@@ -54,7 +54,8 @@ class TransitionRuleTest {
 
   private GateResult decide() throws IOException {
     String policy =
-        "transitions: [{topology: single, %s}]\nknown: [{finding: timer-loop, anomalies: 9}]";
+        "transitions: [{topology: single, %s}]\nknown: [{finding: timer-loop, anomalies: 9}]"
+            .formatted(keys);
     return new Gate(
             run ->
                 new JudgedRun(
@@ -67,7 +68,7 @@ class TransitionRuleTest {
             new Gate.Named(
                 "rocketmq:5.5.1", baseline, name -> name.equals(baseline) ? "bb22" : "aa11"))
         .decide(
-            Files.writeString(store.resolve("policy.yaml"), policy.formatted(keys)),
+            Files.writeString(store.resolve("policy.yaml"), policy),
             rounds.isEmpty() ? List.of() : List.of(store),
             List.of(),
             List.of());
