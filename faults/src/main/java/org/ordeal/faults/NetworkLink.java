@@ -3,6 +3,7 @@ package org.ordeal.faults;
 import eu.rekawek.toxiproxy.Proxy;
 import java.time.Duration;
 import java.util.Optional;
+import org.ordeal.faults.toxiproxy.link.LinkTraffic;
 
 /**
  * The way from one node to one port of another: connections that {@code from} dials to {@code to}.
@@ -86,22 +87,6 @@ public interface NetworkLink {
     /** From dial to outcome, in milliseconds. */
     public double millis() {
       return nanos / 1e6;
-    }
-  }
-
-  /**
-   * Bytes through a proxy since it was made.
-   *
-   * @param upstreamIn taken from {@code from}
-   * @param upstreamOut given to {@code to}
-   * @param downstreamIn taken from {@code to}
-   * @param downstreamOut given to {@code from}
-   */
-  record LinkTraffic(long upstreamIn, long upstreamOut, long downstreamIn, long downstreamOut) {
-
-    /** Bytes that went in and did not come out (yet), both ways together. */
-    public long swallowed() {
-      return Math.max(0, upstreamIn - upstreamOut) + Math.max(0, downstreamIn - downstreamOut);
     }
   }
 }

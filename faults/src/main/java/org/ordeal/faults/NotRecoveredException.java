@@ -8,8 +8,6 @@ import java.util.List;
  */
 public final class NotRecoveredException extends FaultException {
 
-  private static final long serialVersionUID = 1L;
-
   private final transient List<String> nodes;
 
   public NotRecoveredException(List<String> nodes, String message) {

@@ -16,18 +16,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /** Accepts connections and serves their requests. */
-public final class RemotingServer implements AutoCloseable {
+public record RemotingServer(Channel listener, ChannelGroup connections, RemotingCounters counters)
+    implements AutoCloseable {
   private static final int BACKLOG = 1024;
-
-  private final Channel listener;
-  private final ChannelGroup connections;
-  private final RemotingCounters counters;
-
-  private RemotingServer(Channel listener, ChannelGroup connections, RemotingCounters counters) {
-    this.listener = listener;
-    this.connections = connections;
-    this.counters = counters;
-  }
 
   /**
    * Listens from now on.
@@ -84,14 +75,6 @@ public final class RemotingServer implements AutoCloseable {
   /** Returns where it listens. */
   public InetSocketAddress address() {
     return (InetSocketAddress) listener.localAddress();
-  }
-
-  int connections() {
-    return connections.size();
-  }
-
-  public RemotingCounters counters() {
-    return counters;
   }
 
   @Override

@@ -67,7 +67,11 @@ class FuzzedFramesTest extends EchoServer {
       try (var socket = dial()) {
         socket
             .getOutputStream()
-            .write(frame(4 + bytes.length, format.code << 24 | bytes.length, bytes));
+            .write(
+                frame(
+                    4 + bytes.length,
+                    (format == HeaderFormat.JSON ? 0 : 1) << 24 | bytes.length,
+                    bytes));
         var in = new DataInputStream(socket.getInputStream());
         int length = in.readInt();
         int word = in.readInt();

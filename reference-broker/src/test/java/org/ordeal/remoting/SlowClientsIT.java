@@ -70,7 +70,7 @@ class SlowClientsIT extends EchoServer {
       othersAreServed();
       await()
           .atMost(Duration.ofSeconds(60))
-          .untilAsserted(() -> assertThat(server.connections()).isLessThanOrEqualTo(1));
+          .untilAsserted(() -> assertThat(server.connections().size()).isLessThanOrEqualTo(1));
       othersAreServed();
     } finally {
       for (var socket : sockets) {
@@ -87,7 +87,7 @@ class SlowClientsIT extends EchoServer {
         sockets.add(dial());
       }
       othersAreServed();
-      await().atMost(Duration.ofSeconds(60)).until(() -> server.connections() == 1001);
+      await().atMost(Duration.ofSeconds(60)).until(() -> server.connections().size() == 1001);
     } finally {
       for (var socket : sockets) {
         socket.close();

@@ -10,8 +10,8 @@ import java.util.Map;
  *
  * <table>
  * <caption>Types and their attributes</caption>
- * <tr><td>{@code disk-stall}</td><td>{@code latency} ms (absent or 0: hang until healed), {@code jitter} ms</td></tr>
- * <tr><td>{@code slow-fsync}</td><td>{@code latency} ms, {@code jitter} ms; syncs only, delayed before they take
+ * <tr><td>{@code disk-stall}</td><td>{@code latency} ms (absent or 0: hang until healed)</td></tr>
+ * <tr><td>{@code slow-fsync}</td><td>{@code latency} ms; syncs only, delayed before they take
  * effect</td></tr>
  * <tr><td>{@code disk-slow}</td><td>{@code rate} KB/s, shared by all operations that it selects</td></tr>
  * <tr><td>{@code disk-error}</td><td>{@code errno} name (default {@code EIO}), {@code count} operations to fail

@@ -16,13 +16,13 @@ import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.FaultException;
 import org.ordeal.faults.InjectionRequest;
 import org.ordeal.faults.NetworkLink;
-import org.ordeal.faults.NetworkLink.LinkTraffic;
 import org.ordeal.faults.NetworkLink.ProbeResult;
 import org.ordeal.faults.NodeActions;
 import org.ordeal.faults.NodeState;
 import org.ordeal.faults.NotRecoveredException;
 import org.ordeal.faults.WitnessedInjection;
 import org.ordeal.faults.network.Effect.ProbeVerdict;
+import org.ordeal.faults.toxiproxy.link.LinkTraffic;
 import org.ordeal.history.FaultRecord.Fact;
 import org.ordeal.history.NodeKind;
 

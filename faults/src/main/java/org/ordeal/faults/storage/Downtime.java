@@ -22,22 +22,11 @@ import org.ordeal.history.FaultRecord.Fact;
 /**
  * Brokers that are down while something is done to their disks: killed together, held down, started
  * again. For use by one thread.
+ *
+ * @param id of the order on whose behalf the nodes are held down
  */
-public final class Downtime {
-  private final FaultEnvironment environment;
-  private final String id;
-  private final List<TargetNode> hit;
-  private final EvidenceLog log;
-
-  /**
-   * @param id of the order on whose behalf the nodes are held down
-   */
-  Downtime(FaultEnvironment environment, String id, List<TargetNode> hit, EvidenceLog log) {
-    this.environment = environment;
-    this.id = id;
-    this.hit = List.copyOf(hit);
-    this.log = log;
-  }
+public record Downtime(
+    FaultEnvironment environment, String id, List<TargetNode> hit, EvidenceLog log) {
 
   /**
    * All at once, as nearly as can be; returns when the kernel has no process left of them.

@@ -242,8 +242,7 @@ final class Connection {
 
     void dropEarly() {
       for (ByteBuf buffer = early.poll(); buffer != null; buffer = early.poll()) {
-        proxy.counters(feeds).received(buffer.readableBytes());
-        proxy.counters(feeds).dropped(buffer.readableBytes());
+        proxy.counters(feeds).received().add(buffer.readableBytes());
         buffer.release();
       }
     }

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.ordeal.faults.toxiproxy.link.LinkTap;
-import org.ordeal.faults.toxiproxy.link.ProxyStatistics;
+import org.ordeal.faults.toxiproxy.link.LinkTraffic;
 
 /**
  * A Toxiproxy server inside this JVM: the HTTP API of Toxiproxy 2.12.0, to be driven by any of its
@@ -113,7 +113,7 @@ public final class EmbeddedToxiproxy implements AutoCloseable {
   }
 
   /** Returns the traffic of one proxy so far; empty where there is none of that name. */
-  public Optional<ProxyStatistics> statistics(String proxy) {
+  public Optional<LinkTraffic> statistics(String proxy) {
     try {
       return Optional.of(proxies.get(proxy).statistics());
     } catch (ApiException e) {

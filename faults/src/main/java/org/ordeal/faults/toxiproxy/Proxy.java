@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +28,7 @@ import org.ordeal.faults.toxiproxy.RequestBodies.ProxyInput;
 import org.ordeal.faults.toxiproxy.link.ByteCounters;
 import org.ordeal.faults.toxiproxy.link.Direction;
 import org.ordeal.faults.toxiproxy.link.LinkTap;
-import org.ordeal.faults.toxiproxy.link.ProxyStatistics;
+import org.ordeal.faults.toxiproxy.link.LinkTraffic;
 import org.ordeal.faults.toxiproxy.link.ToxicLink;
 
 /**
@@ -42,8 +43,8 @@ final class Proxy {
   private final boolean loopbackOnly;
   private final ToxicCollection toxics = new ToxicCollection(this);
   private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
-  private final ByteCounters upstreamBytes = new ByteCounters();
-  private final ByteCounters downstreamBytes = new ByteCounters();
+  private final ByteCounters upstreamBytes = new ByteCounters(new LongAdder(), new LongAdder());
+  private final ByteCounters downstreamBytes = new ByteCounters(new LongAdder(), new LongAdder());
   private volatile @Nullable Supplier<LinkTap> taps;
   private volatile String listen;
   private volatile String upstream;
@@ -79,8 +80,12 @@ final class Proxy {
     return direction == Direction.UPSTREAM ? upstreamBytes : downstreamBytes;
   }
 
-  ProxyStatistics statistics() {
-    return new ProxyStatistics(upstreamBytes.read(), downstreamBytes.read());
+  LinkTraffic statistics() {
+    return new LinkTraffic(
+        upstreamBytes.received().sum(),
+        upstreamBytes.sent().sum(),
+        downstreamBytes.received().sum(),
+        downstreamBytes.sent().sum());
   }
 
   /** Returns this proxy as a request would describe it: the defaults of an update. */

@@ -13,6 +13,6 @@ public final class DaemonOrSkip {
   public static DiskDaemon start(Path directory) throws DiskException {
     FuseSupport support = FuseSupport.probe();
     assumeTrue(support.available(), () -> "Needs FUSE: " + support.reason());
-    return DiskDaemon.start(directory);
+    return DiskDaemon.start(directory, false);
   }
 }

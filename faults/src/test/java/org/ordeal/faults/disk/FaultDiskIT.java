@@ -646,12 +646,12 @@ class FaultDiskIT {
 
   @Test
   void shouldUnmountWhenItsParentLetsGoAndSweepAfterAKill() throws Exception {
-    DiskDaemon other = DiskDaemon.start(directory.resolve("other"));
+    DiskDaemon other = DiskDaemon.start(directory.resolve("other"), false);
     Path mountPoint = directory.resolve("other/mount");
     other.control().create(DiskOptions.of("left", directory.resolve("other/durable"), mountPoint));
     write(mountPoint.resolve("f"), "x", true);
     long pid = other.process().pid();
-    assertThat(other.process().destroyForcibly()).isTrue();
+    assertThat(other.process().toHandle().destroyForcibly()).isTrue();
     await().until(() -> !other.process().isAlive());
     assertThat(StaleMounts.list()).anyMatch(mount -> mount.daemon() == pid);
     assertThat(StaleMounts.removeStale().stream().map(StaleMount::message).toList())

@@ -36,7 +36,7 @@ class OrdinaryToolsIT {
   static void mount() throws IOException {
     FuseSupport support = FuseSupport.probe();
     assumeTrue(support.available(), () -> "Needs FUSE: " + support.reason());
-    daemon = DiskDaemon.start(directory);
+    daemon = DiskDaemon.start(directory, false);
     mount = directory.resolve("mount");
     daemon
         .control()

@@ -32,6 +32,7 @@ import org.ordeal.faults.NetworkLink;
 import org.ordeal.faults.NodeClaims;
 import org.ordeal.faults.StandInBroker;
 import org.ordeal.faults.toxiproxy.EmbeddedToxiproxy;
+import org.ordeal.faults.toxiproxy.link.LinkTraffic;
 import org.ordeal.history.FaultRecord.Evidence;
 import org.ordeal.history.FaultRecord.Fact;
 import org.ordeal.history.FaultTarget;

@@ -279,7 +279,7 @@ class DiskLinkFaultIT {
 
   @Test
   void shouldRefuseADiskWithoutALink() throws Exception {
-    try (DiskDaemon other = DiskDaemon.start(directory.resolve("other"));
+    try (DiskDaemon other = DiskDaemon.start(directory.resolve("other"), false);
         DiskWorld unlinked = new DiskWorld(other.control(), directory.resolve("other"))) {
       assertThatThrownBy(
               () ->

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.ordeal.faults.toxiproxy.link.ProxyStatistics;
+import org.ordeal.faults.toxiproxy.link.LinkTraffic;
 
 /** Tests the features of our server beyond the Go server's API. */
 @Timeout(120)
@@ -44,9 +44,7 @@ final class EmbeddedToxiproxyTest {
     try (TestConnection wire = TestConnection.to(proxy)) {
       wire.send("hello");
       wire.read(5);
-      ProxyStatistics statistics = server.statistics("p").orElseThrow();
-      assertThat(statistics.upstreamBytes()).isEqualTo(new ProxyStatistics.Bytes(5, 5, 0));
-      assertThat(statistics.downstreamBytes()).isEqualTo(new ProxyStatistics.Bytes(5, 5, 0));
+      assertThat(server.statistics("p")).contains(new LinkTraffic(5, 5, 5, 5));
     }
   }
 
@@ -63,14 +61,11 @@ final class EmbeddedToxiproxyTest {
       Awaitility.await()
           .untilAsserted(
               () -> {
-                assertThat(server.statistics("black").orElseThrow().upstreamBytes())
-                    .isEqualTo(new ProxyStatistics.Bytes(9, 0, 9));
-                assertThat(server.statistics("slow").orElseThrow().upstreamBytes().held())
-                    .isEqualTo(4);
+                assertThat(server.statistics("black")).contains(new LinkTraffic(9, 0, 0, 0));
+                assertThat(server.statistics("slow").orElseThrow().swallowed()).isEqualTo(4);
               });
       slow.disable();
-      assertThat(server.statistics("slow").orElseThrow().upstreamBytes())
-          .isEqualTo(new ProxyStatistics.Bytes(4, 0, 4));
+      assertThat(server.statistics("slow")).contains(new LinkTraffic(4, 0, 0, 0));
     }
   }
 
@@ -151,7 +146,7 @@ final class EmbeddedToxiproxyTest {
             .pollInterval(Duration.ofMillis(200))
             .until(
                 () -> {
-                  long now = server.statistics("p").orElseThrow().upstreamBytes().received();
+                  long now = server.statistics("p").orElseThrow().upstreamIn();
                   same[0] = now == last[0] ? same[0] + 1 : 0;
                   last[0] = now;
                   return now > 0 && same[0] == 10;

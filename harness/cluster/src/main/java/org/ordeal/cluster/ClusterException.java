@@ -6,8 +6,6 @@ package org.ordeal.cluster;
  */
 public class ClusterException extends Exception {
 
-  private static final long serialVersionUID = 1L;
-
   public ClusterException(String message) {
     super(message);
   }

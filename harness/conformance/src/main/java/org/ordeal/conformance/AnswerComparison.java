@@ -30,7 +30,8 @@ import org.ordeal.reports.ConformanceReport.Difference;
  * its chosen differences exactly as recorded, and must not fall back to an older version.
  * Immutable.
  */
-final class AnswerComparison {
+record AnswerComparison(
+    Map<String, RecordedAnswers> recorded, Map<String, String> chosen, String release) {
 
   /** Version under which the reference broker's own answers are recorded. */
   static final String REFERENCE = "reference";
@@ -38,30 +39,12 @@ final class AnswerComparison {
   private static final Comparator<String> BY_AGE =
       Comparator.comparing(ModuleDescriptor.Version::parse);
 
-  private final Map<String, RecordedAnswers> recorded;
-  private final Map<String, String> chosen;
-  private final String release;
-
-  /**
-   * Creates a comparison.
-   *
-   * @param recorded recorded answers by area
-   * @param chosen reasons of chosen differences by id of the case, see {@link CaseFiles#reason}
-   * @param release of Apache RocketMQ that the system is built from; empty if there is none
-   */
-  AnswerComparison(
-      Map<String, RecordedAnswers> recorded, Map<String, String> chosen, String release) {
-    this.release = release;
-    this.recorded = Map.copyOf(recorded);
-    this.chosen = Collections.unmodifiableMap(new LinkedHashMap<>(chosen));
-  }
-
   /** Returns the comparison for a system: only the reference broker has chosen differences. */
   static AnswerComparison of(List<Area> areas, String system) {
     return new AnswerComparison(
         areas.stream().map(Area::name).collect(toMap(name -> name, RecordedAnswers::of)),
         !system.isEmpty() && Systems.traits(system).lineage() == Lineage.REFERENCE
-            ? chosen()
+            ? chosenDifferences()
             : Map.of(),
         system.isEmpty() ? "" : Systems.traits(system).release());
   }
@@ -129,7 +112,7 @@ final class AnswerComparison {
   }
 
   /** Returns the reasons of the reference broker's chosen differences by id of the case. */
-  static Map<String, String> chosen() {
+  static Map<String, String> chosenDifferences() {
     Map<String, String> chosen = new LinkedHashMap<>();
     for (var reason : CaseFiles.document("differences.yaml").entrySet()) {
       CaseFiles.list(CaseFiles.map(reason.getValue()).get("cases"), String::valueOf)

@@ -12,6 +12,7 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiPredicate;
 import java.util.regex.Pattern;
+import org.ordeal.history.text.Labeled;
 import org.ordeal.reports.ConformanceReport.Difference;
 
 /**
@@ -69,7 +70,7 @@ public record Answers(List<Map<String, String>> steps) {
           actual.steps.get(earlier).get(wanted.substring(blank + 1, wanted.length() - 1)));
     }
     for (Variable type : Variable.values()) {
-      if (wanted.equals(type.token())) {
+      if (wanted.equals(type.token)) {
         return type.holds(got);
       }
     }
@@ -79,7 +80,7 @@ public record Answers(List<Map<String, String>> steps) {
   /** Type of a value that varies from pass to pass, the narrowest first. */
   enum Variable {
     /** Milliseconds since 1970, within a day of now. */
-    TIME("<time>", "\\d{13}") {
+    TIME("\\d{13}") {
       @Override
       boolean holds(String value) {
         return super.holds(value)
@@ -88,31 +89,25 @@ public record Answers(List<Map<String, String>> steps) {
       }
     },
     /** A day, as tools print it. */
-    DAY("<day>", "\\d{4}-\\d{2}-\\d{2}"),
+    DAY("\\d{4}-\\d{2}-\\d{2}"),
     /** An integer. */
-    NUMBER("<number>", "-?\\d{1,19}"),
+    NUMBER("-?\\d{1,19}"),
     /** A number with a fraction. */
-    DECIMAL("<decimal>", "-?\\d+(\\.\\d+)?([eE]-?\\d+)?"),
+    DECIMAL("-?\\d+(\\.\\d+)?([eE]-?\\d+)?"),
     /** The id of a message: 32 or 56 hexadecimal digits. */
-    ID("<id>", "[0-9A-F]{32}|[0-9A-F]{56}"),
+    ID("[0-9A-F]{32}|[0-9A-F]{56}"),
     /** A host and a port. */
-    ADDRESS("<address>", "/?[A-Za-z0-9.:\\[\\]-]+:\\d{1,5}"),
+    ADDRESS("/?[A-Za-z0-9.:\\[\\]-]+:\\d{1,5}"),
     /** Any non-empty text. */
-    TEXT("<text>", "(?s).+"),
+    TEXT("(?s).+"),
     /** Any text, also an empty one. */
-    ANY("<any>", "(?s).*");
+    ANY("(?s).*");
 
-    private final String token;
+    private final String token = "<" + Labeled.spelling(name()) + ">";
     private final Pattern pattern;
 
-    Variable(String token, String pattern) {
-      this.token = token;
+    Variable(String pattern) {
       this.pattern = Pattern.compile(pattern);
-    }
-
-    /** Returns the placeholder for this type in recorded answers. */
-    String token() {
-      return token;
     }
 
     /** Returns whether a value is of this type. */
@@ -129,7 +124,7 @@ public record Answers(List<Map<String, String>> steps) {
     static String of(Collection<String> values) {
       return Arrays.stream(values())
           .filter(type -> values.stream().allMatch(type::holds))
-          .map(Variable::token)
+          .map(type -> type.token)
           .findFirst()
           .orElseThrow();
     }

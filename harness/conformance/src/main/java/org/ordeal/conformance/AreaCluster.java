@@ -1,5 +1,7 @@
 package org.ordeal.conformance;
 
+import static org.apache.rocketmq.remoting.protocol.RequestCode.DELETE_EXPIRED_COMMITLOG;
+
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -59,8 +61,6 @@ final class AreaCluster implements Brokers {
 
   /** More than the reference broker lets be under way. */
   private static final int OUTAGE_BYTES = 20 << 20;
-
-  private static final int DELETE_EXPIRED_COMMITLOG = 329;
 
   /** Apache's broker deletes nothing in its first minute. */
   private static final Duration EXPIRY_TIMEOUT = Duration.ofMinutes(2);

@@ -171,7 +171,7 @@ final class CaseRun implements AutoCloseable {
       problem = String.valueOf(e.getMessage());
     }
     return new Transcript(
-        conformanceCase, names, entries, problem, (System.nanoTime() - begun) / 1e9);
+        conformanceCase, names, entries, problem, (System.nanoTime() - begun) / 1e9, Restart.STOP);
   }
 
   private void takeAll(List<Step> steps, List<StepResult> entries)

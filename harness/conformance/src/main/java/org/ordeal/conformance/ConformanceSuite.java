@@ -36,7 +36,7 @@ import org.ordeal.reports.ConformanceReport.Case;
  * The cases and the recorded answers of Apache RocketMQ. Immutable; safe for use by several
  * threads.
  */
-public final class ConformanceSuite {
+public record ConformanceSuite(List<Area> areas, int seed) {
 
   /** Cases that run at once: most of them wait. */
   private static final int AT_ONCE = 40;
@@ -51,15 +51,6 @@ public final class ConformanceSuite {
 
   /** Timeout for cases that are run again, so that a silent case costs less than 3 minutes. */
   private static final Duration RETRY_TIMEOUT = Duration.ofSeconds(30);
-
-  private final List<Area> areas;
-
-  private final int seed;
-
-  private ConformanceSuite(List<Area> areas, int seed) {
-    this.areas = areas;
-    this.seed = seed;
-  }
 
   /** Returns the suite with other generated sequences; the default seed is 0. */
   public ConformanceSuite withSeed(int other) {
@@ -168,11 +159,6 @@ public final class ConformanceSuite {
     return AnswerComparison.of(areas, system).hold(report, baseline);
   }
 
-  /** Returns the comparison for a system. */
-  AnswerComparison judge(Target target) {
-    return AnswerComparison.of(areas, target.system());
-  }
-
   /**
    * Runs all cases, which must be {@link #possibleFor} the broker, and compares the answers with
    * Apache's. A case that differs is run again, see {@link CaseRetries}.
@@ -186,7 +172,7 @@ public final class ConformanceSuite {
 
   CaseRetries retries(Target target, Consumer<Case> provisional) {
     return new CaseRetries(
-        judge(target),
+        AnswerComparison.of(areas, target.system()),
         provisional,
         (some, again, transcripts) ->
             transcripts(target, some, again ? RETRY_TIMEOUT : TIMEOUT, transcripts));
@@ -276,7 +262,7 @@ public final class ConformanceSuite {
               PassNames none = new PassNames(target, "", 0);
               String problem = String.valueOf(unserved.getMessage());
               return cases.stream()
-                  .map(each -> new Transcript(each, none, List.of(), problem, 0))
+                  .map(each -> new Transcript(each, none, List.of(), problem, 0, Restart.STOP))
                   .toList();
             }
           });

@@ -1,5 +1,7 @@
 package org.ordeal.conformance;
 
+import static org.apache.rocketmq.remoting.protocol.RequestCode.CHECK_TRANSACTION_STATE;
+
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.InetSocketAddress;
@@ -35,8 +37,6 @@ import org.ordeal.model.failure.EnvironmentException;
  * The step {@code sequence}: runs a {@link Sequence} in the cluster of its area. Not thread-safe.
  */
 final class SequenceRun implements Transport {
-
-  private static final int CHECK_TRANSACTION_STATE = 39;
 
   private final AreaCluster cluster;
   private final PassNames names;

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.ClusterException;
 import org.ordeal.cluster.ClusterNode;
@@ -169,7 +170,7 @@ public final class Targets {
     try {
       WireCommand answer =
           WireConnection.call(
-              WireEndpoint.plain(nameServer), WireConnection.GET_BROKER_CLUSTER_INFO, TIMEOUT);
+              WireEndpoint.plain(nameServer), RequestCode.GET_BROKER_CLUSTER_INFO, TIMEOUT);
       for (JsonNode found : answer.json().path("brokerAddrTable")) {
         String announced = found.path("brokerAddrs").path(MASTER).asText();
         if (announced.lastIndexOf(':') > 0) {

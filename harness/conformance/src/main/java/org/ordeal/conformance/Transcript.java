@@ -30,15 +30,6 @@ record Transcript(
     entries = List.copyOf(entries);
   }
 
-  Transcript(
-      ConformanceCase conformanceCase,
-      PassNames names,
-      List<StepResult> entries,
-      String problem,
-      double seconds) {
-    this(conformanceCase, names, entries, problem, seconds, Restart.STOP);
-  }
-
   Transcript after(Restart other) {
     return new Transcript(conformanceCase, names, entries, problem, seconds, other);
   }

@@ -65,7 +65,7 @@ class AnswerComparisonTest {
     PassNames names =
         new PassNames(new Target("", NOWHERE, NOWHERE, "none:1", "b", "c", null), "abcdef", 0);
     return new AnswerComparison(RECORDED, chosen, release)
-        .judge(new Transcript(CASE, names, entries, "", 0));
+        .judge(new Transcript(CASE, names, entries, "", 0, Restart.STOP));
   }
 
   @Test

@@ -77,7 +77,7 @@ class CaseFilesTest {
 
   @Test
   void shouldHaveAReasonForEachDifferenceAndNoOther() {
-    Map<String, String> chosen = AnswerComparison.chosen();
+    Map<String, String> chosen = AnswerComparison.chosenDifferences();
     Set<String> used = new HashSet<>();
     for (ConformanceCase each : cases) {
       if (RecordedAnswers.of(each.area()).of(each).containsKey(AnswerComparison.REFERENCE)) {

@@ -74,7 +74,8 @@ class CaseRetriesTest {
                 "",
                 Timing.IN_TIME)),
         "",
-        0);
+        0,
+        Restart.STOP);
   }
 
   private static Verdict verdict(Case result) {

@@ -43,9 +43,6 @@ public record Explanation(
   public record Copies(
       @Nullable String leader, List<String> lacking, List<String> holding, boolean assumed) {
 
-    /** Copies of which nothing is known. */
-    public static final Copies UNKNOWN = new Copies(null, List.of(), List.of(), false);
-
     /** Orders copies by how well they account for a loss. */
     public static final Comparator<Copies> BY_LOSS =
         Comparator.comparing(Copies::leaderLacks)

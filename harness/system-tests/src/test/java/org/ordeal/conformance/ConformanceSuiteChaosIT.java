@@ -57,7 +57,7 @@ class ConformanceSuiteChaosIT {
     try (RunningCluster cluster =
         Targets.launch(Systems.resolve("reference", line -> {}), Map.of(), directory, line -> {})) {
       Target target = Targets.of(cluster);
-      judge = suite.judge(target);
+      judge = AnswerComparison.of(suite.areas(), target.system());
       Step slow = Step.read(Map.of("clusterInfo", Map.of(), "notBefore", 3_600_000));
       Step instant = Step.read(Map.of("clusterInfo", Map.of(), "within", 0));
       suite
@@ -119,7 +119,7 @@ class ConformanceSuiteChaosIT {
         chosen.add(each.id());
       }
     }
-    for (String pattern : AnswerComparison.chosen().keySet()) {
+    for (String pattern : AnswerComparison.chosenDifferences().keySet()) {
       if (isLeftForTheNight(pattern.split("/")[0])) {
         continue;
       }
@@ -233,6 +233,7 @@ class ConformanceSuiteChaosIT {
         transcript.names(),
         entries,
         transcript.problem(),
-        transcript.seconds());
+        transcript.seconds(),
+        Restart.STOP);
   }
 }

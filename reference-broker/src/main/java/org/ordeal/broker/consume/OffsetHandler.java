@@ -16,12 +16,7 @@ import org.ordeal.remoting.protocol.ResponseCode;
 import org.ordeal.replication.api.ConsumerOffset;
 
 /** Serves offsets: of consumers (14, 15, 43), and of queues (29, 30, 31, 32). */
-final class OffsetHandler {
-  private final BrokerContext node;
-
-  OffsetHandler(BrokerContext node) {
-    this.node = node;
-  }
+record OffsetHandler(BrokerContext node) {
 
   void queryConsumer(Exchange exchange) throws BadRequestException {
     var fields = exchange.fields();

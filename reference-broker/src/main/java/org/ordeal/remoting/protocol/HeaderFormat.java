@@ -2,16 +2,10 @@ package org.ordeal.remoting.protocol;
 
 /** Format of a frame's header; an answer uses the format of its request. */
 public enum HeaderFormat {
-  JSON(0),
-  ROCKETMQ(1);
+  JSON,
+  ROCKETMQ;
 
-  /** The first byte of the second word of a frame. */
-  public final int code;
-
-  HeaderFormat(int code) {
-    this.code = code;
-  }
-
+  /** Reads the first byte of the second word of a frame. */
   public static HeaderFormat of(byte code) throws CorruptFrameException {
     return switch (code) {
       case 0 -> JSON;

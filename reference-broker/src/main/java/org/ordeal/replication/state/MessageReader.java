@@ -20,7 +20,7 @@ import org.ordeal.store.UnrepairedException;
  * <p>Thread-safe. A damaged message is repaired first; where that fails, see {@link
  * UnrepairedException}.
  */
-public final class MessageReader {
+public record MessageReader(CommitLog log, AppliedStore store) {
   /**
    * Units looked at by one fetch, so that a filter that matches nothing does not read a whole
    * queue.
@@ -40,14 +40,6 @@ public final class MessageReader {
 
   /** No frame carries a larger message. */
   private static final int MAX_MESSAGE_BYTES = 17 << 20;
-
-  private final CommitLog log;
-  private final AppliedStore store;
-
-  MessageReader(CommitLog log, AppliedStore store) {
-    this.log = log;
-    this.store = store;
-  }
 
   /** See {@link Replica#fetch}. */
   public Fetch fetch(

@@ -12,7 +12,6 @@ import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import org.apache.rocketmq.client.exception.MQClientException;
-import org.apache.rocketmq.common.MQVersion;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.holds.HoldTrial;
 import org.ordeal.history.messaging.DeliveryOperations;
@@ -123,11 +122,7 @@ public final class ClientNode implements AutoCloseable {
   public Reply handle(Request request) {
     try {
       return switch (request) {
-        case Request.Hello() ->
-            new Reply.Ready(
-                config.name(),
-                ProcessHandle.current().pid(),
-                MQVersion.getVersionDesc(MQVersion.CURRENT_VERSION));
+        case Request.Hello() -> new Reply.Done();
         case Request.CreateTopics setup -> {
           ClientProgram program = program(setup.workload());
 

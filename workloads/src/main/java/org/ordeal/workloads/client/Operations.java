@@ -26,26 +26,13 @@ import org.ordeal.workloads.recorder.RecordedProcess;
  * <p>A read that does not come back has had no effect, so a read never ends with {@code info}: it
  * is {@code ok} or {@code fail}. Reads go to the group's master, as the NameServers name it. Waits
  * are bounded by the timeout, in milliseconds.
+ *
+ * @param sizes lengths of the messages
+ * @param timeoutMillis how long to wait for one answer
  */
-public final class Operations {
+public record Operations(ClientEnvironment environment, MessageSizes sizes, long timeoutMillis) {
 
   private static final long OTHER_REPLICA_MILLIS = 1_000;
-
-  private final ClientEnvironment environment;
-  private final MessageSizes sizes;
-  private final long timeoutMillis;
-
-  /**
-   * Makes the operations of one load.
-   *
-   * @param sizes lengths of the messages
-   * @param timeoutMillis how long to wait for one answer
-   */
-  public Operations(ClientEnvironment environment, MessageSizes sizes, long timeoutMillis) {
-    this.environment = environment;
-    this.sizes = sizes;
-    this.timeoutMillis = timeoutMillis;
-  }
 
   /**
    * {@code send} of a fresh value; ok with {@code [offset, value]}.

@@ -9,15 +9,6 @@ import org.jspecify.annotations.Nullable;
 @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME, property = "is")
 public sealed interface Reply {
 
-  /**
-   * The client node can take requests.
-   *
-   * @param name name of the client node
-   * @param pid its process id
-   * @param clientVersion version of the Apache client that it runs
-   */
-  record Ready(String name, long pid, String clientVersion) implements Reply {}
-
   /** Confirmation that the request was carried out. */
   record Done() implements Reply {}
 

@@ -11,7 +11,7 @@ import org.ordeal.history.holds.RequestKind;
 @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME, property = "do")
 public sealed interface Request {
 
-  /** Asks for the node's identity; answered by {@link Reply.Ready}. */
+  /** Asks whether the node serves; answered by {@link Reply.Done}. */
   record Hello() implements Request {}
 
   /**

@@ -19,16 +19,10 @@ import org.ordeal.history.format.HistoryWriter;
  * The operation log of one incarnation of a client node: a history in JSON lines, in which each
  * value is the pair of when the operation was due and its own value. Closes its file at the end.
  */
-final class ClientLog implements Iterator<ClientLog.LogEntry> {
+record ClientLog(HistoryReader reader) implements Iterator<ClientLog.LogEntry> {
 
   /** An operation, and when it was due if it is a client's invocation; else -1. */
   record LogEntry(Operation operation, long intendedNanos) {}
-
-  private final HistoryReader reader;
-
-  ClientLog(HistoryReader reader) {
-    this.reader = reader;
-  }
 
   /** Returns the log of an incarnation, counted from 0. */
   static Path file(Path directory, int life) {

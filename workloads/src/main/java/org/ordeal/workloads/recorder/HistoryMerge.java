@@ -10,7 +10,6 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.NoSuchElementException;
 import java.util.PriorityQueue;
 import java.util.Spliterators;
 import java.util.stream.StreamSupport;
@@ -110,9 +109,6 @@ public final class HistoryMerge implements Iterator<Operation> {
 
   @Override
   public Operation next() {
-    if (heads.isEmpty()) {
-      throw new NoSuchElementException("the history has ended");
-    }
     Head head = heads.remove();
     advance(head.rest, head.source);
     intendedNanos = head.event.intendedNanos();

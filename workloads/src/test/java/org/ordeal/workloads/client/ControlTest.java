@@ -67,7 +67,6 @@ class ControlTest {
 
   static Stream<Reply> replies() {
     return Stream.of(
-        new Reply.Ready("c0", 12, "V5_5_0"),
         new Reply.Done(),
         new Reply.Probed(Map.of("b1", "no answer")),
         new LoadProgress(true, 1, 2, 3, 4, 5, 6, 7, 8),
@@ -104,14 +103,14 @@ class ControlTest {
                     }
                   }
                   return request instanceof Request.Hello
-                      ? new Reply.Ready("c0", 1, "v")
+                      ? new Reply.Probed(Map.of())
                       : new Reply.Done();
                 });
         ClientControl control = ClientControl.dial("c0", addressOf(server), TIMEOUT)) {
       CompletableFuture<Reply> slow = control.send(new Request.Stop(1));
 
-      assertThat(control.ask(new Request.Hello(), Reply.Ready.class, TIMEOUT).name())
-          .isEqualTo("c0");
+      assertThat(control.ask(new Request.Hello(), Reply.class, TIMEOUT))
+          .isEqualTo(new Reply.Probed(Map.of()));
       assertThat(slow).isNotDone();
       finalRead.countDown();
       assertThat(slow.join()).isEqualTo(new Reply.Done());
@@ -146,7 +145,7 @@ class ControlTest {
         accepted.close();
 
         await().untilAsserted(() -> assertThat(open).isCompletedExceptionally());
-        assertThatThrownBy(() -> control.ask(new Request.Hello(), Reply.Ready.class, TIMEOUT))
+        assertThatThrownBy(() -> control.ask(new Request.Hello(), Reply.Done.class, TIMEOUT))
             .isInstanceOf(IOException.class)
             .hasMessageContaining("c0");
       }

@@ -29,29 +29,17 @@ import org.ordeal.faults.disk.control.HttpDiskControl;
  * <p>It holds the other end of the daemon's standard input: when this process ends, in whatever
  * way, the daemon sees the end of file, unmounts and exits. Thread-safe.
  */
-public final class DiskDaemon implements AutoCloseable {
+public record DiskDaemon(Process process, DiskControl control) implements AutoCloseable {
   private static final long START_TIMEOUT_SECONDS = 30;
   private static final long STOP_TIMEOUT_SECONDS = 15;
-
-  private final Process process;
-  private final DiskControl control;
-
-  private DiskDaemon(Process process, DiskControl control) {
-    this.process = process;
-    this.control = control;
-  }
 
   /**
    * Starts a daemon and waits until it answers.
    *
    * @param directory where its log ({@code disk-daemon.log}) goes; created if absent
+   * @param lightLoad whether the load is too light to repay the optimizing compiler
    * @throws DiskException if this machine can not mount, or the daemon does not come up
    */
-  public static DiskDaemon start(Path directory) throws DiskException {
-    return start(directory, false);
-  }
-
-  /** Does the same, without the optimizing compiler if the load is too light to repay it. */
   public static DiskDaemon start(Path directory, boolean lightLoad) throws DiskException {
     FuseSupport support = FuseSupport.probe();
     if (!support.available()) {
@@ -88,9 +76,7 @@ public final class DiskDaemon implements AutoCloseable {
             "--enable-native-access=ALL-UNNAMED",
             "-cp",
             String.join(":", classPath().stream().map(Path::toString).toList()),
-            DiskMain.class.getName(),
-            "--parent",
-            Long.toString(ProcessHandle.current().pid())));
+            DiskMain.class.getName()));
     return command;
   }
 
@@ -155,16 +141,6 @@ public final class DiskDaemon implements AutoCloseable {
         URI.create(address.substring(DiskMain.READY.length()).trim()), secret);
   }
 
-  /** Commands its disks. */
-  public DiskControl control() {
-    return control;
-  }
-
-  /** The daemon's process. */
-  public ProcessHandle process() {
-    return process.toHandle();
-  }
-
   /**
    * Unmounts all its disks and ends it; kills it and sweeps its mounts away if it does not end by
    * itself.
@@ -194,10 +170,5 @@ public final class DiskDaemon implements AutoCloseable {
       process.destroyForcibly();
     }
     StaleMounts.sweepOf(process.pid());
-  }
-
-  /** Returns the id of its process. */
-  public long pid() {
-    return process.pid();
   }
 }

@@ -11,29 +11,26 @@ import org.ordeal.faults.disk.libc.Libc;
 import org.ordeal.faults.disk.server.DiskServer;
 
 /**
- * The disk daemon's entry point: {@code DiskMain [--parent PID] [--port N] [--fusermount]}.
+ * The disk daemon's entry point: {@code DiskMain [--port N] [--fusermount]}.
  *
  * <p>It prints where it listens and, on the next line, the header that each request must carry
  * ({@link org.ordeal.faults.disk.control.ControlSecret}); so its output is for whoever may command
- * it. It serves until it is told to stop, its standard input ends, or its parent is gone; then it
- * unmounts everything. It leaves the terminal's session, so that Ctrl-C reaches the harness alone,
- * which still needs the disks to clean up.
+ * it. It serves until it is told to stop or its standard input ends, as it does with its parent;
+ * then it unmounts everything. It leaves the terminal's session, so that Ctrl-C reaches the harness
+ * alone, which still needs the disks to clean up.
  */
 public final class DiskMain {
   static final String READY = "ordeal-disk listening at ";
-  private static final long PARENT_CHECK_MILLIS = 500;
 
   private DiskMain() {}
 
   /** Serves. Exit codes: 0 in order, 64 usage, 70 internal error, 75 the machine can not mount. */
   public static void main(String[] args) throws InterruptedException {
-    long parent = -1;
     int port = 0;
     boolean byHelper = false;
     try {
       for (int i = 0; i < args.length; i++) {
         switch (args[i]) {
-          case "--parent" -> parent = Long.parseLong(args[++i]);
           case "--port" -> port = Integer.parseInt(args[++i]);
           case "--fusermount" -> byHelper = true;
           default -> throw new IllegalArgumentException(args[i]);
@@ -41,8 +38,7 @@ public final class DiskMain {
       }
     } catch (IllegalArgumentException | ArrayIndexOutOfBoundsException e) {
       System.err.println(
-          "Usage: DiskMain [--parent PID] [--port N] [--fusermount]; not understood: "
-              + e.getMessage());
+          "Usage: DiskMain [--port N] [--fusermount]; not understood: " + e.getMessage());
       System.exit(64);
     }
     FuseSupport support = FuseSupport.probe();
@@ -53,17 +49,13 @@ public final class DiskMain {
     Libc.setsid();
     Libc.umask(0);
     boolean direct = support.mechanism() == Mechanism.MOUNT && !byHelper;
-    System.exit(serve(port, parent, direct ? null : FuseProbe.helper()));
+    System.exit(serve(port, direct ? null : FuseProbe.helper()));
   }
 
-  private static int serve(int port, long parent, @Nullable Path helper)
-      throws InterruptedException {
+  private static int serve(int port, @Nullable Path helper) throws InterruptedException {
     try (DiskServer server = new DiskServer(port, helper)) {
       Runtime.getRuntime().addShutdownHook(new Thread(server::close, "unmount"));
       Thread.ofPlatform().daemon().name("input").start(() -> watchInput(server));
-      if (parent > 0) {
-        Thread.ofPlatform().daemon().name("parent").start(() -> watchParent(server, parent));
-      }
       System.out.println(READY + server.address());
       System.out.println(server.secret().headerLine());
       System.out.flush();
@@ -81,17 +73,6 @@ public final class DiskMain {
       System.in.transferTo(OutputStream.nullOutputStream());
     } catch (IOException e) {
       // As good as its end.
-    }
-    server.requestStop();
-  }
-
-  private static void watchParent(DiskServer server, long parent) {
-    try {
-      while (ProcessHandle.of(parent).filter(ProcessHandle::isAlive).isPresent()) {
-        Thread.sleep(PARENT_CHECK_MILLIS);
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
     }
     server.requestStop();
   }

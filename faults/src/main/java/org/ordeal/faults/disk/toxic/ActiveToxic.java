@@ -23,20 +23,10 @@ import org.ordeal.faults.disk.libc.Errno;
 final class ActiveToxic {
   private static final Set<String> KNOWN =
       Set.of(
-          "path",
-          "operations",
-          "latency",
-          "jitter",
-          "rate",
-          "errno",
-          "count",
-          "persistent",
-          "after",
-          "free");
+          "path", "operations", "latency", "rate", "errno", "count", "persistent", "after", "free");
 
   final DiskToxic spec;
   final long latencyMillis;
-  final long jitterMillis;
   final long bytesPerSecond;
   final int errno;
   private final boolean persistent;
@@ -86,7 +76,6 @@ final class ActiveToxic {
     Object path = spec.attributes().get("path");
     matcher = path == null ? null : PathGlob.matcher(path.toString());
     latencyMillis = number("latency", 0);
-    jitterMillis = number("jitter", 0);
     bytesPerSecond = number("rate", 0) * 1000;
     errno = Errno.number(String.valueOf(spec.attributes().getOrDefault("errno", "EIO")));
     persistent =
@@ -117,9 +106,8 @@ final class ActiveToxic {
               + " would have nothing to act on with these operations and this stream: "
               + "slow-fsync acts on syncs, disk-slow on reads and writes.");
     }
-    if (latencyMillis < 0 || jitterMillis < 0 || jitterMillis > Math.max(latencyMillis, 0)) {
-      throw new IllegalArgumentException(
-          "latency must not be negative, nor jitter larger than it.");
+    if (latencyMillis < 0) {
+      throw new IllegalArgumentException("latency must not be negative.");
     }
   }
 

@@ -204,8 +204,7 @@ public final class Toxics {
   }
 
   private static boolean roll(ActiveToxic toxic) {
-    return toxic.spec.toxicity() >= 1
-        || ThreadLocalRandom.current().nextDouble() < toxic.spec.toxicity();
+    return ThreadLocalRandom.current().nextDouble() < toxic.spec.toxicity();
   }
 
   private static ToxicResult fail(
@@ -229,10 +228,7 @@ public final class Toxics {
     boolean slow = toxic.spec.type().equals(DiskToxic.DISK_SLOW);
     boolean hang = !slow && toxic.latencyMillis == 0;
     long began = System.nanoTime();
-    long until =
-        slow
-            ? toxic.reserveBandwidth(bytes)
-            : began + (toxic.latencyMillis + jitter(toxic.jitterMillis)) * 1_000_000L;
+    long until = slow ? toxic.reserveBandwidth(bytes) : began + toxic.latencyMillis * 1_000_000L;
     Waiter waiter = new Waiter(caller);
     waiters.put(unique, waiter);
     toxic.waiting.add(waiter);
@@ -252,10 +248,6 @@ public final class Toxics {
 
     toxic.countDelay(kind, path, bytes, System.nanoTime() - began, interrupted);
     return interrupted ? new ToxicResult(Errno.EINTR) : ToxicResult.PASSED;
-  }
-
-  private static long jitter(long millis) {
-    return millis == 0 ? 0 : ThreadLocalRandom.current().nextLong(-millis, millis + 1);
   }
 
   /**

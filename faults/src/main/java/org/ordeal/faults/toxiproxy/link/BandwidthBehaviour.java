@@ -58,7 +58,7 @@ final class BandwidthBehaviour extends StageBehaviour {
   }
 
   private void sendPortion(Chunk chunk, int portion) {
-    stage().emit(chunk.split(portion));
+    stage.emit(chunk.split(portion));
     owedNanos -= TimeUnit.MILLISECONDS.toNanos(PORTION_MILLIS);
     proceed();
   }
@@ -66,7 +66,7 @@ final class BandwidthBehaviour extends StageBehaviour {
   private void sendRest() {
     Chunk chunk = takeHeld();
     if (chunk != null) {
-      stage().emit(chunk);
+      stage.emit(chunk);
     }
   }
 }

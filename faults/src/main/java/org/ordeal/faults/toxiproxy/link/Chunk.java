@@ -7,37 +7,19 @@ import io.netty.buffer.ByteBuf;
  *
  * <p>Owned by whoever holds it: the one who drops it releases {@link #data()}.
  */
-final class Chunk {
-  private final ByteBuf data;
-  private long timestampNanos;
-
-  Chunk(ByteBuf data, long timestampNanos) {
-    this.data = data;
-    this.timestampNanos = timestampNanos;
-  }
-
-  ByteBuf data() {
-    return data;
-  }
+record Chunk(ByteBuf data, long timestampNanos) {
 
   int size() {
     return data.readableBytes();
   }
 
-  /**
-   * Returns when the bytes came in, by {@link System#nanoTime()}, plus all delay that they have
-   * had.
-   */
-  long timestampNanos() {
-    return timestampNanos;
-  }
-
-  void delayed(long nanos) {
-    timestampNanos += nanos;
-  }
-
   /** The first {@code bytes} bytes, split off. */
   Chunk split(int bytes) {
     return new Chunk(data.readRetainedSlice(bytes), timestampNanos);
+  }
+
+  /** Returns the same data, as if it had arrived so much later. */
+  Chunk delayed(long nanos) {
+    return new Chunk(data, timestampNanos + nanos);
   }
 }

@@ -27,8 +27,7 @@ final class LatencyBehaviour extends StageBehaviour {
     long waited = System.nanoTime() - chunk.timestampNanos();
     long wait = TimeUnit.MILLISECONDS.toNanos(delayMillis()) - waited;
     if (wait <= 0) {
-      chunk.delayed(wait);
-      stage().emit(chunk);
+      stage.emit(chunk.delayed(wait));
       return;
     }
     hold(chunk);
@@ -38,8 +37,7 @@ final class LatencyBehaviour extends StageBehaviour {
         () -> {
           Chunk due = takeHeld();
           if (due != null) {
-            due.delayed(wait);
-            stage().emit(due);
+            stage.emit(due.delayed(wait));
           }
         });
   }

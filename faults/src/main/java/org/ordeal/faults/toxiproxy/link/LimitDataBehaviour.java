@@ -11,20 +11,20 @@ final class LimitDataBehaviour extends StageBehaviour {
 
   @Override
   void onChunk(Chunk chunk) {
-    long left = Math.max(0, limit - stage().bytesPassed());
+    long left = Math.max(0, limit - stage.bytesPassed());
     int size = (int) Math.min(left, chunk.size());
     if (size == chunk.size()) {
-      stage().countPassed(size);
-      stage().emit(chunk);
+      stage.countPassed(size);
+      stage.emit(chunk);
     } else {
       if (size > 0) {
-        stage().countPassed(size);
-        stage().emit(chunk.split(size));
+        stage.countPassed(size);
+        stage.emit(chunk.split(size));
       }
-      stage().drop(chunk);
+      stage.drop(chunk);
     }
-    if (stage().bytesPassed() >= limit) {
-      stage().close();
+    if (stage.bytesPassed() >= limit) {
+      stage.close();
     }
   }
 }

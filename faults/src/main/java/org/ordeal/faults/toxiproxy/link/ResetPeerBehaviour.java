@@ -18,16 +18,16 @@ final class ResetPeerBehaviour extends StageBehaviour {
 
   @Override
   void onChunk(Chunk chunk) {
-    stage().drop(chunk);
+    stage.drop(chunk);
     onEnd();
   }
 
   @Override
   void onEnd() {
     if (timeoutMillis <= 0) {
-      stage().close();
+      stage.close();
     } else {
-      waitFor(timeoutMillis, TimeUnit.MILLISECONDS, stage()::close);
+      waitFor(timeoutMillis, TimeUnit.MILLISECONDS, stage::close);
     }
   }
 

@@ -43,9 +43,9 @@ final class SlicerBehaviour extends StageBehaviour {
     }
     boolean waits = delayMicros > 0 && !parts.isEmpty();
     for (int sent = 0; sent < BURST && !parts.isEmpty(); sent++) {
-      stage().emit(chunk.split(nextPiece()));
-      stage().flush();
-      if (held() != chunk) {
+      stage.emit(chunk.split(nextPiece()));
+      stage.flush();
+      if (held() == null) {
         return; // the flush found the connection broken, and the link was abandoned
       }
       if (delayMicros > 0) {

@@ -13,6 +13,6 @@ final class SlowCloseBehaviour extends StageBehaviour {
 
   @Override
   void onEnd() {
-    waitFor(Math.max(0, delayMillis), TimeUnit.MILLISECONDS, stage()::close);
+    waitFor(Math.max(0, delayMillis), TimeUnit.MILLISECONDS, stage::close);
   }
 }

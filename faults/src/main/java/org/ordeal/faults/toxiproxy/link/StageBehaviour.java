@@ -12,17 +12,13 @@ import org.jspecify.annotations.Nullable;
  * stage's inbox fills.
  */
 class StageBehaviour {
-  private final ToxicStage stage;
+  final ToxicStage stage;
   private @Nullable Future<?> timer;
   private @Nullable Chunk held;
   private boolean busy;
 
   StageBehaviour(ToxicStage stage) {
     this.stage = stage;
-  }
-
-  final ToxicStage stage() {
-    return stage;
   }
 
   /** Called once, when the stage begins to work with this behaviour. */

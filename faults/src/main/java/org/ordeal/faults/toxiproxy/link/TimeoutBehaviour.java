@@ -18,13 +18,13 @@ final class TimeoutBehaviour extends StageBehaviour {
   @Override
   void start() {
     if (timeoutMillis > 0) {
-      alarm(timeoutMillis, TimeUnit.MILLISECONDS, stage()::close);
+      alarm(timeoutMillis, TimeUnit.MILLISECONDS, stage::close);
     }
   }
 
   @Override
   void onChunk(Chunk chunk) {
-    stage().drop(chunk);
+    stage.drop(chunk);
     start();
   }
 }

@@ -73,7 +73,7 @@ public final class ToxicLink implements ChunkSink {
   /** Takes what was read from the source. */
   public void read(ByteBuf buffer) {
     int size = buffer.readableBytes();
-    counters.received(size);
+    counters.received().add(size);
     show(buffer, onRead);
     if (stages.isEmpty()) {
       write(buffer);
@@ -115,13 +115,10 @@ public final class ToxicLink implements ChunkSink {
 
   private void write(ByteBuf buffer) {
     int size = buffer.readableBytes();
-    if (ended || abandoned || !destination.isActive()) {
-      counters.dropped(size);
-      buffer.release();
-    } else if (size == 0) {
+    if (ended || abandoned || !destination.isActive() || size == 0) {
       buffer.release();
     } else {
-      counters.sent(size);
+      counters.sent().add(size);
       show(buffer, onWrite);
       var _ = destination.write(buffer, destination.voidPromise());
     }
@@ -141,7 +138,6 @@ public final class ToxicLink implements ChunkSink {
   /** Drops a chunk that will not reach the destination. */
   void drop(Chunk chunk) {
     heldBytes -= chunk.size();
-    counters.dropped(chunk.size());
     chunk.data().release();
   }
 

@@ -18,7 +18,7 @@ final class FaultDisk implements ComparedDisk {
 
   FaultDisk(Path directory, MetadataMode mode) throws IOException {
     mountPoint = directory.resolve("mount");
-    daemon = DiskDaemon.start(directory);
+    daemon = DiskDaemon.start(directory, false);
     daemon
         .control()
         .create(

@@ -95,17 +95,6 @@ class DiskMainIT {
   }
 
   @Test
-  void shouldUnmountAndEndWhenItsParentIsKilled() throws Exception {
-    Process parent = new ProcessBuilder("sleep", "1000").start();
-    started.add(parent);
-    Process process = start("--parent", Long.toString(parent.pid()));
-    mount(process);
-    assertThat(process.isAlive()).isTrue();
-    parent.destroyForcibly();
-    shouldBeGone(process);
-  }
-
-  @Test
   void shouldUnmountAlthoughItsDisksAreInUseAndHang() throws Exception {
     Process process = start();
     Path mountPoint = mount(process);

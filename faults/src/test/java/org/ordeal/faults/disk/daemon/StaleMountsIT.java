@@ -155,7 +155,7 @@ class StaleMountsIT {
   /** The kernel may answer for the root for an hour after its server is gone. */
   @Test
   void shouldNotTakeWhatTheKernelRemembersForAnAnswer() throws Exception {
-    DiskDaemon daemon = DiskDaemon.start(directory.resolve("daemon"));
+    DiskDaemon daemon = DiskDaemon.start(directory.resolve("daemon"), false);
     Path mountPoint = directory.resolve("left");
     mounted.add(mountPoint);
     daemon.control().create(DiskOptions.of("left", directory.resolve("durable"), mountPoint));
@@ -163,7 +163,7 @@ class StaleMountsIT {
     assertThat(
             names(StaleMounts.removeStale().stream().map(StaleMount::message).toList(), mountPoint))
         .isFalse();
-    daemon.process().destroyForcibly();
+    daemon.process().toHandle().destroyForcibly();
     daemon.process().onExit().get();
     assertThat(Files.isDirectory(mountPoint)).as("still remembered").isTrue();
     // Whoever starts a disk daemon on this machine in the meantime sweeps as well.

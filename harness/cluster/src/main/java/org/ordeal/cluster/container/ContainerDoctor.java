@@ -37,7 +37,7 @@ public final class ContainerDoctor {
     String answers =
         "Engine %s on %s answers.".formatted(info.getServerVersion(), info.getOperatingSystem());
     return List.of(
-        EngineLimits.firstBlocking(info)
+        EngineLimits.firstBlocking(System.getenv().getOrDefault("DOCKER_HOST", ""), info)
             .map(limit -> missing(RUNTIME, limit))
             .orElse(ok(RUNTIME, answers)),
         tools,

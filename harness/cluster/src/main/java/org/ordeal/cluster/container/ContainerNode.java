@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
+import org.apache.commons.io.IOUtils;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.runtime.LogTail;
 import org.ordeal.cluster.runtime.NodeClock;
@@ -279,7 +280,7 @@ final class ContainerNode extends ServerNode {
 
   /** Copies what the container prints from now on into the node's directory. */
   private void followConsole() {
-    closeConsole();
+    IOUtils.closeQuietly(console);
     Path file = directory.resolve(LogTail.CONSOLE);
     console =
         engine
@@ -292,20 +293,9 @@ final class ContainerNode extends ServerNode {
             .exec(new ConsoleFile(file));
   }
 
-  private void closeConsole() {
-    ResultCallback<Frame> open = console;
-    if (open != null) {
-      try {
-        open.close();
-      } catch (IOException e) {
-        // Only output of a container that is being removed is lost.
-      }
-    }
-  }
-
   @Override
   public void destroy() {
-    closeConsole();
+    IOUtils.closeQuietly(console);
     engine.removeContainer(container.getContainerId());
   }
 

@@ -66,7 +66,7 @@ public final class ContainerRuntime implements ClusterRuntime {
   /** Removes and reports the leftovers of killed runs in the engine, if there is an engine. */
   public static void sweep(Consumer<String> progress) {
     if (Engine.missing().isEmpty()) {
-      Engine.connect().sweep().message().ifPresent(progress);
+      Engine.connect().sweep().ifPresent(progress);
     }
   }
 

@@ -79,7 +79,12 @@ record Engine(DockerClient client, String owner) {
 
   /** Returns why no cluster can be run in containers on this machine; empty where one can. */
   static Optional<String> missing() {
-    return unreachable().or(() -> EngineLimits.firstBlocking(connect().client().infoCmd().exec()));
+    return unreachable()
+        .or(
+            () ->
+                EngineLimits.firstBlocking(
+                    System.getenv().getOrDefault("DOCKER_HOST", ""),
+                    connect().client().infoCmd().exec()));
   }
 
   /** Returns the labels for a container or network of this harness. */
@@ -144,34 +149,8 @@ record Engine(DockerClient client, String owner) {
     }
   }
 
-  /**
-   * Containers and networks that a sweep found of harnesses that have ended.
-   *
-   * @param containers how many were removed
-   * @param networks how many were removed
-   * @param stuck what could not be removed, and why
-   */
-  record Swept(int containers, int networks, List<String> stuck) {
-    Swept {
-      stuck = List.copyOf(stuck);
-    }
-
-    /** Returns a one-line summary; empty if nothing was found. */
-    Optional<String> message() {
-      if (containers == 0 && networks == 0 && stuck.isEmpty()) {
-        return Optional.empty();
-      }
-      return Optional.of(
-          "Removed %s and %s of a run that was killed.%s"
-              .formatted(
-                  counted(containers, "container"),
-                  counted(networks, "network"),
-                  stuck.isEmpty() ? "" : " Could not remove " + String.join("; ", stuck) + "."));
-    }
-  }
-
-  /** Removes containers and networks of harnesses that have ended. */
-  Swept sweep() {
+  /** Removes containers and networks of harnesses that have ended, and tells how many. */
+  Optional<String> sweep() {
     int containers = 0;
     int networks = 0;
     List<String> stuck = new ArrayList<>();
@@ -197,6 +176,15 @@ record Engine(DockerClient client, String owner) {
         }
       }
     }
-    return new Swept(containers, networks, stuck);
+
+    if (containers == 0 && networks == 0 && stuck.isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "Removed %s and %s of a run that was killed.%s"
+            .formatted(
+                counted(containers, "container"),
+                counted(networks, "network"),
+                stuck.isEmpty() ? "" : " Could not remove " + String.join("; ", stuck) + "."));
   }
 }

@@ -17,11 +17,6 @@ final class EngineLimits {
 
   private EngineLimits() {}
 
-  /** Returns the first blocking limit of the engine at {@code DOCKER_HOST}, if any. */
-  static Optional<String> firstBlocking(Info engine) {
-    return firstBlocking(System.getenv().getOrDefault("DOCKER_HOST", ""), engine);
-  }
-
   /**
    * Returns the first blocking limit; empty if there is none.
    *

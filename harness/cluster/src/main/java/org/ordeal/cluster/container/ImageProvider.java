@@ -35,21 +35,15 @@ import org.ordeal.model.store.FileTree;
  * they run on either runtime, on the harness's JDK and with the harness's settings; the image's own
  * JVM and start scripts are not used.
  */
-public final class ImageProvider implements SystemProvider {
+public record ImageProvider(Path cache) implements SystemProvider {
   private static final String HOME = "ROCKETMQ_HOME";
 
   /** Matches flat names only, so that an archive cannot write outside the directory. */
   private static final Pattern JAR = Pattern.compile("lib/([A-Za-z0-9_+.-]+\\.jar)");
 
-  private final Path cache;
-
   /** Creates a provider that keeps the extracted jars in the user's cache. */
   public ImageProvider() {
     this(Machine.cache("systems"));
-  }
-
-  ImageProvider(Path cache) {
-    this.cache = cache;
   }
 
   @Override

@@ -26,10 +26,10 @@ import org.ordeal.cluster.runtime.ProxyLinks.ProxyServer;
 import org.ordeal.cluster.runtime.ServingCluster;
 import org.ordeal.cluster.runtime.Teardown;
 import org.ordeal.faults.FaultRequirement;
-import org.ordeal.faults.NetworkLink.LinkTraffic;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.toxiproxy.EmbeddedToxiproxy;
 import org.ordeal.faults.toxiproxy.link.LinkTap;
+import org.ordeal.faults.toxiproxy.link.LinkTraffic;
 import org.ordeal.history.NodeKind;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.run.RunInfo;
@@ -37,16 +37,7 @@ import org.ordeal.model.run.RunInfo;
 /** The runtime {@code process}: every node is a JVM on this machine. */
 public final class ProcessRuntime implements ClusterRuntime {
 
-  private final Path slots;
-
-  /** Keeps slots in the user's cache directory. */
-  public ProcessRuntime() {
-    this(Machine.cache("slots"));
-  }
-
-  ProcessRuntime(Path slots) {
-    this.slots = slots;
-  }
+  private final Path slots = Machine.cache("slots");
 
   @Override
   public String name() {
@@ -189,15 +180,7 @@ public final class ProcessRuntime implements ClusterRuntime {
 
     @Override
     public Optional<LinkTraffic> traffic(String proxy) {
-      return server
-          .statistics(proxy)
-          .map(
-              counted ->
-                  new LinkTraffic(
-                      counted.upstreamBytes().received(),
-                      counted.upstreamBytes().sent(),
-                      counted.downstreamBytes().received(),
-                      counted.downstreamBytes().sent()));
+      return server.statistics(proxy);
     }
   }
 }

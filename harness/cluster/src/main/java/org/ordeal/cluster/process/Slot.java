@@ -1,6 +1,7 @@
 package org.ordeal.cluster.process;
 
-import java.io.Closeable;
+import static org.apache.commons.io.IOUtils.closeQuietly;
+
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -129,16 +130,6 @@ final class Slot implements AutoCloseable {
 
   private static Path registerFile(Path directory, int number) {
     return directory.resolve(number + ".processes");
-  }
-
-  private static void closeQuietly(@Nullable Closeable channel) {
-    if (channel != null) {
-      try {
-        channel.close();
-      } catch (IOException e) {
-        // Nothing was written through it.
-      }
-    }
   }
 
   /** Returns its number, 1 to 200. */

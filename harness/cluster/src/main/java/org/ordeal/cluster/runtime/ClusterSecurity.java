@@ -15,12 +15,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.Addresses;
 import org.ordeal.cluster.ClusterException;
 import org.ordeal.cluster.ClusterSpec;
 import org.ordeal.cluster.NodeProgram;
-import org.ordeal.cluster.wire.RoleObserver;
 import org.ordeal.cluster.wire.RunKeys;
 import org.ordeal.cluster.wire.WireCommand;
 import org.ordeal.cluster.wire.WireConnection;
@@ -194,7 +194,7 @@ public record ClusterSecurity(ClusterSpec spec) {
   /** Only a request without TLS is refused by closing the connection; silence proves nothing. */
   private Optional<String> refusal(WireEndpoint broker) throws ClusterException {
     try {
-      WireCommand answer = WireConnection.call(broker, RoleObserver.GET_BROKER_CONFIG, TIMEOUT);
+      WireCommand answer = WireConnection.call(broker, RequestCode.GET_BROKER_CONFIG, TIMEOUT);
       return answer.succeeded() ? Optional.empty() : Optional.of(answer.remark());
     } catch (IOException closed) {
       if (broker.tls() || tls().isEmpty() || closed instanceof SocketTimeoutException) {

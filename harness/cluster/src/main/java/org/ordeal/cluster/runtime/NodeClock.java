@@ -23,18 +23,12 @@ import org.ordeal.model.failure.EnvironmentException;
  * what a file of five numbers says ({@code src/main/c/clock.c}). Programs that are linked
  * statically or ask the kernel themselves do not notice it; a JVM does.
  */
-public final class NodeClock implements WallClock {
+public record NodeClock(Path control) implements WallClock {
 
   private static final String LIBRARY = "libordealclock.so";
   private static final String CONTROL = "clock";
   private static final int LENGTH = 5 * Long.BYTES;
   private static final int READINGS = 3 * Long.BYTES;
-
-  private final Path control;
-
-  private NodeClock(Path control) {
-    this.control = control;
-  }
 
   /** Returns whether a library for this machine is part of this build. */
   public static boolean available() {

@@ -2,6 +2,8 @@ package org.ordeal.cluster.runtime;
 
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toSet;
+import static org.apache.rocketmq.remoting.protocol.RequestCode.GET_BROKER_RUNTIME_INFO;
+import static org.apache.rocketmq.remoting.protocol.RequestCode.UPDATE_BROKER_CONFIG;
 
 import com.google.common.collect.Iterables;
 import eu.rekawek.toxiproxy.Proxy;
@@ -68,8 +70,6 @@ public final class ServingCluster implements RunningCluster {
   private static final int MAX_REFUSALS = 15;
   private static final Duration ROLE_TIMEOUT = Duration.ofSeconds(1);
   private static final Duration CHANGE_TIMEOUT = Duration.ofSeconds(10);
-  private static final int UPDATE_BROKER_CONFIG = 25;
-  private static final int GET_BROKER_RUNTIME_INFO = 28;
   private static final String PERMISSION = "brokerPermission";
 
   /** Time in which a broker that was urged has usually registered. */
@@ -241,7 +241,7 @@ public final class ServingCluster implements RunningCluster {
     Map<String, Long> ids = new HashMap<>(Map.of("harness", ProcessHandle.current().pid()));
     nodes.forEach(node -> node.localPid().ifPresent(pid -> ids.put(node.name(), pid)));
     if (disks != null) {
-      ids.put("disks", disks.daemon().pid());
+      ids.put("disks", disks.daemon().process().pid());
     }
     return ids;
   }

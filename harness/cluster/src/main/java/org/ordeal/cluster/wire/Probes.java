@@ -1,5 +1,8 @@
 package org.ordeal.cluster.wire;
 
+import static org.apache.rocketmq.remoting.protocol.RequestCode.SEND_MESSAGE;
+import static org.apache.rocketmq.remoting.protocol.ResponseCode.SERVICE_NOT_AVAILABLE;
+
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -28,8 +31,6 @@ public final class Probes {
   /** An unsupported request code: every server answers it at once, and it does nothing. */
   private static final int UNSERVED = 9_999_999;
 
-  private static final int SEND_MESSAGE = 10;
-  private static final int SERVICE_NOT_AVAILABLE = 14;
   private static final int BOLT_REQUEST_HEADER_BYTES = 22;
   private static final int BOLT_ANSWER_HEADER_BYTES = 20;
 

@@ -1,7 +1,14 @@
 package org.ordeal.cluster.wire;
 
+import static org.apache.rocketmq.remoting.protocol.RequestCode.CONTROLLER_GET_METADATA_INFO;
+import static org.apache.rocketmq.remoting.protocol.RequestCode.CONTROLLER_GET_REPLICA_INFO;
+import static org.apache.rocketmq.remoting.protocol.RequestCode.GET_BROKER_CONFIG;
+import static org.apache.rocketmq.remoting.protocol.RequestCode.GET_CONTROLLER_CONFIG;
+import static org.apache.rocketmq.remoting.protocol.RequestCode.GET_NAMESRV_CONFIG;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import com.google.common.primitives.Longs;
 import java.io.IOException;
 import java.io.StringReader;
 import java.time.Duration;
@@ -9,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Properties;
+import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.ordeal.history.BrokerRole;
 import org.ordeal.history.NodeKind;
 import org.ordeal.workloads.control.Leadership;
@@ -20,12 +28,6 @@ import org.ordeal.workloads.control.Leadership;
  * term}; Apache's has not.
  */
 public final class RoleObserver {
-
-  public static final int GET_BROKER_CONFIG = 26;
-  private static final int GET_NAMESRV_CONFIG = 319;
-  private static final int GET_CONTROLLER_CONFIG = 1010;
-  private static final int CONTROLLER_GET_REPLICA_INFO = 1004;
-  private static final int CONTROLLER_GET_METADATA_INFO = 1005;
 
   private RoleObserver() {}
 
@@ -72,7 +74,7 @@ public final class RoleObserver {
   public static JsonNode registered(WireEndpoint nameServer, String group, Duration timeout) {
     try {
       WireCommand answer =
-          WireConnection.call(nameServer, WireConnection.GET_BROKER_CLUSTER_INFO, timeout);
+          WireConnection.call(nameServer, RequestCode.GET_BROKER_CLUSTER_INFO, timeout);
       return answer.succeeded()
           ? answer.json().path("brokerAddrTable").path(group).path("brokerAddrs")
           : MissingNode.getInstance();
@@ -107,10 +109,7 @@ public final class RoleObserver {
   }
 
   private static OptionalLong term(String text) {
-    try {
-      return OptionalLong.of(Long.parseLong(text));
-    } catch (NumberFormatException e) {
-      return OptionalLong.empty();
-    }
+    Long term = Longs.tryParse(text);
+    return term == null ? OptionalLong.empty() : OptionalLong.of(term);
   }
 }

@@ -1,5 +1,6 @@
 package org.ordeal.cluster.wire;
 
+import com.google.common.net.HostAndPort;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -66,12 +67,9 @@ public final class RouteGateway implements AutoCloseable {
     }
     List<InetSocketAddress> addresses = new ArrayList<>();
     for (String address : nameServers.split(";")) {
-      int colon = address.lastIndexOf(':');
-      String name = address.substring(0, colon);
-      addresses.add(
-          new InetSocketAddress(
-              InetAddress.ofLiteral(hosts.getOrDefault(name, name)),
-              Integer.parseInt(address.substring(colon + 1))));
+      HostAndPort named = HostAndPort.fromString(address);
+      String host = hosts.getOrDefault(named.getHost(), named.getHost());
+      addresses.add(new InetSocketAddress(InetAddress.ofLiteral(host), named.getPort()));
     }
     ServerSocket server = new ServerSocket(0, 0, InetAddress.ofLiteral("127.0.0.1"));
     return new RouteGateway(server, addresses, hosts, publish);

@@ -13,6 +13,7 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import org.ordeal.model.failure.EnvironmentException;
+import org.ordeal.model.store.FileTree;
 import org.ordeal.workloads.client.ClusterAccess.Credentials;
 
 /**
@@ -77,8 +78,7 @@ public record RunKeys(String certificate, String key, SSLContext context) {
       }
       return KeyStore.getInstance(directory.resolve("keys").toFile(), PASSWORD.toCharArray());
     } finally {
-      Files.deleteIfExists(directory.resolve("keys"));
-      Files.delete(directory);
+      FileTree.delete(directory);
     }
   }
 

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.commons.io.IOUtils;
 
 /** Forwards the connections of a port to some servers in turn. Thread-safe. */
 final class TcpRelay implements AutoCloseable {
@@ -93,18 +94,12 @@ final class TcpRelay implements AutoCloseable {
   /** Closes the port and all its connections. */
   @Override
   public void close() {
-    try {
-      port.close();
-      disconnect();
-    } catch (IOException e) {
-      // Nobody can reach it any more.
-    }
+    IOUtils.closeQuietly(port);
+    disconnect();
   }
 
   /** Closes the present connections. */
-  void disconnect() throws IOException {
-    for (Socket client : clients) {
-      client.close();
-    }
+  void disconnect() {
+    clients.forEach(IOUtils::closeQuietly);
   }
 }

@@ -25,9 +25,6 @@ import javax.net.ssl.SSLSocket;
  */
 public final class WireConnection implements AutoCloseable {
 
-  /** Request code that asks a NameServer for every broker that it knows. */
-  public static final int GET_BROKER_CLUSTER_INFO = 106;
-
   private final Socket socket;
   private final Duration timeout;
   private final Object writing = new Object();

@@ -57,9 +57,9 @@ class SweepIT {
     String living = container(engine.labels("node"));
     String stranger = container(Map.of());
     try {
-      assertThat(engine.sweep().message())
+      assertThat(engine.sweep())
           .contains("Removed 1 container and 1 network of a run that was killed.");
-      assertThat(engine.sweep().message()).isEmpty();
+      assertThat(engine.sweep()).isEmpty();
 
       assertThatThrownBy(() -> client.inspectContainerCmd(left).exec())
           .isInstanceOf(NotFoundException.class);

@@ -53,13 +53,13 @@ class DisksSweepIT {
   }
 
   private DiskDaemon start() throws Exception {
-    DiskDaemon daemon = DiskDaemon.start(directory.resolve("nodes/disks"));
+    DiskDaemon daemon = DiskDaemon.start(directory.resolve("nodes/disks"), false);
     started.add(daemon);
     return daemon;
   }
 
   private static void kill(DiskDaemon daemon) throws Exception {
-    daemon.process().destroyForcibly();
+    daemon.process().toHandle().destroyForcibly();
     daemon.process().onExit().get(60, TimeUnit.SECONDS);
   }
 

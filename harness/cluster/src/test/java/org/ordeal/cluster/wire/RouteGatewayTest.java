@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -72,7 +73,7 @@ class RouteGatewayTest {
         WireCommand answer =
             WireConnection.call(
                 WireEndpoint.plain(new InetSocketAddress(address[0], Integer.parseInt(address[1]))),
-                WireConnection.GET_BROKER_CLUSTER_INFO,
+                RequestCode.GET_BROKER_CLUSTER_INFO,
                 Map.of(),
                 new byte[0],
                 TIMEOUT);

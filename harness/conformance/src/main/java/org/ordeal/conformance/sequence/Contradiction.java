@@ -5,7 +5,6 @@ import org.jspecify.annotations.Nullable;
 
 /** An answer that the model does not allow, or an answer that did not come. */
 public final class Contradiction extends RuntimeException {
-  private static final long serialVersionUID = 1;
 
   /** Creates it with a whole sentence for the report. */
   public Contradiction(String message) {

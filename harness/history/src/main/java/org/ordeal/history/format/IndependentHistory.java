@@ -26,9 +26,9 @@ public final class IndependentHistory {
     return new MappedHistory(tuples, () -> new IndependentHistory(tuples.name())::untupled);
   }
 
-  private List<Operation> untupled(Operation operation) {
+  private Operation untupled(Operation operation) {
     if (operation.byNemesis()) {
-      return List.of(operation);
+      return operation;
     }
     boolean invocation = operation.type() == OperationType.INVOKE;
     String known = invocation ? null : keys.remove(operation.process());
@@ -49,6 +49,6 @@ public final class IndependentHistory {
     if (invocation) {
       keys.put(operation.process(), key);
     }
-    return List.of(operation.withKey(key).withValue(tuple.isEmpty() ? null : tuple.get(1)));
+    return operation.withKey(key).withValue(tuple.isEmpty() ? null : tuple.get(1));
   }
 }

@@ -1,25 +1,21 @@
 package org.ordeal.history.format;
 
 import java.io.IOException;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationStream;
 import org.ordeal.history.OperationType;
 
 /**
- * A history in which each line of another is replaced by any number of lines, while it is read.
- * Thread-safe as far as its origin is.
+ * A history in which each line of another is changed while it is read. Thread-safe as far as its
+ * origin is.
  *
  * @param mappings gives a mapping for each reading, which gets every line once and in order
  */
-public record MappedHistory(
-    HistorySource origin, Supplier<Function<Operation, List<Operation>>> mappings)
+public record MappedHistory(HistorySource origin, Supplier<UnaryOperator<Operation>> mappings)
     implements HistorySource {
   @Override
   public String name() {
@@ -28,21 +24,17 @@ public record MappedHistory(
 
   @Override
   public OperationStream open() throws IOException {
-    Function<Operation, List<Operation>> mapping = mappings.get();
+    UnaryOperator<Operation> mapping = mappings.get();
     OperationStream lines = origin.open();
-    Deque<Operation> ready = new ArrayDeque<>();
     return new OperationStream() {
       @Override
       public boolean hasNext() {
-        while (ready.isEmpty() && lines.hasNext()) {
-          ready.addAll(mapping.apply(lines.next()));
-        }
-        return !ready.isEmpty();
+        return lines.hasNext();
       }
 
       @Override
       public Operation next() {
-        return hasNext() ? ready.remove() : lines.next();
+        return mapping.apply(lines.next());
       }
 
       @Override
@@ -67,6 +59,6 @@ public record MappedHistory(
     Predicate<Operation> nil =
         line -> line.type() == OperationType.OK && line.value() == null && line.f().equals("read");
     return new MappedHistory(
-        history, () -> line -> List.of(nil.test(line) ? line.withType(OperationType.FAIL) : line));
+        history, () -> line -> nil.test(line) ? line.withType(OperationType.FAIL) : line);
   }
 }

@@ -18,7 +18,7 @@ import org.ordeal.model.failure.UsageException;
  * The user's additions to the pods of a Job, as the manifest of a Pod. Objects are merged field by
  * field, and lists of named things by name; any other value replaces Ordeal's. Immutable.
  */
-public final class PodTemplate {
+public record PodTemplate(ObjectNode pod) {
 
   /** Name of the container that runs Ordeal. */
   public static final String HARNESS = "ordeal";
@@ -31,12 +31,6 @@ public final class PodTemplate {
   /** A quantity of Kubernetes whose number has a digit other than 0. */
   private static final Pattern POSITIVE_QUANTITY =
       Pattern.compile("(?=[0.]*[1-9])(\\d+\\.?\\d*|\\.\\d+)([mkMGTPE]|[KMGTPE]i|[eE]\\d{1,2})?");
-
-  private final ObjectNode pod;
-
-  private PodTemplate(ObjectNode pod) {
-    this.pod = pod;
-  }
 
   /**
    * Reads a manifest in YAML or JSON.

@@ -348,7 +348,7 @@ final class ConfigurationFiles {
     } catch (IOException e) {
       throw new UsageException("Cannot read %s: %s.".formatted(name, e.getMessage()), e);
     }
-    return new PropertyLines(name, ServerKind.PROXY, entries, List.of());
+    return new PropertyLines(name, ServerKind.PROXY, entries, List.of(), List.of());
   }
 
   /** Reads the files in the ConfigMaps of a manifest. */

@@ -125,7 +125,11 @@ final class Manifests {
           var shipped = pods.launch().image().sample(pods.launch().file()).orElse(Map.of());
           PropertyLines file =
               new PropertyLines(
-                      manifest.name() + "#" + pods.name(), ServerKind.BROKER, List.of(), List.of())
+                      manifest.name() + "#" + pods.name(),
+                      ServerKind.BROKER,
+                      List.of(),
+                      List.of(),
+                      List.of())
                   .with(needsNone ? shipped : Map.of("flushDiskType", "${flushDiskType}"))
                   .readBy(
                       List.of(

@@ -61,11 +61,6 @@ public record PropertyLines(
     pods = List.copyOf(pods);
   }
 
-  public PropertyLines(
-      String name, ServerKind kind, List<Property> entries, List<Comment> comments) {
-    this(name, kind, entries, comments, List.of());
-  }
-
   /**
    * One key and its value, trailing blanks included.
    *
@@ -107,7 +102,7 @@ public record PropertyLines(
       }
       entry(name, first + start, logical.toString()).ifPresent(entries::add);
     }
-    return new PropertyLines(name, kind(entries), entries, comments);
+    return new PropertyLines(name, kind(entries), entries, comments, List.of());
   }
 
   /** Leaves separators and escapes of one logical line to {@link Properties} itself. */

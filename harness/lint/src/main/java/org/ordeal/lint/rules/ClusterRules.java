@@ -66,7 +66,8 @@ final class ClusterRules implements Rule {
             .map(comment -> PropertyLines.parse(file.name(), comment.text(), comment.line()))
             .flatMap(parsed -> parsed.entries().stream())
             .toList();
-    PropertyLines uncommented = new PropertyLines(file.name(), file.kind(), entries, List.of());
+    PropertyLines uncommented =
+        new PropertyLines(file.name(), file.kind(), entries, List.of(), List.of());
     if (uncommented.get("controllerDLegerPeers") != null) {
       check(
           List.of(uncommented),

@@ -18,7 +18,7 @@ public interface Rule {
   /** Returns every rule for the files that a release reads. */
   static List<Rule> all(Release release) {
     return List.of(
-        new ValueRules(release),
+        new ValueRules(release.keys(), release.version()),
         heeded(release, new RangeRules()),
         new AddressRules(),
         heeded(release, new DurabilityRules(release)),

@@ -9,7 +9,6 @@ import java.util.regex.Pattern;
 import org.ordeal.lint.container.PropertyValues;
 import org.ordeal.lint.deployment.PropertyLines;
 import org.ordeal.lint.deployment.PropertyLines.Property;
-import org.ordeal.lint.deployment.Release;
 import org.ordeal.lint.rules.LintIssue.Severity;
 import org.ordeal.model.configuration.AccessSettings;
 import org.ordeal.model.configuration.KnownKeys;
@@ -19,7 +18,7 @@ import org.ordeal.model.configuration.KnownKeys.ServerKind;
  * Rules for single lines: comments behind values, trailing blanks, unknown and repeated keys,
  * values that do not parse (rocketmq#7659, #7285, #9082).
  */
-final class ValueRules implements Rule {
+record ValueRules(KnownKeys keys, String version) implements Rule {
   private static final Set<String> ADDRESS_LISTS =
       Set.of("namesrvAddr", "controllerAddr", "dLegerPeers", "controllerDLegerPeers");
 
@@ -33,14 +32,6 @@ final class ValueRules implements Rule {
           "storePathIndex", "index",
           "storeCheckpoint", "checkpoint",
           "abortFile", "abort");
-
-  private final KnownKeys keys;
-  private final String version;
-
-  ValueRules(Release release) {
-    keys = release.keys();
-    version = release.version();
-  }
 
   @Override
   public void check(List<PropertyLines> files, Reporter report) {

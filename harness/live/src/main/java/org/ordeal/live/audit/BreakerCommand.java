@@ -16,7 +16,7 @@ import org.ordeal.workloads.client.ClusterAccess.Credentials;
  * The command that breaks a cluster while it is audited. It runs in a shell; its output goes to a
  * file. Used by one thread.
  */
-final class BreakerCommand implements AutoCloseable {
+record BreakerCommand(Process process) implements AutoCloseable {
 
   /** Variable in which the command finds the file for its log of faults. */
   static final String LOG_VARIABLE = "ORDEAL_FAULT_LOG";
@@ -25,12 +25,6 @@ final class BreakerCommand implements AutoCloseable {
 
   /** A first word that is neither an assignment nor the name of a new function. */
   private static final Pattern PROGRAM = Pattern.compile("([\\w./-]+)($|\\s+[^\\s(])");
-
-  private final Process process;
-
-  private BreakerCommand(Process process) {
-    this.process = process;
-  }
 
   /**
    * Refuses a command that begins with a program which the shell does not find.

@@ -1,16 +1,14 @@
 package org.ordeal.live.manual;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.model.configuration.Topology;
+import org.ordeal.model.store.FileTree;
 import org.ordeal.workloads.client.ClusterAccess.Credentials;
 
 /**
@@ -60,12 +58,8 @@ public record ClusterFile(
 
   /** Writes the file atomically, readable by its owner only. */
   public void write(Path directory) throws IOException {
-    Path draft = directory.resolve(NAME + ".new");
-    Files.deleteIfExists(draft);
-    Files.createFile(
-        draft, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-    new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT).writeValue(draft.toFile(), this);
-    Files.move(draft, directory.resolve(NAME), StandardCopyOption.ATOMIC_MOVE);
+    byte[] json = new ObjectMapper().writerWithDefaultPrettyPrinter().writeValueAsBytes(this);
+    FileTree.replace(directory.resolve(NAME), json);
   }
 
   /** Reads the file; empty if it does not exist. */

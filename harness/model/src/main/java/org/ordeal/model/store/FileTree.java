@@ -61,8 +61,8 @@ public final class FileTree {
   }
 
   /**
-   * Replaces a file of a cache atomically, makes the directories above it, and returns it. Safe for
-   * concurrent commands. Only its owner can read the file.
+   * Replaces a file atomically, makes the directories above it, and returns it. Safe for concurrent
+   * commands. Only its owner can read the file.
    */
   public static Path replace(Path file, byte[] bytes) throws IOException {
     Path draft = Files.createTempFile(Files.createDirectories(file.getParent()), "draft", null);

@@ -10,14 +10,12 @@ import java.nio.file.StandardCopyOption;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.Results;
-import org.ordeal.history.Verdict;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.RunEvidence;
@@ -203,8 +201,7 @@ public record RunDirectory(Path path) {
     if (Files.exists(stores())) {
       return Optional.of(Documents.read(stores(), CheckResult.class));
     }
-    String why = "The run's stores.json is gone.";
-    var gone = new CheckResult("stores", Verdict.UNKNOWN, why, 0, 0, Map.of(), List.of(), Map.of());
+    var gone = CheckResult.unknown("stores", "The run's stores.json is gone.");
     return Optional.of(gone).filter(check -> hadCheck(check.check()));
   }
 

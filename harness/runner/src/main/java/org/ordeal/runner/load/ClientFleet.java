@@ -106,7 +106,7 @@ public final class ClientFleet implements Fleet {
         return null;
       }
       ClientControl fresh = ClientControl.dial(client.node.name(), address, DIAL);
-      fresh.ask(new Request.Hello(), Reply.Ready.class, ANSWER);
+      fresh.ask(new Request.Hello(), Reply.Done.class, ANSWER);
       if (control != null) {
         client.beforeRestart = sum(client.beforeRestart, ended(client.sinceRestart));
         client.sinceRestart = NOTHING;

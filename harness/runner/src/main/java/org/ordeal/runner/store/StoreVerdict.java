@@ -40,8 +40,7 @@ public final class StoreVerdict {
                 group, false, store -> NumberedFiles.name(store.resolveSibling("")), _ -> {}));
       }
     } catch (IOException | UsageException unread) {
-      String why = "A store could not be read: " + unread.getMessage();
-      return new CheckResult(NAME, Verdict.UNKNOWN, why, 0, 0, Map.of(), List.of(), Map.of());
+      return CheckResult.unknown(NAME, "A store could not be read: " + unread.getMessage());
     }
     List<Anomaly> found = new ArrayList<>();
     for (StoreReport report : reports) {

@@ -79,7 +79,7 @@ class ClientFleetTest {
         heard.add(next.request());
         Reply reply =
             switch (next.request()) {
-              case Request.Hello _ -> new Reply.Ready("c0", 1, "v");
+              case Request.Hello _ -> new Reply.Done();
               case Request.GetProgress _ -> new LoadProgress(true, 1, 0, 0, 0, 0, 1, 0, 0);
               default -> new Reply.Done();
             };

@@ -4,6 +4,7 @@ import eu.rekawek.toxiproxy.Proxy;
 import java.time.Duration;
 import java.util.Optional;
 import org.ordeal.faults.NetworkLink;
+import org.ordeal.faults.toxiproxy.link.LinkTraffic;
 
 /**
  * A link to a node that answers; whether its proxy does is what a test decides.

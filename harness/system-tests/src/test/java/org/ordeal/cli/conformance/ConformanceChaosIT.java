@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -131,7 +132,7 @@ public class ConformanceChaosIT {
     WireCommand answer =
         WireConnection.call(
             WireEndpoint.plain(target.nameServer()),
-            WireConnection.GET_BROKER_CLUSTER_INFO,
+            RequestCode.GET_BROKER_CLUSTER_INFO,
             Map.of(),
             new byte[0],
             Duration.ofSeconds(10));

@@ -113,7 +113,11 @@ class CausesTest {
   @Test
   void shouldNotPutWhatAnotherFaultDidUnderALoss() throws Exception {
     var other =
-        new Explanation.Suspect(LossCause.UNSYNCED, "disk-error", 1, Explanation.Copies.UNKNOWN);
+        new Explanation.Suspect(
+            LossCause.UNSYNCED,
+            "disk-error",
+            1,
+            new Explanation.Copies(null, List.of(), List.of(), false));
     CheckResult check =
         check(
             Map.of("lost", 1L, "vanished", 1L),
