@@ -219,11 +219,10 @@ public final class Selection {
 
   private static PlannedNode hitBroker(List<PlannedNode> members, InjectionRequest request)
       throws FaultException {
-    String nobody = "The target %s selects nobody: no other fault has hit a broker yet.";
     return of(members, NodeKind.BROKER).stream()
         .filter(broker -> request.hitByOthers().contains(broker.name()))
         .findFirst()
-        .orElseThrow(() -> new FaultException(nobody.formatted(request.target())));
+        .orElseThrow(() -> new FaultException("The target %s selects nobody: no other fault has hit a broker yet.".formatted(request.target())));
   }
 
   private static String newLeader(

@@ -170,8 +170,7 @@ record RequiredFault(
           ? Optional.of("the fault hit no broker")
           : Optional.empty();
     }
-    // A transfer of leadership names the successor as its node.
-    if (!proof.hitLeader() && !(proof.traits().has(DEPOSES_LEADER) && proof.leaderChanged())) {
+if (!proof.hitLeader() && !proof.failedOver()) {
       return Optional.of("the fault hit no leader");
     }
     boolean silences = proof.traits().has(ENDS_PROCESS, SILENCES, UNKNOWN);

@@ -174,7 +174,7 @@ final class PreconditionWatch {
                     case WORK_DUE ->
                         hitLeader
                             && (action.entry.durationMillis() == 0
-                                ? group.comesDue(injection.startNanos(), injection.completeNanos())
+                                ? group.comesDue(injection.startNanos(), cluster.nanos())
                                 : group.comesDue(injection.completeNanos(), cluster.nanos()));
                   };
               action.preconditions.put(precondition, met);

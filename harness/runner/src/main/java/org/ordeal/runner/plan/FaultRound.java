@@ -38,10 +38,9 @@ public record FaultRound(List<Entry> steps) {
     return steps.stream().anyMatch(s -> s.traits().has(DAMAGES_FILES, ROLLS_BACK_FILES, UNKNOWN));
   }
 
-  /** Returns the steps without a last one that aims at the former leader. */
+  /** Returns the steps before those that aim at the former leader. */
   public List<Entry> untilFailBack() {
-    boolean back = steps.size() > 1 && steps.getLast().target() == FaultTarget.FORMER_LEADER;
-    return back ? steps.subList(0, steps.size() - 1) : steps;
+return steps.stream().takeWhile(step -> step.target() != FaultTarget.FORMER_LEADER).toList();
   }
 
   FaultRound map(UnaryOperator<Entry> change) {

@@ -83,20 +83,6 @@ public record Timetable(long seed, long durationMillis, List<FaultRound> rounds)
   }
 
   /**
-   * Returns one round for each fault, at equal distances from the start of a load.
-   *
-   * @param faults each with a target
-   */
-  public static Timetable spread(List<FaultRequest> faults, Duration load) {
-    List<FaultRound> rounds = new ArrayList<>();
-    for (FaultRequest fault : faults) {
-      Entry step = Scheduler.step(fault, List.of(), 0);
-      rounds.add(new FaultRound(List.of(step.at(load.toMillis() * rounds.size() / faults.size()))));
-    }
-    return new Timetable(0, load.toMillis(), rounds);
-  }
-
-  /**
    * Returns each schedule as one round.
    *
    * @param schedules at least one, each with a fault

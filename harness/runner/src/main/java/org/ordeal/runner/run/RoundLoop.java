@@ -129,13 +129,7 @@ record RoundLoop(
         nemesis.recoveredBefore(first);
       }
       nemesis.startRound(first, steps);
-      List<Schedule.Entry> outage = steps.untilFailBack();
-      while (nemesis.busy()) {
-        watch.look(LOOK_MILLIS, expectedEnd(round));
-        if (hurried && endsWithFailOver(outage)) {
-          nemesis.healAfterFailOver(first + outage.size() - 1, Criteria.MIN_SAMPLES, FLOW_NANOS);
-        }
-      }
+      awaitHealed(round, hurried);
       boolean last = steps.hidesDamage() || round + 1 == Timetable.MAX_ROUNDS;
       boolean late = false;
       String unfit = recover(first);
@@ -172,6 +166,20 @@ record RoundLoop(
     if (!eager && clock.nanos() < plannedEnd()) {
       awaitPlannedEnd();
       facts.recovered(recovery.await(timeout())); // a node may have ended meanwhile
+    }
+  }
+
+  private void awaitHealed(int round, boolean hurried) throws InterruptedException {
+    FaultRound steps = plan.timetable().rounds().get(round);
+    List<Schedule.Entry> outage = steps.untilFailBack();
+    int last = plan.timetable().starts().get(round) + outage.size() - 1;
+    // Before a fail-back, the successor takes messages while the former leader starts.
+    int acknowledgements = outage.equals(steps.steps()) ? Criteria.MIN_SAMPLES : 0;
+    while (nemesis.busy()) {
+      watch.look(LOOK_MILLIS, expectedEnd(round));
+      if (hurried && !outage.isEmpty() && endsWithFailOver(outage)) {
+        nemesis.healAfterFailOver(last, acknowledgements, FLOW_NANOS);
+      }
     }
   }
 

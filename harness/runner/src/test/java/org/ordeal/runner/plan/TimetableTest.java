@@ -106,15 +106,6 @@ class TimetableTest {
     }
   }
 
-  @Test
-  void shouldSpreadFaultsOverALoad() {
-    List<FaultRequest> faults = FaultRequest.parse(List.of("kill:leader", "partition:one"));
-
-    assertThat(Timetable.spread(faults, Duration.ofMinutes(1)).rounds())
-        .extracting(FaultRound::endMillis)
-        .containsExactly(0L, 30_000L);
-  }
-
   private static RunSpec counted(RunSpec run, int count) {
     return run.withFaults(
         new FaultSpec(
