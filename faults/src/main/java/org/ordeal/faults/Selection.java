@@ -222,7 +222,11 @@ public final class Selection {
     return of(members, NodeKind.BROKER).stream()
         .filter(broker -> request.hitByOthers().contains(broker.name()))
         .findFirst()
-        .orElseThrow(() -> new FaultException("The target %s selects nobody: no other fault has hit a broker yet.".formatted(request.target())));
+        .orElseThrow(
+            () ->
+                new FaultException(
+                    "The target %s selects nobody: no other fault has hit a broker yet."
+                        .formatted(request.target())));
   }
 
   private static String newLeader(

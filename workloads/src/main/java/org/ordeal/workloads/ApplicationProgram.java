@@ -197,6 +197,14 @@ class ApplicationProgram implements ClientProgram {
     @Override
     public void sweep() {
       sweep.clear();
+      // The next fault waits for a delivery of each level, so the longest delay goes first.
+      for (int i = LEVEL_MILLIS.length; i > 1 && features.contains(Feature.DELAY_LEVELS); i--) {
+        int level = i;
+        int lane = lanes(MessageType.DELAY)[0];
+        LoadStep send =
+            own -> producers.sendLater(own, queues.get(lane), LEVEL_MILLIS[level - 1], level, "");
+        sweep.add(() -> new LaneStep(lane, send));
+      }
       for (Feature feature : SWEPT.stream().filter(features::contains).toList()) {
         for (int lane : lanes(feature.type())) {
           sweep.add(() -> new LaneStep(lane, step(feature, queues.get(lane), true)));

@@ -64,7 +64,10 @@ public final class TransferFault extends GroupFault {
     @Override
     protected void activate() throws FaultException, InterruptedException {
       if (!environment.allInSync().orElse(true)) { // An operator waits for a healthy group.
-        Selection.await(environment, () -> environment.allInSync().filter(all -> all), "Not all slaves were in sync");
+        Selection.await(
+            environment,
+            () -> environment.allInSync().filter(all -> all),
+            "Not all slaves were in sync");
         environment.sleep(SETTLED);
       }
       PlannedNode successor = hit.getFirst().member();

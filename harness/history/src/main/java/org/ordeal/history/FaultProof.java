@@ -65,7 +65,7 @@ public record FaultProof(
   /** Returns whether the fault hit a leader, and another broker took over. */
   public boolean failedOver() {
     // A transfer of leadership names the successor as its node.
-return (hitLeader() || traits.has(FaultTraits.Trait.DEPOSES_LEADER)) && leaderChanged;
+    return (hitLeader() || traits.has(FaultTraits.Trait.DEPOSES_LEADER)) && leaderChanged;
   }
 
   /** Returns the number of messages that the fault took, whether that was waived or not. */

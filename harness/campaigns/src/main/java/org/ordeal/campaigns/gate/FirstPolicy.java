@@ -154,12 +154,15 @@ public final class FirstPolicy {
                 allTopologies ? List.of(profiles.getLast()) : List.of(BUFFERS, DEFAULT);
             case DLEDGER, ASYNC_MASTER -> List.of(DEFAULT);
           };
+      // A master that goes on alone leaves its slaves stale, and refuses no retries after a start.
+      Servers alone =
+          cluster.withProperties(
+              Maps.filterKeys(cluster.properties(), key -> !"minInSyncReplicas".equals(key)));
       // Without its wait for a slave, sync-master is async-master.
       boolean daily = cluster.topology() != ASYNC_MASTER;
       for (Profile profile : own.stream().filter(profiles::contains).toList()) {
         daily |= !allTopologies && profile == DEFAULT;
-        transitions(
-            avoiding(cluster, "timer-loop", "dropped-timers"), profile, daily ? 2 : NIGHTLY);
+        transitions(avoiding(alone, "timer-loop", "dropped-timers"), profile, daily ? 2 : NIGHTLY);
         daily = false;
       }
     }

@@ -1,6 +1,5 @@
 package org.ordeal.campaigns.gate;
 
-import static org.ordeal.history.FaultTraits.Trait.DEPOSES_LEADER;
 import static org.ordeal.history.FaultTraits.Trait.ENDS_PROCESS;
 import static org.ordeal.history.FaultTraits.Trait.SILENCES;
 import static org.ordeal.history.FaultTraits.Trait.UNKNOWN;
@@ -170,7 +169,7 @@ record RequiredFault(
           ? Optional.of("the fault hit no broker")
           : Optional.empty();
     }
-if (!proof.hitLeader() && !proof.failedOver()) {
+    if (!proof.hitLeader() && !proof.failedOver()) {
       return Optional.of("the fault hit no leader");
     }
     boolean silences = proof.traits().has(ENDS_PROCESS, SILENCES, UNKNOWN);

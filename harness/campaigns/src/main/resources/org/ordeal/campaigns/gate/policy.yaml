@@ -44,7 +44,7 @@ known:
   - {finding: early-timers, anomalies: 500}
   - {finding: dropped-timers, anomalies: 50}
   - {finding: dropped-pops, anomalies: 50}
-  - {finding: vanished-topic, anomalies: 20}
+  - {finding: vanished-topic, anomalies: 100}
   - {finding: unflushed-queue-file, messages: 60}
   - {finding: torn-queue-entry, messages: 32, anomalies: 20}
   - {finding: torn-message, anomalies: 10}

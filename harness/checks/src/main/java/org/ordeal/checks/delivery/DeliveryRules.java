@@ -101,11 +101,11 @@ final class DeliveryRules {
     return queues.computeIfAbsent(message.queue, any -> new QueueProgress());
   }
 
-  /** Returns the number of messages that the group has not finished, and may get yet. */
-  long awaited() {
-    return model.settled
-        ? 0
-        : model.queued.of(subscription).stream().filter(this::isOwed).filter(this::mayCome).count();
+  /** Returns the values of the messages that the group has not finished, and may get yet. */
+  Stream<String> awaited() {
+    return model.queued.of(subscription).stream()
+        .filter(one -> !model.settled && isOwed(one) && mayCome(one))
+        .map(one -> one.value);
   }
 
   private boolean mayCome(QueuedMessage message) {

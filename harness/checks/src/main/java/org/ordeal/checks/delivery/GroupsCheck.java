@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.toMap;
 
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.LongPredicate;
@@ -81,9 +82,9 @@ public class GroupsCheck extends DescribedCheck {
    */
   public record GroupCounts(long deliveries, long missed, long repeated) {}
 
-  /** Returns how much the groups of a history have yet to show; at 0 they have settled. */
-  public static long awaited(History history) {
-    return rules(history).mapToLong(DeliveryRules::awaited).sum();
+  /** Returns the value of each unfinished message, once for each group that may get it yet. */
+  public static List<String> awaited(History history) {
+    return rules(history).flatMap(DeliveryRules::awaited).toList();
   }
 
   /** Counts by group what showed at some times, in nanoseconds since the start of the run. */

@@ -76,7 +76,11 @@ public enum HarnessSetting {
       Need.TUNING,
       "a fault waits until the broker notices its disk",
       "cleanResourceInterval: 10000 -> 1000"),
-  REGISTRATION_PERIOD(BROKER, Need.TUNING, "a slave that registers before its new master finds it only the next time", "registerNameServerPeriod: 30000 -> 10000"),
+  REGISTRATION_PERIOD(
+      BROKER,
+      Need.TUNING,
+      "a slave that registers before its new master finds it only the next time",
+      "registerNameServerPeriod: 30000 -> 10000"),
   REGISTRATION(
       BROKER,
       Need.TUNING,

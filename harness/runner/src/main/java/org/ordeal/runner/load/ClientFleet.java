@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -223,10 +224,11 @@ public final class ClientFleet implements Fleet {
   }
 
   @Override
-  public void awaitHeld(Layout layout, Iterable<Operation> events, Duration timeout)
+  public void awaitHeld(
+      Layout layout, Iterable<Operation> events, Set<String> dropped, Duration timeout)
       throws IOException, InterruptedException {
     any().ask(new Request.Follow(layout), Reply.Done.class, ANSWER);
-    HeldMessages.await(directories(), events, timeout);
+    HeldMessages.await(directories(), events, dropped, timeout);
   }
 
   @Override

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.ordeal.history.Operation;
 import org.ordeal.workloads.control.Layout;
@@ -50,8 +51,11 @@ public interface Fleet extends AutoCloseable {
   Reply.Probed probe(List<String> groups, Duration timeout)
       throws IOException, InterruptedException;
 
-  /** Waits for the messages that brokers hold back, and for the consumer groups. */
-  void awaitHeld(Layout layout, Iterable<Operation> events, Duration timeout)
+  /**
+   * Waits for the messages that brokers hold back, and for the consumer groups; only briefly for
+   * those that a broker has logged as dropped.
+   */
+  void awaitHeld(Layout layout, Iterable<Operation> events, Set<String> dropped, Duration timeout)
       throws IOException, InterruptedException;
 
   /** Reads every queue to its end from each node, into the history. */

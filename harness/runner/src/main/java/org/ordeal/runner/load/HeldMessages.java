@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.ordeal.checks.delivery.GroupsCheck;
 import org.ordeal.checks.explanation.Disruption;
@@ -39,20 +40,23 @@ final class HeldMessages {
    * Waits until no message is awaited, or none has come for long. Clients follow meanwhile.
    *
    * @param events of the nemesis
+   * @param dropped values that a broker has logged as dropped. They are judged as any other
    * @param timeout the run's time for a recovery. It does not pass while a clock is wrong
    */
-  static void await(List<Path> clients, Iterable<Operation> events, Duration timeout)
+  static void await(
+      List<Path> clients, Iterable<Operation> events, Set<String> dropped, Duration timeout)
       throws IOException, InterruptedException {
     long start = System.nanoTime();
     long changed = start;
     long took = 0;
     for (long before = -1; before != 0; ) {
       // Reading the logs must leave processor time to the cluster.
-      Thread.sleep(PAUSE.plusNanos(3 * took));
+      Thread.sleep(PAUSE.plusNanos(took));
       long begun = System.nanoTime();
       History history = History.of(HistoryMerge.open(clients, events.iterator()));
-      long ofGroups = GroupsCheck.awaited(history);
-      long left = ofGroups + awaited(history).size();
+      Duration waited = Duration.ofNanos(begun - start);
+      long ofGroups = mayCome(GroupsCheck.awaited(history), dropped, waited);
+      long left = ofGroups + mayCome(awaited(history), dropped, waited);
       long now = System.nanoTime();
       took = now - begun;
       long limit =
@@ -90,6 +94,13 @@ final class HeldMessages {
         .filter(message -> history.sightings(message).noneMatch(counts))
         .map(IndexedMessage::value)
         .toList();
+  }
+
+  /** Counts the messages that are worth a longer wait. */
+  static long mayCome(List<String> awaited, Set<String> dropped, Duration waited) {
+    return awaited.stream()
+        .filter(one -> waited.compareTo(MIN_TIMEOUT) < 0 || !dropped.contains(one))
+        .count();
   }
 
   private static boolean hasWrongClock(History history) {

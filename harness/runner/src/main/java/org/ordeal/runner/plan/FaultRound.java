@@ -40,7 +40,7 @@ public record FaultRound(List<Entry> steps) {
 
   /** Returns the steps before those that aim at the former leader. */
   public List<Entry> untilFailBack() {
-return steps.stream().takeWhile(step -> step.target() != FaultTarget.FORMER_LEADER).toList();
+    return steps.stream().takeWhile(step -> step.target() != FaultTarget.FORMER_LEADER).toList();
   }
 
   FaultRound map(UnaryOperator<Entry> change) {

@@ -481,7 +481,10 @@ public record RunPlan(
       boolean rolls = workload.features().contains(Feature.LIMITS.label());
       properties.putAll(rolls ? HarnessSetting.TIMER_ROLL.settings() : Map.of());
       Stream.of(
-              HarnessSetting.TIMER_FLUSH, HarnessSetting.REVIVE_QUEUES, HarnessSetting.DISK_CHECKS, HarnessSetting.REGISTRATION_PERIOD)
+              HarnessSetting.TIMER_FLUSH,
+              HarnessSetting.REVIVE_QUEUES,
+              HarnessSetting.DISK_CHECKS,
+              HarnessSetting.REGISTRATION_PERIOD)
           .forEach(row -> properties.putAll(row.settings()));
     }
 

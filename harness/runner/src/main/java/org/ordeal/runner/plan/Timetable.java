@@ -2,7 +2,6 @@ package org.ordeal.runner.plan;
 
 import static org.ordeal.history.FaultTraits.Trait.LOSES_DISK;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -13,7 +12,6 @@ import org.ordeal.history.Schedule.Entry;
 import org.ordeal.history.Schedule.Event;
 import org.ordeal.history.Schedule.Trigger;
 import org.ordeal.model.failure.UsageException;
-import org.ordeal.model.run.FaultRequest;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.run.RunSpec.FaultSpec;
 import org.ordeal.model.run.RunSpec.Pace;

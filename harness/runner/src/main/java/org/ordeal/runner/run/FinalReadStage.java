@@ -1,5 +1,7 @@
 package org.ordeal.runner.run;
 
+import static java.util.stream.Collectors.toSet;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -40,6 +42,7 @@ import org.ordeal.verdict.Judge;
 import org.ordeal.verdict.WorkloadChecks;
 import org.ordeal.verdict.evidence.MissingMessages;
 import org.ordeal.verdict.findings.KnownDefects;
+import org.ordeal.verdict.findings.Traces;
 import org.ordeal.verdict.guarantee.RuledCheck;
 import org.ordeal.workloads.client.ClusterAccess;
 import org.ordeal.workloads.control.Layout;
@@ -337,6 +340,9 @@ record FinalReadStage(
         fleet.awaitHeld(
             layout,
             facts.history(clock.startMillis()).events(),
+            cluster.brokerNodes().stream()
+                .flatMap(node -> Traces.dropped(node.directory()))
+                .collect(toSet()),
             plan.request().faults().recovery());
       }
       return onEveryReplica(() -> fleet.finalRead(plan.program(), layout, nodes, timeout));

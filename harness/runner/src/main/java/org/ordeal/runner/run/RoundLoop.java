@@ -174,7 +174,7 @@ record RoundLoop(
     List<Schedule.Entry> outage = steps.untilFailBack();
     int last = plan.timetable().starts().get(round) + outage.size() - 1;
     // Before a fail-back, the successor takes messages while the former leader starts.
-    int acknowledgements = outage.equals(steps.steps()) ? Criteria.MIN_SAMPLES : 0;
+    long acknowledgements = outage.equals(steps.steps()) ? Criteria.MIN_SAMPLES : 0;
     while (nemesis.busy()) {
       watch.look(LOOK_MILLIS, expectedEnd(round));
       if (hurried && !outage.isEmpty() && endsWithFailOver(outage)) {
@@ -187,11 +187,7 @@ record RoundLoop(
   private long resume() throws InterruptedException {
     nemesis.expectRound();
     fleet.hold(false);
-    if (plan.workload().features().isEmpty()) {
-      return 0;
-    }
-    fleet.sweep();
-    return clock.nanos() + Math.max(5 * FLOW_NANOS, watch.sweepNanos());
+    return plan.workload().features().isEmpty() ? 0 : clock.nanos() + 5 * FLOW_NANOS;
   }
 
   /** Keeps the load going for its planned time, and beyond it while a fault is not over. */

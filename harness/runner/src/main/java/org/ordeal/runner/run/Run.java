@@ -216,7 +216,8 @@ public final class Run {
       } finally {
         Thread.interrupted(); // An interrupted thread can neither read nor write files.
         eraseSecrets(run);
-        plan.spec().members().forEach(one -> facts.readLogs(one.name(), run.node(one.name())));
+        plan.spec().members().parallelStream()
+            .forEach(one -> facts.readLogs(one.name(), run.node(one.name())));
         disk.requireRoom(); // A full disk is the cause of whatever else went wrong.
       }
     } catch (OrdealException refused) {

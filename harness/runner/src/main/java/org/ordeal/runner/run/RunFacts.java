@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.SequencedSet;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.FaultRecord;
@@ -58,7 +58,7 @@ final class RunFacts {
   private long endNanos = Long.MAX_VALUE;
   private final List<CheckResult> proofs = new ArrayList<>();
   private final List<Round> rounds = new ArrayList<>();
-  private final Map<String, List<String>> traces = new TreeMap<>();
+  private final Map<String, List<String>> traces = new ConcurrentSkipListMap<>();
   private long lastRoundNanos;
   private int faultsOfThisCluster = Integer.MAX_VALUE;
   private boolean timedOut;

@@ -2,12 +2,18 @@ package org.ordeal.runner.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.ordeal.history.Operation;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.typed.History;
+import org.ordeal.verdict.findings.Traces;
 
 class HeldMessagesTest {
 
@@ -19,6 +25,18 @@ class HeldMessagesTest {
     }
     history.add(new Operation(history.size(), 0, 1, type, f, value, "q", "n0", null));
     return HeldMessages.awaited(History.of(history.iterator()));
+  }
+
+  @Test
+  void shouldGiveUpEarlyOnlyOnAMessageThatALogCallsDropped(@TempDir Path node) throws Exception {
+    Files.writeString(
+        Files.createDirectory(node.resolve("logs")).resolve("pop.log"),
+        "revive error, msg is %RETRY%g_t ordeal:1#1:x\nrevived %RETRY%g_t ordeal:1#2:x\n");
+    Set<String> dropped = Set.copyOf(Traces.dropped(node).toList());
+    List<String> awaited = List.of("1#1", "1#2");
+
+    assertThat(HeldMessages.mayCome(awaited, dropped, Duration.ofSeconds(19))).isEqualTo(2);
+    assertThat(HeldMessages.mayCome(awaited, dropped, Duration.ofSeconds(20))).isOne();
   }
 
   @Test

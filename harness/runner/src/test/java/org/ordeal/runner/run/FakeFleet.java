@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.ClusterNode;
@@ -227,5 +228,6 @@ final class FakeFleet implements Fleet {
   }
 
   @Override
-  public void awaitHeld(Layout layout, Iterable<Operation> events, Duration timeout) {}
+  public void awaitHeld(
+      Layout layout, Iterable<Operation> events, Set<String> dropped, Duration timeout) {}
 }

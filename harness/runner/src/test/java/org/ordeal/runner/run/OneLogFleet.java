@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -215,5 +216,6 @@ final class OneLogFleet implements Fleet {
   }
 
   @Override
-  public void awaitHeld(Layout layout, Iterable<Operation> events, Duration timeout) {}
+  public void awaitHeld(
+      Layout layout, Iterable<Operation> events, Set<String> dropped, Duration timeout) {}
 }

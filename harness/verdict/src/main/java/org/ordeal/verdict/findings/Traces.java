@@ -15,6 +15,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
+import org.ordeal.history.AnomalyKind;
 import org.ordeal.verdict.findings.Signatures.RunFailure;
 
 /** The words that known defects leave in the log files of a node. Thread-safe. */
@@ -46,6 +47,17 @@ public final class Traces {
   /** Returns whether the logs of a broker show a defect by which it ends. */
   public static boolean explainEnd(Path node) {
     return !in(node, traces(RunFailure::endsBroker)).isEmpty();
+  }
+
+  /** Returns the values of the messages that a broker's log names as dropped by a known defect. */
+  public static Stream<String> dropped(Path node) {
+    List<Pattern> naming =
+        traces(one -> one.anomalies().contains(AnomalyKind.NEVER_DELIVERED))
+            .filter(trace -> trace.namedGroups().containsKey("message"))
+            .toList();
+    return in(node, naming.stream()).stream()
+        .flatMap(line -> naming.stream().flatMap(trace -> trace.matcher(line).results()))
+        .map(match -> match.group("message"));
   }
 
   private static Stream<Pattern> traces(Predicate<RunFailure> wanted) {

@@ -495,9 +495,9 @@ class GroupsCheckTest {
     join();
     send(1, "a");
     giveBack(2, "a");
-    assertThat(GroupsCheck.awaited(History.of(script.source()))).isOne();
+    assertThat(GroupsCheck.awaited(History.of(script.source()))).hasSize(1);
     consume(12, "a");
-    assertThat(GroupsCheck.awaited(History.of(script.source()))).isZero();
+    assertThat(GroupsCheck.awaited(History.of(script.source()))).isEmpty();
 
     Map<String, CheckResult> checks = Map.of("deliveries", settled());
     assertThat(Feature.PUSH.wasExercised(checks)).isTrue();
