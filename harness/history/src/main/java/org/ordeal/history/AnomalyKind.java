@@ -59,7 +59,8 @@ public enum AnomalyKind {
       "An acknowledged half message that nobody decided and the broker never asked about.",
       LossCause.values()),
   UNCOMMITTED_VISIBLE("A message that was read before its transaction was committed."),
-  ROLLED_BACK_VISIBLE("A message that was read although it was rolled back or recalled."),
+  ROLLED_BACK_VISIBLE("A message that was read although its transaction was rolled back."),
+  RECALLED_VISIBLE("A timer that was delivered although it was recalled.", LossCause.values()),
   EARLY_DELIVERY("A delayed message or a retry delivered before its time."),
 
   NOT_LINEARIZABLE("No order of the operations explains what was returned.", LossCause.values()),
@@ -156,8 +157,9 @@ public enum AnomalyKind {
 
       case SKIPPED -> groups;
       case ORDER_VIOLATION, DOUBLE_OWNERSHIP -> check.equals("ordered-delivery");
-      case COMMITTED_MISSING, NEVER_ASKED, UNCOMMITTED_VISIBLE -> check.equals("transactions");
-      case ROLLED_BACK_VISIBLE -> List.of("transactions", "delay").contains(check);
+      case COMMITTED_MISSING, NEVER_ASKED, UNCOMMITTED_VISIBLE, ROLLED_BACK_VISIBLE ->
+          check.equals("transactions");
+      case RECALLED_VISIBLE -> check.equals("delay");
       case EARLY_DELIVERY -> List.of("delay", "deliveries").contains(check);
       case NOT_LINEARIZABLE -> check.startsWith("linearizable-");
       case VANISHED, RESURRECTED -> check.equals("existence");
@@ -196,7 +198,7 @@ public enum AnomalyKind {
       case ORDER_VIOLATION, DOUBLE_OWNERSHIP -> List.of("the queue's lock after a fail-over");
       case COMMITTED_MISSING, NEVER_ASKED, UNCOMMITTED_VISIBLE, ROLLED_BACK_VISIBLE ->
           List.of("the record that ends a half message, after a crash or a fail-over");
-      case EARLY_DELIVERY -> List.of("clocks", "the timer after a fail-over");
+      case EARLY_DELIVERY, RECALLED_VISIBLE -> List.of("clocks", "the timer after a fail-over");
       case VANISHED, RESURRECTED -> List.of("how slaves receive topics and groups");
       case FORGOTTEN -> List.of("what checkpoints and snapshots leave out");
       case ACKNOWLEDGED_UNDER_HOLD ->

@@ -4,13 +4,17 @@ import static org.ordeal.history.messaging.DeliveryOperations.POP_MESSAGES;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.apache.commons.lang3.reflect.FieldUtils;
+import org.apache.commons.lang3.reflect.MethodUtils;
 import org.apache.rocketmq.client.ClientConfig;
 import org.apache.rocketmq.client.consumer.AckCallback;
 import org.apache.rocketmq.client.consumer.AckResult;
@@ -28,6 +32,7 @@ import org.apache.rocketmq.client.consumer.listener.MessageListenerOrderly;
 import org.apache.rocketmq.client.exception.MQClientException;
 import org.apache.rocketmq.client.impl.MQClientAPIImpl;
 import org.apache.rocketmq.client.impl.MQClientManager;
+import org.apache.rocketmq.client.impl.factory.MQClientInstance;
 import org.apache.rocketmq.client.producer.LocalTransactionState;
 import org.apache.rocketmq.client.producer.TransactionListener;
 import org.apache.rocketmq.client.producer.TransactionMQProducer;
@@ -37,6 +42,7 @@ import org.apache.rocketmq.common.message.Message;
 import org.apache.rocketmq.common.message.MessageConst;
 import org.apache.rocketmq.common.message.MessageExt;
 import org.apache.rocketmq.remoting.RPCHook;
+import org.apache.rocketmq.remoting.netty.ResponseFuture;
 import org.apache.rocketmq.remoting.protocol.header.AckMessageRequestHeader;
 import org.apache.rocketmq.remoting.protocol.header.ChangeInvisibleTimeRequestHeader;
 import org.apache.rocketmq.remoting.protocol.header.ExtraInfoUtil;
@@ -74,6 +80,7 @@ public final class ClassicLibrary implements ClientLibrary {
   private final Request.Load load;
   private final TransactionMQProducer transactions;
   private final @Nullable RPCHook signer;
+  private final Thread watcher = Thread.ofVirtual().unstarted(ClassicLibrary::failLostRequests);
 
   /** Opens it; see {@link ClientLibrary.Factory}. */
   public ClassicLibrary(
@@ -100,6 +107,33 @@ public final class ClassicLibrary implements ClientLibrary {
     if (load.layout().topics().stream()
         .anyMatch(t -> MessageType.of(t) == MessageType.TRANSACTION)) {
       transactions.start();
+    }
+    if (ClientEnvironment.has(HarnessSetting.CONSUMERS)) {
+      watcher.start();
+    }
+  }
+
+  /**
+   * Fails the requests of closed connections, until it is interrupted. A link to a dead broker
+   * accepts a connection and closes it. Apache's client can miss that, and then leaves a queue idle
+   * until its pull times out, 30 s later.
+   */
+  private static void failLostRequests() {
+    while (!Thread.interrupted()) {
+      for (MQClientInstance client : MQClientManager.getInstance().getFactoryTable().values()) {
+        Object remoting = client.getMQClientAPIImpl().getRemotingClient();
+        try {
+          for (Object open :
+              ((Map<?, ?>) FieldUtils.readField(remoting, "responseTable", true)).values()) {
+            if (open instanceof ResponseFuture request && !request.getChannel().isOpen()) {
+              MethodUtils.invokeMethod(remoting, true, "failFast", request.getChannel());
+            }
+          }
+        } catch (ReflectiveOperationException e) {
+          throw new IllegalStateException("This is another version of Apache's client.", e);
+        }
+      }
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(INTERVAL_MILLIS));
     }
   }
 
@@ -448,6 +482,7 @@ public final class ClassicLibrary implements ClientLibrary {
 
   @Override
   public void close() {
+    watcher.interrupt();
     transactions.shutdown();
   }
 }

@@ -218,7 +218,7 @@ public final class Consumers implements AutoCloseable {
       LockSupport.parkNanos(Duration.ofMillis(choice == 2 ? 200 : 1).toNanos());
     }
     boolean poison = choice == 0 && subscription.retries() != Subscription.ENDLESS;
-    boolean once = choice == 1 || MessageVariant.isUnusual(message.value());
+    boolean once = choice == 1 || returnsVariant(subscription.group(), message);
     boolean fails = poison || (once && message.retries() == 0 && groups.fails(subscription));
     if (fails) {
       process.fail(null, held, "given back");
@@ -228,6 +228,13 @@ public final class Consumers implements AutoCloseable {
     idle.add(process);
     consuming.add(subscription);
     return !fails;
+  }
+
+  /** Each retry copies its message twice, so only some groups give the largest ones back. */
+  private static boolean returnsVariant(String group, Received message) {
+    String value = message.value();
+    return MessageVariant.isUnusual(value)
+        && Filter.hash(group + value, 6, MessageVariant.LARGEST.marks(value) ? 4 : 1) == 0;
   }
 
   /** A request that fails ends with {@code info}: the broker may have hidden messages before. */
@@ -256,11 +263,11 @@ public final class Consumers implements AutoCloseable {
 
   /**
    * Acknowledges most; the first two times, some are hidden for longer, left to come again, or
-   * both. An unusual message always comes again.
+   * both.
    */
   private void finish(RecordedProcess process, String key, Popped popped, Received message)
       throws Exception {
-    int choices = message.retries() == 0 && MessageVariant.isUnusual(message.value()) ? 2 : 12;
+    int choices = message.retries() == 0 && returnsVariant(key, message) ? 2 : 12;
     int choice =
         message.retries() > 1
             ? -1

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.DescribedCheck;
 import org.ordeal.checks.explanation.AnomalyCollector;
+import org.ordeal.checks.explanation.Disappearance;
 import org.ordeal.checks.explanation.Disruption;
 import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.checks.explanation.TimeSpans;
@@ -37,8 +38,7 @@ import org.ordeal.history.typed.Sighting;
  *   <li>{@code early-delivery}: a read that returned the message was complete before the send's
  *       invocation plus the delay (less {@link #EARLY_TOLERANCE}, for clocks in milliseconds);
  *   <li>{@code unexpected}: nobody sent the message to the queue in which it is;
- *   <li>{@code rolled-back-visible}: it came although it was recalled in the first half of its
- *       delay;
+ *   <li>{@code recalled-visible}: it came although it was recalled in the first half of its delay;
  *   <li>{@code never-delivered}: acknowledged, and in no queue when the run had waited for it.
  * </ul>
  */
@@ -62,7 +62,7 @@ public final class DelayCheck extends DescribedCheck {
         seen(
             delayed.send(message),
             all.sightings(message).findFirst().orElseThrow(),
-            clockSkew,
+            FaultTimeline.of(all),
             anomalies);
       }
     }
@@ -87,7 +87,7 @@ public final class DelayCheck extends DescribedCheck {
 
   /** Checks the first sighting of a message by anyone. */
   private static void seen(
-      @Nullable SendOp send, Sighting read, TimeSpans clockSkew, AnomalyCollector anomalies) {
+      @Nullable SendOp send, Sighting read, FaultTimeline faults, AnomalyCollector anomalies) {
     String value = read.message().value();
     if (send == null || send.invokedAt() > read.completedAt()) {
       String summary = "Message %s was read, but nobody sent it.".formatted(value);
@@ -112,15 +112,17 @@ public final class DelayCheck extends DescribedCheck {
           send.invocation(),
           read.witness());
     } else if (wasRecalled(send)) {
-      AnomalyKind kind = AnomalyKind.ROLLED_BACK_VISIBLE;
+      AnomalyKind kind = AnomalyKind.RECALLED_VISIBLE;
       String summary = "Message %s was seen though it was recalled.".formatted(value);
-      AnomalyDetails details = AnomalyDetails.of(value).stage(DeliveryStage.RECALL);
-      anomalies.end(send.completion(), ObligationStatus.violated(kind));
-      anomalies.add(kind, send.key(), summary, details, send.invocation(), read.witness());
+      anomalies.add(kind, send.key(), summary, timer(value), send.invocation(), read.witness());
+      // A fault that takes the end of a log may take the recall, and leave the timer.
+      Op recall = send.message().decided(ROLLBACK).findAny().orElseThrow();
+      Disappearance gone = Disappearance.of(recall, read.completedAt());
+      anomalies.explain(kind, faults.explain(kind, send.key(), gone), send.completion());
     } else if (delay >= 0
         && send.held()
         && !read.isFinal()
-        && !clockSkew.overlaps(send.startNanos(), read.endNanos())) {
+        && !faults.during(Disruption.CLOCK_SKEW).overlaps(send.startNanos(), read.endNanos())) {
       // A level is a number of seconds; the timers of a workload are not.
       anomalies.count((delay % 1_000 == 0 ? Feature.DELAY_LEVELS : Feature.TIMERS).label(), 1);
     }

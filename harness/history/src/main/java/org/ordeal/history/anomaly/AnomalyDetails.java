@@ -46,9 +46,7 @@ public record AnomalyDetails(@JsonValue Map<String, Object> data) {
     /** A reset of the group's offsets went back before the message. */
     REPLAY,
     /** A producer has committed a half message whose send got no answer. */
-    UNACKNOWLEDGED_HALF,
-    /** A producer has recalled a timer. Brokers confirm that before it is synced or copied. */
-    RECALL
+    UNACKNOWLEDGED_HALF
   }
 
   /** The state that the check found, where one kind of anomaly has several. */

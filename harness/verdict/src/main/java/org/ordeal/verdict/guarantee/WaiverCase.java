@@ -144,10 +144,7 @@ record WaiverCase(Waivers run, String check, Anomaly anomaly, CauseProof proof) 
   private boolean isLostRequest() {
     var stages =
         EnumSet.of(
-            DeliveryStage.DEAD_LETTER,
-            DeliveryStage.REPLAY,
-            DeliveryStage.UNACKNOWLEDGED_HALF,
-            DeliveryStage.RECALL);
+            DeliveryStage.DEAD_LETTER, DeliveryStage.REPLAY, DeliveryStage.UNACKNOWLEDGED_HALF);
     boolean ofPop = is(DOUBLE_OWNERSHIP) && details().isConsumer(ConsumerKind.ORDERLY_POP);
     // A client that cannot send a message back retries it by itself, and sooner.
     boolean ofRetry = is(EARLY_DELIVERY) && details().stage() == DeliveryStage.RETRY;

@@ -460,6 +460,43 @@
       needs: 无需故障，只需使用 RocksDB 定时消息存储。
       guarantee: &delay-zh 定时消息到期之后才会投递（docs/en/Feature.md 第 8 节）。
 
+- id: ignored-recall
+  title: A recalled timer is delivered after a crash
+  assessment:
+    harm: WRONG
+    likelihood: RARE
+    needs: The master stops just after a recall, and the timer is due before a master serves again.
+    status: UNREPORTED
+    upstream: We have not searched for a report.
+  releases: {since: 5.5.0, orEarlier: true, seen: [5.5.1]}
+  configuration: {"on": recallMessageEnable}
+  signatures:
+    runs:
+      - anomalies: [recalled-visible]
+        most: 10
+        fault: {effects: [ends-process, silences, cuts-network], hits: LEADER, sinceSeconds: 1}
+      - anomalies: [recalled-visible] # The timer log is synced only every few seconds.
+        most: 10
+        fault: {effects: [drops-unsynced], hits: BROKER, sinceSeconds: 5}
+  remedy:
+    text: No remedy is known. Let consumers verify that a timer is still wanted.
+  analysis:
+    effect: The broker confirms the recall of a timer, and delivers the timer all the same, even with SYNC_FLUSH.
+    cause: A recall is a second message, which cancels the timer when both are in one slot of the wheel. A background thread puts them there. If a timer is overdue by then, `TimerMessageStore.putMessageToTimerWheel` delivers it at once, and looks for no recall (line 1484 in 5.5.1).
+    seen: Seen after a kill that came 0.3 s after the recall.
+    diagram: |
+      Producer->>Broker: timer, then its recall
+      Note over Broker: killed, starts after the due time
+      Broker->>Consumer: the timer
+    chinese:
+      title: 已撤回的定时消息在崩溃后仍被投递
+      effect: Broker 确认了撤回，却仍然投递该定时消息，即使使用 SYNC_FLUSH 也是如此。
+      cause: 撤回是另一条消息，两者位于时间轮的同一槽位时才会抵消。它们由后台线程放入时间轮。如果此时定时消息已经到期，`TimerMessageStore.putMessageToTimerWheel` 会立即投递，不再查找撤回（5.5.1 第 1484 行）。
+      seen: 在撤回后 0.3 秒杀死 Broker 时出现。
+      remedy: 尚无已知对策。请让消费者确认该定时消息仍然有效。
+      needs: Master 在撤回之后随即停止，且定时消息在恢复服务之前到期。
+      upstream: 我们尚未查找相关报告。
+
 - id: timer-loop
   title: After a power loss, timers stop and the broker runs out of memory
   assessment:

@@ -52,7 +52,7 @@ class DelayCheckTest {
     CheckResult inTime = readToEnd(seen(recalled(100), 1_100), VALUE);
 
     assertThat(inTime.verdict()).isEqualTo(Verdict.FAIL);
-    assertThat(inTime.counts()).containsEntry("rolled-back-visible", 1L);
+    assertThat(inTime.counts()).containsEntry("recalled-visible", 1L);
     assertThat(readToEnd(seen(recalled(900), 1_100), VALUE).verdict()).isEqualTo(Verdict.PASS);
   }
 
