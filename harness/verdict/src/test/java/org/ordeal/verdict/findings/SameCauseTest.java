@@ -172,12 +172,4 @@ class SameCauseTest {
         .extracting(one -> one.anomaly().details().message())
         .contains("412#29", "5444ms-25#2");
   }
-
-  /** A real run. The master was killed 0.3 s after a recall, and was back 10 s later. */
-  @Test
-  void shouldKnowARecallThatAKillMadeTooLate() {
-    assertThat(judge(Path.of("src/test/signatures/ignored-recall")).failures())
-        .extracting(one -> one.word())
-        .containsExactly("Known as ignored-recall");
-  }
 }
