@@ -108,7 +108,7 @@ public final class ClassicLibrary implements ClientLibrary {
         .anyMatch(t -> MessageType.of(t) == MessageType.TRANSACTION)) {
       transactions.start();
     }
-    if (ClientEnvironment.has(HarnessSetting.CONSUMERS)) {
+    if (ClientEnvironment.has(HarnessSetting.CLOSED_CONNECTIONS)) {
       watcher.start();
     }
   }

@@ -201,7 +201,11 @@ public enum HarnessSetting {
       "heartbeatBrokerInterval: 30000 -> 3000",
       "autoCommitIntervalMillis: 5000 -> 1000",
       "popInvisibleTime: 60000 -> 10000",
-      "suspendCurrentQueueTimeMillis: 1000 -> 100",
+      "suspendCurrentQueueTimeMillis: 1000 -> 100"),
+  CLOSED_CONNECTIONS(
+      CLIENT,
+      Need.TUNING,
+      "a lost pull would stop a queue for 30 s",
       "requests on a closed connection: time out -> fail at once"),
   GRPC_ATTEMPTS(CLIENT, Need.CHECKS, "each attempt is recorded", "maxAttempts: 3 -> 1"),
   GRPC_BACKOFF(CLIENT, Need.TUNING, "gRPC would redial late", "gRPC back-off: up to 120 s -> 1 s"),

@@ -85,7 +85,9 @@ public final class SettingChanges {
     add(!spec.tuned() && spec.nodes() > 1, HarnessSetting.FINAL_READ);
     add(true, grpc ? HarnessSetting.GRPC_ATTEMPTS : HarnessSetting.PRODUCERS);
     add(grpc && !spec.defaults(), HarnessSetting.GRPC_BACKOFF);
-    add(!grpc && !spec.defaults() && workload.holdsMessages(), HarnessSetting.CONSUMERS);
+    boolean tunedGroups = !grpc && !spec.defaults() && workload.holdsMessages();
+    add(tunedGroups, HarnessSetting.CONSUMERS);
+    add(tunedGroups, HarnessSetting.CLOSED_CONNECTIONS);
     add(!grpc && workload.checks().contains(Feature.FIFO.check()), HarnessSetting.ORDERLY_EXIT);
     return this;
   }
