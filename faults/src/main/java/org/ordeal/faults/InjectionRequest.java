@@ -30,16 +30,6 @@ public record InjectionRequest(
     hitByOthers = List.copyOf(hitByOthers);
   }
 
-  /** A request for the only fault of a run. */
-  public InjectionRequest(
-      String id,
-      FaultTarget target,
-      List<String> nodes,
-      Map<String, Object> attributes,
-      long seed) {
-    this(id, target, nodes, attributes, seed, List.of());
-  }
-
   /** Returns the same request with other attributes and nodes. */
   public InjectionRequest with(Map<String, Object> otherAttributes, List<String> otherNodes) {
     return new InjectionRequest(id, target, otherNodes, otherAttributes, seed, hitByOthers);

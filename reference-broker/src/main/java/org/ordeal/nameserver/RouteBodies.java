@@ -70,8 +70,7 @@ final class RouteBodies {
     if (brokerAddr != null) {
       body.put("brokerAddr", brokerAddr);
     }
-    var list = body.putArray("topicList");
-    names.forEach(list::add);
+    body.putPOJO("topicList", names);
     return body;
   }
 

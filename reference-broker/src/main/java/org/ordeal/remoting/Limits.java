@@ -13,7 +13,8 @@ import java.util.regex.Pattern;
  * @param maxHeaderBytes largest header in a frame
  * @param maxConnections connections that a server holds; one more is closed at once
  * @param partialFrameBytes sum over all connections of the lengths of large frames that are being
- *     received; a connection that would exceed it is not read until others have finished
+ *     received; a connection that would exceed it is not read until others have finished; at least
+ *     {@code maxFrameBytes}
  * @param frameTime a frame that began to arrive must be complete after this
  * @param idleTime a connection without a byte in either direction is closed after this
  * @param stallTime a peer that does not read what waits for it is closed after this
@@ -42,16 +43,6 @@ public record Limits(
           Duration.ofSeconds(120),
           Duration.ofSeconds(30),
           1 << 20);
-
-  public Limits {
-    if (maxFrameBytes < 8 || maxHeaderBytes < 2 || maxConnections < 1) {
-      throw new IllegalArgumentException("Limits that admit no frame at all.");
-    }
-    if (partialFrameBytes < maxFrameBytes) {
-      throw new IllegalArgumentException(
-          "partialFrameBytes must admit one frame of the largest size, or it could never arrive.");
-    }
-  }
 
   /** Leaves the store its file descriptors, and allows one connection for each 16 KiB of heap. */
   private static int connectionLimit() {

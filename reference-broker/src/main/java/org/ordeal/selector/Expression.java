@@ -15,7 +15,7 @@ interface Expression {
   /**
    * Returns the value for a message.
    *
-   * @throws IncomparableException where two values have no order
+   * @throws IllegalArgumentException where two values have no order
    */
   @Nullable Object evaluate(Map<String, String> properties);
 
@@ -122,7 +122,7 @@ interface Expression {
       }
       return holds.test(
           first instanceof String text && second instanceof String other
-              ? Values.compareAsNumbers(text, other)
+              ? Double.valueOf(text).compareTo(Double.valueOf(other))
               : Values.compare(first, second));
     };
   }

@@ -20,12 +20,7 @@ import java.util.Map;
  * <p>NOT binds closer than a comparison: {@code NOT a = 1} is {@code (NOT a) = 1}, which never
  * holds. Source: {@code SelectorParser.jj} of Apache RocketMQ.
  */
-public final class Selector {
-  private final Expression condition;
-
-  private Selector(Expression condition) {
-    this.condition = condition;
-  }
+public record Selector(Expression condition) {
 
   /**
    * Reads a selector.
@@ -43,7 +38,7 @@ public final class Selector {
   public boolean matches(Map<String, String> properties) {
     try {
       return Boolean.TRUE.equals(condition.evaluate(properties));
-    } catch (IncomparableException e) {
+    } catch (IllegalArgumentException incomparable) {
       return false;
     }
   }

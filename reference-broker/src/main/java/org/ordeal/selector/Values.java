@@ -13,31 +13,19 @@ final class Values {
   /**
    * Compares two values.
    *
-   * @throws IncomparableException where a text cannot be converted
+   * @throws IllegalArgumentException where a text cannot be converted
    */
   static int compare(Object left, Object right) {
-    try {
-      return switch (left) {
-        case String text ->
-            right instanceof String other ? text.compareTo(other) : -compareText(right, text);
-        case Boolean truth when right instanceof Boolean other -> truth.compareTo(other);
-        case Boolean _ when right instanceof String -> throw new IncomparableException(left, right);
-        case Number number when right instanceof Number other -> compare(number, other);
-        case Number _ when right instanceof String text -> compareText(left, text);
-        default -> DIFFERENT;
-      };
-    } catch (NumberFormatException e) {
-      throw new IncomparableException(left, right);
-    }
-  }
-
-  /** Compares texts by the numbers that they contain. */
-  static int compareAsNumbers(String left, String right) {
-    try {
-      return Double.valueOf(left).compareTo(Double.valueOf(right));
-    } catch (NumberFormatException e) {
-      throw new IncomparableException(left, right);
-    }
+    return switch (left) {
+      case String text ->
+          right instanceof String other ? text.compareTo(other) : -compareText(right, text);
+      case Boolean truth when right instanceof Boolean other -> truth.compareTo(other);
+      case Boolean _ when right instanceof String ->
+          throw new IllegalArgumentException("Not comparable: " + left);
+      case Number number when right instanceof Number other -> compare(number, other);
+      case Number _ when right instanceof String text -> compareText(left, text);
+      default -> DIFFERENT;
+    };
   }
 
   private static int compareText(Object value, String text) {
@@ -46,7 +34,7 @@ final class Values {
       case Long number -> number.compareTo(Long.valueOf(text));
       case Double number -> number.compareTo(Double.valueOf(text));
       case Boolean truth -> truth.compareTo(Boolean.valueOf(text));
-      default -> throw new IncomparableException(value, text);
+      default -> throw new IllegalArgumentException("Not comparable: " + value);
     };
   }
 

@@ -367,7 +367,8 @@ record SampleRun(Verdict verdict, int ratePerSecond, int seconds, String text) {
             true,
             List.of(
                 new Evidence(15_031_000_000L, or("n0"), or("process 4711 is gone, exit code 137")),
-                new Evidence(22 * SECOND, "n0", "process 4822 answers on port 10911"))),
+                new Evidence(22 * SECOND, "n0", "process 4822 answers on port 10911")),
+            Map.of()),
         new FaultRecord(
             "partition",
             SampleFaults.traits("partition", Map.of(or("direction"), or("n1->n2"))),
@@ -384,7 +385,8 @@ record SampleRun(Verdict verdict, int ratePerSecond, int seconds, String text) {
                         "n1->n2",
                         "a probe got no answer within 300 ms; 18 342 bytes were swallowed"),
                     new Evidence(42_050_000_000L, "n1->n2", "a probe was answered in 1 ms"))
-                : List.of()));
+                : List.of(),
+            Map.of()));
   }
 
   private List<Unavailability> unavailability() {

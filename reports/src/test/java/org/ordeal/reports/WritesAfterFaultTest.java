@@ -53,6 +53,7 @@ final class WritesAfterFaultTest {
         at * MILLI,
         (at + 8_000) * MILLI,
         true,
-        List.of(new Evidence((at + 400) * MILLI, "n0", "gone", FaultRecord.Fact.ENDED)));
+        List.of(new Evidence((at + 400) * MILLI, "n0", "gone", FaultRecord.Fact.ENDED)),
+        Map.of());
   }
 }

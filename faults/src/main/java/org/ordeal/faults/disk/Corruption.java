@@ -2,7 +2,6 @@ package org.ordeal.faults.disk;
 
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Damage done once to files at rest. Paths are globs within the disk; the durable files that match
@@ -20,11 +19,10 @@ public sealed interface Corruption {
    * Flips bits of the platter. Unsynced pages above them stay as they are.
    *
    * @param path which files
-   * @param offset byte to damage, or null to choose bytes from the seed, among those that hold data
    * @param bits how many bits, each in a byte of its own; 1 to 4096
-   * @param seed decides which
+   * @param seed decides which, among the bytes that hold data
    */
-  record BitFlip(String path, @Nullable Long offset, int bits, long seed) implements Corruption {
+  record BitFlip(String path, int bits, long seed) implements Corruption {
     public BitFlip {
       if (bits < 1 || bits > 4096) {
         throw new IllegalArgumentException("bits is 1 to 4096, but " + bits + " was given.");
@@ -36,11 +34,11 @@ public sealed interface Corruption {
    * Cuts the tail off files.
    *
    * @param path which files
-   * @param bytes how many bytes each loses; more than it has leaves it empty
-   * @param data whether these are counted from the last byte that is not zero, so that a
-   *     preallocated file loses data as well; a file of zeros alone is then left as it is
+   * @param bytes how many bytes each loses; more than it has leaves it empty. They are counted from
+   *     the last byte that is not zero, so that a preallocated file loses data as well; a file of
+   *     zeros alone is left as it is
    */
-  record Truncate(String path, long bytes, boolean data) implements Corruption {
+  record Truncate(String path, long bytes) implements Corruption {
 
     public Truncate {
       if (bytes < 1) {

@@ -26,6 +26,6 @@ public final class BitFlipFault extends DamageFault {
   @Override
   Corruption corruption(Map<String, Object> attributes, @Nullable String prepared, long seed) {
     return new BitFlip(
-        word(attributes, PATH.name()), null, (int) Attribute.longValue(attributes, "bits"), seed);
+        word(attributes, PATH.name()), (int) Attribute.longValue(attributes, "bits"), seed);
   }
 }

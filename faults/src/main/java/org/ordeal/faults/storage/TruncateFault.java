@@ -25,6 +25,6 @@ public final class TruncateFault extends DamageFault {
   @Override
   Corruption corruption(Map<String, Object> attributes, @Nullable String prepared, long seed) {
     return new Corruption.Truncate(
-        word(attributes, PATH.name()), Attribute.longValue(attributes, "bytes"), true);
+        word(attributes, PATH.name()), Attribute.longValue(attributes, "bytes"));
   }
 }

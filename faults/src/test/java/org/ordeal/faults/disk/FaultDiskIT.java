@@ -570,16 +570,15 @@ class FaultDiskIT {
     Path file = mount.resolve("f");
     write(file, "a".repeat(10_000), true);
     String snapshot = control.snapshot(options.name(), "f");
-    CorruptionReport flips = control.corrupt(options.name(), new BitFlip("f", null, 1, 42));
+    CorruptionReport flips = control.corrupt(options.name(), new BitFlip("f", 1, 42));
     assertThat(flips.damages()).hasSize(1);
     int at = (int) flips.damages().getFirst().offset();
     assertThat(Files.readAllBytes(file)[at]).isNotEqualTo((byte) 'a');
-    control.corrupt(options.name(), new Corruption.Truncate("f", 4_000, false));
+    control.corrupt(options.name(), new Corruption.Truncate("f", 4_000));
     assertThat(Files.size(file)).isEqualTo(6_000);
     control.corrupt(options.name(), new StaleRestore(snapshot));
     assertThat(Files.readString(file)).isEqualTo("a".repeat(10_000));
-    assertThat(
-            control.corrupt(options.name(), new Corruption.Truncate("absent", 1, false)).damages())
+    assertThat(control.corrupt(options.name(), new Corruption.Truncate("absent", 1)).damages())
         .isEmpty();
   }
 

@@ -56,7 +56,9 @@ class LinkInjectionTest {
 
   private Injection partition() throws FaultException, InterruptedException {
     return new PartitionFault()
-        .inject(world, new InjectionRequest("f1", FaultTarget.ONE, List.of("n0"), Map.of(), 1));
+        .inject(
+            world,
+            new InjectionRequest("f1", FaultTarget.ONE, List.of("n0"), Map.of(), 1, List.of()));
   }
 
   @Test
@@ -118,7 +120,9 @@ class LinkInjectionTest {
   void shouldBlockOnlyTheConnectionsToAFollower() throws Exception {
     Injection firewall =
         new PartitionFault()
-            .inject(world, new InjectionRequest("f1", FaultTarget.INBOUND, List.of(), Map.of(), 1));
+            .inject(
+                world,
+                new InjectionRequest("f1", FaultTarget.INBOUND, List.of(), Map.of(), 1, List.of()));
 
     assertThat(firewall.nodes()).containsExactly("n1");
     assertThat(firewall.evidence()).noneMatch(seen -> seen.fact() == Fact.LINK_HELD);
@@ -132,7 +136,8 @@ class LinkInjectionTest {
     return new HoldLinksFault()
         .inject(
             world,
-            new InjectionRequest("f1", FaultTarget.FOLLOWER, List.of(), Map.of("mode", mode), 1));
+            new InjectionRequest(
+                "f1", FaultTarget.FOLLOWER, List.of(), Map.of("mode", mode), 1, List.of()));
   }
 
   @Test

@@ -41,7 +41,8 @@ class GroupFaultsTest {
 
   private Injection inject(Fault fault) throws FaultException, InterruptedException {
     return fault.inject(
-        group, new InjectionRequest("f0", FaultTarget.FOLLOWER, List.of("n2"), Map.of(), 1));
+        group,
+        new InjectionRequest("f0", FaultTarget.FOLLOWER, List.of("n2"), Map.of(), 1, List.of()));
   }
 
   @Test
@@ -80,7 +81,7 @@ class GroupFaultsTest {
   void shouldWantALeaderAfterAHandOverToAFrozenFollower() throws Exception {
     InjectionRequest stalled =
         new InjectionRequest(
-            "f0", FaultTarget.FOLLOWER, List.of("n2"), Map.of("stall_ms", 3_000L), 1);
+            "f0", FaultTarget.FOLLOWER, List.of("n2"), Map.of("stall_ms", 3_000L), 1, List.of());
     assertThat(new TransferFault().inject(group, stalled).tookEffect()).isTrue();
     assertThat(group.leader).isEqualTo("n2");
 
@@ -156,7 +157,8 @@ class GroupFaultsTest {
         new ThrottleFault()
             .inject(
                 group,
-                new InjectionRequest("f0", FaultTarget.MAJORITY, List.of("n1", "n2"), Map.of(), 1));
+                new InjectionRequest(
+                    "f0", FaultTarget.MAJORITY, List.of("n1", "n2"), Map.of(), 1, List.of()));
     assertThat(group.nodes).filteredOn(node -> node.throttled).hasSize(2);
     throttle.heal();
     assertThat(throttle.tookEffect()).isEqualTo(tookEffect);

@@ -52,7 +52,8 @@ class RestartFaultTest {
     new RestartFault()
         .inject(
             (FaultEnvironment) cluster,
-            new InjectionRequest("f0", FaultTarget.NAMESERVER, List.of("ns0"), given, 0));
+            new InjectionRequest(
+                "f0", FaultTarget.NAMESERVER, List.of("ns0"), given, 0, List.of()));
   }
 
   @Test

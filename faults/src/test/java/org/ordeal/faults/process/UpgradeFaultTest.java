@@ -65,7 +65,7 @@ class UpgradeFaultTest {
         .inject(
             cluster,
             new InjectionRequest(
-                "f0", FaultTarget.ALL, List.of("n1", "n0"), Map.of("to", "other"), 0));
+                "f0", FaultTarget.ALL, List.of("n1", "n0"), Map.of("to", "other"), 0, List.of()));
   }
 
   @Test

@@ -66,7 +66,9 @@ class DiskLinkFaultIT {
 
   private Injection inject(Map<String, Object> attributes) throws Exception {
     return new DiskLinkFault()
-        .inject(world, new InjectionRequest("f1", FaultTarget.ONE, List.of("n0"), attributes, 42));
+        .inject(
+            world,
+            new InjectionRequest("f1", FaultTarget.ONE, List.of("n0"), attributes, 42, List.of()));
   }
 
   private void write(String node, String text) throws IOException {
@@ -286,7 +288,8 @@ class DiskLinkFaultIT {
                   new DiskLinkFault()
                       .inject(
                           unlinked,
-                          new InjectionRequest("f1", FaultTarget.ONE, List.of("n0"), Map.of(), 1)))
+                          new InjectionRequest(
+                              "f1", FaultTarget.ONE, List.of("n0"), Map.of(), 1, List.of())))
           .isInstanceOf(FaultException.class)
           .hasMessageContaining("not mounted with a link");
     }

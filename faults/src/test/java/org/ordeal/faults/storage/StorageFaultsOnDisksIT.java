@@ -92,7 +92,8 @@ class StorageFaultsOnDisksIT {
 
   private Injection inject(Fault fault, Map<String, Object> attributes) throws Exception {
     return fault.inject(
-        world, new InjectionRequest("f1", FaultTarget.ONE, List.of("n0"), attributes, 42));
+        world,
+        new InjectionRequest("f1", FaultTarget.ONE, List.of("n0"), attributes, 42, List.of()));
   }
 
   @Test
@@ -130,7 +131,8 @@ class StorageFaultsOnDisksIT {
   @Test
   void shouldDeclareFailingSyncsAHoldOnceOneOfTheCommitLogFailed() throws Exception {
     InjectionRequest request =
-        new InjectionRequest("f1", FaultTarget.LEADER, List.of(), Map.of("mode", "fail"), 1);
+        new InjectionRequest(
+            "f1", FaultTarget.LEADER, List.of(), Map.of("mode", "fail"), 1, List.of());
     assertThat(holds(new HoldSyncsFault().inject(world, request))).isFalse();
 
     Injection hold = new HoldSyncsFault().inject(world, request);
@@ -554,7 +556,7 @@ class StorageFaultsOnDisksIT {
               .inject(
                   world,
                   new InjectionRequest(
-                      "f1", FaultTarget.ONE, List.of("n0"), Map.of("keep", 1.0), seed));
+                      "f1", FaultTarget.ONE, List.of("n0"), Map.of("keep", 1.0), seed, List.of()));
       cut.heal();
       int survived = 0;
       while (survived < 20 && Files.exists(place.resolve("f" + survived))) {
@@ -619,7 +621,8 @@ class StorageFaultsOnDisksIT {
   void shouldWaiveAnIdleDiskOnlyIfAMajorityOfItsGroupWasHit(
       String nodes, String writers, boolean tookEffect) throws Exception {
     InjectionRequest request =
-        new InjectionRequest("f1", FaultTarget.ALL, List.of(nodes.split(" ")), Map.of(), 42);
+        new InjectionRequest(
+            "f1", FaultTarget.ALL, List.of(nodes.split(" ")), Map.of(), 42, List.of());
     Injection error = new DiskErrorFault().inject(world, request);
     for (String node : writers.split(" ")) {
       assertThatThrownBy(() -> write(world.of(node).resolve(LOG), filled('b', PAGE), true))

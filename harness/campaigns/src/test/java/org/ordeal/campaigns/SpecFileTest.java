@@ -89,7 +89,9 @@ class SpecFileTest {
                     maybe(3),
                     maybe(4096),
                     workload.equals("application") ? maybe(any("pop,timers", "-churn")) : null),
-                random.nextBoolean()),
+                random.nextBoolean(),
+                null,
+                null),
             new FaultSpec(
                 FaultRequest.parse(
                     any(

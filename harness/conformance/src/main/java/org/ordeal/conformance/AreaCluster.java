@@ -279,7 +279,8 @@ final class AreaCluster implements Brokers {
     Map<String, Object> given =
         fault.equals(CLEAN_RESTART) ? Map.of(RestartFault.CLEAN, 90_000) : Map.of();
     return fault.inject(
-        cluster, new InjectionRequest("event-" + events, FaultTarget.ALL, names, given, events));
+        cluster,
+        new InjectionRequest("event-" + events, FaultTarget.ALL, names, given, events, List.of()));
   }
 
   private void hit(Fault fault, List<ClusterNode> nodes)

@@ -43,30 +43,6 @@ public record FaultRecord(
     @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonAlias("stakes")
         Map<Precondition, Boolean> preconditions) {
 
-  /** Makes the record of a fault for which no state was arranged. */
-  public FaultRecord(
-      String fault,
-      FaultTraits traits,
-      FaultTarget target,
-      List<String> nodes,
-      Map<String, Object> attributes,
-      long startNanos,
-      @Nullable Long endNanos,
-      boolean tookEffect,
-      List<Evidence> evidence) {
-    this(
-        fault,
-        traits,
-        target,
-        nodes,
-        attributes,
-        startNanos,
-        endNanos,
-        tookEffect,
-        evidence,
-        Map.of());
-  }
-
   public FaultRecord {
     preconditions = Map.copyOf(Objects.requireNonNullElse(preconditions, Map.of()));
     nodes = List.copyOf(nodes);

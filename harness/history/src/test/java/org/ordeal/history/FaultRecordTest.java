@@ -27,7 +27,16 @@ class FaultRecordTest {
     FaultTraits traits = FaultTraits.of(Trait.DROPS_UNSYNCED, Trait.ENDS_PROCESS).worded("{nodes}");
     FaultRecord record =
         new FaultRecord(
-            "x", traits, FaultTarget.NEW_LEADER, List.of(), Map.of(), 1, 2L, true, List.of());
+            "x",
+            traits,
+            FaultTarget.NEW_LEADER,
+            List.of(),
+            Map.of(),
+            1,
+            2L,
+            true,
+            List.of(),
+            Map.of());
     String text = json.writeValueAsString(record);
 
     assertThat(text).contains("[\"ends-process\",\"drops-unsynced\"]", "\"target\":\"new-leader\"");

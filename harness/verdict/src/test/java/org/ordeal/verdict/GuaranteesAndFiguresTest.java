@@ -131,10 +131,13 @@ class GuaranteesAndFiguresTest {
                         one.startNanos(),
                         one.endNanos(),
                         true,
-                        List.of(new FaultRecord.Evidence(one.startNanos(), "n0", "", fact))))
+                        List.of(new FaultRecord.Evidence(one.startNanos(), "n0", "", fact)),
+                        Map.of()))
             .toList();
     var test = new CheckResult("disk-canary", selfTest, "", 1, 0, Map.of(), List.of(), Map.of());
-    var seen = new RunEvidence(faults, stored.nodes(), 0, List.of(test), List.of(), List.of());
+    var seen =
+        new RunEvidence(
+            faults, stored.nodes(), 0, List.of(test), List.of(), List.of(), List.of(), List.of());
     assertThat(judge(name, spec -> spec, _ -> seen).verdict()).isEqualTo(verdict);
   }
 

@@ -67,7 +67,8 @@ class JudgeLimitsTest {
             2_000_000,
             3_000_000L,
             tookEffect,
-            List.of());
+            List.of(),
+            Map.of());
 
     assertThat(judge(script, List.of(fault), Map.of()).checks())
         .hasEntrySatisfying("serving", check -> assertThat(check.verdict()).isEqualTo(verdict));

@@ -194,8 +194,10 @@ class JudgeTest {
   }
 
   private static RunEvidence evidence(long acknowledged, List<String> withoutMessages) {
-    RunEvidence.Nodes nodes = new RunEvidence.Nodes(List.of(), List.of(), withoutMessages);
-    return new RunEvidence(List.of(), nodes, acknowledged, List.of(), List.of(), List.of());
+    RunEvidence.Nodes nodes =
+        new RunEvidence.Nodes(List.of(), List.of(), withoutMessages, Map.of(), Map.of());
+    return new RunEvidence(
+        List.of(), nodes, acknowledged, List.of(), List.of(), List.of(), List.of(), List.of());
   }
 
   private static Results judge(Path run, CheckBudget budget) {

@@ -78,7 +78,8 @@ class LivenessVerdictTest {
           SECOND,
           2 * SECOND,
           true,
-          List.of());
+          List.of(),
+          Map.of());
 
   private final List<Operation> lines = new ArrayList<>();
 
@@ -251,9 +252,13 @@ class LivenessVerdictTest {
     sample(0, 1, "idle", "idle");
     sample(1, 100, broker, client);
     lines.add(new RecoveryEnded(false, List.of("n0"), "silent").at(0, 100 * SECOND));
-    var nodes = new RunEvidence.Nodes(List.of("n0"), List.of(), List.of());
+    var nodes = new RunEvidence.Nodes(List.of("n0"), List.of(), List.of(), Map.of(), Map.of());
     List<Note> notes = saturated ? List.of(new Note(NoteKind.SATURATED, "")) : List.of();
-    Results results = judge(run, new RunEvidence(List.of(), nodes, 0, List.of(), List.of(), notes));
+    Results results =
+        judge(
+            run,
+            new RunEvidence(
+                List.of(), nodes, 0, List.of(), List.of(), notes, List.of(), List.of()));
     assertThat(results.verdict()).as(results.reason()).isEqualTo(verdict);
     assertThat(results.starved()).as("blames the machine").isEqualTo(broker.equals("starved"));
   }

@@ -333,7 +333,8 @@ class ProofsTest {
             from * MILLI,
             to * MILLI,
             true,
-            List.of()));
+            List.of(),
+            Map.of()));
   }
 
   /** Sends for 20 s, at the milliseconds that are accepted. */
@@ -396,10 +397,12 @@ class ProofsTest {
       }
     }
     RunInfo info = new RunDirectory(Path.of("src/test/runs/log")).info();
-    RunEvidence.Nodes nodes = new RunEvidence.Nodes(unrecovered, List.of(), List.of());
+    RunEvidence.Nodes nodes =
+        new RunEvidence.Nodes(unrecovered, List.of(), List.of(), Map.of(), Map.of());
     return new Judge(
             info,
-            new RunEvidence(faults, nodes, 0, List.of(), List.of(), List.of()),
+            new RunEvidence(
+                faults, nodes, 0, List.of(), List.of(), List.of(), List.of(), List.of()),
             HistorySource.of(file),
             new WorkloadChecks(checks, HistoryChecks.byName()),
             null)

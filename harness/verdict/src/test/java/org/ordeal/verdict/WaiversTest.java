@@ -413,7 +413,8 @@ class WaiversTest {
     add(new FaultChanged(fault, Stage.ACTIVE, null));
     long end = nanos + 1_000_000_000;
     faults.add(
-        new FaultRecord(name, traits, FaultTarget.ONE, hit, Map.of(), nanos, end, true, seen));
+        new FaultRecord(
+            name, traits, FaultTarget.ONE, hit, Map.of(), nanos, end, true, seen, Map.of()));
     return fault;
   }
 

@@ -68,8 +68,7 @@ record MembershipHandler(BrokerContext node) {
     node.replica().members().stream()
         .sorted(Comparator.comparing(Member::id))
         .forEach(each -> members.add(each.toString()));
-    var followers = body.putArray("liveFollowers");
-    status.liveFollowers().forEach(followers::add);
+    body.putPOJO("liveFollowers", status.liveFollowers());
     return Command.success(body);
   }
 }

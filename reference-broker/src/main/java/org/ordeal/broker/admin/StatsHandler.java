@@ -144,10 +144,7 @@ record StatsHandler(BrokerContext node) {
         groups.add(each.group());
       }
     }
-    var body = Bodies.object();
-    var list = body.putArray("groupList");
-    groups.forEach(list::add);
-    exchange.reply(Command.success(body));
+    exchange.reply(Command.success(Bodies.object().putPOJO("groupList", groups)));
   }
 
   /** TopicList: what a group consumes. */
@@ -158,8 +155,7 @@ record StatsHandler(BrokerContext node) {
         .consumerGroup(group)
         .ifPresent(view -> view.subscriptions().forEach(each -> topics.add(each.topic())));
     var body = Bodies.object().put("brokerAddr", node.settings().address());
-    var list = body.putArray("topicList");
-    topics.forEach(list::add);
+    body.putPOJO("topicList", topics);
     exchange.reply(Command.success(body));
   }
 

@@ -33,7 +33,6 @@ import org.ordeal.replication.api.TopicConfig;
  */
 record TopicHandler(
     BrokerContext node, Supplier<CompletableFuture<Void>> publish, LeaderForwarding leader) {
-  private static final int MAX_QUEUES = TopicConfig.MAX_QUEUES;
 
   /** Attributes that a topic can have. */
   private static final List<String> ATTRIBUTES =
@@ -93,9 +92,10 @@ record TopicHandler(
     int read = fields.number("readQueueNums");
     int write = fields.number("writeQueueNums");
     int perm = fields.number("perm");
-    if (read > MAX_QUEUES || write > MAX_QUEUES) {
+    if (read > TopicConfig.MAX_QUEUES || write > TopicConfig.MAX_QUEUES) {
       throw AppendResponses.refusal(
-          ResponseCode.INVALID_PARAMETER, "A topic has at most " + MAX_QUEUES + " queues.");
+          ResponseCode.INVALID_PARAMETER,
+          "A topic has at most " + TopicConfig.MAX_QUEUES + " queues.");
     }
     return new TopicConfig(
         name,
@@ -218,10 +218,8 @@ record TopicHandler(
 
   /** The topics that every broker has. */
   void systemTopics(Exchange exchange) {
-    var body = Bodies.object();
-    var list = body.putArray("topicList");
-    node.topics().systemNames().forEach(list::add);
-    exchange.reply(Command.success(body));
+    exchange.reply(
+        Command.success(Bodies.object().putPOJO("topicList", node.topics().systemNames())));
   }
 
   void putGroup(Exchange exchange) throws BadRequestException {

@@ -148,8 +148,7 @@ record OffsetHandler(BrokerContext node) {
       }
     }
     offsets.forEach((name, queues) -> Bodies.putUnquoted(table, name, queues));
-    var groups = body.putObject("groupTopicMap");
-    topics.forEach((group, names) -> names.forEach(groups.withArrayProperty(group)::add));
+    body.putPOJO("groupTopicMap", topics);
     return Command.success(body);
   }
 

@@ -8,9 +8,4 @@ package org.ordeal.workloads.control;
  * @param address where client nodes reach it, {@code host:port}
  * @param ended whether its process is known to have ended, so that nobody need wait for it
  */
-public record ServingNode(String node, String group, String address, boolean ended) {
-  /** Describes a node that may be running. */
-  public ServingNode(String node, String group, String address) {
-    this(node, group, address, false);
-  }
-}
+public record ServingNode(String node, String group, String address, boolean ended) {}

@@ -43,7 +43,7 @@ class ControlTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
   static Stream<Request> requests() {
-    List<ServingNode> nodes = List.of(new ServingNode("n0", "b0", "n0:10911"));
+    List<ServingNode> nodes = List.of(new ServingNode("n0", "b0", "n0:10911", false));
     return Stream.of(
         new Request.Hello(),
         new Request.CreateTopics("durability", LAYOUT, 1000),

@@ -139,11 +139,10 @@ public final class Damage {
       try (Arena arena = Arena.ofConfined()) {
         long size = Libc.fstat(fd).size();
         MemorySegment one = arena.allocate(1);
-        Long fixed = flip.offset();
         List<long[]> extents = extents(fd, size);
         Set<Long> taken = new HashSet<>();
         for (int i = 0; i < flip.bits(); i++) {
-          long at = fixed == null ? place(extents, taken, random) : fixed + i;
+          long at = place(extents, taken, random);
           if (at < 0 || at >= size) {
             break;
           }
@@ -207,7 +206,7 @@ public final class Damage {
       int fd = open(volume.root() + "/" + path, Libc.O_RDWR);
       try {
         long size = Libc.fstat(fd).size();
-        long end = truncate.data() ? dataEnd(fd, size) : size;
+        long end = dataEnd(fd, size);
         long left = end == 0 ? size : Math.max(0, end - truncate.bytes());
         if (left < size) {
           check(Libc.ftruncate(fd, left), path);

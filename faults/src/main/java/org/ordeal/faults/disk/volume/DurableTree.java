@@ -17,14 +17,13 @@ import org.ordeal.faults.disk.libc.FileStat;
 import org.ordeal.faults.disk.libc.Libc;
 import org.ordeal.faults.disk.libc.PathCalls;
 import org.ordeal.faults.disk.volume.Inode.DurableName;
-import org.ordeal.faults.disk.volume.Journal.CommitSink;
 
 /**
  * The backing directory: applies committed changes to it, and knows where each inode lies in it.
  *
  * <p>Guarded by the volume's name-space lock. Paths have one char for each byte.
  */
-final class DurableTree implements CommitSink {
+final class DurableTree {
   private final String orphans;
   private final Consumer<Change> applied;
   private final BackingPaths paths;
@@ -102,8 +101,8 @@ final class DurableTree implements CommitSink {
     }
   }
 
-  @Override
-  public void apply(Change change) throws IOException {
+  /** Makes a change durable. */
+  void apply(Change change) throws IOException {
     switch (change) {
       case Change.Create c -> materialize(c.directory());
       case Change.HardLink l -> materialize(l.directory());

@@ -20,11 +20,6 @@ final class Journal {
   private volatile int size;
   private volatile long added;
 
-  /** Receiver of committed changes. */
-  interface CommitSink {
-    void apply(Change change) throws IOException;
-  }
-
   /**
    * An empty journal.
    *
@@ -67,15 +62,15 @@ final class Journal {
   }
 
   /** Commits everything, in order; see {@link #commitFirst}. */
-  Refusals commitAll(CommitSink commit) {
-    return commitFirst(changes.size(), commit);
+  Refusals commitAll(DurableTree tree) {
+    return commitFirst(changes.size(), tree);
   }
 
   /**
    * Commits the oldest changes, in order. What the host refuses stays, and so does what needs it;
    * all else is committed.
    */
-  Refusals commitFirst(int count, CommitSink commit) {
+  Refusals commitFirst(int count, DurableTree tree) {
     Refusals refusals = new Refusals();
     List<Change> kept = new ArrayList<>();
     for (int i = 0; i < count; i++) {
@@ -83,7 +78,7 @@ final class Journal {
       IOException reason = refusals.obstacle(change);
       if (reason == null) {
         try {
-          commit.apply(change);
+          tree.apply(change);
           committed(change);
           continue;
         } catch (IOException e) {
@@ -147,11 +142,11 @@ final class Journal {
   }
 
   /** Commits what is {@linkplain #committedWith committed with} a directory. */
-  void commitDirectory(Inode directory, CommitSink commit) throws IOException {
+  void commitDirectory(Inode directory, DurableTree tree) throws IOException {
     Set<Change> done = Collections.newSetFromMap(new IdentityHashMap<>());
     try {
       for (Change change : committedWith(directory, changes)) {
-        commit.apply(change);
+        tree.apply(change);
         done.add(change);
         committed(change);
       }

@@ -1,6 +1,5 @@
 package org.ordeal.faults.toxiproxy.link;
 
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -13,8 +12,7 @@ public enum Direction {
 
   /** The direction that a toxic's {@code stream} names, in any case of letters. */
   public static Optional<Direction> parse(String stream) {
-    String label = stream.toLowerCase(Locale.ROOT);
-    return Stream.of(values()).filter(each -> each.label().equals(label)).findFirst();
+    return Stream.of(values()).filter(each -> each.label().equalsIgnoreCase(stream)).findFirst();
   }
 
   /** As it is written in JSON and in metrics. */

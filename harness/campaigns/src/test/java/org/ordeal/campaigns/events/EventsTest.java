@@ -362,7 +362,8 @@ class EventsTest {
             0,
             null,
             false,
-            List.of());
+            List.of(),
+            Map.of());
     EventResult result =
         EventResult.of(TestEvent.KILL, round(verdict, lost, refused), true, true, "");
     assertThat(result.text()).contains("not seen to happen").doesNotContain("took over");

@@ -499,7 +499,8 @@ final class FakeRun {
               FAULT_NANOS,
               FAULT_NANOS + 1,
               true,
-              List.of()));
+              List.of(),
+              Map.of()));
     }
     return results(records, proofs, Set.of());
   }

@@ -269,6 +269,7 @@ class LivenessCheckTest {
         from * SECOND,
         to * SECOND,
         true,
-        List.of());
+        List.of(),
+        Map.of());
   }
 }

@@ -79,7 +79,8 @@ class NodeFaultsIT {
     return FaultRegistry.named(fault)
         .orElseThrow()
         .inject(
-            cluster, new InjectionRequest(fault, FaultTarget.ONE, List.of(node), attributes, 42));
+            cluster,
+            new InjectionRequest(fault, FaultTarget.ONE, List.of(node), attributes, 42, List.of()));
   }
 
   @Test
@@ -182,7 +183,8 @@ class NodeFaultsIT {
             Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {FaultEnvironment.class}, unconfirmed);
     var request =
-        new InjectionRequest("upgrade", FaultTarget.ONE, List.of("n1"), Map.of("to", "toy:n2"), 42);
+        new InjectionRequest(
+            "upgrade", FaultTarget.ONE, List.of("n1"), Map.of("to", "toy:n2"), 42, List.of());
 
     assertThatThrownBy(() -> new UpgradeFault().inject(environment, request))
         .hasMessage("n1 runs with another flush mode.");

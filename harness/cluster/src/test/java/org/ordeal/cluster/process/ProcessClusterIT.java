@@ -97,7 +97,8 @@ class ProcessClusterIT {
             FaultTarget.named(target).orElseThrow(),
             List.of(nodes),
             attributes,
-            42));
+            42,
+            List.of()));
   }
 
   private NetworkLink link(String from, String to) {

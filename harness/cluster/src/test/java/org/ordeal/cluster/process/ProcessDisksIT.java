@@ -90,7 +90,8 @@ class ProcessDisksIT {
               .orElseThrow()
               .inject(
                   cluster,
-                  new InjectionRequest("cut", FaultTarget.ONE, List.of("n1"), Map.of(), 42));
+                  new InjectionRequest(
+                      "cut", FaultTarget.ONE, List.of("n1"), Map.of(), 42, List.of()));
       assertThat(cluster.node("n1").state()).isEqualTo(NodeState.GONE);
       assertThat(cut.tookEffect()).isTrue();
       assertThat(cut.evidence().stream().map(Evidence::observation).toList())

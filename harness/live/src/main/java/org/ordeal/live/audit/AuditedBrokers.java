@@ -228,11 +228,13 @@ final class AuditedBrokers implements Closeable {
             context.cluster()::brokerAt),
         new RunEvidence(
             stored,
-            new RunEvidence.Nodes(List.of(), List.of(), withoutMessages),
+            new RunEvidence.Nodes(List.of(), List.of(), withoutMessages, Map.of(), Map.of()),
             end.acknowledged(),
             List.of(),
             inconclusive,
-            notes));
+            notes,
+            List.of(),
+            List.of()));
   }
 
   /** Writes {@code run.json} with the guarantee under these faults. */

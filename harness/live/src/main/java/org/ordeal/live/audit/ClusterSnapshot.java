@@ -48,11 +48,6 @@ record ClusterSnapshot(long nanos, Map<String, String> nameServers, List<Broker>
       String silence,
       boolean denied) {
 
-    Broker(
-        String name, String group, String address, @Nullable BrokerStatus answer, String silence) {
-      this(name, group, address, answer, silence, false);
-    }
-
     Stream<BrokerStatus> answered() {
       return Stream.ofNullable(answer);
     }
@@ -78,7 +73,7 @@ record ClusterSnapshot(long nanos, Map<String, String> nameServers, List<Broker>
     }
 
     ServingNode node() {
-      return new ServingNode(name, group, address);
+      return new ServingNode(name, group, address, false);
     }
   }
 

@@ -137,7 +137,8 @@ final class Disturbances {
               before.nanos(),
               endNanos,
               true,
-              List.copyOf(evidence.values())));
+              List.copyOf(evidence.values()),
+              Map.of()));
     }
   }
 

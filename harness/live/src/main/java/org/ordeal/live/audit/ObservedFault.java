@@ -71,7 +71,8 @@ record ObservedFault(String group, ClusterSnapshot before, FaultRecord record) {
             startNanos,
             record.endNanos(),
             true,
-            record.evidence()));
+            record.evidence(),
+            Map.of()));
   }
 
   /** Returns the events from which the checks learn which losses it explains. */

@@ -162,7 +162,7 @@ final class PageClient implements Closeable {
    */
   ReadBack read(Map<String, String> leaders) throws IOException, InterruptedException {
     List<ServingNode> nodes = new ArrayList<>();
-    leaders.forEach((group, address) -> nodes.add(new ServingNode(group, group, address)));
+    leaders.forEach((group, address) -> nodes.add(new ServingNode(group, group, address, false)));
     synchronized (exclusive) {
       createTopic();
       return check(directory, readPaused(nodes));

@@ -233,7 +233,8 @@ class AuditTest extends AuditFixture {
             seen.startNanos(),
             seen.endNanos(),
             false,
-            List.of(new Evidence(seen.startNanos(), "", "told by the log of faults")));
+            List.of(new Evidence(seen.startNanos(), "", "told by the log of faults")),
+            Map.of());
     run.write(RunEvidence.of(List.of(told), List.of()));
     assertThat(Judge.of(run).judge(CheckBudget.standard()).verdict()).isNotEqualTo(Verdict.PASS);
   }

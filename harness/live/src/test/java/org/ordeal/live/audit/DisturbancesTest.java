@@ -136,7 +136,8 @@ class DisturbancesTest {
                       settings,
                       Map.of("bootTimestamp", broker.substring(broker.length() - 1)),
                       null),
-              silent ? "refused" : ""));
+              silent ? "refused" : "",
+              false));
     }
     return new ClusterSnapshot(nanos, Map.of(), all);
   }

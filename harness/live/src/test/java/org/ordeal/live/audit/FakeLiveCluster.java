@@ -165,7 +165,7 @@ final class FakeLiveCluster implements LiveCluster {
   }
 
   static Broker broker(String name, String group, @Nullable BrokerStatus answer) {
-    return new Broker(name, group, name + ":10911", answer, answer == null ? "refused" : "");
+    return new Broker(name, group, name + ":10911", answer, answer == null ? "refused" : "", false);
   }
 
   private BrokerStatus answer(Properties own, int boot, String of, String topic) {

@@ -165,7 +165,8 @@ class FaultLogTest {
             second * SECOND,
             (second + 5) * SECOND,
             true,
-            List.of()));
+            List.of(),
+            Map.of()));
   }
 
   private List<FaultRecord> read(String lines) throws IOException {

@@ -78,7 +78,7 @@ class LiveGuaranteeTest {
           BrokerStatus answer =
               new BrokerStatus(settings, Map.of("brokerVersionDesc", "V5_5_0"), null);
           brokers.add(
-              new ClusterSnapshot.Broker(name, "group-of-" + name, name + ":1", answer, ""));
+              new ClusterSnapshot.Broker(name, "group-of-" + name, name + ":1", answer, "", false));
         });
     LiveGuarantee guarantee = LiveGuarantee.of(new ClusterSnapshot(1, Map.of(), brokers));
 
@@ -177,7 +177,8 @@ class LiveGuaranteeTest {
             1_000,
             2_000L,
             true,
-            List.of()));
+            List.of(),
+            Map.of()));
   }
 
   private static LiveGuarantee guarantee(int brokers, String role, String setting) {
@@ -198,7 +199,12 @@ class LiveGuaranteeTest {
       configure.accept(i, settings);
       all.add(
           new ClusterSnapshot.Broker(
-              "n" + i, "g0", "n" + i + ":10911", new BrokerStatus(settings, Map.of(), null), ""));
+              "n" + i,
+              "g0",
+              "n" + i + ":10911",
+              new BrokerStatus(settings, Map.of(), null),
+              "",
+              false));
     }
     return LiveGuarantee.of(new ClusterSnapshot(1, Map.of(), all));
   }

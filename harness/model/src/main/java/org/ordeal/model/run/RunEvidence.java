@@ -35,17 +35,6 @@ public record RunEvidence(
     List<Round> rounds,
     List<String> queues) {
 
-  /** Makes the evidence of a run without rounds and without queues of its own. */
-  public RunEvidence(
-      List<FaultRecord> faults,
-      Nodes nodes,
-      long acknowledged,
-      List<CheckResult> proofs,
-      List<InconclusiveReason> inconclusive,
-      List<Note> notes) {
-    this(faults, nodes, acknowledged, proofs, inconclusive, notes, List.of(), List.of());
-  }
-
   public RunEvidence {
     rounds = rounds == null ? List.of() : List.copyOf(rounds);
     queues = List.copyOf(queues);
@@ -57,8 +46,9 @@ public record RunEvidence(
 
   /** Returns the evidence of a run of which only faults and inconclusive reasons are known. */
   public static RunEvidence of(List<FaultRecord> faults, List<InconclusiveReason> inconclusive) {
-    Nodes nodes = new Nodes(List.of(), List.of(), List.of());
-    return new RunEvidence(faults, nodes, 0, List.of(), inconclusive, List.of());
+    Nodes nodes = new Nodes(List.of(), List.of(), List.of(), Map.of(), Map.of());
+    return new RunEvidence(
+        faults, nodes, 0, List.of(), inconclusive, List.of(), List.of(), List.of());
   }
 
   /** Returns the same evidence with one more inconclusive reason. */
@@ -104,11 +94,6 @@ public record RunEvidence(
       }
       lastLogs = Map.copyOf(lastLogs);
       traces = traces == null ? Map.of() : Map.copyOf(traces);
-    }
-
-    /** Makes the state of nodes whose logs were not read. */
-    public Nodes(List<String> unrecovered, List<String> reasons, List<String> withoutMessages) {
-      this(unrecovered, reasons, withoutMessages, Map.of(), Map.of());
     }
   }
 

@@ -250,14 +250,9 @@ public record RunInfo(
       features = features == null ? List.of() : List.copyOf(features);
     }
 
-    /** Makes the criteria of a workload without features. */
-    public Criteria(Guarantee guarantee, List<String> checks, long minSamples) {
-      this(guarantee, checks, minSamples, List.of());
-    }
-
     /** Returns the criteria with {@link #MIN_SAMPLES}. */
     public static Criteria of(Guarantee guarantee, List<String> checks) {
-      return new Criteria(guarantee, checks, MIN_SAMPLES);
+      return new Criteria(guarantee, checks, MIN_SAMPLES, List.of());
     }
   }
 

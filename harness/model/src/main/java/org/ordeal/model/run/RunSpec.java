@@ -72,7 +72,8 @@ public record RunSpec(
     return new RunSpec(
         "reference",
         Servers.of(Topology.DLEDGER, Flush.SYNC),
-        new LoadSpec(workload, Duration.ofMinutes(1), null, null, LoadShape.DEFAULT, false),
+        new LoadSpec(
+            workload, Duration.ofMinutes(1), null, null, LoadShape.DEFAULT, false, null, null),
         new FaultSpec(List.of(), null, Duration.ofMinutes(1)),
         Requirement.DOCUMENTED,
         1,
@@ -340,17 +341,6 @@ public record RunSpec(
      */
     public boolean measuresSpeed() {
       return warmUp != null;
-    }
-
-    /** Makes a load of Ordeal's own clients alone. */
-    public LoadSpec(
-        String workload,
-        Duration time,
-        @Nullable Integer rate,
-        @Nullable Integer clients,
-        LoadShape shape,
-        boolean full) {
-      this(workload, time, rate, clients, shape, full, null, null);
     }
   }
 

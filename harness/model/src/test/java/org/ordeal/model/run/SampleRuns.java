@@ -36,7 +36,7 @@ public final class SampleRuns {
         "aa11",
         traits(spec.system()),
         RunInfo.Setup.of(Map.of()),
-        new Criteria(guarantee, List.of(checks), 1),
+        new Criteria(guarantee, List.of(checks), 1, List.of()),
         null);
   }
 }

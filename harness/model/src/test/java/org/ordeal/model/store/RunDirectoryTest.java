@@ -51,7 +51,14 @@ class RunDirectoryTest {
                 Map.of(),
                 false),
             new LoadSpec(
-                "log", Duration.ofSeconds(20), 300, 2, new LoadShape(null, 2, 100, null), false),
+                "log",
+                Duration.ofSeconds(20),
+                300,
+                2,
+                new LoadShape(null, 2, 100, null),
+                false,
+                null,
+                null),
             new FaultSpec(
                 FaultRequest.parse(List.of("power-loss:all@keep=0.5", "kill")),
                 schedule,

@@ -20,7 +20,9 @@ class LoadShapeTest {
   private static Layout layout(LoadShape shape) {
     RunSpec spec =
         RunSpec.of("durability")
-            .withLoad(new LoadSpec("durability", Duration.ofSeconds(5), null, null, shape, false));
+            .withLoad(
+                new LoadSpec(
+                    "durability", Duration.ofSeconds(5), null, null, shape, false, null, null));
     return RunPlan.of(
             spec,
             Workloads.all(),

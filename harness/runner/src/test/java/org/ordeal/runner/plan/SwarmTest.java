@@ -28,7 +28,8 @@ class SwarmTest {
 
   private static RunSpec wishing(String workload, String features) {
     LoadShape shape = new LoadShape(null, null, null, features);
-    return ALL.withLoad(new LoadSpec(workload, Duration.ofSeconds(5), null, null, shape, false));
+    return ALL.withLoad(
+        new LoadSpec(workload, Duration.ofSeconds(5), null, null, shape, false, null, null));
   }
 
   @Test

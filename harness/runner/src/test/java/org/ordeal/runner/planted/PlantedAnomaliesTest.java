@@ -172,7 +172,8 @@ class PlantedAnomaliesTest {
             0,
             1L,
             true,
-            List.of());
+            List.of(),
+            Map.of());
     return RuledCheck.of(
         result, new Waivers(MAY_LOSE, List.of(powerLoss), new FaultTimeline())::rule);
   }

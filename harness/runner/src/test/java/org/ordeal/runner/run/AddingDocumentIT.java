@@ -144,7 +144,7 @@ class AddingDocumentIT {
               .inject(
                   cluster,
                   new InjectionRequest(
-                      "f0", FaultTarget.LEADER, List.of(), Map.of("pause_ms", 10L), 1));
+                      "f0", FaultTarget.LEADER, List.of(), Map.of("pause_ms", 10L), 1, List.of()));
       injection.heal();
 
       assertThat(injection.tookEffect()).isTrue();

@@ -162,7 +162,8 @@ class ProgramChaosIT {
             new MarkedSends(load, MarkedSends.SendPath.of(client.environment().sender())),
             200);
       }
-      ServingNode node = new ServingNode("n0", "g0", HostPort.text(broker.address().orElseThrow()));
+      ServingNode node =
+          new ServingNode("n0", "g0", HostPort.text(broker.address().orElseThrow()), false);
       client.handle(new Request.FinalRead(MarkedSends.WORKLOAD, layout, List.of(node), 60_000));
       CheckResult byClient =
           new DurabilityCheck()

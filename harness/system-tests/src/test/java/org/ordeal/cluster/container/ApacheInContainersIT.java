@@ -63,7 +63,8 @@ class ApacheInContainersIT {
       await().atMost(TIMEOUT).until(() -> clock.shiftedReadings() > 0);
 
       InjectionRequest request =
-          new InjectionRequest("slow", FaultTarget.ONE, List.of("n0"), Map.of("latency_ms", 20), 1);
+          new InjectionRequest(
+              "slow", FaultTarget.ONE, List.of("n0"), Map.of("latency_ms", 20), 1, List.of());
       Injection slow = new SlowFsyncFault().inject(cluster, request);
       assertThat(cluster.fillLogs(1)).as("messages are acknowledged").isTrue();
       slow.heal();

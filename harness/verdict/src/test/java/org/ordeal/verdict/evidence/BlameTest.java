@@ -48,7 +48,8 @@ class BlameTest {
         from * SECOND,
         to * SECOND,
         true,
-        List.of());
+        List.of(),
+        Map.of());
   }
 
   private List<Failure> failures(HistorySketch sketch, FaultRecord... faults) throws IOException {
@@ -204,7 +205,8 @@ class BlameTest {
             25 * SECOND,
             28 * SECOND,
             false,
-            List.of(seen));
+            List.of(seen),
+            Map.of());
     assertThat(failures(sketch, missed).getFirst().evidence().faultNanos()).hasSize(named);
   }
 

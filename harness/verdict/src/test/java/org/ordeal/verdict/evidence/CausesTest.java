@@ -58,7 +58,8 @@ class CausesTest {
               new Evidence(30_900_000_000L, "n0", "before: it runs"),
               new Evidence(
                   31_200_000_000L, "n0", "after SIGKILL: it is gone", FaultRecord.Fact.ENDED),
-              new Evidence(40 * SECOND, "n0", "serves again")));
+              new Evidence(40 * SECOND, "n0", "serves again")),
+          Map.of());
 
   @TempDir private Path directory;
 
@@ -142,7 +143,8 @@ class CausesTest {
         29 * SECOND,
         40 * SECOND,
         true,
-        List.of(evidence));
+        List.of(evidence),
+        Map.of());
   }
 
   @Test
@@ -263,7 +265,7 @@ class CausesTest {
   static Causes causes(History history, List<FaultRecord> faults) {
     var proofs = new Proofs(faults, FaultTimeline.of(history), 1, true).unjudged();
     var info = SampleRuns.info(RunSpec.of("durability"), new Guarantee(true, "It keeps."));
-    var nodes = new RunEvidence.Nodes(List.of(), List.of(), List.of());
+    var nodes = new RunEvidence.Nodes(List.of(), List.of(), List.of(), Map.of(), Map.of());
     return new Causes(
         history, Recognizer.of(info, faults, proofs, nodes, FaultTimeline.of(history)), List.of());
   }
@@ -337,7 +339,8 @@ class CausesTest {
             31 * SECOND,
             34 * SECOND,
             true,
-            List.of());
+            List.of(),
+            Map.of());
     FaultRecord pause =
         new FaultRecord(
             "pause",
@@ -348,7 +351,8 @@ class CausesTest {
             pausedAt * SECOND,
             60 * SECOND,
             true,
-            List.of());
+            List.of(),
+            Map.of());
     Explanation explanation =
         new Explanation(
             AnomalyKind.LOST,
@@ -401,7 +405,8 @@ class CausesTest {
                 20 * SECOND,
                 30 * SECOND,
                 true,
-                List.of()),
+                List.of(),
+                Map.of()),
             new FaultRecord(
                 "partition",
                 SampleFaults.traits("partition", Map.of()),
@@ -411,7 +416,8 @@ class CausesTest {
                 36 * SECOND,
                 40 * SECOND,
                 true,
-                List.of()));
+                List.of(),
+                Map.of()));
     Explanation explanation =
         new Explanation(
             AnomalyKind.LOST,
@@ -464,7 +470,8 @@ class CausesTest {
                 4 * SECOND,
                 9 * SECOND,
                 true,
-                List.of()),
+                List.of(),
+                Map.of()),
             new FaultRecord(
                 "pause",
                 SampleFaults.traits("pause", Map.of()),
@@ -474,7 +481,8 @@ class CausesTest {
                 6 * SECOND,
                 9 * SECOND,
                 true,
-                List.of()));
+                List.of(),
+                Map.of()));
     HistorySketch history =
         new HistorySketch()
             .sent(5, 0)

@@ -521,7 +521,7 @@ class RecognitionTest {
             info,
             cut.faults(),
             cut.proven(),
-            new Nodes(List.of(), List.of(), List.of()),
+            new Nodes(List.of(), List.of(), List.of(), Map.of(), Map.of()),
             new FaultTimeline());
 
     assertThat(

@@ -109,7 +109,8 @@ class HoldCheckTest {
             nanos,
             null,
             tookEffect,
-            evidence));
+            evidence,
+            Map.of()));
     stage(faults.size() - 1, Stage.BEGINNING);
     stage(faults.size() - 1, Stage.ACTIVE);
   }
@@ -235,7 +236,8 @@ class HoldCheckTest {
             nanos,
             nanos + 1,
             true,
-            List.of()));
+            List.of(),
+            Map.of()));
     acknowledge(invoke());
 
     assertThat(check().failed()).isFalse();

@@ -41,7 +41,8 @@ class LossRulingsTest {
           0,
           1L,
           true,
-          List.of());
+          List.of(),
+          Map.of());
 
   private static final Guarantee MAY = new Guarantee(false, "It may lose.");
   private static final Guarantee KEEPS = new Guarantee(true, "It keeps.");
@@ -59,7 +60,8 @@ class LossRulingsTest {
             0,
             1L,
             true,
-            List.of());
+            List.of(),
+            Map.of());
     CheckResult both =
         check(
             Map.of("end-offset-regression", 3L, "divergence", 1L),

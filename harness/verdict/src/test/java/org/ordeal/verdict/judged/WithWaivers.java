@@ -3,6 +3,7 @@ package org.ordeal.verdict.judged;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.HistoryCheck;
 import org.ordeal.checks.explanation.FaultTimeline;
@@ -71,7 +72,8 @@ public record WithWaivers(HistoryCheck inner, RunSpec run) implements HistoryChe
                 op.startNanos(),
                 null,
                 tookEffect,
-                List.of()));
+                List.of(),
+                Map.of()));
       }
     }
     return new Waivers(

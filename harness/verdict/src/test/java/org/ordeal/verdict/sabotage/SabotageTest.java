@@ -187,7 +187,7 @@ class SabotageTest {
     if (!results.inconclusive().isEmpty() || results.messages().undecided() > 0) {
       return List.of();
     }
-    var nodes = new RunEvidence.Nodes(List.of(), List.of(), List.of());
+    var nodes = new RunEvidence.Nodes(List.of(), List.of(), List.of(), Map.of(), Map.of());
     List<Failure> failures =
         new Recognizer(
                 new RunDirectory(run.path).info(),

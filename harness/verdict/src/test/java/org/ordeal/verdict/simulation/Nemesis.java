@@ -68,7 +68,8 @@ record Nemesis(Testbed testbed, World world, Cluster cluster) {
         startNanos,
         endNanos,
         true,
-        evidence);
+        evidence,
+        Map.of());
   }
 
   private List<Broker> victims(Fault fault) {

@@ -249,7 +249,8 @@ final class Simulation {
     }
     List<String> reasons =
         unrecovered.stream().map(name -> name + " did not serve again.").toList();
-    var nodes = new RunEvidence.Nodes(List.copyOf(unrecovered), reasons, List.of());
+    var nodes =
+        new RunEvidence.Nodes(List.copyOf(unrecovered), reasons, List.of(), Map.of(), Map.of());
     run.write(scenario.info());
     run.write(
         new RunEvidence(
