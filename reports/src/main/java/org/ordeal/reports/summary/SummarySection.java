@@ -1,6 +1,9 @@
 package org.ordeal.reports.summary;
 
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**
@@ -32,8 +35,20 @@ public record SummarySection(
     this(title, style, lines, List.of());
   }
 
-  /** Returns the table and the lines as plain text. */
+  /** Returns the table and the lines as plain text. Rows with equal cells share one line. */
   public List<String> plain() {
-    return Stream.concat(SummaryWriter.aligned(table).stream(), lines.stream()).toList();
+    Map<List<String>, List<String>> names = new LinkedHashMap<>();
+    for (List<String> row : table) {
+      names.computeIfAbsent(row.subList(1, row.size()), _ -> new ArrayList<>()).add(row.getFirst());
+    }
+    List<List<String>> rows = new ArrayList<>();
+    names.forEach((cells, own) -> rows.add(SummaryWriter.headed(shortened(own), cells)));
+    return Stream.concat(SummaryWriter.aligned(rows).stream(), lines.stream()).toList();
+  }
+
+  private static String shortened(List<String> all) {
+    return all.size() > 4
+        ? all.getFirst() + " and " + (all.size() - 1) + " more"
+        : String.join(", ", all);
   }
 }

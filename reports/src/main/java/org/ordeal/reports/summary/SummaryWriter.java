@@ -142,7 +142,7 @@ public final class SummaryWriter {
     return aligned(table);
   }
 
-  private static List<String> headed(String first, List<String> rest) {
+  static List<String> headed(String first, List<String> rest) {
     return Stream.concat(Stream.of(first), rest.stream()).toList();
   }
 
