@@ -26,6 +26,7 @@ record DledgerCommands(ClusterSpec spec, Function<PlannedNode, WireEndpoint> add
     implements GroupCommands {
 
   private static final int METADATA = 50_000;
+  private static final int VOTE = 51_001;
   private static final int LEADERSHIP_TRANSFER = 51_005;
   private static final int SUCCESS = 200;
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -33,7 +34,8 @@ record DledgerCommands(ClusterSpec spec, Function<PlannedNode, WireEndpoint> add
 
   @Override
   public void transferLeadership(PlannedNode leader, PlannedNode successor) throws FaultException {
-    JsonNode known = call(leader, METADATA, request(leader));
+    // The metadata has no term. The refusal of a vote for a stranger has it, and changes nothing.
+    JsonNode known = call(leader, VOTE, request(leader).put("leaderId", "nobody"));
     call(
         leader,
         LEADERSHIP_TRANSFER,
