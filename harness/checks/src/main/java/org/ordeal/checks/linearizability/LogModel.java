@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.linearizability.search.Automaton;
-import org.ordeal.checks.linearizability.search.Automaton.Transition;
+import org.ordeal.checks.linearizability.search.Automaton.ModelInput;
 import org.ordeal.checks.linearizability.search.Cells;
 import org.ordeal.checks.linearizability.search.Decision;
 import org.ordeal.checks.linearizability.search.ObjectModel;
@@ -149,7 +149,7 @@ final class LogModel extends ObjectModel {
     }
 
     @Override
-    public int next(int state, Transition kind, int n) {
+    public int next(int state, ModelInput kind, int n) {
       List<Integer> log = states.get(state);
       if (n > 0 || !fits(log, kind)) {
         return NONE;
@@ -172,7 +172,7 @@ final class LogModel extends ObjectModel {
     }
   }
 
-  private static boolean fits(List<Integer> log, Transition kind) {
+  private static boolean fits(List<Integer> log, ModelInput kind) {
     int offset = kind.b();
     return offset != Partition.IMPOSSIBLE
         && switch (kind.f()) {

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.linearizability.search.Automaton;
-import org.ordeal.checks.linearizability.search.Automaton.Transition;
+import org.ordeal.checks.linearizability.search.Automaton.ModelInput;
 import org.ordeal.checks.linearizability.search.Cells;
 import org.ordeal.checks.linearizability.search.Decision;
 import org.ordeal.checks.linearizability.search.ObjectModel;
@@ -163,7 +163,7 @@ final class RegisterModel extends ObjectModel {
       }
 
       @Override
-      public int next(int state, Transition kind, int n) {
+      public int next(int state, ModelInput kind, int n) {
         if (kind.f() == LOSS && n > 0) {
           int[] values = restored.get(kind.a());
           // A value that nobody reads afterwards stands for all others like it.

@@ -18,7 +18,7 @@ public interface Automaton {
    * @param n which of them, from 0; only where a result is unknown is there more than one
    * @return the state, or {@link #NONE} if there is no {@code n}th
    */
-  int next(int state, Transition kind, int n);
+  int next(int state, ModelInput kind, int n);
 
   /** A state in words, for the reader of a counterexample. */
   String show(int state);
@@ -31,5 +31,5 @@ public interface Automaton {
    * @param b second cell
    * @param observer whether it never changes the state
    */
-  record Transition(byte f, int a, int b, boolean observer) {}
+  record ModelInput(byte f, int a, int b, boolean observer) {}
 }

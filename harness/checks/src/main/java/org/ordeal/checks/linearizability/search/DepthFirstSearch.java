@@ -3,7 +3,7 @@ package org.ordeal.checks.linearizability.search;
 import com.carrotsearch.hppc.LongHashSet;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
-import org.ordeal.checks.linearizability.search.Automaton.Transition;
+import org.ordeal.checks.linearizability.search.Automaton.ModelInput;
 
 /**
  * Looks for one linearization, depth first (Wing and Gong, 1993; Lowe, 2017).
@@ -28,7 +28,7 @@ final class DepthFirstSearch {
   private final Partition partition;
   private final Automaton automaton;
   private final RemainingBudget limits;
-  private final Transition[] kinds;
+  private final ModelInput[] kinds;
 
   /** Events in a ring, from 1; 0 is the begin and the end. An event that took effect is out. */
   private final int[] next;
@@ -51,7 +51,7 @@ final class DepthFirstSearch {
     this.limits = limits;
     this.automaton = partition.model.automaton(partition, limits);
     int size = partition.size;
-    this.kinds = new Transition[size];
+    this.kinds = new ModelInput[size];
     this.marks = new SplittableRandom(size).longs(size).toArray();
     this.callOf = new int[size];
     this.retOf = new int[size];

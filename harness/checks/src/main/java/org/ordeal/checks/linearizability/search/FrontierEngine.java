@@ -6,7 +6,7 @@ import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.ordeal.checks.linearizability.search.Automaton.Transition;
+import org.ordeal.checks.linearizability.search.Automaton.ModelInput;
 import org.ordeal.checks.linearizability.search.Decision.SearchState;
 import org.ordeal.history.Verdict;
 
@@ -46,7 +46,7 @@ public final class FrontierEngine {
   private final RemainingBudget limits;
 
   private final int[] events;
-  private final Transition[] kinds;
+  private final ModelInput[] kinds;
   private final int[] kindOf;
 
   private final int words;
@@ -122,12 +122,12 @@ public final class FrontierEngine {
     return limits.search(NAME, own -> new FrontierEngine(partition, own).run());
   }
 
-  private Transition[] numberKinds() {
-    Map<Transition, Integer> numbers = new LinkedHashMap<>();
+  private ModelInput[] numberKinds() {
+    Map<ModelInput, Integer> numbers = new LinkedHashMap<>();
     for (int row = 0; row < partition.size; row++) {
       kindOf[row] = numbers.computeIfAbsent(partition.kind(row), absent -> numbers.size());
     }
-    return numbers.keySet().toArray(new Transition[0]);
+    return numbers.keySet().toArray(new ModelInput[0]);
   }
 
   private int maxOpen() {
@@ -249,7 +249,7 @@ public final class FrontierEngine {
       while (candidates != 0) {
         int bit = Long.numberOfTrailingZeros(candidates);
         candidates &= candidates - 1;
-        Transition kind = kinds[slotKind[(word << 6) + bit]];
+        ModelInput kind = kinds[slotKind[(word << 6) + bit]];
         if (automaton.next(state, kind, 0) == state) {
           scratch[word] |= 1L << bit;
         }

@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import org.ordeal.checks.linearizability.search.Automaton.Transition;
+import org.ordeal.checks.linearizability.search.Automaton.ModelInput;
 
 /**
  * The operations on one object, as columns of numbers: what the engines work on.
@@ -69,8 +69,8 @@ public final class Partition {
     return new Cells(f[row], a[row], b[row]);
   }
 
-  Transition kind(int row) {
-    return new Transition(f[row], a[row], b[row], model.observer(cells(row)));
+  ModelInput kind(int row) {
+    return new ModelInput(f[row], a[row], b[row], model.observer(cells(row)));
   }
 
   public boolean completed(int row) {
