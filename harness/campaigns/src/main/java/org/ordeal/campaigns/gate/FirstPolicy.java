@@ -162,7 +162,10 @@ public final class FirstPolicy {
       boolean daily = cluster.topology() != ASYNC_MASTER;
       for (Profile profile : own.stream().filter(profiles::contains).toList()) {
         daily |= !allTopologies && profile == DEFAULT;
-        transitions(avoiding(alone, "timer-loop", "dropped-timers"), profile, daily ? 2 : NIGHTLY);
+        transitions(
+            avoiding(profile == DEFAULT ? alone : cluster, "timer-loop", "dropped-timers"),
+            profile,
+            daily ? 2 : NIGHTLY);
         daily = false;
       }
     }

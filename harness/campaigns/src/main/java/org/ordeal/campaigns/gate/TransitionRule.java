@@ -61,6 +61,8 @@ record TransitionRule(GuaranteeRule base, String from) implements RunRule {
             && cluster.runtime().equals("process")
             && Systems.traits(baseline).lineage() == Systems.traits(system).lineage()
             && scope().switches(baseline).equals(scope().switches(system))
+            && Systems.traits(baseline).hasTimers(Map.of())
+                == Systems.traits(system).hasTimers(Map.of())
             && FirstPolicy.has(baseline, cluster);
     return new TransitionRule(own, upgrades ? String.valueOf(baseline) : "");
   }

@@ -16,6 +16,8 @@ conformance:
   - {name: conformance-all, stage: nightly}
 
 # One cluster each. Every feature must have work pending in every transition that the cluster can have.
+# The rule 'controller' keeps Apache's minInSyncReplicas=1, so that same-master leaves the slaves stale.
+# It meets dropped-pops less often than the other controller rules, which have 2.
 transitions: GENERATED
 
 # The workload acknowledgements tests what a cluster waits for before it says OK. The other rules ask for

@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.ordeal.faults.process.RestartFault;
 import org.ordeal.history.FaultRecord;
-import org.ordeal.history.FaultTarget;
 import org.ordeal.history.NodeKind;
 import org.ordeal.history.text.Labeled;
 import org.ordeal.model.configuration.Topology;
@@ -89,7 +88,7 @@ public enum Transition implements Labeled {
       case MASTER_AND_CONTROLLER ->
           cluster.groupSize() > 1 && hasOneController(cluster)
               ? CompoundFault.MASTER_AND_CONTROLLER.request()
-              : new FaultRequest("kill", FaultTarget.LEADERS, Map.of());
+              : CompoundFault.MASTER_AND_CONTROLLER.steps(true).getLast().request();
       case RESTART -> CompoundFault.CLEAN_RESTART.request();
       case KILL -> CompoundFault.KILL_WORK_DUE.request();
       case POWER_LOSS -> CompoundFault.BLACKOUT.request();

@@ -334,6 +334,8 @@ record FinalReadStage(
     // Nothing comes from a cluster that has taken no message for as long as a recovery may take.
     boolean dead = unrecovered.containsAll(cluster.groups());
     Duration timeout = timeout(dead || waitedInVain);
+    // What is missing in a second read has had its full time before the first.
+    Duration ofHeld = facts.hasFinalRead() ? timeout(true) : plan.request().faults().recovery();
     try {
       facts.toRead(nodes.stream().map(ServingNode::node).toList());
       if (!dead && plan.workload().holdsMessages()) {
@@ -343,7 +345,7 @@ record FinalReadStage(
             cluster.brokerNodes().stream()
                 .flatMap(node -> Traces.dropped(node.directory()))
                 .collect(toSet()),
-            plan.request().faults().recovery());
+            ofHeld);
       }
       return onEveryReplica(() -> fleet.finalRead(plan.program(), layout, nodes, timeout));
     } catch (IOException ours) {

@@ -25,6 +25,7 @@ import org.ordeal.history.NodeKind;
 import org.ordeal.history.Note.NoteKind;
 import org.ordeal.history.Schedule;
 import org.ordeal.history.Verdict;
+import org.ordeal.history.messaging.Feature;
 import org.ordeal.model.configuration.SystemTraits.Behaviour;
 import org.ordeal.model.configuration.SystemTraits.Lineage;
 import org.ordeal.model.configuration.Topology;
@@ -137,6 +138,7 @@ record RoundLoop(
       unfit = unfit == null ? read(round, faults, reader) : unfit;
       if (unfit == null) {
         busyNanos = resume();
+        Optional<RuledCheck> early = judgeDuringCatchUp(reader);
         unfit = awaitCaughtUp(round + 1, sinceBack);
         late = clock.nanos() + (clock.nanos() - firstRoundNanos()) / (round + 1) > limitNanos;
         if (unfit == null && (last || late || round + 1 == rounds())) {
@@ -147,7 +149,7 @@ record RoundLoop(
           if (late || (hurried && round + 1 == rounds() && clock.nanos() > plannedEnd())) {
             fleet.hold(true); // The load is over, and would only slow down the judge.
           }
-          unfit = judge(round, reader);
+          unfit = judge(round, reader, early);
         } else {
           facts.reopenRound();
         }
@@ -332,9 +334,16 @@ record RoundLoop(
     return awaitFlow(rounds(), flow(), due) ? null : "the cluster did not recover";
   }
 
+  /** Uses the time in which the longest delay passes. Any other load catches up at once. */
+  private Optional<RuledCheck> judgeDuringCatchUp(FinalReadStage reader) throws IOException {
+    boolean delays = plan.workload().features().contains(Feature.DELAY_LEVELS.label());
+    return delays ? reader.judgeLastRound() : Optional.empty();
+  }
+
   /** Says the verdict of a round, and returns why the cluster is unfit for another, if it is. */
-  private @Nullable String judge(int round, FinalReadStage reader) throws IOException {
-    Optional<RuledCheck> judged = reader.judgeLastRound();
+  private @Nullable String judge(int round, FinalReadStage reader, Optional<RuledCheck> early)
+      throws IOException {
+    Optional<RuledCheck> judged = early.isPresent() ? early : reader.judgeLastRound();
     boolean damaged = judged.filter(RoundLoop::leavesDamage).isPresent();
     progress.proved(
         "%d/%d %s"
