@@ -22,6 +22,11 @@ class SelectionTest {
   private final Group group = new Group();
 
   @Test
+  void shouldFindAllFollowers() throws Exception {
+    assertThat(hit("followers", 1)).containsExactly("n0", "n2");
+  }
+
+  @Test
   void shouldFindAFollowerWhateverTheSeed() throws Exception {
     for (long seed = 0; seed < 20; seed++) {
       assertThat(hit("follower", seed)).hasSize(1).isSubsetOf("n0", "n2");
@@ -50,7 +55,6 @@ class SelectionTest {
     group.leaders.addAll(List.of("n1", "n1", "n2"));
     assertThat(hit("former-leader", 1, "n1")).containsExactly("n1");
     assertThat(hit("new-leader", 1, "n1")).containsExactly("n2");
-    assertThat(hit("followers", 1)).containsExactly("n0", "n1");
     assertThatThrownBy(() -> hit("new-leader", 1)).isInstanceOf(FaultException.class);
   }
 

@@ -8,6 +8,7 @@ import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -71,6 +72,17 @@ class TransitionTest {
     assertThat(store.properties())
         .containsKey("mappedFileSizeConsumeQueue")
         .doesNotContainKey("storeType");
+  }
+
+  @Test
+  void shouldPermitNoLossToAControllerWhoseMasterMayGoOnAlone() {
+    Servers cluster =
+        Servers.of(Topology.CONTROLLER, Flush.SYNC)
+            .withNameServers(1)
+            .withProperties(Map.of("allAckInSyncStateSet", "true"));
+    RunPlan plan = plan(cluster, List.of(Transition.values()));
+    assertThat(plan.guarantee().keeps()).as(plan.guarantee().message()).isTrue();
+    assertThat(plan.guarantee().losesTo()).isEmpty();
   }
 
   @Test
