@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
@@ -168,6 +169,7 @@ class ApplicationProgram implements ClientProgram {
     /** The steps of each feature so far. Client nodes begin at different numbers. */
     private final Map<Feature, Integer> turns = new EnumMap<>(Feature.class);
 
+    private final AtomicInteger sweeps = new AtomicInteger();
     private int position;
 
     Everything(Request.Load load, RandomGenerator random, ClientLibrary library) {
@@ -196,6 +198,7 @@ class ApplicationProgram implements ClientProgram {
 
     @Override
     public void sweep() {
+      sweeps.incrementAndGet();
       sweep.clear();
       // The next fault waits for a delivery of each level, so the longest delay goes first.
       for (int i = LEVEL_MILLIS.length; i > 1 && features.contains(Feature.DELAY_LEVELS); i--) {
@@ -250,8 +253,9 @@ class ApplicationProgram implements ClientProgram {
       int size = MessageVariant.LARGEST.marks(mark) ? 2 : random.nextInt(LARGEST_BATCH) + 1;
       int levels = LEVEL_MILLIS.length;
       int level = MessageVariant.RARE_OPTIONS.marks(mark) ? levels : turn % levels + 1;
-      long millis =
-          (swept ? 1 : turn % 2 * 5 + random.nextInt(5)) * 1_000L + random.nextInt(1, 1_000);
+      // Only the long timers of variants roll in the wheel, not the many checkpoints of pops.
+      int seconds = mark.isEmpty() ? turn % 2 * 5 + random.nextInt(5) : turn % 2 * 11;
+      long millis = (swept ? 1 : seconds) * 1_000L + random.nextInt(1, 1_000);
       LocalDecision decision =
           random.nextInt(8) < 5 ? LocalDecision.COMMIT : LocalDecision.ROLLBACK;
       boolean later = swept ? queue.id() % 2 == 0 : turn % 3 == 0;
@@ -278,7 +282,12 @@ class ApplicationProgram implements ClientProgram {
     private String mark(Feature feature, int turn) {
       int place = turn % (6 * WEIGHTS.getOrDefault(feature, 0) + 1);
       MessageVariant[] all = MessageVariant.values();
-      return features.contains(Feature.LIMITS) && place < all.length ? all[place].mark() : "";
+      String mark =
+          features.contains(Feature.LIMITS) && place < all.length ? all[place].mark() : "";
+      boolean spared =
+          (feature == Feature.TIMERS || feature == Feature.TRANSACTIONS)
+              && sweeps.get() < options.integer(ApplicationWorkload.SWEEPS_BEFORE_LARGEST, 0);
+      return spared && MessageVariant.LARGEST.marks(mark) ? "" : mark;
     }
 
     @Override

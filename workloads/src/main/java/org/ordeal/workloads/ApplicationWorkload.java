@@ -22,6 +22,12 @@ public sealed class ApplicationWorkload extends DescribedWorkload permits Rehear
   /** The name of the workload with every feature. */
   public static final String NAME = "application";
 
+  /**
+   * Option: sweeps before the first timer or half message of the largest size. The first sweep
+   * follows the first recovery.
+   */
+  public static final String SWEEPS_BEFORE_LARGEST = "sweepsBeforeLargest";
+
   /** A message goes to ten groups. */
   private static final LoadDefaults OF_ALL = new LoadDefaults(20, 2, 1, 2, 4);
 

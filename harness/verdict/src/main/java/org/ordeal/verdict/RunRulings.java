@@ -280,7 +280,7 @@ final class RunRulings {
     var found =
         checks.values().stream()
             .map(RuledCheck::found)
-            .collect(toMap(CheckResult::check, one -> one));
+            .collect(toMap(CheckResult::check, CheckResult::counts));
     String idle =
         info.criteria().features().stream()
             .filter(label -> !Feature.named(label).wasExercised(found))

@@ -20,6 +20,7 @@ import org.apache.rocketmq.common.message.MessageConst;
 import org.apache.rocketmq.common.message.MessageExt;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.anomaly.AnomalyDetails;
+import org.ordeal.history.messaging.DeliveryOperations;
 import org.ordeal.history.messaging.MessageVariant;
 import org.ordeal.history.messaging.Subscription.Filter;
 import org.ordeal.workloads.control.Layout;
@@ -123,8 +124,13 @@ public record WholeMessage(String value, int bytes) {
   /** Does the same, and gives the message its id now, so that {@code read} compares that too. */
   public Message withId(String topic) {
     Message message = to(topic);
-    MessageClientIDSetter.setUniqID(message);
-    message.putUserProperty(SENT_ID, MessageClientIDSetter.getUniqID(message));
+    // A broker's log names a recalled timer only by its id.
+    String id =
+        DeliveryOperations.delayMillis(value) % 1_000 > 0
+            ? value
+            : MessageClientIDSetter.createUniqID();
+    MessageAccessor.putProperty(message, MessageConst.PROPERTY_UNIQ_CLIENT_MESSAGE_ID_KEYIDX, id);
+    message.putUserProperty(SENT_ID, id);
     return message;
   }
 

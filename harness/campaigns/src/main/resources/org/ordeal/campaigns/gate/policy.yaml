@@ -46,7 +46,7 @@ known:
   - {finding: timer-loop, anomalies: 500}
   - {finding: early-timers, anomalies: 500}
   - {finding: dropped-timers, anomalies: 50}
-  - {finding: ignored-recall, anomalies: 10}
+  - {finding: ignored-recall, anomalies: 50}
   - {finding: dropped-pops, anomalies: 50}
   - {finding: vanished-topic, anomalies: 100}
   - {finding: unflushed-queue-file, messages: 60}

@@ -4,7 +4,6 @@ import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
-import org.ordeal.history.CheckResult;
 import org.ordeal.history.text.Labeled;
 
 /** Something that applications use, and the check that judges it. */
@@ -114,10 +113,10 @@ public enum Feature implements Labeled {
    * Returns whether a run has made use of it. A check of several features counts each by its label;
    * any other is {@code unknown} if it had nothing to judge.
    */
-  public boolean wasExercised(Map<String, CheckResult> checks) {
-    CheckResult result = checks.get(check);
+  public boolean wasExercised(Map<String, Map<String, Long>> countsByCheck) {
+    Map<String, Long> counts = countsByCheck.get(check);
     boolean shared = Arrays.stream(values()).filter(other -> other.check.equals(check)).count() > 1;
-    return result != null && (!shared || result.counts().getOrDefault(label(), 0L) > 0);
+    return counts != null && (!shared || counts.getOrDefault(label(), 0L) > 0);
   }
 
   /**

@@ -63,7 +63,7 @@ public enum HarnessSetting {
       BROKER,
       Need.TUNING,
       "long timers and the files of their log must roll within the run",
-      "timerRollWindowSlot: 172800 -> 9",
+      "timerRollWindowSlot: 172800 -> 11",
       "mappedFileSizeTimerLog: 104857600 -> 131072"),
   /** Only for {@code application}: the workload {@code pop} keeps the number. */
   REVIVE_QUEUES(

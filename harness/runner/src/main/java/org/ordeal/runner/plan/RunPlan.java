@@ -55,6 +55,7 @@ import org.ordeal.model.run.RunSpec.LoadSpec;
 import org.ordeal.model.store.SpecFile;
 import org.ordeal.verdict.findings.KnownDefect;
 import org.ordeal.verdict.guarantee.Guarantees;
+import org.ordeal.workloads.ApplicationWorkload;
 import org.ordeal.workloads.DurabilityWorkload;
 import org.ordeal.workloads.LoadDefaults;
 import org.ordeal.workloads.QueueTraffic;
@@ -195,6 +196,7 @@ public record RunPlan(
     }
     Guarantee documented = Guarantees.documented(configuration, schedule, groups(spec));
     FaultNeeds needs = FaultNeeds.of(schedule, catalogue);
+    workload = Swarm.alsoOn(needs.upgradeTo(), workload);
     // Only a fault disk can test the flush mode, but it would distort a measurement of speed.
     boolean testsFlush = offers.contains(FaultRequirement.DISK) && !request.load().measuresSpeed();
     return new RunPlan(
@@ -338,6 +340,11 @@ public record RunPlan(
       options.put(DurabilityWorkload.NO_READERS, true);
       options.putIfAbsent(QueueTraffic.BODY_BYTES, SPEED_MESSAGE_BYTES);
     }
+    // The stores in RocksDB drop these (finding largest-timers), and so may a baseline.
+    boolean drops =
+        configuration().on("timerRocksDBEnable") || configuration().on("transRocksDBEnable");
+    int upgrades = needs().upgradeTo().isPresent() ? 1 : 0;
+    options.put(ApplicationWorkload.SWEEPS_BEFORE_LARGEST, drops ? Integer.MAX_VALUE : upgrades);
     return new Request.Load(
         program(), layout, seed, rate, processes, startNanos, millis, SEND_TIMEOUT_MILLIS, options);
   }

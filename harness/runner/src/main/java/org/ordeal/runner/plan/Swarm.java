@@ -1,8 +1,10 @@
 package org.ordeal.runner.plan;
 
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import org.ordeal.cluster.Systems;
@@ -64,6 +66,13 @@ final class Swarm {
     }
     on.add(Feature.SENDS);
     return ApplicationWorkload.of(on);
+  }
+
+  /** Leaves out the features for which the other system of an upgrade is too old. */
+  static Workload alsoOn(Optional<String> other, Workload workload) {
+    Set<Feature> on = new HashSet<>(workload.features().stream().map(Feature::named).toList());
+    boolean old = other.filter(name -> !RECENT.contain(Systems.traits(name).release())).isPresent();
+    return old && on.removeIf(Feature::needsRecentRelease) ? workload.with(on) : workload;
   }
 
   /** Delays messages by the user's levels if they begin as Apache's do, else by timers. */

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.ordeal.history.messaging.Feature;
@@ -52,6 +53,10 @@ class SwarmTest {
     assertThat(chosen(ALL.withSystem("rocketmq:5.3.3")).features())
         .contains("pop")
         .doesNotContain("limits", "recalls");
+    assertThat(Swarm.alsoOn(Optional.of("rocketmq:5.3.3"), chosen(ALL)).features())
+        .doesNotContain("limits");
+    assertThat(Swarm.alsoOn(Optional.of("rocketmq:5.5.0"), chosen(ALL)).features())
+        .contains("limits");
     Map<String, String> levels = Map.of("messageDelayLevel", "1h");
     Workload workload = chosen(ALL.withCluster(ALL.cluster().withProperties(levels)));
     assertThat(workload.features()).contains("timers").doesNotContain("delay-levels", "retries");

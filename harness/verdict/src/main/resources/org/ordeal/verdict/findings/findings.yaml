@@ -474,16 +474,15 @@
     runs:
       - anomalies: [recalled-visible]
         most: 10
-        fault: {effects: [ends-process, silences, cuts-network], hits: LEADER, sinceSeconds: 1}
-      - anomalies: [recalled-visible] # The timer log is synced only every few seconds.
-        most: 10
-        fault: {effects: [drops-unsynced], hits: BROKER, sinceSeconds: 5}
+        fault: {effects: [ends-process], hits: LEADER, sinceSeconds: 1}
+      - anomalies: [recalled-visible] # The overdue recall takes the same way, and is logged.
+        trace: 'Trying do put delete timer msg.*?UNIQ_KEY=(?<message>[^,}]+)'
   remedy:
     text: No remedy is known. Let consumers verify that a timer is still wanted.
   analysis:
     effect: The broker confirms the recall of a timer, and delivers the timer all the same, even with SYNC_FLUSH.
     cause: A recall is a second message, which cancels the timer when both are in one slot of the wheel. A background thread puts them there. If a timer is overdue by then, `TimerMessageStore.putMessageToTimerWheel` delivers it at once, and looks for no recall (line 1484 in 5.5.1).
-    seen: Seen after a kill that came 0.3 s after the recall.
+    seen: Seen after a kill that came 0.3 s after the recall. A DLedger group on a busy machine ignored 19 of 47 recalls, most while a new master caught up with its timers.
     diagram: |
       Producer->>Broker: timer, then its recall
       Note over Broker: killed, starts after the due time
@@ -492,9 +491,47 @@
       title: 已撤回的定时消息在崩溃后仍被投递
       effect: Broker 确认了撤回，却仍然投递该定时消息，即使使用 SYNC_FLUSH 也是如此。
       cause: 撤回是另一条消息，两者位于时间轮的同一槽位时才会抵消。它们由后台线程放入时间轮。如果此时定时消息已经到期，`TimerMessageStore.putMessageToTimerWheel` 会立即投递，不再查找撤回（5.5.1 第 1484 行）。
-      seen: 在撤回后 0.3 秒杀死 Broker 时出现。
+      seen: 在撤回后 0.3 秒杀死 Broker 时出现。繁忙机器上的一个 DLedger 组忽略了 47 次撤回中的 19 次，多数发生在新 Master 追赶定时消息期间。
       remedy: 尚无已知对策。请让消费者确认该定时消息仍然有效。
       needs: Master 在撤回之后随即停止，且定时消息在恢复服务之前到期。
+      upstream: 我们尚未查找相关报告。
+
+- id: largest-timers
+  title: Timers in RocksDB are dropped if they are nearly as large as allowed
+  assessment:
+    harm: UNDELIVERED
+    likelihood: RARE
+    needs: No fault, but the timer store in RocksDB, and a body close to maxMessageSize.
+    guarantee: *at-least-once
+    status: UNREPORTED
+    upstream: We have not searched for a report.
+  releases: {since: 5.5.1, orEarlier: true, seen: [5.5.1]}
+  configuration: {"on": timerRocksDBEnable}
+  signatures:
+    runs:
+      - anomalies: [never-delivered]
+        check: delay
+        message: TIMER
+        match: [{observed: only-in-log}]
+        trace: 'getMessage error, .*newLimit > capacity'
+  fact: IN_LOG
+  remedy:
+    text: No remedy is known. Keep the bodies of timers 64 KiB below maxMessageSize.
+  analysis:
+    effect: The broker acknowledges a timer, and never delivers it.
+    cause: The limit applies to the body, but `TimerMessageRocksDBStore` reads the whole record into a buffer of that size (line 106 in 5.5.1). `TransMessageRocksDBStore` has the same buffer. The default timer store of 5.5.0 drops such timers too; that of 5.5.1 does not.
+    seen: Seen with bodies of 4,000 bytes and maxMessageSize=4096.
+    diagram: |
+      Producer->>Broker: timer, acknowledged
+      Note over Broker: the record does not fit the buffer
+    chinese:
+      title: RocksDB 中接近大小上限的定时消息被丢弃
+      effect: Broker 确认了定时消息，却永远不投递。
+      cause: 上限针对消息体，但 `TimerMessageRocksDBStore` 把整条记录读入同样大小的缓冲区（5.5.1 第 106 行）。`TransMessageRocksDBStore` 的缓冲区相同。5.5.0 的默认定时消息存储也会丢弃这类消息，5.5.1 不会。
+      seen: 在消息体为 4,000 字节且 maxMessageSize=4096 时出现。
+      remedy: 尚无已知对策。请让定时消息的消息体比 maxMessageSize 至少小 64 KiB。
+      needs: 无需故障，只需使用 RocksDB 定时消息存储，且消息体接近 maxMessageSize。
+      guarantee: *at-least-once-zh
       upstream: 我们尚未查找相关报告。
 
 - id: timer-loop

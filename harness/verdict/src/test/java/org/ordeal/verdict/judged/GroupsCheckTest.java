@@ -499,7 +499,7 @@ class GroupsCheckTest {
     consume(12, "a");
     assertThat(GroupsCheck.awaited(History.of(script.source()))).isEmpty();
 
-    Map<String, CheckResult> checks = Map.of("deliveries", settled());
+    var checks = Map.of("deliveries", settled().counts());
     assertThat(Feature.PUSH.wasExercised(checks)).isTrue();
     assertThat(Feature.RETRIES.wasExercised(checks)).as("without a dead letter").isFalse();
     assertThat(Feature.LITE_PULL.wasExercised(checks)).isFalse();
