@@ -513,22 +513,22 @@
         check: delay
         message: TIMER
         match: [{observed: only-in-log}]
-        trace: 'getMessage error, .*newLimit > capacity'
+        trace: getMessageByCommitOffset param error
   fact: IN_LOG
   remedy:
     text: No remedy is known. Keep the bodies of timers 64 KiB below maxMessageSize.
   analysis:
     effect: The broker acknowledges a timer, and never delivers it.
-    cause: The limit applies to the body, but `TimerMessageRocksDBStore` reads the whole record into a buffer of that size (line 106 in 5.5.1). `TransMessageRocksDBStore` has the same buffer. The default timer store of 5.5.0 drops such timers too; that of 5.5.1 does not.
-    seen: Seen with bodies of 4,000 bytes and maxMessageSize=4096.
+    cause: The limit applies to the body, but `TimerMessageRocksDBStore` reads the whole record into a buffer of that size (line 106 in 5.5.1), and skips a larger record. `TransMessageRocksDBStore` has the same buffer. The default timer store of 5.5.0 drops such timers too; that of 5.5.1 does not.
+    seen: With bodies of 4,000 bytes and maxMessageSize=4096, one run delivered none of 53 timers.
     diagram: |
       Producer->>Broker: timer, acknowledged
       Note over Broker: the record does not fit the buffer
     chinese:
       title: RocksDB 中接近大小上限的定时消息被丢弃
       effect: Broker 确认了定时消息，却永远不投递。
-      cause: 上限针对消息体，但 `TimerMessageRocksDBStore` 把整条记录读入同样大小的缓冲区（5.5.1 第 106 行）。`TransMessageRocksDBStore` 的缓冲区相同。5.5.0 的默认定时消息存储也会丢弃这类消息，5.5.1 不会。
-      seen: 在消息体为 4,000 字节且 maxMessageSize=4096 时出现。
+      cause: 上限针对消息体，但 `TimerMessageRocksDBStore` 把整条记录读入同样大小的缓冲区（5.5.1 第 106 行），更大的记录会被跳过。`TransMessageRocksDBStore` 的缓冲区相同。5.5.0 的默认定时消息存储也会丢弃这类消息，5.5.1 不会。
+      seen: 消息体为 4,000 字节且 maxMessageSize=4096 时，一次运行的 53 条定时消息全部未投递。
       remedy: 尚无已知对策。请让定时消息的消息体比 maxMessageSize 至少小 64 KiB。
       needs: 无需故障，只需使用 RocksDB 定时消息存储，且消息体接近 maxMessageSize。
       guarantee: *at-least-once-zh
