@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.function.Consumer;
 import org.ordeal.model.configuration.SystemTraits;
+import org.ordeal.model.failure.ImpossibleException;
 import org.ordeal.model.failure.UsageException;
 
 /** The systems that this class path can run. */
@@ -75,7 +76,7 @@ public final class Systems {
   public static void requireSupport(SystemUnderTest system, ClusterSpec spec) {
     Optional<String> refusal = system.refusal(spec);
     if (refusal.isPresent()) {
-      throw new UsageException(refusal.get());
+      throw new ImpossibleException(refusal.get());
     }
   }
 

@@ -1,9 +1,6 @@
 package org.ordeal.cluster.image;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.InterruptedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -150,17 +147,10 @@ final class RuntimeLayer {
     command.addAll(OPTIONS);
     command.addAll(List.of("--add-modules", extent.modules, "--output", output.toString()));
     Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-    try (InputStream out = process.getInputStream()) {
-      process.getOutputStream().close();
-      String printed = new String(out.readAllBytes(), StandardCharsets.UTF_8);
-      int exit = process.waitFor();
-      if (exit != 0) {
-        throw new IOException("jlink failed with exit code " + exit + ": " + printed.strip());
-      }
-    } catch (InterruptedException e) {
-      process.destroyForcibly();
-      Thread.currentThread().interrupt();
-      throw new InterruptedIOException("jlink was interrupted.");
+    String printed = process.inputReader().readAllAsString();
+    int exit = process.onExit().join().exitValue();
+    if (exit != 0) {
+      throw new IOException("jlink failed with exit code " + exit + ": " + printed.strip());
     }
   }
 }

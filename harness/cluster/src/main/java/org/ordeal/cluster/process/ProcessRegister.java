@@ -1,15 +1,15 @@
 package org.ordeal.cluster.process;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import static java.nio.file.StandardOpenOption.APPEND;
+import static java.nio.file.StandardOpenOption.CREATE;
+
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import org.apache.commons.lang3.function.Failable;
 import org.ordeal.cluster.runtime.Polling;
 import org.ordeal.cluster.runtime.Signals;
 
@@ -25,26 +25,19 @@ record ProcessRegister(Path file) {
 
   /** Records a started process. */
   synchronized void process(ProcStat process, String name) {
-    append("process %d %d %s".formatted(process.pid(), process.startTicks(), name));
+    String line = "process %d %d %s\n".formatted(process.pid(), process.startTicks(), name);
+    Failable.run(() -> Files.writeString(file, line, CREATE, APPEND));
   }
 
   /** Removes the file. */
   synchronized void forget() {
-    try {
-      Files.deleteIfExists(file);
-    } catch (IOException e) {
-      throw new UncheckedIOException("The register " + file + " could not be removed.", e);
-    }
+    Failable.run(() -> Files.deleteIfExists(file));
   }
 
   /** Stops every process that the file names and says so; then forgets them. */
   synchronized void stopLeftovers(String where, Consumer<String> progress) {
-    List<String> lines;
-    try {
-      lines = Files.exists(file) ? Files.readAllLines(file) : List.of();
-    } catch (IOException e) {
-      throw new UncheckedIOException("The register " + file + " could not be read.", e);
-    }
+    List<String> lines =
+        Files.exists(file) ? Failable.get(() -> Files.readAllLines(file)) : List.of();
     List<String> stopped = new ArrayList<>();
     for (String line : lines) {
       String[] fields = line.split(" ", 4);
@@ -76,18 +69,5 @@ record ProcessRegister(Path file) {
       Polling.pause();
     }
     return ended;
-  }
-
-  private void append(String line) {
-    try {
-      Files.writeString(
-          file,
-          line + "\n",
-          StandardCharsets.UTF_8,
-          StandardOpenOption.CREATE,
-          StandardOpenOption.APPEND);
-    } catch (IOException e) {
-      throw new UncheckedIOException("The register " + file + " could not be written.", e);
-    }
   }
 }

@@ -23,12 +23,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.Addresses;
 import org.ordeal.cluster.ClusterException;
@@ -264,16 +263,12 @@ public final class ServingCluster implements RunningCluster {
 
   @Override
   public OptionalLong logEnd(String broker) {
-    try {
-      var answer =
-          WireConnection.call(
-              dialled(node(broker).member()), GET_BROKER_RUNTIME_INFO, ROLE_TIMEOUT);
-      return answer.succeeded()
-          ? OptionalLong.of(answer.json().path("table").path("commitLogMaxOffset").asLong())
-          : OptionalLong.empty();
-    } catch (IOException silent) {
-      return OptionalLong.empty();
-    }
+    var answer =
+        WireConnection.query(
+            dialled(node(broker).member()), GET_BROKER_RUNTIME_INFO, Map.of(), ROLE_TIMEOUT);
+    return answer.isMissingNode()
+        ? OptionalLong.empty()
+        : OptionalLong.of(answer.at("/table/commitLogMaxOffset").asLong());
   }
 
   @Override
@@ -540,18 +535,10 @@ public final class ServingCluster implements RunningCluster {
         .map(address -> address.substring(0, address.lastIndexOf(':')));
   }
 
-  private List<RoleReport> roles(List<PlannedNode> brokers) throws InterruptedException {
-    try (ExecutorService each = Executors.newVirtualThreadPerTaskExecutor()) {
-      List<Future<RoleReport>> asked =
-          brokers.stream().map(broker -> each.submit(() -> role(broker))).toList();
-      List<RoleReport> views = new ArrayList<>();
-      for (Future<RoleReport> answer : asked) {
-        views.add(answer.get());
-      }
-      return views;
-    } catch (ExecutionException e) {
-      throw new IllegalStateException("A broker's role could not be asked.", e.getCause());
-    }
+  private List<RoleReport> roles(List<PlannedNode> brokers) {
+    return brokers.stream()
+        .gather(Gatherers.mapConcurrent(ClusterSpec.MAX_BROKERS, this::role))
+        .toList();
   }
 
   private RoleReport role(PlannedNode broker) {

@@ -15,6 +15,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.apache.commons.lang3.function.Failable;
 
 /** Identity of a build: a digest over names and bytes of its files. */
 public final class Digests {
@@ -61,7 +62,7 @@ public final class Digests {
         }
       }
     } catch (IOException e) {
-      throw unreadable(e);
+      throw new UncheckedIOException("The files of a class path could not be read.", e);
     }
     List<Path> all = List.copyOf(files.values());
     String question = "digest " + text + classPath.stream().map(Path::toAbsolutePath).toList();
@@ -93,14 +94,6 @@ public final class Digests {
   }
 
   private static String digest(Path file) {
-    try {
-      return MoreFiles.asByteSource(file).hash(Hashing.sha256()).toString();
-    } catch (IOException e) {
-      throw unreadable(e);
-    }
-  }
-
-  private static UncheckedIOException unreadable(IOException cause) {
-    return new UncheckedIOException("The files of a class path could not be read.", cause);
+    return Failable.get(() -> MoreFiles.asByteSource(file).hash(Hashing.sha256())).toString();
   }
 }

@@ -40,12 +40,10 @@ public final class BrokerTopics {
 
   /** Returns whether a broker knows all of these topics; false if it does not answer in time. */
   public static boolean knows(WireEndpoint broker, Collection<String> topics, Duration timeout) {
-    try {
-      JsonNode table = ask(broker, GET_ALL_TOPIC_CONFIG, timeout).path("topicConfigTable");
-      return table.isObject() && topics.stream().allMatch(table::has);
-    } catch (IOException e) {
-      return false;
-    }
+    JsonNode table =
+        WireConnection.query(broker, GET_ALL_TOPIC_CONFIG, Map.of(), timeout)
+            .path("topicConfigTable");
+    return table.isObject() && topics.stream().allMatch(table::has);
   }
 
   /**

@@ -2,7 +2,6 @@ package org.ordeal.cluster.wire;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.apache.commons.lang3.function.Failable;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.workloads.control.HostPort;
 
@@ -86,18 +86,14 @@ public final class PublishedPorts implements AutoCloseable {
           "A cluster in a container can have %d brokers and proxies at most."
               .formatted(LAST - FIRST));
     }
-    try {
-      ServerSocket server = new ServerSocket(FIRST + servers.size());
-      servers.add(
-          new TcpRelay(
-              server,
-              List.of(HostPort.parse(address)),
-              InputStream::transferTo,
-              InputStream::transferTo));
-      return outside.get(servers.size() - 1);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    ServerSocket server = Failable.get(() -> new ServerSocket(FIRST + servers.size()));
+    servers.add(
+        new TcpRelay(
+            server,
+            List.of(HostPort.parse(address)),
+            InputStream::transferTo,
+            InputStream::transferTo));
+    return outside.get(servers.size() - 1);
   }
 
   @Override

@@ -7,7 +7,6 @@ import static org.apache.rocketmq.remoting.protocol.RequestCode.GET_CONTROLLER_C
 import static org.apache.rocketmq.remoting.protocol.RequestCode.GET_NAMESRV_CONFIG;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import com.google.common.primitives.Longs;
 import java.io.IOException;
 import java.io.StringReader;
@@ -72,15 +71,10 @@ public final class RoleObserver {
 
   /** Returns the addresses of a group's brokers by id; none if the NameServer does not answer. */
   public static JsonNode registered(WireEndpoint nameServer, String group, Duration timeout) {
-    try {
-      WireCommand answer =
-          WireConnection.call(nameServer, RequestCode.GET_BROKER_CLUSTER_INFO, timeout);
-      return answer.succeeded()
-          ? answer.json().path("brokerAddrTable").path(group).path("brokerAddrs")
-          : MissingNode.getInstance();
-    } catch (IOException e) {
-      return MissingNode.getInstance();
-    }
+    return WireConnection.query(nameServer, RequestCode.GET_BROKER_CLUSTER_INFO, Map.of(), timeout)
+        .path("brokerAddrTable")
+        .path(group)
+        .path("brokerAddrs");
   }
 
   /** Returns whether a controller says that it leads; false where it does not answer in time. */
@@ -97,15 +91,10 @@ public final class RoleObserver {
    * Returns the size of a group's SyncStateSet; 0 unless the controller leads and answers in time.
    */
   public static int syncStateSetSize(WireEndpoint controller, String group, Duration timeout) {
-    try {
-      WireCommand answer =
-          WireConnection.call(
-              controller, CONTROLLER_GET_REPLICA_INFO, Map.of("brokerName", group), timeout);
-
-      return answer.succeeded() ? answer.json().path("syncStateSet").size() : 0;
-    } catch (IOException e) {
-      return 0;
-    }
+    Map<String, String> fields = Map.of("brokerName", group);
+    return WireConnection.query(controller, CONTROLLER_GET_REPLICA_INFO, fields, timeout)
+        .path("syncStateSet")
+        .size();
   }
 
   private static OptionalLong term(String text) {

@@ -1,5 +1,7 @@
 package org.ordeal.cluster.wire;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
@@ -8,7 +10,6 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ForkJoinPool;
@@ -111,6 +112,17 @@ public final class WireConnection implements AutoCloseable {
     return call(server, code, fields, new byte[0], timeout);
   }
 
+  /** Returns the JSON body of a successful answer, or a missing node after any failure. */
+  public static JsonNode query(
+      WireEndpoint server, int code, Map<String, String> fields, Duration timeout) {
+    try {
+      WireCommand answer = call(server, code, fields, timeout);
+      return answer.succeeded() ? answer.json() : MissingNode.getInstance();
+    } catch (IOException silent) {
+      return MissingNode.getInstance();
+    }
+  }
+
   /** Sends bytes; a connection that the server has closed is seen when the answer is awaited. */
   public void send(byte[] frame) {
     Future<?> watchdog =
@@ -150,14 +162,9 @@ public final class WireConnection implements AutoCloseable {
     return await(
         timeout,
         () -> {
-          for (Iterator<WireCommand> each = requests.iterator(); each.hasNext(); ) {
-            WireCommand request = each.next();
-            if (code == 0 || request.code() == code) {
-              each.remove();
-              return Optional.of(request);
-            }
-          }
-          return Optional.empty();
+          var first = requests.stream().filter(one -> code == 0 || one.code() == code).findFirst();
+          first.ifPresent(requests::remove);
+          return first;
         });
   }
 
