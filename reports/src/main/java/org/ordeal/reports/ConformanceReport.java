@@ -302,11 +302,6 @@ public record ConformanceReport(
     return Templates.write(directory.resolve("report.html"), "reports/conformance.html", model);
   }
 
-  /** Returns the report in which only differences that a baseline does not have count. */
-  public ConformanceReport since(ConformanceReport baseline) {
-    return map(each -> each.since(baseline));
-  }
-
   /** Returns the report with another result for each case. */
   public ConformanceReport map(UnaryOperator<Case> change) {
     return new ConformanceReport(

@@ -93,7 +93,9 @@ class ConformanceReportTest {
   @Test
   void shouldSayWhatWasLeftOutOfAPass() throws Exception {
     Path page =
-        report(CaseStatus.SAME, "No <disks>.").since(report(CaseStatus.SAME)).write(directory);
+        report(CaseStatus.SAME, "No <disks>.")
+            .map(one -> one.since(report(CaseStatus.SAME)))
+            .write(directory);
 
     assertThat(page).content().contains("No &lt;disks&gt;.");
     assertThat(page.resolveSibling("junit.xml"))

@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.history.messaging.Feature;
 import org.ordeal.history.messaging.MessageType;
 import org.ordeal.history.messaging.MessageVariant;
+import org.ordeal.history.typed.Op.TransactionDecision;
 import org.ordeal.workloads.application.ClassicLibrary;
 import org.ordeal.workloads.application.ClientLibrary;
-import org.ordeal.workloads.application.ClientLibrary.LocalDecision;
 import org.ordeal.workloads.application.Consumers;
 import org.ordeal.workloads.application.Groups;
 import org.ordeal.workloads.application.GrpcEndpoint;
@@ -71,7 +71,6 @@ class ApplicationProgram implements ClientProgram {
 
   private final ClientEnvironment environment;
   private final Set<Feature> features;
-  private final ClientLibrary.Factory factory;
   private final Map<String, MetadataChurn> names = new ConcurrentHashMap<>();
   private final CommittingConsumer committing;
   private @Nullable ClientLibrary library;
@@ -81,7 +80,6 @@ class ApplicationProgram implements ClientProgram {
   ApplicationProgram(ClientEnvironment environment, Set<Feature> features) {
     this.environment = environment;
     this.features = features;
-    this.factory = environment.config().speaksGrpc() ? GrpcEndpoint::ofNode : ClassicLibrary::new;
     this.committing =
         new CommittingConsumer(
             environment, new Operations(environment, MessageSizes.exactly(1), REQUEST_MILLIS));
@@ -115,16 +113,18 @@ class ApplicationProgram implements ClientProgram {
   /** Opens the library and starts the consumers, if wanted, unless an earlier load has done so. */
   final ClientLibrary open(Request.Load load, boolean consumes) throws Exception {
     if (library == null) {
+      var checker = Producers.checker(environment.recorder(), load.layout().topics());
       library =
-          factory.open(
-              environment, load, Producers.checker(environment.recorder(), load.layout().topics()));
+          environment.config().speaksGrpc()
+              ? GrpcEndpoint.ofNode(environment, load, checker)
+              : new ClassicLibrary(environment, load, checker);
       consumers =
           new Consumers(
               environment,
               library,
               new Groups(environment, load.layout(), consumes ? features : Set.of()),
               load.seed(),
-              new LoadOptions(load.options()).integer(QueueTraffic.CLIENT_INDEX, 0) == 0,
+              load.option(QueueTraffic.CLIENT_INDEX, 0) == 0,
               () -> System.nanoTime() - generatedNanos < TimeUnit.SECONDS.toNanos(1));
     }
     return library;
@@ -256,8 +256,8 @@ class ApplicationProgram implements ClientProgram {
       // Only the long timers of variants roll in the wheel, not the many checkpoints of pops.
       int seconds = mark.isEmpty() ? turn % 2 * 5 + random.nextInt(5) : turn % 2 * 11;
       long millis = (swept ? 1 : seconds) * 1_000L + random.nextInt(1, 1_000);
-      LocalDecision decision =
-          random.nextInt(8) < 5 ? LocalDecision.COMMIT : LocalDecision.ROLLBACK;
+      TransactionDecision decision =
+          random.nextInt(8) < 5 ? TransactionDecision.COMMIT : TransactionDecision.ROLLBACK;
       boolean later = swept ? queue.id() % 2 == 0 : turn % 3 == 0;
       return switch (feature) {
         case BATCHES -> process -> producers.sendBatch(process, queue, size, mark);
@@ -272,7 +272,7 @@ class ApplicationProgram implements ClientProgram {
     }
 
     private int turn(Feature feature) {
-      return turns.merge(feature, options.integer(CLIENT_INDEX, 0), (last, _) -> last + 1);
+      return turns.merge(feature, load.option(CLIENT_INDEX, 0), (last, _) -> last + 1);
     }
 
     /**
@@ -286,7 +286,7 @@ class ApplicationProgram implements ClientProgram {
           features.contains(Feature.LIMITS) && place < all.length ? all[place].mark() : "";
       boolean spared =
           (feature == Feature.TIMERS || feature == Feature.TRANSACTIONS)
-              && sweeps.get() < options.integer(ApplicationWorkload.SWEEPS_BEFORE_LARGEST, 0);
+              && sweeps.get() < load.option(ApplicationWorkload.SWEEPS_BEFORE_LARGEST, 0);
       return spared && MessageVariant.LARGEST.marks(mark) ? "" : mark;
     }
 
@@ -311,7 +311,7 @@ class ApplicationProgram implements ClientProgram {
         ofOffsets.keySet().removeIf(name -> MessageType.of(name) != MessageType.NORMAL);
         readers.putAll(ofOffsets);
       }
-      if (features.contains(Feature.PUSH) && options.integer(CLIENT_INDEX, 0) == 0) {
+      if (features.contains(Feature.PUSH) && load.option(CLIENT_INDEX, 0) == 0) {
         readers.put(
             "followers", QueueFollower.ofFollowers(environment, operations, queues.getFirst()));
       }

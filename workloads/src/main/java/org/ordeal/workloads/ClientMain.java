@@ -13,8 +13,8 @@ public final class ClientMain {
   private ClientMain() {}
 
   /**
-   * Runs until the harness asks it to shut down (exit code 0) or the control connection's port can
-   * no longer be served (exit code 70). A wrong command line or configuration ends with 64.
+   * Runs until the harness asks it to shut down (exit code 0) or the node cannot start (exit code
+   * 70). A wrong command line ends with 64.
    */
   public static void main(String[] args) throws InterruptedException {
     if (args.length != 2 || !args[0].equals("-c")) {
@@ -22,21 +22,15 @@ public final class ClientMain {
       System.exit(64);
       return;
     }
-    ClientConfig config;
-    try {
-      config = ClientConfig.read(Path.of(args[1]));
-    } catch (IOException e) {
-      System.err.println(e.getMessage());
-      System.exit(64);
-      return;
-    }
+
     if (ClientEnvironment.has(HarnessSetting.CONSUMERS)) {
       System.setProperty(HarnessSetting.CONSUMERS.key(), HarnessSetting.CONSUMERS.value());
     }
     int exit = 0;
     try (ClientNode node =
         ClientNode.start(
-            config, (workload, environment) -> Workloads.named(workload).program(environment))) {
+            ClientConfig.read(Path.of(args[1])),
+            (workload, environment) -> Workloads.named(workload).program(environment))) {
       node.awaitShutdown();
     } catch (IOException e) {
       System.err.println(e.getMessage());

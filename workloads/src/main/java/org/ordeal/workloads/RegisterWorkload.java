@@ -162,11 +162,7 @@ public final class RegisterWorkload extends DescribedWorkload {
     private boolean created(String register) throws InterruptedException {
       try {
         for (String group : load.layout().groups()) {
-          String master = environment.leaders().of(group);
-          if (master == null) {
-            return false;
-          }
-          wire.createGroup(master, register, CREATE_MILLIS);
+          wire.createGroup(environment.leaders().require(group), register, CREATE_MILLIS);
         }
         return true;
       } catch (RemotingException | MQBrokerException e) {

@@ -88,10 +88,7 @@ final class TrialClient implements ClientProgram {
 
   private TrialRequests servingMaster(String group)
       throws RemotingException, MQBrokerException, InterruptedException {
-    String master = environment.leaders().of(group);
-    if (master == null) {
-      throw new RemotingException("no NameServer knows a master of " + group);
-    }
+    String master = environment.leaders().require(group);
     TrialRequests broker = new TrialRequests(wire, group, master);
     if (!setUp.contains(broker)) {
       broker.setUp();

@@ -227,7 +227,6 @@ public final class Campaign<R> {
     List<RunPlan> plans = runs.stream().map(run -> Testbed.plan(run.spec())).toList();
     RunPlan first = plans.getFirst();
     Invocation invocation = runs.getFirst().invocation();
-    long begun = System.nanoTime();
     RunOutcome run =
         isRound(first)
             ? testbed.execute(
@@ -235,9 +234,8 @@ public final class Campaign<R> {
             : allRounds(first, invocation, batch.getFirst().digest());
     List<Results> rounds = isRound(first) ? testbed.rounds(run) : List.of();
     List<Results> own = rounds.isEmpty() ? List.of(run.results()) : rounds;
-    double seconds = (System.nanoTime() - begun) / 1e9 / own.size();
     return IntStream.range(0, own.size())
-        .mapToObj(i -> runs.get(i).summary().apply(new JobOutcome(run, own.get(i), seconds)))
+        .mapToObj(i -> runs.get(i).summary().apply(new JobOutcome(run, own.get(i))))
         .toList();
   }
 

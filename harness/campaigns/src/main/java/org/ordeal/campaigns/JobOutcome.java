@@ -8,6 +8,5 @@ import org.ordeal.runner.run.RunOutcome;
  *
  * @param run the cluster's whole run; the worst one if the job needed several clusters
  * @param results those of the job's round if it shared the cluster, else those of the run
- * @param seconds the job's share of the wall-clock time
  */
-public record JobOutcome(RunOutcome run, Results results, double seconds) {}
+public record JobOutcome(RunOutcome run, Results results) {}

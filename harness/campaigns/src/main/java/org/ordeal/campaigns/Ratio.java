@@ -1,5 +1,6 @@
 package org.ordeal.campaigns;
 
+import com.google.common.math.Quantiles;
 import java.util.Arrays;
 
 /**
@@ -33,7 +34,7 @@ public record Ratio(double median, double low, double high) {
     double deviation = Math.sqrt(ratios.length * (before.length + after.length + 1.0) / 12);
     int outside = (int) Math.max(0, (ratios.length + 1) / 2.0 - 1.96 * deviation);
     return new Ratio(
-        Median.of(ratios),
+        Quantiles.median().compute(ratios),
         outside == 0 ? 0 : ratios[outside - 1],
         outside == 0 ? Double.POSITIVE_INFINITY : ratios[ratios.length - outside]);
   }

@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.cluster.ClientPrograms;
 import org.ordeal.cluster.ClusterException;
 import org.ordeal.cluster.ClusterNode;
 import org.ordeal.cluster.ClusterRuntime.Launch;
@@ -128,9 +129,7 @@ public final class Targets {
             new Launch(
                 system,
                 new ClusterSpec(topology, flush, 1, brokers, 1, 0, 0, settings, Map.of(), true),
-                (client, addresses) -> {
-                  throw new IllegalStateException("There are no client nodes.");
-                },
+                ClientPrograms.ofTheUser(),
                 directory,
                 System.nanoTime(),
                 disks ? new Provisions(StoreDisks.PLAIN, false, null) : Provisions.NONE,

@@ -54,6 +54,7 @@ import org.ordeal.history.messaging.MessageVariant;
 import org.ordeal.history.messaging.Subscription;
 import org.ordeal.history.messaging.Subscription.ConsumerKind;
 import org.ordeal.history.settings.HarnessSetting;
+import org.ordeal.history.typed.Op.TransactionDecision;
 import org.ordeal.workloads.application.OrderedPops.PopSource;
 import org.ordeal.workloads.client.ClientEnvironment;
 import org.ordeal.workloads.client.Outcomes;
@@ -82,9 +83,11 @@ public final class ClassicLibrary implements ClientLibrary {
   private final @Nullable RPCHook signer;
   private final Thread watcher = Thread.ofVirtual().unstarted(ClassicLibrary::failLostRequests);
 
-  /** Opens it; see {@link ClientLibrary.Factory}. */
+  /** Opens the library; {@code checker} answers when a broker asks about a half message. */
   public ClassicLibrary(
-      ClientEnvironment environment, Request.Load load, Function<Received, LocalDecision> checker)
+      ClientEnvironment environment,
+      Request.Load load,
+      Function<Received, TransactionDecision> checker)
       throws MQClientException {
     this.environment = environment;
     this.load = load;
@@ -96,7 +99,7 @@ public final class ClassicLibrary implements ClientLibrary {
         new TransactionListener() {
           @Override
           public LocalTransactionState executeLocalTransaction(Message half, Object local) {
-            return state((LocalDecision) ((Supplier<?>) local).get());
+            return state((TransactionDecision) ((Supplier<?>) local).get());
           }
 
           @Override
@@ -137,7 +140,7 @@ public final class ClassicLibrary implements ClientLibrary {
     }
   }
 
-  private static LocalTransactionState state(LocalDecision decision) {
+  private static LocalTransactionState state(TransactionDecision decision) {
     return switch (decision) {
       case COMMIT -> LocalTransactionState.COMMIT_MESSAGE;
       case ROLLBACK -> LocalTransactionState.ROLLBACK_MESSAGE;
@@ -182,7 +185,8 @@ public final class ClassicLibrary implements ClientLibrary {
   }
 
   @Override
-  public SendOutcome transact(String topic, WholeMessage message, Supplier<LocalDecision> local) {
+  public SendOutcome transact(
+      String topic, WholeMessage message, Supplier<TransactionDecision> local) {
     Message half = message.withId(topic);
     if (MessageVariant.RARE_OPTIONS.marks(message.value())) {
       half.putUserProperty(MessageConst.PROPERTY_CHECK_IMMUNITY_TIME_IN_SECONDS, "4");
@@ -332,7 +336,7 @@ public final class ClassicLibrary implements ClientLibrary {
       long hiddenMillis,
       @Nullable String attempt)
       throws Exception {
-    String master = master(brokers);
+    String master = environment.leaders().require(brokers);
     PopMessageRequestHeader header = new PopMessageRequestHeader();
     header.setOrder(attempt != null);
     header.setAttemptId(attempt);
@@ -355,14 +359,6 @@ public final class ClassicLibrary implements ClientLibrary {
         .stream()
             .<Popped>map(message -> new ClassicReceipt(group, brokers, master, message))
             .toList();
-  }
-
-  private String master(String brokers) throws MQClientException {
-    String master = environment.leaders().of(brokers);
-    if (master == null) {
-      throw new MQClientException("no NameServer knows a master", null);
-    }
-    return master;
   }
 
   private MQClientAPIImpl requests() {
@@ -406,7 +402,7 @@ public final class ClassicLibrary implements ClientLibrary {
         AsyncAnswer answer = new AsyncAnswer();
         requests()
             .batchAckMessageAsync(
-                master(brokers),
+                environment.leaders().require(brokers),
                 load.sendTimeoutMillis(),
                 answer,
                 message.getTopic(),
@@ -428,7 +424,9 @@ public final class ClassicLibrary implements ClientLibrary {
       header.setOffset(ExtraInfoUtil.getQueueOffset(ExtraInfoUtil.split(proof)));
       header.setExtraInfo(proof);
       AsyncAnswer answer = new AsyncAnswer();
-      requests().ackMessageAsync(master(brokers), load.sendTimeoutMillis(), answer, header);
+      requests()
+          .ackMessageAsync(
+              environment.leaders().require(brokers), load.sendTimeoutMillis(), answer, header);
       answer.await();
     }
 
@@ -444,7 +442,11 @@ public final class ClassicLibrary implements ClientLibrary {
       AsyncAnswer answer = new AsyncAnswer();
       requests()
           .changeInvisibleTimeAsync(
-              brokers, master(brokers), header, load.sendTimeoutMillis(), answer);
+              brokers,
+              environment.leaders().require(brokers),
+              header,
+              load.sendTimeoutMillis(),
+              answer);
       proof = ((AckResult) answer.await()).getExtraInfo();
     }
   }

@@ -1,45 +1,21 @@
 package org.ordeal.workloads.application;
 
 import java.util.List;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.messaging.Subscription;
-import org.ordeal.workloads.client.ClientEnvironment;
+import org.ordeal.history.typed.Op.TransactionDecision;
 import org.ordeal.workloads.client.SendOutcome;
 import org.ordeal.workloads.client.Sender.Sent;
 import org.ordeal.workloads.client.WholeMessage;
 import org.ordeal.workloads.control.Layout;
-import org.ordeal.workloads.control.Request;
 
 /**
  * The producers and consumers of one client library. It records nothing, and never repeats a send.
  * Thread-safe.
  */
 public interface ClientLibrary extends AutoCloseable {
-
-  /** Opens the library of a client node. */
-  @FunctionalInterface
-  interface Factory {
-
-    /**
-     * Opens it.
-     *
-     * @param checker answers the broker's question about a half message
-     */
-    ClientLibrary open(
-        ClientEnvironment environment, Request.Load load, Function<Received, LocalDecision> checker)
-        throws Exception;
-  }
-
-  /** The end of a local transaction. */
-  enum LocalDecision {
-    COMMIT,
-    ROLLBACK,
-    /** None yet: the broker is to ask. */
-    UNKNOWN
-  }
 
   /**
    * A message as a client hands it over.
@@ -67,7 +43,7 @@ public interface ClientLibrary extends AutoCloseable {
    *
    * @return the outcome of the half message
    */
-  SendOutcome transact(String topic, WholeMessage message, Supplier<LocalDecision> local);
+  SendOutcome transact(String topic, WholeMessage message, Supplier<TransactionDecision> local);
 
   /**
    * Starts a member of a group of any kind but {@code POP}. Closing it leaves the group.

@@ -3,13 +3,13 @@ package org.ordeal.workloads.application;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import org.apache.rocketmq.client.exception.MQClientException;
 import org.apache.rocketmq.client.impl.MQClientAPIImpl;
 import org.apache.rocketmq.common.MixAll;
 import org.apache.rocketmq.common.message.MessageQueue;
 import org.apache.rocketmq.common.message.MessageRequestMode;
+import org.apache.rocketmq.remoting.exception.RemotingException;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
 import org.apache.rocketmq.remoting.protocol.subscription.CustomizedRetryPolicy;
 import org.apache.rocketmq.remoting.protocol.subscription.SubscriptionGroupConfig;
@@ -217,9 +217,8 @@ public record Groups(ClientEnvironment environment, Layout layout, Set<Feature> 
     return true;
   }
 
-  private String master(String brokers) {
-    return Objects.requireNonNull(
-        environment.leaders().of(brokers), "no NameServer knows a master");
+  private String master(String brokers) throws RemotingException {
+    return environment.leaders().require(brokers);
   }
 
   private MQClientAPIImpl requests() {

@@ -10,7 +10,7 @@ import java.util.Objects;
 import java.util.StringJoiner;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import org.ordeal.workloads.application.ClientLibrary.LocalDecision;
+import org.ordeal.history.typed.Op.TransactionDecision;
 import org.ordeal.workloads.application.ClientLibrary.Received;
 import org.ordeal.workloads.client.ClientEnvironment;
 import org.ordeal.workloads.client.ClusterAccess;
@@ -39,7 +39,9 @@ public record GrpcEndpoint(
 
   /** Opens the library of a client node that has the client's jar on its class path. */
   public static ClientLibrary ofNode(
-      ClientEnvironment environment, Request.Load load, Function<Received, LocalDecision> checker)
+      ClientEnvironment environment,
+      Request.Load load,
+      Function<Received, TransactionDecision> checker)
       throws IOException {
     StringJoiner addresses = new StringJoiner(";");
     for (String proxy : environment.config().proxies()) {
@@ -64,7 +66,7 @@ public record GrpcEndpoint(
    * @param checker answers the broker's question about a half message
    * @throws IOException if the jar is not that of the client
    */
-  public ClientLibrary open(URL jar, Layout layout, Function<Received, LocalDecision> checker)
+  public ClientLibrary open(URL jar, Layout layout, Function<Received, TransactionDecision> checker)
       throws IOException {
     try {
       return new JarFirst(jar)

@@ -21,7 +21,7 @@ import org.ordeal.history.LogOperations;
 import org.ordeal.history.messaging.DeliveryOperations;
 import org.ordeal.history.messaging.MessageType;
 import org.ordeal.history.messaging.MessageVariant;
-import org.ordeal.workloads.application.ClientLibrary.LocalDecision;
+import org.ordeal.history.typed.Op.TransactionDecision;
 import org.ordeal.workloads.application.ClientLibrary.Received;
 import org.ordeal.workloads.client.ClientEnvironment;
 import org.ordeal.workloads.client.MasterRoute;
@@ -165,9 +165,13 @@ public final class Producers {
    * @param later whether nothing is decided until the broker asks
    */
   public void transact(
-      RecordedProcess process, String topic, LocalDecision decision, boolean later, String mark) {
+      RecordedProcess process,
+      String topic,
+      TransactionDecision decision,
+      boolean later,
+      String mark) {
     String value = (later ? LATER : "") + word(decision) + "-" + process.uniqueValue() + mark;
-    LocalDecision now = later ? LocalDecision.UNKNOWN : decision;
+    TransactionDecision now = later ? TransactionDecision.UNKNOWN : decision;
     List<Object> told = List.of(value, word(now));
     boolean[] decided = {false};
     SendOutcome outcome =
@@ -192,19 +196,20 @@ public final class Producers {
    *
    * @param topics of the load: answers about the messages of a warm-up are not recorded
    */
-  public static Function<Received, LocalDecision> checker(Recorder recorder, List<String> topics) {
+  public static Function<Received, TransactionDecision> checker(
+      Recorder recorder, List<String> topics) {
     RecordedProcess process = recorder.newProcess();
     Set<String> asked = ConcurrentHashMap.newKeySet();
     return half -> {
       boolean undecided =
           MessageVariant.RARE_OPTIONS.marks(half.value()) && asked.add(half.value());
       String intent = undecided ? "" : half.value().replace(LATER, "");
-      LocalDecision decision =
+      TransactionDecision decision =
           intent.startsWith(DeliveryOperations.COMMIT)
-              ? LocalDecision.COMMIT
+              ? TransactionDecision.COMMIT
               : intent.startsWith(DeliveryOperations.ROLLBACK)
-                  ? LocalDecision.ROLLBACK
-                  : LocalDecision.UNKNOWN;
+                  ? TransactionDecision.ROLLBACK
+                  : TransactionDecision.UNKNOWN;
       List<Object> told = List.of(half.value(), word(decision));
       if (topics.contains(half.topic())) {
         synchronized (process) {
@@ -216,7 +221,7 @@ public final class Producers {
     };
   }
 
-  private static String word(LocalDecision decision) {
+  private static String word(TransactionDecision decision) {
     return decision.name().toLowerCase(Locale.ROOT);
   }
 }

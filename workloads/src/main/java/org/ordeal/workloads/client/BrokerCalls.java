@@ -33,7 +33,7 @@ public final class BrokerCalls {
   }
 
   /** Acts on each subject in a thread of its own, and waits for all. */
-  static <T> void inParallel(Collection<T> subjects, Consumer<T> action)
+  public static <T> void inParallel(Collection<T> subjects, Consumer<T> action)
       throws InterruptedException {
     List<Thread> threads =
         subjects.stream().map(one -> Thread.startVirtualThread(() -> action.accept(one))).toList();

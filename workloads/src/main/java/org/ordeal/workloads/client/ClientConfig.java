@@ -1,7 +1,5 @@
 package org.ordeal.workloads.client;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
@@ -23,13 +21,13 @@ import java.util.List;
  *     first
  */
 public record ClientConfig(
-    @JsonProperty(required = true) String name,
-    @JsonProperty(required = true) List<String> nameServers,
-    @JsonProperty(required = true) String directory,
-    @JsonProperty(required = true) int firstProcess,
-    @JsonProperty(required = true) int endProcess,
-    @JsonProperty(required = true) long originNanos,
-    @JsonProperty(required = true) String controlAddress,
+    String name,
+    List<String> nameServers,
+    String directory,
+    int firstProcess,
+    int endProcess,
+    long originNanos,
+    String controlAddress,
     List<String> proxies) {
 
   public ClientConfig {
@@ -85,16 +83,9 @@ public record ClientConfig(
    * @throws IOException if the file cannot be read or is no configuration; the message says why
    */
   public static ClientConfig read(Path file) throws IOException {
-    try {
-      return JsonMapper.builder()
-          .enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
-          .build()
-          .readValue(file.toFile(), ClientConfig.class);
-    } catch (JacksonException e) {
-      throw new IOException(
-          "Could not read the client node's configuration %s: %s"
-              .formatted(file, e.getOriginalMessage()),
-          e);
-    }
+    return JsonMapper.builder()
+        .enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
+        .build()
+        .readValue(file.toFile(), ClientConfig.class);
   }
 }

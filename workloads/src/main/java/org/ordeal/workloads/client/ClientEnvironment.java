@@ -2,6 +2,7 @@ package org.ordeal.workloads.client;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import org.apache.rocketmq.client.exception.MQBrokerException;
 import org.apache.rocketmq.client.producer.DefaultMQProducer;
@@ -31,6 +32,12 @@ public record ClientEnvironment(
     /** Address of the group's master, or null where no NameServer knows one. */
     @org.jspecify.annotations.Nullable
     String of(String group);
+
+    /** Returns the address of the group's master, and throws if no NameServer knows one. */
+    default String require(String group) throws RemotingException {
+      return Optional.ofNullable(of(group))
+          .orElseThrow(() -> new RemotingException("no NameServer knows a master of " + group));
+    }
 
     /** Addresses of all replicas of the group that were ever named, in no particular order. */
     default List<String> replicas(String group) {

@@ -90,7 +90,7 @@ final class FinalReader {
         groups.entrySet(), group -> readGroup(request, group.getKey(), group.getValue(), reads));
     return new ReadResult(
         request.nodes().stream()
-            .map(node -> reads.getOrDefault(node.node(), aborted(node, 0, INTERRUPTED)))
+            .map(node -> reads.getOrDefault(node.node(), aborted(node, INTERRUPTED)))
             .toList());
   }
 
@@ -116,7 +116,7 @@ final class FinalReader {
     } catch (InterruptedException | RuntimeException | Error e) {
       log.error("The final read of group {} failed", group, e);
       String reason = "The final read of group %s failed: %s".formatted(group, Outcomes.text(e));
-      nodes.forEach(node -> reads.putIfAbsent(node.node(), aborted(node, 0, reason)));
+      nodes.forEach(node -> reads.putIfAbsent(node.node(), aborted(node, reason)));
     }
   }
 
@@ -224,14 +224,13 @@ final class FinalReader {
   private NodeRead readNode(
       ServingNode node, List<Layout.Queue> queues, UncertainEnds uncertainEnds, long deadline) {
     RecordedProcess process = recorder.newProcess();
-    long messages = 0;
     String reason = null;
     try {
       for (Layout.Queue queue : queues) {
         UncertainEnd uncertain = uncertainEnds.of(node.node(), queue.key());
         reason = reason == null && uncertain != null ? uncertain.reason() : reason;
         try {
-          messages += readQueue(process, node, queue, uncertain, deadline);
+          readQueue(process, node, queue, uncertain, deadline);
         } catch (RemotingException | MQBrokerException e) {
           log.warn("The final read of {} from {} ended early", queue, node, e);
           reason = "%s could not be read: %s".formatted(node.node(), Outcomes.text(e));
@@ -246,15 +245,10 @@ final class FinalReader {
         process.fail(node.node(), null, Outcomes.text(e));
       }
       return aborted(
-          node,
-          messages,
-          "The final read of %s failed: %s".formatted(node.node(), Outcomes.text(e)));
+          node, "The final read of %s failed: %s".formatted(node.node(), Outcomes.text(e)));
     }
     return new NodeRead(
-        node.node(),
-        reason == null ? ReadStatus.COMPLETE : ReadStatus.UNRECOVERED,
-        messages,
-        reason);
+        node.node(), reason == null ? ReadStatus.COMPLETE : ReadStatus.UNRECOVERED, reason);
   }
 
   /**
@@ -264,7 +258,7 @@ final class FinalReader {
    *     {@code drain-end} is a {@code fail}, so that nothing is held to be missing on its word
    *     alone
    */
-  private long readQueue(
+  private void readQueue(
       RecordedProcess process,
       ServingNode node,
       Layout.Queue queue,
@@ -285,7 +279,6 @@ final class FinalReader {
     long offset = first;
     long named = ends.named();
     long served = offset;
-    long messages = 0;
     while (true) {
       while (offset < named) {
         process.invoke(readName, queue.key(), node.node(), offset);
@@ -307,7 +300,6 @@ final class FinalReader {
         if (marks != null) {
           marks.read(queue, found);
         }
-        messages += found.size();
         served = found.isEmpty() ? served : found.getLast().getQueueOffset() + 1;
       }
       long now = retrying(deadline, () -> wire.maxOffset(node.address(), queue, REQUEST_MILLIS));
@@ -326,7 +318,7 @@ final class FinalReader {
               (uncertain.endsShort() ? LogOperations.ENDS_SHORT : "") + uncertain.reason();
           process.fail(node.node(), read, error);
         }
-        return messages;
+        return;
       }
       named = now;
     }
@@ -341,7 +333,7 @@ final class FinalReader {
     return pairs;
   }
 
-  private static NodeRead aborted(ServingNode node, long messages, String reason) {
-    return new NodeRead(node.node(), ReadStatus.ABORTED, messages, reason);
+  private static NodeRead aborted(ServingNode node, String reason) {
+    return new NodeRead(node.node(), ReadStatus.ABORTED, reason);
   }
 }

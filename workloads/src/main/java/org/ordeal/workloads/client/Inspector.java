@@ -102,7 +102,7 @@ final class Inspector {
         Thread.sleep(process.isOpen() ? RETRY_MILLIS : 0);
       }
       ReadStatus outcome = problem == null ? ReadStatus.COMPLETE : ReadStatus.UNRECOVERED;
-      answers.add(new NodeRead(node, outcome, 0, problem));
+      answers.add(new NodeRead(node, outcome, problem));
     }
     return new ReadResult(answers);
   }

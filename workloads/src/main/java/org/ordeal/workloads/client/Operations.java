@@ -209,11 +209,7 @@ public record Operations(ClientEnvironment environment, MessageSizes sizes, long
 
         next = Math.max(next, message.getQueueOffset() + 1);
       }
-      if (note.isEmpty()) {
-        process.ok(node, pairs);
-      } else {
-        process.ok(node, pairs, note);
-      }
+      process.ok(node, pairs, note.isEmpty() ? null : note);
       return next;
     } catch (RemotingException | MQBrokerException e) {
       process.fail(node, offset, (note + " " + Outcomes.text(e)).strip());

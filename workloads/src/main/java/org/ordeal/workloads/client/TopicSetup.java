@@ -56,7 +56,7 @@ record TopicSetup(
       // Before the topics: a replica that has copied these has copied the groups too.
       retry(deadline, () -> createReaders(group));
       for (String consumer : consumers) {
-        retry(deadline, () -> wire.createGroup(master(group), consumer, REQUEST_MILLIS));
+        retry(deadline, () -> wire.createGroup(masters.require(group), consumer, REQUEST_MILLIS));
       }
       for (Map.Entry<String, Integer> topic : topics.entrySet()) {
         retry(deadline, () -> create(group, topic.getKey(), topic.getValue(), typed));
@@ -81,14 +81,14 @@ record TopicSetup(
   private void create(String group, String topic, int queues, boolean typed)
       throws RemotingException, MQBrokerException, InterruptedException {
     String attributes = typed ? "+message.type=" + MessageType.of(topic) : null;
-    wire.createTopic(master(group), topic, queues, attributes, REQUEST_MILLIS);
+    wire.createTopic(masters.require(group), topic, queues, attributes, REQUEST_MILLIS);
   }
 
   /** Creates the group that every read names: not every broker creates groups by itself. */
   private void createReaders(String group)
       throws RemotingException, MQBrokerException, InterruptedException {
     try {
-      wire.createGroup(master(group), access.readerGroup(), REQUEST_MILLIS);
+      wire.createGroup(masters.require(group), access.readerGroup(), REQUEST_MILLIS);
     } catch (MQBrokerException refused) {
       if (refused.getResponseCode() != ResponseCode.REQUEST_CODE_NOT_SUPPORTED) {
         throw refused;
@@ -100,7 +100,7 @@ record TopicSetup(
   /** Commits an offset of the probe topic and reads it back: the group can be used. */
   private void commits(String group, String consumer)
       throws RemotingException, MQBrokerException, InterruptedException {
-    String master = master(group);
+    String master = masters.require(group);
     Layout.Queue queue = new Layout.Queue(PROBE_TOPIC, group, 0);
     wire.updateConsumerOffset(master, consumer, queue, 0, REQUEST_MILLIS);
     long read = wire.consumerOffset(master, consumer, queue, REQUEST_MILLIS);
@@ -108,15 +108,6 @@ record TopicSetup(
       throw new RemotingException(
           "%s committed offset 0 of %s and read back %d".formatted(consumer, queue.key(), read));
     }
-  }
-
-  private String master(String group) throws RemotingException {
-    String master = masters.of(group);
-    if (master == null) {
-      throw new RemotingException(
-          "no NameServer of %s knows a master of group %s".formatted(nameServers, group));
-    }
-    return master;
   }
 
   private void routed(String nameServer, String topic, int queues, List<String> groups)

@@ -143,7 +143,7 @@ public final class ClientControl implements AutoCloseable {
             new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8))) {
       String line;
       while ((line = in.readLine()) != null) {
-        NumberedReply reply = wire.readReply(line);
+        NumberedReply reply = wire.read(line, NumberedReply.class);
         CompletableFuture<Reply> answer = open.remove(reply.id());
         if (answer != null) {
           answer.complete(reply.reply());
@@ -152,8 +152,6 @@ public final class ClientControl implements AutoCloseable {
       end = new IOException("Client node " + client + " closed its control connection.");
     } catch (IOException e) {
       end = e;
-    } catch (RuntimeException e) {
-      end = new IOException(e.getMessage(), e);
     }
     closed = end;
     for (CompletableFuture<Reply> answer : open.values()) {

@@ -1,6 +1,5 @@
 package org.ordeal.workloads.control;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
@@ -41,31 +40,11 @@ public final class ControlCodec {
   }
 
   /**
-   * Reads a request.
+   * Decodes a line.
    *
-   * @throws IllegalArgumentException if the line is none
+   * @throws IOException if the line is no message of this type
    */
-  public NumberedRequest readRequest(String line) {
-    return read(line, NumberedRequest.class);
-  }
-
-  /**
-   * Reads a reply.
-   *
-   * @throws IllegalArgumentException if the line is none
-   */
-  public NumberedReply readReply(String line) {
-    return read(line, NumberedReply.class);
-  }
-
-  private <T> T read(String line, Class<T> type) {
-    try {
-      return json.readValue(line, type);
-    } catch (JsonProcessingException e) {
-      throw new IllegalArgumentException(
-          "Not a control message: %s (%s). Are harness and client node of one version?"
-              .formatted(line, e.getOriginalMessage()),
-          e);
-    }
+  public <T> T read(String line, Class<T> type) throws IOException {
+    return json.readValue(line, type);
   }
 }

@@ -80,10 +80,10 @@ public final class ControlServer implements AutoCloseable {
       socket.setTcpNoDelay(true);
       String line;
       while ((line = in.readLine()) != null) {
-        NumberedRequest request = wire.readRequest(line);
+        NumberedRequest request = wire.read(line, NumberedRequest.class);
         Thread.ofVirtual().name("control-" + request.id()).start(() -> answer(request, out));
       }
-    } catch (IOException | IllegalArgumentException e) {
+    } catch (IOException e) {
       log.info("A control connection ended: {}", e.getMessage());
     }
   }

@@ -32,8 +32,6 @@ public sealed interface Reply {
    * @param attempted operations begun
    * @param ok completed, effect certain
    * @param acknowledged sends and writes among those
-   * @param failed completed, certainly without effect
-   * @param indeterminate completed, effect unknown
    * @param outstanding begun and not completed
    * @param waiting due, but not begun because every process of their queue is busy
    * @param skipped never begun because they were overdue beyond the bound: the load fell short of
@@ -44,8 +42,6 @@ public sealed interface Reply {
       long attempted,
       long ok,
       long acknowledged,
-      long failed,
-      long indeterminate,
       long outstanding,
       long waiting,
       long skipped)
@@ -83,10 +79,9 @@ public sealed interface Reply {
    *
    * @param node name of the node
    * @param outcome how it ended
-   * @param messages how many messages it returned
    * @param reason why it is not complete, one sentence; null where it is
    */
-  record NodeRead(String node, ReadStatus outcome, long messages, @Nullable String reason) {}
+  record NodeRead(String node, ReadStatus outcome, @Nullable String reason) {}
 
   /**
    * The request could not be carried out.

@@ -82,11 +82,8 @@ public record CommittingConsumer(ClientEnvironment environment, Operations opera
 
   private @Nullable String behind(List<Layout.Queue> queues) throws InterruptedException {
     for (Layout.Queue queue : queues) {
-      String master = environment.leaders().of(queue.group());
-      if (master == null) {
-        return "no NameServer knows a master of " + queue.group();
-      }
       try {
+        String master = environment.leaders().require(queue.group());
         long end = environment.wire().maxOffset(master, queue, REQUEST_MILLIS);
         long committed =
             Math.max(0, environment.wire().consumerOffset(master, GROUP, queue, REQUEST_MILLIS));

@@ -42,6 +42,7 @@ import org.jspecify.annotations.Nullable;
 import org.ordeal.history.messaging.MessageType;
 import org.ordeal.history.messaging.Subscription;
 import org.ordeal.history.settings.HarnessSetting;
+import org.ordeal.history.typed.Op.TransactionDecision;
 import org.ordeal.workloads.application.ClientLibrary;
 import org.ordeal.workloads.application.GrpcEndpoint;
 import org.ordeal.workloads.client.ClientEnvironment;
@@ -80,7 +81,7 @@ public final class GrpcLibrary implements ClientLibrary {
 
   /** Opens it; see {@link GrpcEndpoint#open}. */
   public GrpcLibrary(
-      GrpcEndpoint endpoint, Layout layout, Function<Received, LocalDecision> checker) {
+      GrpcEndpoint endpoint, Layout layout, Function<Received, TransactionDecision> checker) {
     ClientConfigurationBuilder builder =
         ClientConfiguration.newBuilder()
             .setEndpoints(endpoint.addresses())
@@ -114,12 +115,8 @@ public final class GrpcLibrary implements ClientLibrary {
     }
   }
 
-  private static TransactionResolution resolution(LocalDecision decision) {
-    return switch (decision) {
-      case COMMIT -> TransactionResolution.COMMIT;
-      case ROLLBACK -> TransactionResolution.ROLLBACK;
-      case UNKNOWN -> TransactionResolution.UNKNOWN;
-    };
+  private static TransactionResolution resolution(TransactionDecision decision) {
+    return TransactionResolution.valueOf(decision.name());
   }
 
   @Override
@@ -170,7 +167,8 @@ public final class GrpcLibrary implements ClientLibrary {
   }
 
   @Override
-  public SendOutcome transact(String topic, WholeMessage message, Supplier<LocalDecision> local) {
+  public SendOutcome transact(
+      String topic, WholeMessage message, Supplier<TransactionDecision> local) {
     Transaction transaction;
     try {
       transaction = producer.get().beginTransaction();
@@ -178,7 +176,7 @@ public final class GrpcLibrary implements ClientLibrary {
     } catch (NotStarted | ClientException | RuntimeException e) {
       return outcome(e);
     }
-    LocalDecision decision = local.get();
+    TransactionDecision decision = local.get();
     try {
       switch (decision) {
         case COMMIT -> transaction.commit();

@@ -2,7 +2,6 @@ package org.ordeal.workloads.recorder;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -10,6 +9,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
+import org.apache.commons.lang3.function.Failable;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.Operation;
 import org.ordeal.history.format.HistoryReader;
@@ -58,12 +58,8 @@ record ClientLog(HistoryReader reader) implements Iterator<ClientLog.LogEntry> {
     if (reader.hasNext()) {
       return true;
     }
-    try {
-      reader.close();
-      return false;
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    Failable.run(reader::close);
+    return false;
   }
 
   @Override

@@ -73,7 +73,7 @@ public final class RecordedProcess {
   }
 
   /** Records that the operation took effect, in a way that {@code note} qualifies. */
-  public void ok(@Nullable String node, @Nullable Object value, String note) {
+  public void ok(@Nullable String node, @Nullable Object value, @Nullable String note) {
     complete(OperationType.OK, node, value, note);
   }
 

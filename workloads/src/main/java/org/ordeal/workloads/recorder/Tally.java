@@ -9,16 +9,12 @@ public final class Tally {
   private long attempted;
   private long ok;
   private long acknowledged;
-  private long failed;
-  private long indeterminate;
+  private long outstanding;
 
   synchronized void count(OperationType type, String f) {
-    switch (type) {
-      case INVOKE -> attempted++;
-      case OK -> ok++;
-      case FAIL -> failed++;
-      case INFO -> indeterminate++;
-    }
+    attempted += type == OperationType.INVOKE ? 1 : 0;
+    outstanding += type == OperationType.INVOKE ? 1 : -1;
+    ok += type == OperationType.OK ? 1 : 0;
     if (type == OperationType.OK && LogOperations.writes(f)) {
       acknowledged++;
     }
@@ -26,8 +22,6 @@ public final class Tally {
 
   /** Returns the counts of one moment, with those parts of a progress that only the load knows. */
   public synchronized LoadProgress progress(boolean running, long waiting, long skipped) {
-    long outstanding = attempted - ok - failed - indeterminate;
-    return new LoadProgress(
-        running, attempted, ok, acknowledged, failed, indeterminate, outstanding, waiting, skipped);
+    return new LoadProgress(running, attempted, ok, acknowledged, outstanding, waiting, skipped);
   }
 }

@@ -58,10 +58,10 @@ class ControlTest {
 
   @ParameterizedTest
   @MethodSource("requests")
-  void shouldReadBackEveryRequest(Request request) {
+  void shouldReadBackEveryRequest(Request request) throws IOException {
     ControlCodec wire = new ControlCodec();
 
-    assertThat(wire.readRequest(line(new NumberedRequest(3, request))))
+    assertThat(wire.read(line(new NumberedRequest(3, request)), NumberedRequest.class))
         .isEqualTo(new NumberedRequest(3, request));
   }
 
@@ -69,17 +69,17 @@ class ControlTest {
     return Stream.of(
         new Reply.Done(),
         new Reply.Probed(Map.of("b1", "no answer")),
-        new LoadProgress(true, 1, 2, 3, 4, 5, 6, 7, 8),
-        new ReadResult(List.of(new NodeRead("n0", ReadStatus.UNRECOVERED, 7, "no answer"))),
+        new LoadProgress(true, 1, 2, 3, 6, 7, 8),
+        new ReadResult(List.of(new NodeRead("n0", ReadStatus.UNRECOVERED, "no answer"))),
         new Reply.Failed("no"));
   }
 
   @ParameterizedTest
   @MethodSource("replies")
-  void shouldReadBackEveryReply(Reply reply) {
+  void shouldReadBackEveryReply(Reply reply) throws IOException {
     ControlCodec wire = new ControlCodec();
 
-    assertThat(wire.readReply(line(new NumberedReply(3, reply))))
+    assertThat(wire.read(line(new NumberedReply(3, reply)), NumberedReply.class))
         .isEqualTo(new NumberedReply(3, reply));
   }
 

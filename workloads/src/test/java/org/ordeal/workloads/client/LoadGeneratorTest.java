@@ -159,10 +159,10 @@ class LoadGeneratorTest {
               () ->
                   thrown.get() >= 2
                       && generator.progress().outstanding() >= 1
-                      && generator.progress().indeterminate() >= 2);
+                      && unanswered(generator.progress()) >= 2);
       LoadProgress stopped = generator.stop(2_000);
       assertThat(stopped.outstanding()).isEqualTo(1);
-      assertThat(stopped.indeterminate()).isGreaterThanOrEqualTo(2);
+      assertThat(unanswered(stopped)).isGreaterThanOrEqualTo(2);
 
       List<Operation> history = new ArrayList<>();
       HistoryMerge.open(List.of(directory), Collections.emptyIterator())
@@ -203,5 +203,9 @@ class LoadGeneratorTest {
 
       assertThat(stopped.attempted() + stopped.skipped()).isEqualTo(20);
     }
+  }
+
+  private static long unanswered(LoadProgress now) {
+    return now.attempted() - now.ok() - now.outstanding();
   }
 }

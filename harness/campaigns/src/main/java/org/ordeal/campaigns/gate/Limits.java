@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 import static org.ordeal.history.text.Plurals.counted;
 
+import com.google.common.math.Quantiles;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
@@ -18,7 +19,6 @@ import java.util.function.DoubleFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.ordeal.campaigns.Median;
 import org.ordeal.campaigns.Ratio;
 import org.ordeal.campaigns.gate.Gate.RuleResult;
 import org.ordeal.campaigns.gate.Gate.Status;
@@ -202,10 +202,11 @@ record Limits(List<Limit> ordinary, List<Limit> speed, Map<String, Double> expos
 
   /** Returns the median of operations a second; 0 where no run tells it. */
   private static double rate(List<JudgedRun> runs) {
-    return Median.of(
-        runs.stream()
-            .mapToDouble(run -> Objects.requireNonNullElse(run.info().spec().load().rate(), 0))
-            .toArray());
+    return Quantiles.median()
+        .compute(
+            runs.stream()
+                .mapToDouble(run -> Objects.requireNonNullElse(run.info().spec().load().rate(), 0))
+                .toArray());
   }
 
   /** Runs of one kind, and the {@code earlier} runs of that kind in the baseline. */
@@ -221,7 +222,7 @@ record Limits(List<Limit> ordinary, List<Limit> speed, Map<String, Double> expos
       if (limit.relative) {
         return compare(limit, found);
       }
-      double median = Median.of(found);
+      double median = Quantiles.median().compute(found);
       return result(
           limit.key,
           median <= limit.max ? Status.OK : exceeded,

@@ -217,7 +217,8 @@ class LackingWorkTest {
     ConformanceReport baseline = answers(store.resolve(ResultStore.BASELINE), "bb22", before);
 
     assertThat(decide(policy, OLD).open()).isEqualTo(open);
-    assertThat(release.since(baseline).verdict()).isEqualTo(open ? Verdict.PASS : Verdict.FAIL);
+    assertThat(release.map(one -> one.since(baseline)).verdict())
+        .isEqualTo(open ? Verdict.PASS : Verdict.FAIL);
   }
 
   @ParameterizedTest

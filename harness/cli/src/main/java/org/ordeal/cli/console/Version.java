@@ -11,12 +11,6 @@ public final class Version implements IVersionProvider {
     return version == null ? "development" : version;
   }
 
-  /** Returns the version, and the commit where the launcher has built a checkout. */
-  public static String build() {
-    String commit = System.getProperty("ordeal.commit", "");
-    return commit.isEmpty() ? ordeal() : "%s at commit %s".formatted(ordeal(), commit);
-  }
-
   @Override
   public String[] getVersion() {
     return new String[] {"ordeal " + ordeal(), "JVM " + Runtime.version()};

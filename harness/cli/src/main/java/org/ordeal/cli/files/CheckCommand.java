@@ -1,5 +1,6 @@
 package org.ordeal.cli.files;
 
+import com.google.common.primitives.Longs;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
@@ -11,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.CheckBudget;
@@ -93,7 +95,6 @@ public final class CheckCommand extends Subcommand {
 
   @Option(
       names = "--engine",
-      defaultValue = "native",
       paramLabel = "E",
       description = "native, knossos or both. Default: ${DEFAULT-VALUE}.")
   private String engine = "native";
@@ -257,14 +258,7 @@ public final class CheckCommand extends Subcommand {
 
   /** Parses a value: a whole number becomes a number, everything else stays text. */
   private static @Nullable Object value(@Nullable String text) {
-    if (text == null) {
-      return null;
-    }
-    try {
-      return Long.valueOf(text);
-    } catch (NumberFormatException e) {
-      return text;
-    }
+    return text == null ? null : Objects.requireNonNullElse(Longs.tryParse(text), text);
   }
 
   private List<Path> files() {

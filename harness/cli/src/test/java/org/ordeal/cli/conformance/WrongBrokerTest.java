@@ -211,7 +211,7 @@ class WrongBrokerTest {
                     ConformanceSuite.of(List.of("reply")), directory, _ -> interruption.stop()));
 
     assertThat(report.verdict()).isEqualTo(Verdict.UNKNOWN);
-    assertThat(report.since(report).verdict()).isEqualTo(Verdict.UNKNOWN);
+    assertThat(report.map(one -> one.since(report)).verdict()).isEqualTo(Verdict.UNKNOWN);
     assertThat(report.with(CaseStatus.PROVISIONAL)).hasSize(1);
     assertThat(report.write(directory))
         .content()

@@ -19,7 +19,6 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.NodeProgram;
@@ -48,7 +47,6 @@ public final class HelperJvm implements Recoverer, AutoCloseable {
   private final Path directory;
   private final ProcessBuilder builder;
   private final AtomicLong numbers = new AtomicLong();
-  private final ReentrantLock lock = new ReentrantLock();
   private final ReadWriteLock company = new ReentrantReadWriteLock(true);
   private @Nullable Life life;
 
@@ -119,32 +117,22 @@ public final class HelperJvm implements Recoverer, AutoCloseable {
     }
   }
 
-  private Life life(boolean weigh) throws IOException, InterruptedException {
-    lock.lockInterruptibly();
-    try {
-      if (life != null && weigh && life.residentKib() > MAX_RESIDENT_KIB) {
-        life.end();
-      }
-      if (life == null || life.ended || !life.process.isAlive()) {
-        close();
-        FileTree.empty(directory.resolve("tmp"));
-        life = new Life(builder.start());
-      }
-      return life;
-    } finally {
-      lock.unlock();
+  private synchronized Life life(boolean weigh) throws IOException {
+    if (life != null && weigh && life.residentKib() > MAX_RESIDENT_KIB) {
+      life.end();
     }
+    if (life == null || life.ended || !life.process.isAlive()) {
+      close();
+      FileTree.empty(directory.resolve("tmp"));
+      life = new Life(builder.start());
+    }
+    return life;
   }
 
   @Override
-  public void close() {
-    lock.lock();
-    try {
-      if (life != null) {
-        life.end();
-      }
-    } finally {
-      lock.unlock();
+  public synchronized void close() {
+    if (life != null) {
+      life.end();
     }
   }
 

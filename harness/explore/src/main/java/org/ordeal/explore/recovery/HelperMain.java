@@ -6,7 +6,6 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PrintStream;
-import java.io.UncheckedIOException;
 import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -130,10 +129,8 @@ public final class HelperMain {
       } finally {
         loaders.add(loader);
       }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    } catch (InterruptedException e) {
-      throw new IllegalStateException("Nobody interrupts the helper.", e);
+    } catch (IOException | InterruptedException e) {
+      throw new IllegalStateException("The helper cannot answer.", e);
     }
   }
 

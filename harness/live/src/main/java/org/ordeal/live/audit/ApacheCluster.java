@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,10 +12,7 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.apache.rocketmq.client.exception.MQBrokerException;
 import org.apache.rocketmq.remoting.exception.RemotingConnectException;
@@ -34,6 +30,7 @@ import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.runner.clock.RunClock;
+import org.ordeal.workloads.client.BrokerCalls;
 import org.ordeal.workloads.client.BrokerWire;
 import org.ordeal.workloads.client.ClientEnvironment;
 
@@ -349,21 +346,16 @@ final class ApacheCluster implements LiveCluster {
   /** Asks all addresses in parallel, since each may take as long as a timeout. */
   private static <T> Map<String, AdminReply<T>> askAll(
       List<String> addresses, AdminQuery<T> question) throws InterruptedException {
-    List<Callable<T>> calls =
-        addresses.stream().<Callable<T>>map(address -> () -> question.ask(address)).toList();
-    Map<String, AdminReply<T>> replies = new HashMap<>();
-    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-      Iterator<String> asked = addresses.iterator();
-      for (Future<T> call : threads.invokeAll(calls)) {
-        boolean answered = call.state() == Future.State.SUCCESS;
-        replies.put(
-            asked.next(),
-            answered
-                ? new AdminReply<>(call.resultNow(), "", false)
-                : new AdminReply<>(
-                    null, text(call.exceptionNow()), deniesAccess(call.exceptionNow())));
-      }
-    }
+    Map<String, AdminReply<T>> replies = new ConcurrentHashMap<>();
+    BrokerCalls.inParallel(
+        addresses,
+        address -> {
+          try {
+            replies.put(address, new AdminReply<>(question.ask(address), "", false));
+          } catch (Exception e) {
+            replies.put(address, new AdminReply<>(null, text(e), deniesAccess(e)));
+          }
+        });
     return replies;
   }
 

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.apache.commons.lang3.function.Failable;
 import org.ordeal.checks.delivery.LedgerCheck;
 import org.ordeal.history.ClusterEvent.MessagesAtRisk;
 import org.ordeal.history.ClusterEvent.MessagesExpired;
@@ -280,13 +281,9 @@ public final class Resume {
   }
 
   private Iterator<Operation> sendsAnd(List<Operation> after) {
-    try {
-      Stream<Operation> sends = ledger.sends();
-      opened.add(sends);
-      return Stream.concat(sends, after.stream()).iterator();
-    } catch (IOException unreadable) {
-      throw new UncheckedIOException(unreadable);
-    }
+    Stream<Operation> sends = Failable.get(ledger::sends);
+    opened.add(sends);
+    return Stream.concat(sends, after.stream()).iterator();
   }
 
   /** Returns the description of the audit, adapted to this reading. */

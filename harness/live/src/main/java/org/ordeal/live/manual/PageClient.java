@@ -10,6 +10,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.apache.commons.lang3.stream.Streams;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.checks.CheckBudget;
 import org.ordeal.checks.log.DurabilityCheck;
@@ -18,10 +19,8 @@ import org.ordeal.cluster.runtime.ClusterSecurity;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.LogOperations;
 import org.ordeal.history.MessageCounts;
-import org.ordeal.history.Operation;
 import org.ordeal.history.Verdict;
-import org.ordeal.history.format.HistorySource;
-import org.ordeal.history.format.HistoryWriter;
+import org.ordeal.history.typed.History;
 import org.ordeal.live.manual.ClusterState.ReadBack;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.model.store.FileTree;
@@ -187,19 +186,12 @@ final class PageClient implements Closeable {
    * history.jsonl}. An earlier read proves nothing: its messages may have been lost since.
    */
   static ReadBack check(Path directory, long readNanos) throws IOException {
-    Path file = directory.resolve("history.jsonl");
-    Files.deleteIfExists(file);
-    HistoryMerge log = HistoryMerge.open(List.of(directory), Collections.emptyIterator());
-    try (HistoryWriter history = HistoryWriter.create(file)) {
-      while (log.hasNext()) {
-        Operation operation = log.next();
-        if (LogOperations.appends(operation.f()) == (operation.time() < readNanos)) {
-          history.write(operation);
-        }
-      }
-    }
+    // Only the sends before this read, and this read.
+    var operations =
+        Streams.of(HistoryMerge.open(List.of(directory), Collections.emptyIterator()))
+            .filter(one -> LogOperations.appends(one.f()) == (one.time() < readNanos));
     CheckResult result =
-        new DurabilityCheck().check(HistorySource.of(file), CheckBudget.standard());
+        new DurabilityCheck().check(History.of(operations.iterator()), CheckBudget.standard());
     String trouble = result.verdict() == Verdict.UNKNOWN ? result.reason() : result.inconclusive();
     return new ReadBack(readNanos / 1_000_000, MessageCounts.of(result.counts()), trouble, null);
   }

@@ -77,7 +77,7 @@ final class FakeAuditClient {
   }
 
   private LoadProgress counts() {
-    return new LoadProgress(true, acknowledged, acknowledged, acknowledged, 0, 0, 0, 0, 0);
+    return new LoadProgress(true, acknowledged, acknowledged, acknowledged, 0, 0, 0);
   }
 
   private void send() {
@@ -118,9 +118,7 @@ final class FakeAuditClient {
       }
     }
     return new ReadResult(
-        nodes.stream()
-            .map(node -> new NodeRead(node.node(), ReadStatus.COMPLETE, 0, null))
-            .toList());
+        nodes.stream().map(node -> new NodeRead(node.node(), ReadStatus.COMPLETE, null)).toList());
   }
 
   private static List<Object> page(List<String> log, int from) {

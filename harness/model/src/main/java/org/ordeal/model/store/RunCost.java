@@ -40,20 +40,12 @@ public record RunCost(
 
   private static final double NANOS_PER_MILLI = 1e6;
 
-  public RunCost {
-    if (!steady) {
-      carriedPerSecond = null;
-      sendP99Millis = null;
-      quietP99Millis = null;
-    }
-  }
-
   /** Reads the cost from the files of a finished run. */
   public static RunCost of(RunDirectory run, Results results) {
     boolean steady = run.info().reachedSteadyState();
     boolean skipped = results.notes().stream().anyMatch(note -> note.kind() == NoteKind.LOAD_SHORT);
     return new RunCost(
-        run.info().setup().carriedPerSecond(),
+        steady ? run.info().setup().carriedPerSecond() : null,
         steady && !skipped ? p99Millis(run, Set.of(Phase.BEFORE, Phase.DURING, Phase.AFTER)) : null,
         steady ? p99Millis(run, Set.of(Phase.BEFORE)) : null,
         results.longestOutageMillis(),

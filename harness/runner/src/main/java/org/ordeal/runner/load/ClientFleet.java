@@ -41,7 +41,7 @@ public final class ClientFleet implements Fleet {
 
   private static final Duration PROGRESS_ANSWER = Duration.ofSeconds(2);
 
-  private static final LoadProgress NOTHING = new LoadProgress(false, 0, 0, 0, 0, 0, 0, 0, 0);
+  private static final LoadProgress NOTHING = new LoadProgress(false, 0, 0, 0, 0, 0, 0);
 
   private final List<Client> clients;
   private final LongSupplier nanos;
@@ -344,15 +344,7 @@ public final class ClientFleet implements Fleet {
   /** Returns the counters of a dead process: nobody must wait for its operations. */
   private static LoadProgress ended(LoadProgress last) {
     return new LoadProgress(
-        false,
-        last.attempted(),
-        last.ok(),
-        last.acknowledged(),
-        last.failed(),
-        last.indeterminate() + last.outstanding(),
-        0,
-        0,
-        last.skipped());
+        false, last.attempted(), last.ok(), last.acknowledged(), 0, 0, last.skipped());
   }
 
   private static LoadProgress sum(LoadProgress a, LoadProgress b) {
@@ -361,8 +353,6 @@ public final class ClientFleet implements Fleet {
         a.attempted() + b.attempted(),
         a.ok() + b.ok(),
         a.acknowledged() + b.acknowledged(),
-        a.failed() + b.failed(),
-        a.indeterminate() + b.indeterminate(),
         a.outstanding() + b.outstanding(),
         a.waiting() + b.waiting(),
         a.skipped() + b.skipped());

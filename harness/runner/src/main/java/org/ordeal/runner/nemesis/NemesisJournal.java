@@ -28,7 +28,7 @@ public final class NemesisJournal implements Closeable {
   private static final int SEARCHER = 2_000_000_000;
 
   private final List<Operation> operations = new ArrayList<>();
-  private final @Nullable HistoryWriter writer;
+  private final HistoryWriter writer;
   private final LongSupplier nanos;
   private long turns;
   private @Nullable IOException unwritten;
@@ -39,12 +39,6 @@ public final class NemesisJournal implements Closeable {
    */
   public NemesisJournal(Path file, LongSupplier nanos) throws IOException {
     this.writer = HistoryWriter.create(file);
-    this.nanos = nanos;
-  }
-
-  /** Makes a journal that is kept in memory only. */
-  public NemesisJournal(LongSupplier nanos) {
-    this.writer = null;
     this.nanos = nanos;
   }
 
@@ -95,7 +89,7 @@ public final class NemesisJournal implements Closeable {
   private void keep(Operation operation) {
     operations.add(operation);
     try {
-      if (writer != null && unwritten == null) {
+      if (unwritten == null) {
         writer.write(operation);
         writer.flush();
       }
@@ -111,9 +105,7 @@ public final class NemesisJournal implements Closeable {
 
   @Override
   public synchronized void close() throws IOException {
-    if (writer != null) {
-      writer.close();
-    }
+    writer.close();
     if (unwritten != null) {
       throw unwritten;
     }

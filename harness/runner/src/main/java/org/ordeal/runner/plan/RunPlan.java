@@ -410,12 +410,7 @@ public record RunPlan(
    * @throws ImpossibleException where it cannot
    */
   public void check(SystemUnderTest system) {
-    system
-        .refusal(spec)
-        .ifPresent(
-            message -> {
-              throw new ImpossibleException(message);
-            });
+    Systems.requireSupport(system, spec);
     String commanding = needs.requirements().get(FaultRequirement.COMMANDS);
     if (commanding != null
         && system

@@ -1,6 +1,7 @@
 package org.ordeal.runner.plan;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
@@ -96,12 +97,7 @@ public final class SeededRandom implements RandomGenerator {
   /** Returns the values in a random order (Fisher and Yates). */
   public <T> List<T> shuffled(List<T> values) {
     List<T> shuffled = new ArrayList<>(values);
-    for (int i = shuffled.size() - 1; i > 0; i--) {
-      int j = (int) nextLong(i + 1L);
-      T other = shuffled.get(j);
-      shuffled.set(j, shuffled.get(i));
-      shuffled.set(i, other);
-    }
+    Collections.shuffle(shuffled, this);
     return shuffled;
   }
 

@@ -23,26 +23,24 @@ import org.ordeal.model.run.ScriptStep;
  * may damage a store come last.
  */
 public enum Transition implements Labeled {
-  UPGRADE("an upgrade from the baseline"),
-  CLOCK_STEP("a step of the clock"),
-  REFUSED_WRITES("writes refused for a while"),
-  FAIL_OVER("a fail-over and back"),
-  SAME_MASTER("the same master again"),
-  MASTER_AND_CONTROLLER("master and controller killed together"),
-  RESTART("a clean restart"),
-  KILL("a kill under load"),
-  POWER_LOSS("a power loss");
-
-  private final String phrase;
-
-  Transition(String phrase) {
-    this.phrase = phrase;
-  }
-
-  /** Returns the transition as a noun phrase. */
-  public String describe() {
-    return phrase;
-  }
+  /** An upgrade from the baseline. */
+  UPGRADE,
+  /** A step of the clock. */
+  CLOCK_STEP,
+  /** Writes refused for a while. */
+  REFUSED_WRITES,
+  /** A fail-over and back. */
+  FAIL_OVER,
+  /** The same master again. */
+  SAME_MASTER,
+  /** Master and controller killed together. */
+  MASTER_AND_CONTROLLER,
+  /** A clean restart. */
+  RESTART,
+  /** A kill under load. */
+  KILL,
+  /** A power loss. */
+  POWER_LOSS;
 
   /** Returns why a cluster cannot have this transition, as a clause; empty if it can. */
   public Optional<String> refusal(Servers cluster) {

@@ -1,10 +1,10 @@
 package org.ordeal.runner.run;
 
 import java.io.File;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.ordeal.model.failure.EnvironmentException;
 import org.ordeal.runner.clock.RepeatedTask;
 import org.ordeal.runner.clock.RunClock;
@@ -37,41 +37,27 @@ final class HostDisk {
     }
   }
 
-  /** Measures the current space. */
-  @FunctionalInterface
-  interface Gauge {
-    Room read() throws IOException;
-  }
-
-  private final Gauge gauge;
+  private final Supplier<Room> gauge;
   private volatile long minUsable = Long.MAX_VALUE;
   private volatile double maxUsed;
 
-  HostDisk(Gauge gauge) {
+  HostDisk(Supplier<Room> gauge) {
     this.gauge = gauge;
   }
 
   /** Returns the file system of a run. */
   static HostDisk of(Path run) {
+    File disk = run.toFile(); // Not its FileStore, which does not exist in a chroot.
     return new HostDisk(
-        () -> {
-          // Not its FileStore, which does not exist in a chroot.
-          File disk = run.toFile();
-          if (disk.getTotalSpace() == 0) {
-            throw new IOException("The file system of " + run + " reports no sizes.");
-          }
-          return new Room(disk.getTotalSpace(), disk.getFreeSpace(), disk.getUsableSpace());
-        });
+        () -> new Room(disk.getTotalSpace(), disk.getFreeSpace(), disk.getUsableSpace()));
   }
 
   /** Samples the current space, and returns whether there has always been room. */
   private synchronized boolean look() {
-    try {
-      Room room = gauge.read();
+    Room room = gauge.get();
+    if (room.total() > 0) { // Some file systems report no sizes.
       minUsable = Math.min(minUsable, room.usable());
       maxUsed = Math.max(maxUsed, room.used());
-    } catch (IOException unknown) {
-      // The next sample may succeed.
     }
     return minUsable >= MIN_ROOM;
   }

@@ -127,7 +127,7 @@ final class LoadWatch {
     facts.progress(now);
     fitRate(now);
     long before = ended;
-    ended = now.ok() + now.failed() + now.indeterminate();
+    ended = now.attempted() - now.outstanding();
     long nanos = clock.nanos();
     double total = (Math.max(endNanos, nanos) - startNanos) / 1e9; // a load may outlast its plan
     progress.tick(

@@ -72,7 +72,7 @@ class ClientFleetTest {
         Scanner lines = new Scanner(socket.getInputStream(), UTF_8)) {
       heard.clear();
       while (lines.hasNextLine()) {
-        NumberedRequest next = codec.readRequest(lines.nextLine());
+        NumberedRequest next = codec.read(lines.nextLine(), NumberedRequest.class);
         if (diesAtHold && next.request() instanceof Request.Hold) {
           return;
         }
@@ -80,7 +80,7 @@ class ClientFleetTest {
         Reply reply =
             switch (next.request()) {
               case Request.Hello _ -> new Reply.Done();
-              case Request.GetProgress _ -> new LoadProgress(true, 1, 0, 0, 0, 0, 1, 0, 0);
+              case Request.GetProgress _ -> new LoadProgress(true, 1, 0, 0, 1, 0, 0);
               default -> new Reply.Done();
             };
         codec.send(

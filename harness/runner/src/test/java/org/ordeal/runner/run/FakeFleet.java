@@ -99,12 +99,12 @@ final class FakeFleet implements Fleet {
   public synchronized LoadProgress progress() {
     if (warmUpNanos != 0) {
       long done = (cluster.nanos() - warmUpNanos) / 2_500_000;
-      return new LoadProgress(true, done, done, done, 0, 0, 0, 0, 0);
+      return new LoadProgress(true, done, done, done, 0, 0, 0);
     }
     send();
     long now = attempted - attemptedBefore;
     long ok = world.flaw == FakeWorld.Flaw.ACKNOWLEDGES_NOTHING ? 0 : now;
-    return new LoadProgress(running, now, ok, ok, 0, now - ok, 0, 0, 0);
+    return new LoadProgress(running, now, ok, ok, 0, 0, 0);
   }
 
   synchronized void send() {
@@ -181,9 +181,7 @@ final class FakeFleet implements Fleet {
       }
     }
     return new ReadResult(
-        nodes.stream()
-            .map(n -> new NodeRead(n.node(), ReadStatus.COMPLETE, messages, null))
-            .toList());
+        nodes.stream().map(n -> new NodeRead(n.node(), ReadStatus.COMPLETE, null)).toList());
   }
 
   @Override

@@ -109,7 +109,7 @@ final class OneLogFleet implements Fleet {
         ok++;
       }
     }
-    return new LoadProgress(running, attempted, ok, ok, attempted - ok, 0, 0, 0, 0);
+    return new LoadProgress(running, attempted, ok, ok, 0, 0, 0);
   }
 
   @Override
@@ -138,7 +138,7 @@ final class OneLogFleet implements Fleet {
     cluster.sleep(Duration.ofSeconds(1));
     if (nextReviewFails) {
       nextReviewFails = false;
-      return new ReadResult(List.of(new NodeRead("n0", ReadStatus.UNRECOVERED, 0, "it grows")));
+      return new ReadResult(List.of(new NodeRead("n0", ReadStatus.UNRECOVERED, "it grows")));
     }
     boolean marked =
         !roundRead.old()
@@ -158,7 +158,7 @@ final class OneLogFleet implements Fleet {
     cluster.sleep(Duration.ofSeconds(1));
     beforeDrain.run();
     if (drainEnds != ReadStatus.COMPLETE) {
-      return new ReadResult(List.of(new NodeRead("n0", drainEnds, 0, "no answer")));
+      return new ReadResult(List.of(new NodeRead("n0", drainEnds, "no answer")));
     }
     return read(LogOperations.FINAL_READ, LogOperations.FINAL_READ_END, 0);
   }
@@ -175,7 +175,7 @@ final class OneLogFleet implements Fleet {
     List<Long> ends = List.of((long) from, (long) log.size());
     process.invoke(end, QUEUE, "n0", ends);
     process.ok("n0", ends);
-    return new ReadResult(List.of(new NodeRead("n0", ReadStatus.COMPLETE, 0, null)));
+    return new ReadResult(List.of(new NodeRead("n0", ReadStatus.COMPLETE, null)));
   }
 
   /** Removes the newest messages. */
@@ -192,7 +192,7 @@ final class OneLogFleet implements Fleet {
       process.fail("ns0", null, "routes nothing");
     }
     ReadStatus outcome = routed ? ReadStatus.COMPLETE : ReadStatus.UNRECOVERED;
-    return new ReadResult(List.of(new NodeRead("ns0", outcome, 0, null)));
+    return new ReadResult(List.of(new NodeRead("ns0", outcome, null)));
   }
 
   @Override
