@@ -15,6 +15,7 @@ import org.ordeal.faults.disk.DiskControl;
 import org.ordeal.faults.disk.DiskException;
 import org.ordeal.history.InconclusiveReason;
 import org.ordeal.history.NodeKind;
+import org.ordeal.model.configuration.Configuration;
 import org.ordeal.model.configuration.SystemTraits;
 import org.ordeal.model.configuration.SystemTraits.Behaviour;
 import org.ordeal.model.configuration.Topology;
@@ -56,7 +57,8 @@ record Ageing(RunPlan plan, RunningCluster cluster, RunClock clock, Progress pro
    * so that brokers delete them: during the load, or before it if an old store is required.
    */
   void backdate(RunFacts facts) throws InterruptedException {
-    if (plan.store().pastBytes() == 0) {
+    if (plan.store().pastBytes() == 0
+        || plan.request().cluster().properties().containsKey(Configuration.RESERVED_HOURS)) {
       return;
     }
     Map<String, List<Path>> old = new TreeMap<>();

@@ -111,7 +111,7 @@ public record KnownDefect(
    *
    * @param topologies null for all
    * @param flush null for both modes
-   * @param on a property that must be true; null for none
+   * @param on a property that must be true, or a line {@code key=value}; null for none
    * @param proxy whether only clients of a proxy meet it
    * @param unless each of these properties turns the defective component off
    * @param losesTo the faults under which the defect takes acknowledged messages
@@ -138,7 +138,9 @@ public record KnownDefect(
     boolean contains(Configuration other) {
       return (topologies == null || topologies.contains(other.topology()))
           && (flush == null || flush == other.flush())
-          && (on == null || other.on(on))
+          && (on == null
+              || other.on(on)
+              || other.properties().entrySet().stream().anyMatch(one -> on.equals(one.toString())))
           && Collections.disjoint(unless.entrySet(), other.properties().entrySet());
     }
   }

@@ -1005,6 +1005,34 @@
       needs: 无需故障：一个事务之后，3 秒内没有新的事务。
       upstream: "#10966 报告了该问题，#10967 提出了修复。"
 
+- id: stays-full
+  title: With queues in RocksDB, a disk that was full stays marked as full
+  assessment:
+    harm: OUTAGE
+    likelihood: RARE
+    needs: With storeType=defaultRocksDB, a log file is deleted while the disk is over 90 % full. Something else then frees the disk.
+    status: UNREPORTED
+  releases: {since: 5.5.1, orEarlier: true, seen: [5.5.1]}
+  configuration: {"on": storeType=defaultRocksDB}
+  signatures: {} # Its one run was on a busy machine, and the outage made it unknown.
+  remedy:
+    text: No remedy is known. The mark is only in memory, so a restart should clear it.
+  analysis:
+    effect: The broker refuses all sends with "the broker's disk is full", although the disk is nearly empty.
+    cause: "`RocksDBConsumeQueueStore` sets and clears its own mark for a full disk only after the start of the commit log has moved (lines 634 to 664 in 5.5.1). So the mark stays until another log file is deleted."
+    seen: Seen once, under the fault refused-writes. The broker still refused sends after more than two minutes, with 1 % of its disk used.
+    diagram: |
+      Broker->>Disk: delete a file, find 97 % used
+      Note over Disk: space is freed
+      Note over Broker: does not look again
+    chinese:
+      title: 队列存放在 RocksDB 时，磁盘写满的标记不会清除
+      effect: 尽管磁盘几乎是空的，Broker 仍以磁盘已满为由拒绝所有发送。
+      cause: "`RocksDBConsumeQueueStore` 只在 CommitLog 的起点移动之后才设置或清除自己的磁盘写满标记（5.5.1 的第 634 至 664 行）。因此该标记会保留到下一个日志文件被删除。"
+      seen: 在故障 refused-writes 下出现过一次。两分多钟后磁盘使用率为 1 %，Broker 仍拒绝发送。
+      remedy: 尚无已知的有效配置。该标记只在内存中，重启应能清除。
+      needs: 在 storeType=defaultRocksDB 下，磁盘使用率超过 90 % 时删除了日志文件，随后空间由其他途径释放。
+
 - id: closed-consumer
   title: A closed connection keeps its share of the queues for two minutes
   assessment:
