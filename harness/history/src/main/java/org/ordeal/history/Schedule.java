@@ -113,68 +113,37 @@ public record Schedule(
 
     /** The same fault at another clock time. */
     public Entry at(long otherMillis) {
-      return new Entry(
-          otherMillis,
-          durationMillis,
-          fault,
-          target,
-          nodes,
-          attributes,
-          when,
-          roles,
-          traits,
-          preconditions);
+      return copy(otherMillis, durationMillis, when, traits, preconditions);
     }
 
     /** The same fault, started by another event, or by the clock. */
     public Entry when(@Nullable Trigger other) {
-      return new Entry(
-          atMillis,
-          durationMillis,
-          fault,
-          target,
-          nodes,
-          attributes,
-          other,
-          roles,
-          traits,
-          preconditions);
+      return copy(atMillis, durationMillis, other, traits, preconditions);
     }
 
     /** The same fault for another length of time. */
     public Entry lasting(long otherMillis) {
-      return new Entry(
-          atMillis,
-          otherMillis,
-          fault,
-          target,
-          nodes,
-          attributes,
-          when,
-          roles,
-          traits,
-          preconditions);
+      return copy(atMillis, otherMillis, when, traits, preconditions);
     }
 
     /** The same fault with the traits that it declares. */
     public Entry declaring(FaultTraits other) {
-      return new Entry(
-          atMillis,
-          durationMillis,
-          fault,
-          target,
-          nodes,
-          attributes,
-          when,
-          roles,
-          other,
-          preconditions);
+      return copy(atMillis, durationMillis, when, other, preconditions);
     }
 
     /** The same fault with other preconditions. */
     public Entry awaiting(List<Precondition> others) {
+      return copy(atMillis, durationMillis, when, traits, others);
+    }
+
+    private Entry copy(
+        long start,
+        long length,
+        @Nullable Trigger trigger,
+        FaultTraits declared,
+        List<Precondition> awaited) {
       return new Entry(
-          atMillis, durationMillis, fault, target, nodes, attributes, when, roles, traits, others);
+          start, length, fault, target, nodes, attributes, trigger, roles, declared, awaited);
     }
   }
 
