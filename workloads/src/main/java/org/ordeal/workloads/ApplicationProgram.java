@@ -124,7 +124,7 @@ class ApplicationProgram implements ClientProgram {
               library,
               new Groups(environment, load.layout(), consumes ? features : Set.of()),
               load.seed(),
-              load.option(QueueTraffic.CLIENT_INDEX, 0) == 0,
+              new LoadOptions(load.options()).integer(QueueTraffic.CLIENT_INDEX, 0) == 0,
               () -> System.nanoTime() - generatedNanos < TimeUnit.SECONDS.toNanos(1));
     }
     return library;
@@ -272,7 +272,7 @@ class ApplicationProgram implements ClientProgram {
     }
 
     private int turn(Feature feature) {
-      return turns.merge(feature, load.option(CLIENT_INDEX, 0), (last, _) -> last + 1);
+      return turns.merge(feature, options.integer(CLIENT_INDEX, 0), (last, _) -> last + 1);
     }
 
     /**
@@ -286,7 +286,7 @@ class ApplicationProgram implements ClientProgram {
           features.contains(Feature.LIMITS) && place < all.length ? all[place].mark() : "";
       boolean spared =
           (feature == Feature.TIMERS || feature == Feature.TRANSACTIONS)
-              && sweeps.get() < load.option(ApplicationWorkload.SWEEPS_BEFORE_LARGEST, 0);
+              && sweeps.get() < options.integer(ApplicationWorkload.SWEEPS_BEFORE_LARGEST, 0);
       return spared && MessageVariant.LARGEST.marks(mark) ? "" : mark;
     }
 
@@ -311,7 +311,7 @@ class ApplicationProgram implements ClientProgram {
         ofOffsets.keySet().removeIf(name -> MessageType.of(name) != MessageType.NORMAL);
         readers.putAll(ofOffsets);
       }
-      if (features.contains(Feature.PUSH) && load.option(CLIENT_INDEX, 0) == 0) {
+      if (features.contains(Feature.PUSH) && options.integer(CLIENT_INDEX, 0) == 0) {
         readers.put(
             "followers", QueueFollower.ofFollowers(environment, operations, queues.getFirst()));
       }

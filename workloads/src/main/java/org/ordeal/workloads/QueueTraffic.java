@@ -36,6 +36,9 @@ public abstract class QueueTraffic implements Traffic {
   /** Load that was asked for. */
   protected final Request.Load load;
 
+  /** Options of the load. */
+  protected final LoadOptions options;
+
   /** The only source of randomness. */
   protected final RandomGenerator random;
 
@@ -45,6 +48,7 @@ public abstract class QueueTraffic implements Traffic {
   /** Traffic of one load. */
   protected QueueTraffic(Request.Load load, RandomGenerator random) {
     this.load = load;
+    this.options = new LoadOptions(load.options());
     this.random = random;
     this.queues = load.layout().queues();
   }
@@ -56,13 +60,13 @@ public abstract class QueueTraffic implements Traffic {
 
   /** Returns the lengths of the load's messages. */
   protected final MessageSizes sizes() {
-    int fixed = load.option(BODY_BYTES, 0);
+    int fixed = options.integer(BODY_BYTES, 0);
     return fixed > 0
         ? MessageSizes.exactly(fixed)
         : new MessageSizes(
             1,
-            load.option(MAX_BODY_BYTES, CAUTIOUS_BODY_BYTES),
-            load.ratePerSecond() * load.option(CLIENT_COUNT, 1),
+            options.integer(MAX_BODY_BYTES, CAUTIOUS_BODY_BYTES),
+            load.ratePerSecond() * options.integer(CLIENT_COUNT, 1),
             load.seed());
   }
 
@@ -73,8 +77,8 @@ public abstract class QueueTraffic implements Traffic {
    */
   protected final Map<String, Background> oneReaderPerQueue(
       String name, java.util.function.Function<Layout.Queue, Background> reader) {
-    int index = load.option(CLIENT_INDEX, 0);
-    int count = load.option(CLIENT_COUNT, 1);
+    int index = options.integer(CLIENT_INDEX, 0);
+    int count = options.integer(CLIENT_COUNT, 1);
     Map<String, Background> readers = new HashMap<>();
     for (int i = 0; i < queues.size(); i++) {
       if (i % count == index % count) {

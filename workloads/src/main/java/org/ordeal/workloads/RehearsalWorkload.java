@@ -60,7 +60,7 @@ public final class RehearsalWorkload extends ApplicationWorkload {
     return new ApplicationProgram(environment, features) {
       @Override
       public Traffic traffic(Request.Load load, RandomGenerator random) throws Exception {
-        boolean first = load.option(QueueTraffic.CLIENT_INDEX, 0) == 0;
+        boolean first = new LoadOptions(load.options()).integer(QueueTraffic.CLIENT_INDEX, 0) == 0;
         open(load, first);
         return new RehearsalTraffic(environment, load, random, super.traffic(load, random));
       }

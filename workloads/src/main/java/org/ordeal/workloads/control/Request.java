@@ -74,11 +74,6 @@ public sealed interface Request {
     public Load {
       options = Map.copyOf(options);
     }
-
-    /** Returns an option that is a whole number, or a default if the load does not have it. */
-    public int option(String name, int otherwise) {
-      return ((Number) options.getOrDefault(name, otherwise)).intValue();
-    }
   }
 
   /**
