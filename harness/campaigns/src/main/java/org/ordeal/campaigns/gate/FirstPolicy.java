@@ -174,7 +174,7 @@ public final class FirstPolicy {
   private void transitions(Servers cluster, Profile profile, Object stage) {
     boolean plain = profile == DEFAULT;
     String name = cluster.topology() + (plain ? "" : "-" + profile.label());
-    Map<String, String> own = new TreeMap<>(cluster.properties());
+    Map<String, String> own = new TreeMap<>(rolling(cluster).properties());
     Map<String, String> all = new TreeMap<>(profile.properties(traits, cluster.topology()));
     all.putAll(own);
     defects.addAll(defects(cluster.withProperties(all)));
@@ -182,7 +182,7 @@ public final class FirstPolicy {
       own.putIfAbsent(Configuration.RESERVED_HOURS, "72"); // With this key, a run ages no file.
       sections.put("omitted", "files that expire with RocksDB, because of the defect stays-full");
     }
-    rule("transitions", name, stage, rolling(cluster.withProperties(own)))
+    rule("transitions", name, stage, cluster.withProperties(own))
         .putAll(plain ? Map.of() : Map.of("profile", profile.label()));
   }
 
