@@ -177,6 +177,7 @@ public final class FirstPolicy {
     Map<String, String> own = new TreeMap<>(rolling(cluster).properties());
     Map<String, String> all = new TreeMap<>(profile.properties(traits, cluster.topology()));
     all.putAll(own);
+    all.putIfAbsent("recallMessageEnable", "true"); // The load turns it on.
     defects.addAll(defects(cluster.withProperties(all)));
     if (defects(cluster.withProperties(all)).contains("stays-full")) {
       own.putIfAbsent(Configuration.RESERVED_HOURS, "72"); // With this key, a run ages no file.
