@@ -7,9 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.ordeal.conformance.CaseFiles;
-import org.ordeal.model.configuration.Profile;
 import org.ordeal.model.failure.UsageException;
-import org.ordeal.model.store.Documents;
 import org.ordeal.reports.ConformanceReport.Case;
 import org.ordeal.reports.ConformanceReport.CaseStatus;
 import org.ordeal.reports.ConformanceReport.Difference;
@@ -43,14 +41,6 @@ public record AcceptedDifferences(Map<String, Object> reasons) {
       throw new UsageException(
           "%s is no readable YAML file: %s".formatted(file, e.getMessage()), e);
     }
-  }
-
-  /** Returns the differences that Apache RocketMQ itself has with a profile. */
-  public static AcceptedDifferences of(Profile profile) {
-    return new AcceptedDifferences(
-        profile == Profile.ROCKSDB
-            ? CaseFiles.parse(Documents.resource(AcceptedDifferences.class, "rocksdb.yaml"))
-            : Map.of());
   }
 
   /** Returns a result as chosen if each of its differences is accepted; otherwise unchanged. */

@@ -40,9 +40,10 @@ record AnswerComparison(
       Comparator.comparing(ModuleDescriptor.Version::parse);
 
   /** Returns the comparison for a system: only the reference broker has chosen differences. */
-  static AnswerComparison of(List<Area> areas, String system) {
+  static AnswerComparison of(List<Area> areas, String system, List<String> switches) {
     return new AnswerComparison(
-        areas.stream().map(Area::name).collect(toMap(name -> name, RecordedAnswers::of)),
+        areas.stream()
+            .collect(toMap(Area::name, area -> RecordedAnswers.of(area.name()).with(switches))),
         !system.isEmpty() && Systems.traits(system).lineage() == Lineage.REFERENCE
             ? chosenDifferences()
             : Map.of(),
@@ -55,7 +56,7 @@ record AnswerComparison(
    */
   static Set<String> expected(Set<String> versions, String release) {
     NavigableSet<String> all = new TreeSet<>(BY_AGE);
-    versions.stream().filter(each -> !each.equals(REFERENCE)).forEach(all::add);
+    versions.stream().filter(AnswerComparison::isRelease).forEach(all::add);
     if (release.isEmpty()) {
       return all;
     }
@@ -67,6 +68,10 @@ record AnswerComparison(
         .findFirst()
         .map(Set::of)
         .orElse(Set.copyOf(near));
+  }
+
+  static boolean isRelease(String version) {
+    return !version.equals(REFERENCE) && !version.contains("=");
   }
 
   /** See {@link ConformanceSuite#heldToOneRelease}. */
@@ -135,7 +140,7 @@ record AnswerComparison(
     Set<String> expected =
         expected(versions.keySet(), chosen.isEmpty() ? release : RecordedAnswers.SPECIFIED);
     for (Map.Entry<String, Answers> version : versions.entrySet()) {
-      if (!version.getKey().equals(REFERENCE)) {
+      if (isRelease(version.getKey())) {
         List<Difference> differences = version.getValue().differences(answers);
         if (differences.isEmpty()) {
           like.add(version.getKey());

@@ -156,7 +156,7 @@ public record ConformanceSuite(List<Area> areas, int seed) {
    */
   public ConformanceReport heldToOneRelease(
       ConformanceReport report, String system, List<Case> baseline) {
-    return AnswerComparison.of(areas, system).hold(report, baseline);
+    return AnswerComparison.of(areas, system, List.of()).hold(report, baseline);
   }
 
   /**
@@ -172,7 +172,7 @@ public record ConformanceSuite(List<Area> areas, int seed) {
 
   CaseRetries retries(Target target, Consumer<Case> provisional) {
     return new CaseRetries(
-        AnswerComparison.of(areas, target.system()),
+        AnswerComparison.of(areas, target.system(), target.switches()),
         provisional,
         (some, again, transcripts) ->
             transcripts(target, some, again ? RETRY_TIMEOUT : TIMEOUT, transcripts));
@@ -267,7 +267,7 @@ public record ConformanceSuite(List<Area> areas, int seed) {
             }
           });
     }
-    AnswerComparison judge = AnswerComparison.of(List.of(area), target.system());
+    AnswerComparison judge = AnswerComparison.of(List.of(area), target.system(), target.switches());
     Map<String, Transcript> kept = new LinkedHashMap<>();
     for (Future<List<Transcript>> way : threads.invokeAll(ways)) {
       for (Transcript each : way.get()) {
@@ -295,7 +295,8 @@ public record ConformanceSuite(List<Area> areas, int seed) {
   public List<String> record(
       Target target, String version, int passes, Path directory, Consumer<String> progress)
       throws IOException, InterruptedException {
-    RecordedPasses recording = new RecordedPasses(areas, version, directory);
+    String name = target.switches().isEmpty() ? version : String.join(" ", target.switches());
+    RecordedPasses recording = new RecordedPasses(areas, name, directory);
     for (int pass = 1; pass <= passes; pass++) {
       List<Transcript> all = new ArrayList<>();
       transcripts(target, cases(), TIMEOUT, all::add);

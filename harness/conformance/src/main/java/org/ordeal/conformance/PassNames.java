@@ -61,7 +61,7 @@ final class PassNames {
   void remember(String label, Map<String, String> answer) {
     Map<String, String> kept = new TreeMap<>(answer);
     if (answer.containsKey("fields.popTime")) {
-      kept.put("receipt", receipt(answer));
+      kept.put("receipt", answer.getOrDefault("message[0].properties.POP_CK", receipt(answer)));
     }
     answers.put(label, kept);
   }
@@ -75,7 +75,7 @@ final class PassNames {
         popped.getOrDefault("fields.popTime", "0"),
         popped.getOrDefault("fields.invisibleTime", "0"),
         popped.getOrDefault("fields.reviveQid", "0"),
-        "0",
+        start.split(" ", 2)[0], // 0 unless it is a retry
         value("broker"),
         "0",
         "0");

@@ -15,7 +15,7 @@ import org.ordeal.model.store.Documents;
 /**
  * The recorded answers of an area, {@code answers/AREA.json}: for each case and version the
  * expected answers, one line each. Versions that answer alike share an entry ({@code "5.1.0,
- * 5.5.0"}).
+ * 5.5.0"}). Where switches change the answers of 5.5, their entry is named {@code "a=1 b=2"}.
  *
  * @param cases name of the case to version to expected answers
  */
@@ -66,6 +66,20 @@ public record RecordedAnswers(Map<String, Map<String, Answers>> cases) {
   /** Returns the answers of each version to a case; empty where none are recorded. */
   public Map<String, Answers> of(ConformanceCase conformanceCase) {
     return cases.getOrDefault(conformanceCase.name(), Map.of());
+  }
+
+  /** Returns the answers in which those of some switches replace those of 5.5. */
+  RecordedAnswers with(List<String> switches) {
+    Map<String, Map<String, Answers>> all = new TreeMap<>(cases);
+    all.replaceAll((_, versions) -> new TreeMap<>(versions));
+    for (Map<String, Answers> versions : all.values()) {
+      for (var own : new TreeMap<>(versions).entrySet()) {
+        if (switches.containsAll(List.of(own.getKey().split(" ")))) {
+          versions.replaceAll((name, usual) -> name.startsWith("5.5.") ? own.getValue() : usual);
+        }
+      }
+    }
+    return new RecordedAnswers(all);
   }
 
   Answers specified(ConformanceCase conformanceCase) {

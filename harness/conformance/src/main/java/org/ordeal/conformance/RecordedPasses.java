@@ -13,7 +13,7 @@ import org.ordeal.reports.ConformanceReport.CaseStatus;
 
 /**
  * Collects several passes of cases against one version and writes the expected answers. Of the
- * reference broker, only differences from Apache's are written. Not thread-safe.
+ * reference broker and of switches, only differences from Apache's are written. Not thread-safe.
  */
 final class RecordedPasses {
 
@@ -46,10 +46,10 @@ final class RecordedPasses {
           "%s: answer %d came at the wrong time or not at all: %s"
               .formatted(
                   id, entries.indexOf(mistimed) + 1, mistimed.values(transcript.names()::hide)));
-    } else if (version.equals(AnswerComparison.REFERENCE)
+    } else if (!AnswerComparison.isRelease(version)
         && apache.judge(transcript).comparison().outcome() == CaseStatus.UNRECORDED) {
       problems.add(id + ": record the answers of Apache RocketMQ into this directory first.");
-    } else if (!version.equals(AnswerComparison.REFERENCE) || !apache.judge(transcript).passed()) {
+    } else if (AnswerComparison.isRelease(version) || !apache.judge(transcript).passed()) {
       passes.computeIfAbsent(id, each -> new ArrayList<>()).add(transcript.answers());
     }
   }

@@ -1,8 +1,12 @@
 package org.ordeal.conformance;
 
 import java.net.InetSocketAddress;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.RunningCluster;
+import org.ordeal.cluster.Systems;
+import org.ordeal.model.configuration.Profile;
+import org.ordeal.model.configuration.SystemTraits.Lineage;
 import org.ordeal.workloads.control.HostPort;
 
 /**
@@ -24,6 +28,15 @@ public record Target(
     String brokerName,
     String clusterName,
     @Nullable RunningCluster cluster) {
+
+  /** Returns the {@link Profile} switches of an Apache broker as sorted {@code key=value}. */
+  List<String> switches() {
+    if (cluster == null || Systems.traits(system).lineage() != Lineage.APACHE) {
+      return List.of();
+    }
+    var properties = cluster.spec().brokerProperties().entrySet();
+    return properties.stream().filter(Profile::isSwitch).map(String::valueOf).sorted().toList();
+  }
 
   /** Returns the NameServer's address as tools take it. */
   public String nameServerText() {

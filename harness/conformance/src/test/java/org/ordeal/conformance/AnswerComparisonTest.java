@@ -50,6 +50,10 @@ class AnswerComparisonTest {
   }
 
   private static Case judged(String release, Map<String, String> chosen, int... codes) {
+    return new AnswerComparison(RECORDED, chosen, release).judge(transcript(CASE, codes));
+  }
+
+  private static Transcript transcript(ConformanceCase asked, int... codes) {
     List<StepResult> entries = new ArrayList<>();
     for (int code : codes) {
       entries.add(
@@ -58,14 +62,13 @@ class AnswerComparisonTest {
               new Observation(
                   Reaction.ANSWERED,
                   new WireCommand(code, 1, 1, false, "", Map.of(), new byte[0], "")),
-              BodyKind.NONE,
+              asked.equals(CASE) ? BodyKind.NONE : BodyKind.JSON,
               "",
               Timing.IN_TIME));
     }
     PassNames names =
         new PassNames(new Target("", NOWHERE, NOWHERE, "none:1", "b", "c", null), "abcdef", 0);
-    return new AnswerComparison(RECORDED, chosen, release)
-        .judge(new Transcript(CASE, names, entries, "", 0, Restart.STOP));
+    return new Transcript(asked, names, entries, "", 0, Restart.STOP);
   }
 
   @Test
@@ -81,6 +84,26 @@ class AnswerComparisonTest {
     assertThat(judged(chosen, 29, 17)).isEqualTo(CaseStatus.CHOSEN);
     assertThat(judged(chosen, 29, 0)).isEqualTo(CaseStatus.DIFFERENT);
     assertThat(judged(Map.of(), 29, 17)).isEqualTo(CaseStatus.DIFFERENT);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'', 0",
+    "storeType=defaultRocksDB, 0",
+    "popConsumerKVServiceInit=true, 0",
+    "popConsumerKVServiceEnable=true popConsumerKVServiceInit=true storeType=defaultRocksDB, 1"
+  })
+  void shouldHoldABuildToTheAnswerOfItsSwitches(String switches, int wanted) {
+    var suite = ConformanceSuite.ofCases(List.of("pop/ack-field-missing-consumerGroup"));
+    var judge = AnswerComparison.of(suite.areas(), "rocketmq:5.5.1", List.of(switches.split(" ")));
+
+    for (int code : List.of(0, 1, 29)) {
+      var results = List.of(judge.judge(transcript(suite.cases().getFirst(), code)));
+      var stored = new ConformanceReport("", "", "", 0, results, List.of());
+      assertThat(suite.heldToOneRelease(stored, "rocketmq:5.5.1", List.of()).cases())
+          .extracting(Case::outcome)
+          .containsExactly(code == wanted ? CaseStatus.SAME : CaseStatus.DIFFERENT);
+    }
   }
 
   @Test

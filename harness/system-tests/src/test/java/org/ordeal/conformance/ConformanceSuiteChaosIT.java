@@ -57,7 +57,7 @@ class ConformanceSuiteChaosIT {
     try (RunningCluster cluster =
         Targets.launch(Systems.resolve("reference", line -> {}), Map.of(), directory, line -> {})) {
       Target target = Targets.of(cluster);
-      judge = AnswerComparison.of(suite.areas(), target.system());
+      judge = AnswerComparison.of(suite.areas(), target.system(), target.switches());
       Step slow = Step.read(Map.of("clusterInfo", Map.of(), "notBefore", 3_600_000));
       Step instant = Step.read(Map.of("clusterInfo", Map.of(), "within", 0));
       suite

@@ -16,7 +16,6 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.ordeal.campaigns.AcceptedDifferences;
 import org.ordeal.campaigns.ConformanceSession;
 import org.ordeal.campaigns.gate.Gate.RuleResult;
 import org.ordeal.campaigns.gate.Gate.Status;
@@ -70,11 +69,10 @@ record ConformanceRule(Scope scope, List<String> areas, List<String> except) imp
     int old = held.keySet().size() - alike;
     int impossible = ConformanceSuite.of(areas).without(except).cases().size() - wanted.size();
     Status status = alike + old < wanted.size() ? Status.UNMET : old > 0 ? Status.OLD : Status.OK;
-    String like = scope.properties().isEmpty() ? "" : ", or as in Apache's with this profile";
     var untested = reports(release).values().stream().flatMap(one -> one.untested().stream());
     String message =
         "conformance: %d of %d cases pass".formatted(alike, wanted.size())
-            + (old == 0 ? "." : ", and %d differ as in the baseline%s.".formatted(old, like))
+            + (old == 0 ? "." : ", and %d differ as in the baseline.".formatted(old))
             + (impossible == 0 ? "" : " " + impossible + " more cannot be run on this system.")
             + (except.isEmpty() ? "" : " Left out: %s.".formatted(String.join(", ", except)))
             + untested.distinct().map(" "::concat).collect(joining());
@@ -103,7 +101,6 @@ record ConformanceRule(Scope scope, List<String> areas, List<String> except) imp
     List<Case> before =
         release.differsFrom(baseline) ? results(baseline).values().asList() : List.of();
     List<Case> results = new ArrayList<>(held(results(release).values().asList(), release, before));
-    results.replaceAll(AcceptedDifferences.of(scope.profile())::apply);
     List<Case> old = held(before, baseline, before);
     List<String> passed = results.stream().filter(Case::passed).map(Case::id).toList();
     results.removeIf(one -> one.passed() || old.stream().anyMatch(one::differsAs));

@@ -9,9 +9,7 @@ defaults: GENERATED
 # Answers like those of Apache RocketMQ, or of the baseline. Without 'areas', all cases run.
 conformance:
   - {name: conformance, stage: 1, except: [mqadmin, sequences, retention, leases]}
-  - {name: conformance-rocksdb, stage: 2, profile: rocksdb, areas: [message, sending, pulling, selectors, offsets, topics, retry, transactions, timers, pop],
-     # These cases need the receipts and the offset commits of the default service for pops.
-     except: [pop/popped-then-reset-false, pop/popped-then-deleted-false, pop/retry-acknowledged-ack, pop/retry-acknowledged-changeInvisible]}
+  - {name: conformance-rocksdb, stage: 2, profile: rocksdb, areas: [message, sending, pulling, selectors, offsets, topics, retry, transactions, timers, pop]}
   - {name: conformance-buffers, stage: 2, profile: buffers, areas: [message, sending, pulling, pop]}
   - {name: conformance-all, stage: nightly}
 

@@ -583,8 +583,8 @@ cases:
   retry-acknowledged:
     shows: A retry that is ended by @name does not come a third time.
     each:
-    - {name: ack, arguments: {topic: $retry_$topic, extraInfo: "$again.message[0].properties.POP_CK"}}
-    - {name: changeInvisible, arguments: {topic: $retry_$topic, extraInfo: "$again.message[0].properties.POP_CK", invisibleTime: 3600000}}
+    - {name: ack, arguments: {topic: $retry_$topic, extraInfo: $again.receipt}}
+    - {name: changeInvisible, arguments: {topic: $retry_$topic, extraInfo: $again.receipt, invisibleTime: 3600000}}
     - {name: ackSeveral, arguments: {body: {brokerName: $broker, acks: [{c: $group, t: $topic, r: "1", so: 0, q: 0, rq: $again.fields.reviveQid, pt: $again.fields.popTime, it: 4000, b: AQ==}]}}}
     given: [topic, group, send, {send: {body: left}}, {pop: {invisibleTime: 1000}}]
     steps:
@@ -664,7 +664,17 @@ cases:
   popped-then-reset:
     shows: A reset takes back pops with `order` @value.
     each: [false, true]
-    given: [topic, group, sendBatch, {pop: &first {queue: 0, most: 1, order: "@value", invisibleTime: 3600000}, as: popped}, {ack: {extraInfo: $popped.receipt}}, {offset: {}, until: {fields.offset: "1"}}]
+    given:
+    - topic: {read: 2, write: 2}
+    - group
+    - send: {body: one}
+    - {pop: &first {queue: 0, most: 1, order: "@value", invisibleTime: 3600000}, as: popped}
+    - ack: {extraInfo: $popped.receipt}
+    # With pops in RocksDB, only the next pop commits the offset. It needs a message to succeed.
+    - send: {queue: 1}
+    - &next {pop: {order: "@value", invisibleTime: 3600000}, until: {code: "0"}}
+    - {offset: {}, until: {fields.offset: "1"}}
+    - send: {body: two}
     steps:
     - {reset: {queueId: 0, offset: 0}, only: []}
     - {pop: *first, only: [body]}
@@ -672,7 +682,7 @@ cases:
   popped-then-deleted:
     shows: A deleted topic forgets pops with `order` @value.
     each: [false, true]
-    given: [topic, group, send, {pop: *first, as: popped}, {ack: {extraInfo: $popped.receipt}}, {offset: {}, until: {fields.offset: "1"}}, deleteTopic, topic, {send: {body: new}}]
+    given: [{topic: {read: 2, write: 2}}, group, send, {pop: *first, as: popped}, {ack: {extraInfo: $popped.receipt}}, {send: {queue: 1}}, *next, {offset: {}, until: {fields.offset: "1"}}, deleteTopic, topic, {send: {body: new}}]
     steps:
     - {pop: *first, only: [body]}
     expect: [{code: 0, messages: 1, body: new}]

@@ -105,6 +105,7 @@ cases:
       as: sent
     - pull: {}
       until: {messages: "1"}
+      repeatFor: 1100 # until it is due: a timer that came early can be recalled (early-timers)
       ignore: ["message.*TIMER_(OUT|ENQUEUE|DEQUEUE|ROLL).*"]
     - recall: {recallHandle: $sent.fields.recallHandle}
     expect: [0, {code: 0, messages: 1}, 604]

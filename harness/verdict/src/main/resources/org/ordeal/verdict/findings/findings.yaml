@@ -1860,6 +1860,35 @@
       trial: 属性能够送达。
       needs: 无需故障：Broker 回查一个事务即可。
 
+- id: pop-retry-topic
+  title: With pops in RocksDB, a retry comes under the wrong topic
+  assessment:
+    harm: MINOR
+    likelihood: OCCASIONAL
+    needs: No fault, but pops in RocksDB, and a client that takes the topic from the message.
+    status: UNREPORTED
+    upstream: We have not searched for a report.
+  releases: {since: 5.5.1, orEarlier: true, seen: [5.5.1]}
+  configuration: {"on": popConsumerKVServiceEnable}
+  signatures: {}
+  remedy:
+    text: No remedy is known. Let the client take the topic from its request.
+  analysis:
+    effect: A message that comes again names its retry topic and lacks `POP_CK`, although popResponseReturnActualRetryTopic is false.
+    cause: "`PopConsumerService.popAsync` rewrites retries if the property is true (line 442 in 5.5.1). Its comment and the default service demand the opposite."
+    seen: The case `pop/comes-again` shows it; no run fails for it.
+    diagram: |
+      Consumer->>Broker: pop a topic
+      Broker->>Consumer: a message of the retry topic
+    chinese:
+      title: POP 状态存放在 RocksDB 时，重试消息的主题不正确
+      effect: 尽管 popResponseReturnActualRetryTopic 为 false，再次投递的消息仍带有重试主题，且缺少 `POP_CK`。
+      cause: "`PopConsumerService.popAsync` 在该配置为 true 时才改写重试消息（5.5.1 第 442 行），与其注释及默认实现相反。"
+      seen: 用例 `pop/comes-again` 可以显示它；运行不会因此失败。
+      remedy: 尚无已知对策。请让客户端使用请求中的主题。
+      needs: 无需故障，只需 POP 状态存放在 RocksDB，且客户端从消息中读取主题。
+      upstream: 我们尚未查找相关报告。
+
 - id: proxy-drops-checks
   title: The proxy never resolves open transactions of a named broker
   assessment:
