@@ -16,6 +16,7 @@ import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.ObligationLog.ObligationStatus;
 import org.ordeal.history.Obligations.ObligationState;
+import org.ordeal.history.OperationType;
 import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.history.anomaly.AnomalyDetails.DeliveryStage;
 import org.ordeal.history.messaging.Feature;
@@ -76,7 +77,7 @@ public final class DelayCheck extends DescribedCheck {
       reason =
           "No consumer received a delayed message while all clocks were right, so nobody knows when they came.";
     }
-    long recalled = delayed.ok(SendOp.class).filter(DelayCheck::wasRecalled).count();
+    long recalled = delayed.ok(SendOp.class).filter(send -> wasRecalled(send, 0)).count();
     anomalies.count(Feature.RECALLS.label(), recalled);
     long acknowledged = delayed.ok(SendOp.class).count();
     String passed =
@@ -97,7 +98,8 @@ public final class DelayCheck extends DescribedCheck {
     }
     long delay = send.delayMillis();
     long earlyNanos = send.startNanos() + delay * 1_000_000 - read.endNanos();
-    if (earlyNanos > EARLY_TOLERANCE.toNanos()) {
+    boolean recalled = wasRecalled(send, Math.max(0, earlyNanos));
+    if (earlyNanos > EARLY_TOLERANCE.toNanos() && !recalled) {
       AnomalyKind kind = AnomalyKind.EARLY_DELIVERY;
       long millis = Math.round(earlyNanos / 1e6);
       String summary =
@@ -111,7 +113,7 @@ public final class DelayCheck extends DescribedCheck {
           timer(value).earlyMillis(millis),
           send.invocation(),
           read.witness());
-    } else if (wasRecalled(send)) {
+    } else if (recalled) {
       AnomalyKind kind = AnomalyKind.RECALLED_VISIBLE;
       String summary = "Message %s was seen though it was recalled.".formatted(value);
       anomalies.add(kind, send.key(), summary, timer(value), send.invocation(), read.witness());
@@ -128,9 +130,9 @@ public final class DelayCheck extends DescribedCheck {
     }
   }
 
-  /** A later recall races with the delivery. */
-  private static boolean wasRecalled(SendOp send) {
-    long halfway = send.startNanos() + send.delayMillis() * 500_000;
+  /** A later recall races with the delivery, which may have come early. */
+  private static boolean wasRecalled(SendOp send, long earlyNanos) {
+    long halfway = send.startNanos() + send.delayMillis() * 500_000 - earlyNanos / 2;
     return send.message().decided(ROLLBACK).anyMatch(op -> op.ok() && op.endNanos() < halfway);
   }
 
@@ -143,7 +145,7 @@ public final class DelayCheck extends DescribedCheck {
       DeliveryHistory queues, SendOp send, TimeSpans clockSkew, long waitedUntil) {
     IndexedMessage message = send.message();
     long lastDueSend = waitedUntil - Math.max(0, send.delayMillis()) * 1_000_000;
-    if (message.decided(ROLLBACK).findAny().isPresent()) {
+    if (message.decided(ROLLBACK).anyMatch(op -> op.outcome() != OperationType.FAIL)) {
       queues.end(message, ObligationStatus.of(ObligationState.SATISFIED, "recalled"));
     } else if (send.endNanos() > lastDueSend) {
       queues.end(message, ObligationStatus.untested("the run did not wait for them"));

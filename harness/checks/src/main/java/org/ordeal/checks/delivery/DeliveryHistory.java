@@ -33,7 +33,6 @@ import org.ordeal.history.Operation;
 import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.history.anomaly.AnomalyDetails.ObservedState;
 import org.ordeal.history.messaging.MessageType;
-import org.ordeal.history.messaging.Subscription;
 import org.ordeal.history.typed.History;
 import org.ordeal.history.typed.IndexedMessage;
 import org.ordeal.history.typed.Op;
@@ -99,6 +98,8 @@ final class DeliveryHistory {
       replicas = new ReplicaFinalReads(history);
       Stream.concat(history.all(PollOp.class), history.finalReads())
           .forEach(read -> keys.add(read.key()));
+      Map<String, Integer> readAt = new HashMap<>();
+      history.finalReads().forEach(read -> readAt.put(read.key(), read.completedAt()));
       Set<String> stored = new HashSet<>();
       Map<QueueOffset, Sighting> last = new HashMap<>();
       history
@@ -110,8 +111,9 @@ final class DeliveryHistory {
                 if (seen.isFinal()) {
                   stored.add(value);
                   received.remove(value);
-                } else if (!stored.contains(value) || Subscription.groupOf(seen.key()).isEmpty()) {
-                  received.put(value, seen); // Groups go on consuming during the final read.
+                } else if (!stored.contains(value)
+                    || seen.completedAt() < readAt.getOrDefault(seen.key(), 0)) {
+                  received.put(value, seen); // Only a later final read can miss it.
                 }
                 if (seen.path() != ReadPath.POP && seen.offset() >= 0) {
                   // Final reads are compared with each other as replicas.

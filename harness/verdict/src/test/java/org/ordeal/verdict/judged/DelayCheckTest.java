@@ -14,6 +14,7 @@ import org.ordeal.checks.delivery.DelayCheck;
 import org.ordeal.checks.delivery.DeliveryMeter;
 import org.ordeal.checks.delivery.Script;
 import org.ordeal.history.Anomaly;
+import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.OperationType;
 import org.ordeal.history.Verdict;
@@ -249,5 +250,32 @@ class DelayCheckTest {
     Script script = new Script().on(queue).done("send", VALUE, VALUE);
     script.at(consumedMillis).on("push@" + queue).done("consume", held, held).on(queue);
     assertThat(readToEnd(seen(script, 30_000), VALUE).verdict()).isEqualTo(verdict);
+  }
+
+  @Test
+  void shouldNotTakeAnIgnoredRecallForAnEarlyTimer() {
+    assertThat(readToEnd(seen(recalled(100), 800), VALUE).counts())
+        .containsEntry("recalled-visible", 1L);
+    assertThat(readToEnd(seen(recalled(400), 410), VALUE).counts())
+        .containsEntry("early-delivery", 1L)
+        .doesNotContainKey("recalled-visible");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"FAIL, 1", "INFO, 0"})
+  void shouldWantATimerWhoseRecallWasRefused(OperationType outcome, long missing) {
+    List<String> told = List.of(VALUE, "rollback");
+    Script script = sent().invoke(7, "recall", told).end(7, outcome, told, "no");
+
+    assertThat(readToEnd(script).count(AnomalyKind.NEVER_DELIVERED)).isEqualTo(missing);
+  }
+
+  @Test
+  void shouldMissAMessageThatIsPolledAgainOnlyIfAFinalReadFollows() {
+    Script script = seen(sent(), 1_100).at(50_000).done("settle", null, null).readToEnd(VALUE);
+    seen(script, 60_000);
+
+    assertThat(script.check(check).count(AnomalyKind.CONSUMED_THEN_LOST)).isZero();
+    assertThat(readToEnd(script).count(AnomalyKind.CONSUMED_THEN_LOST)).isOne();
   }
 }
