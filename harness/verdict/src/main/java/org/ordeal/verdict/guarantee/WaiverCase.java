@@ -24,6 +24,7 @@ import static org.ordeal.history.AnomalyKind.SKIPPED;
 import static org.ordeal.history.AnomalyKind.TRUNCATED;
 import static org.ordeal.history.AnomalyKind.UNREADABLE;
 import static org.ordeal.history.FaultTraits.Trait.FAILS_SYNCS;
+import static org.ordeal.model.configuration.Configuration.RESERVED_HOURS;
 
 import java.util.EnumSet;
 import java.util.List;
@@ -119,9 +120,10 @@ record WaiverCase(Waivers run, String check, Anomaly anomaly, CauseProof proof) 
   private boolean isRebuiltQueue() {
     boolean rocksDb =
         "defaultRocksDB".equals(run.info.configuration().properties().get("storeType"));
+    boolean ages = !run.info.spec().cluster().properties().containsKey(RESERVED_HOURS);
     return details().metadata() == MetadataKind.QUEUE_END
         && (after(details().node(), FILE_DAMAGE, DISK_LOSS)
-            || (rocksDb && after(details().node(), BROKER_LOSS)));
+            || (rocksDb && ages && after(details().node(), BROKER_LOSS)));
   }
 
   private boolean isLookupByTime() {

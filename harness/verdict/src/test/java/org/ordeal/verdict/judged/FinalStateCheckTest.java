@@ -541,4 +541,10 @@ class FinalStateCheckTest {
 
     assertThat(result().count(AnomalyKind.GROUP_OFFSET_REGRESSION)).isEqualTo(found);
   }
+
+  @Test
+  void shouldWantTheEndOfAQueueInRocksDbIfNoFileExpires() throws IOException {
+    settings = Map.of("storeType", "defaultRocksDB", "fileReservedTime", "72");
+    shouldWantIdleStateToOutlastFaults("the end of q", 0L, Trait.ENDS_PROCESS, true, 1);
+  }
 }
