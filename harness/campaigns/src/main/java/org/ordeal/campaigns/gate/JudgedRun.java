@@ -171,9 +171,11 @@ record JudgedRun(
    */
   boolean lacksItsCause() {
     var kinds = results.inconclusive().stream().map(InconclusiveReason::kind).toList();
+    var others = results.failures().stream().filter(one -> one.known() == null).toList();
     return kinds.containsAll(List.of(InconclusiveReason.Kind.HARNESS, INCOMPLETE_READ))
-        && results.failures().stream().anyMatch(one -> one.resembles() != null)
-        && results.failures().stream()
+        && !others.isEmpty()
+        && others.stream().allMatch(one -> one.resembles() != null)
+        && others.stream()
             .map(one -> one.evidence().incidents())
             .allMatch(
                 all ->

@@ -19,11 +19,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.ordeal.campaigns.gate.Gate.GateResult;
+import org.ordeal.history.AnomalyKind;
+import org.ordeal.history.Results.Failure;
 import org.ordeal.history.format.HistorySource;
 import org.ordeal.history.typed.History;
 import org.ordeal.model.configuration.Requirement;
 import org.ordeal.model.store.RunDirectory;
 import org.ordeal.verdict.evidence.MissingMessages;
+import org.ordeal.verdict.findings.KnownDefects;
 
 /** A label opens no gate: real runs of Apache RocketMQ, with and without the measured fact. */
 class MessageFactsTest {
@@ -216,5 +219,24 @@ class MessageFactsTest {
     try (var out = new GZIPOutputStream(Files.newOutputStream(file))) {
       out.write(change.apply(text).getBytes(UTF_8));
     }
+  }
+
+  @Test
+  void shouldLetAnInterruptedRunBeRepeatedBesideAKnownFailureButNoNewOne() {
+    Path path = CASES.resolve("interrupted");
+    JudgedRun run = JudgedRun.of(new StoredRun(path, new RunDirectory(path).info()));
+    Failure effect =
+        run.results().failures().stream()
+            .filter(one -> one.resembles() != null)
+            .findFirst()
+            .orElseThrow();
+    Failure known =
+        new Failure("Early.", Map.of(AnomalyKind.EARLY_DELIVERY, 1L))
+            .as(KnownDefects.named("early-timers").orElseThrow().known());
+
+    assertThat(List.of(known, effect.unrecognised(null, null)))
+        .map(
+            other -> run.during(run.results().withFailures(List.of(effect, other))).lacksItsCause())
+        .containsExactly(true, false);
   }
 }
