@@ -56,6 +56,17 @@ record Admission(Policy policy, LocalDate today, BuildResults release, BuildResu
     return ruleResults;
   }
 
+  /** Returns the failed cases that nightly rules of conformance have left in the store. */
+  Stream<RuleResult> ofNightlyCases() {
+    String system = release.build().system();
+    return policy.rules().stream()
+        .filter(rule -> rule instanceof ConformanceRule && rule.scope().nightly())
+        .filter(
+            rule -> !release.conformance().isEmpty() && Scope.names(rule.scope().system(), system))
+        .flatMap(rule -> rule.on(system, null, "").evaluate(release, baseline).stream())
+        .filter(result -> result.status() == Status.FAIL);
+  }
+
   /** Returns the same run, with the way in which its failure is accepted, if it is. */
   JudgedRun admit(JudgedRun run) {
     Status status = run.is(Verdict.FAIL) ? failure(run, 0, "").status() : Status.FAIL;

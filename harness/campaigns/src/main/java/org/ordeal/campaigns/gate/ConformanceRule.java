@@ -44,7 +44,7 @@ record ConformanceRule(Scope scope, List<String> areas, List<String> except) imp
   }
 
   @Override
-  public PolicyRule on(String system, @Nullable String baseline) {
+  public PolicyRule on(String system, @Nullable String baseline, String baselineDigest) {
     return new ConformanceRule(scope.on(system), areas, except);
   }
 

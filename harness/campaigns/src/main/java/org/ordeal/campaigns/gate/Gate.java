@@ -251,6 +251,7 @@ public final class Gate {
         ResultStore.below(named.baseline() == null ? baseline : store.baselines());
     List<StoredRun> candidates = Build.only(builds, store.runs());
     List<RuleResult> ruleResults = new ArrayList<>();
+    List<RuleResult> nightly = new ArrayList<>();
     Map<Build, BuildResults> releases = new LinkedHashMap<>();
     Map<Build, BuildResults> baselines = new HashMap<>();
     List<Build> subjects = rules.stream().map(d -> build(d.scope().system(), candidates)).toList();
@@ -264,9 +265,10 @@ public final class Gate {
         ruleResults.add(new RuleResult(0, Status.FAIL, unidentified(build.system()), null));
       }
       ruleResults.addAll(admission.evaluate());
+      nightly.addAll(part.isEmpty() ? admission.ofNightlyCases().toList() : List.of());
     }
     boolean alreadyFailed = ruleResults.stream().anyMatch(result -> result.status() == Status.FAIL);
-    List<RuleResult> admissions = List.copyOf(ruleResults);
+    List<RuleResult> admissions = new ArrayList<>(ruleResults);
     RuleRows rows = new RuleRows();
     Set<String> tools = new LinkedHashSet<>();
     releases.values().stream()
@@ -276,9 +278,9 @@ public final class Gate {
     List<Work> lacking = new ArrayList<>();
     List<Work> comparisons = new ArrayList<>();
     for (int i = 0; i < subjects.size(); i++) {
-      PolicyRule rule = rules.get(i).on(subjects.get(i).system(), named.baseline());
       BuildResults now = Objects.requireNonNull(releases.get(subjects.get(i)));
       BuildResults before = Objects.requireNonNull(baselines.get(subjects.get(i)));
+      var rule = rules.get(i).on(now.build().system(), named.baseline(), before.build().digest());
       List<RuleResult> findings;
       if (now.build().digest().isEmpty() && now.build().runs() == 0 && !store.runs().isEmpty()) {
         String message =
@@ -303,6 +305,9 @@ public final class Gate {
         work.stream().filter(Work::baseline).forEach(comparisons::add);
       }
     }
+    ruleResults.forEach(told -> nightly.removeIf(one -> one.message().equals(told.message())));
+    ruleResults.addAll(nightly);
+    admissions.addAll(nightly);
     List<String> untested = Omissions.of(policy, rules, releases.values());
     List<String> asked =
         Stream.concat(part.stream(), Stream.ofNullable(topology).map(Topology::label))

@@ -15,7 +15,7 @@ interface PolicyRule {
   Scope scope();
 
   /** Returns the rule as it applies to a system and its baseline, which may be null. */
-  default PolicyRule on(String system, @Nullable String baseline) {
+  default PolicyRule on(String system, @Nullable String baseline, String baselineDigest) {
     return this;
   }
 

@@ -18,13 +18,16 @@ import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.messaging.Feature;
 import org.ordeal.model.configuration.Secrets;
+import org.ordeal.model.run.RunInfo;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.run.RunSpec.Servers;
 import org.ordeal.model.store.SpecFile;
 import org.ordeal.reports.summary.SummarySection;
 import org.ordeal.reports.summary.SummarySection.SectionStyle;
+import org.ordeal.runner.plan.Swarm;
 import org.ordeal.runner.plan.Transition;
 import org.ordeal.workloads.ApplicationWorkload;
+import org.ordeal.workloads.Workloads;
 
 /**
  * One cluster on which every feature must meet every transition, with work pending. Pairs count
@@ -34,7 +37,7 @@ import org.ordeal.workloads.ApplicationWorkload;
  * @param base gives the cluster, and the harm with which a round counts
  * @param from the system from which the cluster is upgraded; empty for none
  */
-record TransitionRule(GuaranteeRule base, String from) implements RunRule {
+record TransitionRule(GuaranteeRule base, String from, String fromDigest) implements RunRule {
   static final List<String> KEYS =
       List.of(
           "name stage system topology flush profile runtime properties nodes nameservers rate clients hardened tolerate regression"
@@ -48,11 +51,11 @@ record TransitionRule(GuaranteeRule base, String from) implements RunRule {
 
   static TransitionRule of(PolicyEntry entry) {
     return new TransitionRule(
-        GuaranteeRule.of(Scope.of(entry).with(ApplicationWorkload.NAME, List.of())), "");
+        GuaranteeRule.of(Scope.of(entry).with(ApplicationWorkload.NAME, List.of())), "", "");
   }
 
   @Override
-  public TransitionRule on(String system, @Nullable String baseline) {
+  public TransitionRule on(String system, @Nullable String baseline, String baselineDigest) {
     GuaranteeRule own = GuaranteeRule.of(scope().on(system));
     Servers cluster = own.spec().cluster();
     boolean upgrades =
@@ -64,7 +67,7 @@ record TransitionRule(GuaranteeRule base, String from) implements RunRule {
             && Systems.traits(baseline).hasTimers(Map.of())
                 == Systems.traits(system).hasTimers(Map.of())
             && FirstPolicy.has(baseline, cluster);
-    return new TransitionRule(own, upgrades ? String.valueOf(baseline) : "");
+    return new TransitionRule(own, upgrades ? String.valueOf(baseline) : "", baselineDigest);
   }
 
   @Override
@@ -128,10 +131,12 @@ record TransitionRule(GuaranteeRule base, String from) implements RunRule {
   }
 
   /** Returns the holes of a transition. */
-  private Map<Feature, Hole> column(Transition transition, List<JudgedRun> runs) {
+  private Map<Feature, Hole> column(Transition transition, List<JudgedRun> all) {
+    boolean upgrade = transition == Transition.UPGRADE;
+    var runs = all.stream().filter(run -> !upgrade || hadBaseline(run.info().setup())).toList();
     Servers cluster = base.spec().cluster();
     Optional<String> refusal =
-        transition == Transition.UPGRADE && from.isEmpty()
+        upgrade && from.isEmpty()
             ? Optional.of(
                 "an upgrade needs the process runtime, and a system as --baseline that can run this cluster")
             : transition.refusal(cluster);
@@ -148,8 +153,19 @@ record TransitionRule(GuaranteeRule base, String from) implements RunRule {
     }
     Hole hole = new Hole(refusal.orElse(reason), refusal.isEmpty());
     Hole off = new Hole("the load of this cluster does not have the feature", false);
-    var used = runs.stream().flatMap(run -> run.info().criteria().features().stream()).toList();
+    var used = runs.stream().flatMap(run -> features(run.info(), upgrade).stream()).toList();
     return Maps.toMap(lacking, one -> used.isEmpty() || used.contains(one.label()) ? hole : off);
+  }
+
+  private boolean hadBaseline(RunInfo.Setup run) {
+    return run.upgrade() != null && run.upgrade().digest().equals(fromDigest);
+  }
+
+  /** A run leaves out what its baseline lacks, but only the upgrade can do without that. */
+  private static List<String> features(RunInfo run, boolean ofUpgrade) {
+    return ofUpgrade || run.setup().upgrade() == null
+        ? run.criteria().features()
+        : Swarm.of(Workloads.named(run.workload()), run.spec()).features();
   }
 
   private Optional<String> whyUncounted(JudgedRun run, Results round) {

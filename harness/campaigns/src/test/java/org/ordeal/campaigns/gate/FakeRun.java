@@ -138,6 +138,18 @@ final class FakeRun {
   private MessageExposure exposure = MessageExposure.NONE;
   private boolean mixed;
   private @Nullable JobLink job;
+  private RunInfo.@Nullable Upgrade upgrade;
+  private List<String> features = List.of();
+
+  FakeRun upgradedFrom(String name, String ofDigest) {
+    upgrade = new RunInfo.Upgrade(name, ofDigest);
+    return this;
+  }
+
+  FakeRun using(Set<Feature> on) {
+    features = on.stream().map(Feature::label).toList();
+    return this;
+  }
 
   /** Makes it the result of a run that the gate has asked for. */
   FakeRun of(Work work) {
@@ -449,16 +461,18 @@ final class FakeRun {
             Map.of(),
             List.of(),
             List.of(),
-            null,
+            upgrade,
             null,
             latencyMillis > 0 && steady ? Long.valueOf(carried) : null),
-        Criteria.of(
+        new Criteria(
             new Guarantee(
                 keeps,
                 requirement == Requirement.NONE,
                 Set.copyOf(mayLoseTo),
                 keeps ? "It keeps them." : "Waived by --require %s.".formatted(require)),
-            List.of("durability")),
+            List.of("durability"),
+            Criteria.MIN_SAMPLES,
+            features),
         null);
   }
 

@@ -553,4 +553,16 @@ class LackingWorkTest {
     assertThat(decide("promises: [{tolerate: waived, exposure: %s}]".formatted(limit), null).open())
         .isEqualTo(open);
   }
+
+  @Test
+  void shouldCloseForAStoredFailureOfANightlyRule() throws IOException {
+    String policy = KILLS + "conformance: [{stage: nightly, areas: [reply]}]";
+    new FakeRun().writeTo(store);
+    new FakeRun().seed(3).writeTo(store);
+    assertThat(decide(policy, null).open()).isTrue();
+
+    answers(store, "aa11", "1");
+    assertThat(decide(policy, null).open()).isFalse();
+    assertThat(decide(policy, null).summary(String::valueOf).verdict()).isEqualTo(Verdict.FAIL);
+  }
 }

@@ -81,7 +81,8 @@ class TransitionRuleTest {
   private void store(FakeRun run, Set<Feature> pending, Transition... made) throws IOException {
     Path path = run.writeTo(store).toRealPath();
     for (Transition one : made) {
-      List<FaultRecord> faults = one.round(SINGLE, "").stream().map(this::injected).toList();
+      List<FaultRecord> faults =
+          one.round(SINGLE, String.valueOf(baseline)).stream().map(this::injected).toList();
       rounds.put(path, new FakeRun().results(faults, List.of(), pending));
     }
   }
@@ -106,7 +107,8 @@ class TransitionRuleTest {
     RunSpec next = Objects.requireNonNull(decision.lacking().getFirst().run());
     assertThat(decision.open()).isFalse();
     assertThat(Objects.requireNonNull(next.faults().script()).rounds())
-        .isEqualTo(Stream.of(wanted).map(one -> one.round(SINGLE, "")).toList());
+        .isEqualTo(
+            Stream.of(wanted).map(one -> one.round(SINGLE, String.valueOf(baseline))).toList());
   }
 
   @Test
@@ -178,5 +180,26 @@ class TransitionRuleTest {
     assertThat(decide().open()).isTrue();
     baseline = "rocketmq:5.5.0";
     assertThat(decide().open()).isFalse();
+  }
+
+  @Test
+  void shouldCountOnlyAnUpgradeFromTheFilesOfTheBaseline() throws IOException {
+    baseline = "rocketmq:5.5.0";
+    store(asked().upgradedFrom(baseline, "cc33"), ALL, Transition.values());
+    assertAsksFor(Transition.UPGRADE);
+
+    store(asked().upgradedFrom(baseline, "bb22"), ALL, Transition.UPGRADE);
+    assertThat(decide().open()).isTrue();
+  }
+
+  @Test
+  void shouldLeaveAFeatureThatTheBaselineLacksOutOfTheUpgradeOnly() throws IOException {
+    baseline = "rocketmq:5.3.3";
+    Set<Feature> old = EnumSet.complementOf(EnumSet.of(Feature.LIMITS, Feature.RECALLS));
+    store(asked().upgradedFrom(baseline, "bb22").using(old), old, Transition.values());
+    assertAsksFor(POSSIBLE);
+
+    store(asked().using(ALL), ALL, POSSIBLE);
+    assertThat(decide().open()).isTrue();
   }
 }

@@ -21,9 +21,9 @@ import org.ordeal.workloads.Workload;
 
 /**
  * Chooses the features of a run of {@code application}. One feature can hide the bug of another, so
- * even seeds leave some out (Groce et al., "Swarm Testing", 2012).
+ * even seeds leave some out (Groce et al., "Swarm Testing", 2012). Thread-safe.
  */
-final class Swarm {
+public final class Swarm {
 
   private static final Releases RECENT = new Releases("5.5.0", false, null, List.of());
 
@@ -35,7 +35,7 @@ final class Swarm {
    *
    * @throws UsageException if the user names features that do not exist, or that it does not have
    */
-  static Workload of(Workload workload, RunSpec request) {
+  public static Workload of(Workload workload, RunSpec request) {
     String wishes = request.load().shape().features();
     if (!workload.name().equals(ApplicationWorkload.NAME)) {
       if (wishes != null) {
