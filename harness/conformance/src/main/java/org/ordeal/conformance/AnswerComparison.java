@@ -43,7 +43,8 @@ record AnswerComparison(
   static AnswerComparison of(List<Area> areas, String system, List<String> switches) {
     return new AnswerComparison(
         areas.stream()
-            .collect(toMap(Area::name, area -> RecordedAnswers.of(area.name()).with(switches))),
+            .collect(
+                toMap(Area::name, area -> RecordedAnswers.withSwitches(area.name(), switches))),
         !system.isEmpty() && Systems.traits(system).lineage() == Lineage.REFERENCE
             ? chosenDifferences()
             : Map.of(),
@@ -173,13 +174,10 @@ record AnswerComparison(
       String note) {
     String after =
         transcript.restart() == Restart.STOP ? "" : " after " + transcript.restart().describe();
-    List<Difference> placed =
-        differences.stream()
-            .map(
-                each ->
-                    new Difference(
-                        each.answer(), each.value() + after, each.expected(), each.actual()))
-            .toList();
+    List<Difference> placed = new ArrayList<>();
+    for (Difference one : differences) {
+      placed.add(new Difference(one.answer(), one.value() + after, one.expected(), one.actual()));
+    }
     ConformanceCase of = transcript.conformanceCase();
     return new Case(
         of.area(),

@@ -46,17 +46,14 @@ public record RecordedAnswers(Map<String, Map<String, Answers>> cases) {
       Map<String, Map<String, List<Map<String, String>>>> stored =
           JSON.readValue(text, new TypeReference<>() {});
       Map<String, Map<String, Answers>> cases = new TreeMap<>();
-      stored.forEach(
-          (name, entries) -> {
-            Map<String, Answers> versions = new TreeMap<>();
-            entries.forEach(
-                (joined, steps) -> {
-                  for (String version : joined.split(BOTH)) {
-                    versions.put(version, new Answers(steps));
-                  }
-                });
-            cases.put(name, versions);
-          });
+      for (var each : stored.entrySet()) {
+        Map<String, Answers> versions = cases.computeIfAbsent(each.getKey(), _ -> new TreeMap<>());
+        for (var alike : each.getValue().entrySet()) {
+          for (String version : alike.getKey().split(BOTH, -1)) {
+            versions.put(version, new Answers(alike.getValue()));
+          }
+        }
+      }
       return new RecordedAnswers(cases);
     } catch (IOException e) {
       throw new IllegalStateException("The recorded answers are no JSON: " + e.getMessage(), e);
@@ -68,18 +65,17 @@ public record RecordedAnswers(Map<String, Map<String, Answers>> cases) {
     return cases.getOrDefault(conformanceCase.name(), Map.of());
   }
 
-  /** Returns the answers in which those of some switches replace those of 5.5. */
-  RecordedAnswers with(List<String> switches) {
-    Map<String, Map<String, Answers>> all = new TreeMap<>(cases);
-    all.replaceAll((_, versions) -> new TreeMap<>(versions));
-    for (Map<String, Answers> versions : all.values()) {
+  /** Reads the answers of an area, in which those of some switches replace those of 5.5. */
+  static RecordedAnswers withSwitches(String area, List<String> switches) {
+    RecordedAnswers all = of(area);
+    for (Map<String, Answers> versions : all.cases.values()) {
       for (var own : new TreeMap<>(versions).entrySet()) {
         if (switches.containsAll(List.of(own.getKey().split(" ")))) {
           versions.replaceAll((name, usual) -> name.startsWith("5.5.") ? own.getValue() : usual);
         }
       }
     }
-    return new RecordedAnswers(all);
+    return all;
   }
 
   Answers specified(ConformanceCase conformanceCase) {
