@@ -7,6 +7,7 @@ import org.ordeal.history.Incident.LogPart;
 import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.history.anomaly.AnomalyDetails.DeliveryStage;
 import org.ordeal.history.messaging.DeliveryOperations;
+import org.ordeal.history.messaging.MessageVariant;
 import org.ordeal.history.messaging.Subscription.ConsumerKind;
 import org.ordeal.model.run.RunInfo;
 
@@ -19,7 +20,9 @@ public enum AffectedMessage {
   /** A boundary of sectors lies before or in the tag of its entry in its queue. */
   TORN_ENTRY,
   /** It waits in the timer store: a timer message, or the retry of a pop. No delay level does. */
-  TIMER;
+  TIMER,
+  /** A timer message of the largest size that the broker accepts. */
+  LARGEST_TIMER;
 
   private static final int SECTOR_BYTES = 512;
 
@@ -36,6 +39,8 @@ public enum AffectedMessage {
       case SHADOWED -> one.isIn(LogPart.SHADOWED);
       case TORN_ENTRY -> details.offset() != null && isTorn(details.offset(), run);
       case TIMER -> isTimer(details, run);
+      case LARGEST_TIMER ->
+          isTimer(details, run) && MessageVariant.LARGEST.marks(String.valueOf(details.message()));
     };
   }
 

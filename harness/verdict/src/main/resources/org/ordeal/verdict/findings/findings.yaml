@@ -467,7 +467,7 @@
     likelihood: RARE
     needs: The master stops just after a recall, and the timer is due before a master serves again.
     status: UNREPORTED
-    upstream: We have not searched for a report.
+    upstream: "#7991 has the same symptom with another cause."
   releases: {since: 5.5.0, orEarlier: true, seen: [5.5.1]}
   configuration: {"on": recallMessageEnable}
   signatures:
@@ -494,7 +494,7 @@
       seen: 在撤回后 0.3 秒杀死 Broker 时出现。繁忙机器上的一个 DLedger 组忽略了 47 次撤回中的 19 次，多数发生在新 Master 追赶定时消息期间。
       remedy: 尚无已知对策。请让消费者确认该定时消息仍然有效。
       needs: Master 在撤回之后随即停止，且定时消息在恢复服务之前到期。
-      upstream: 我们尚未查找相关报告。
+      upstream: "#7991 的现象相同，但原因不同。"
 
 - id: largest-timers
   title: Timers in RocksDB are dropped if they are nearly as large as allowed
@@ -504,7 +504,7 @@
     needs: No fault, but the timer store in RocksDB, and a body close to maxMessageSize.
     guarantee: *at-least-once
     status: UNREPORTED
-    upstream: We have not searched for a report.
+    upstream: "#9654 reports it for the default timer store only."
   releases: {since: 5.5.1, orEarlier: true, seen: [5.5.1]}
   configuration: {"on": timerRocksDBEnable}
   signatures:
@@ -532,7 +532,47 @@
       remedy: 尚无已知对策。请让定时消息的消息体比 maxMessageSize 至少小 64 KiB。
       needs: 无需故障，只需使用 RocksDB 定时消息存储，且消息体接近 maxMessageSize。
       guarantee: *at-least-once-zh
-      upstream: 我们尚未查找相关报告。
+      upstream: "#9654 只报告了默认定时消息存储中的同一问题。"
+
+- id: timer-buffer
+  title: The default timer store drops timers that are nearly as large as allowed
+  assessment:
+    harm: UNDELIVERED
+    likelihood: RARE
+    needs: No fault, but a timer whose body and properties together exceed maxMessageSize.
+    guarantee: *at-least-once
+    status: FIXED
+    upstream: "See #9654."
+  releases: {since: 5.0.0, repaired: 5.5.1, seen: [5.5.0]}
+  configuration: {}
+  signatures:
+    runs:
+      - anomalies: [never-delivered]
+        check: delay
+        message: LARGEST_TIMER
+        match: [{observed: only-in-log}]
+        trace: 'Timer\w+ - getMessage error.*newLimit > capacity'
+  fact: IN_LOG
+  remedy:
+    text: Upgrade to 5.5.1.
+    trial: After an upgrade, the same cluster delivered such timers.
+  analysis:
+    effect: The broker acknowledges a timer, and never delivers it.
+    cause: "`TimerMessageStore` reads the whole record into a buffer of maxMessageSize plus 100 bytes. 5.5.0 skips a larger record. By the upstream report, older releases stop all timers."
+    seen: Seen once, with a record of 162,898 bytes and maxMessageSize=131072.
+    diagram: |
+      Producer->>Broker: timer, acknowledged
+      Note over Broker: the record does not fit the buffer
+    chinese:
+      title: 默认定时消息存储丢弃接近大小上限的定时消息
+      effect: Broker 确认了定时消息，却永远不投递。
+      cause: "`TimerMessageStore` 把整条记录读入大小为 maxMessageSize 加 100 字节的缓冲区。5.5.0 会跳过更大的记录。根据上游报告，更早的版本会停止投递所有定时消息。"
+      seen: 出现过一次，记录为 162,898 字节，maxMessageSize=131072。
+      remedy: 升级到 5.5.1。
+      trial: 升级之后，同一集群投递了这类定时消息。
+      needs: 无需故障，只需定时消息的消息体与属性合计超过 maxMessageSize。
+      guarantee: *at-least-once-zh
+      upstream: "见 #9654。"
 
 - id: timer-loop
   title: After a power loss, timers stop and the broker runs out of memory
@@ -1014,7 +1054,11 @@
     status: UNREPORTED
   releases: {since: 5.5.1, orEarlier: true, seen: [5.5.1]}
   configuration: {"on": storeType=defaultRocksDB}
-  signatures: {} # Its one run was on a busy machine, and the outage made it unknown.
+  signatures:
+    runs:
+      - anomalies: []
+        trace: 'StoreCleanQueueScheduledThread\d* - logics disk maybe full soon [\d.]+, so mark disk full'
+        traceSuffices: true
   remedy:
     text: No remedy is known. The mark is only in memory, so a restart should clear it.
   analysis:
@@ -1032,6 +1076,42 @@
       seen: 在故障 refused-writes 下出现过一次。两分多钟后磁盘使用率为 1 %，Broker 仍拒绝发送。
       remedy: 尚无已知的有效配置。该标记只在内存中，重启应能清除。
       needs: 在 storeType=defaultRocksDB 下，磁盘使用率超过 90 % 时删除了日志文件，随后空间由其他途径释放。
+
+- id: reused-epoch
+  title: Slaves delete a whole epoch when their master restarts without an election
+  assessment:
+    harm: OUTAGE
+    likelihood: RARE
+    needs: A master restarts and keeps its epoch, as when the controller restarts at the same time.
+    status: UNREPORTED
+    upstream: We have not searched for a report.
+  releases: {since: 5.5.1, orEarlier: true, seen: [5.5.1]}
+  configuration: {topologies: [controller]}
+  signatures: {} # no run has failed for it
+  remedy:
+    text: No remedy is known. Do not restart a master together with the controller, and keep enableElectUncleanMaster=false.
+  analysis:
+    effect: All slaves delete the messages since the last election, and copy them again. Until then, only the master has these acknowledged messages, and with minInSyncReplicas=2 it refuses sends.
+    cause: |-
+      `AutoSwitchHAService.changeToMaster` replaces the entry of the current epoch with one that starts at the end of the log (lines 144 to 148 in 5.5.1). `EpochFileCache.findConsistentPoint` ignores an epoch whose starts differ (line 236), so each slave truncates to the end of the epoch before. The slaves keep their own entry (`AutoSwitchHAClient`, line 467), so a later fail-over can truncate again.
+
+      The master at once asks the controller to remove the slaves from the SyncStateSet, so they are not elected. By the source, messages are lost only after a second fault: the master loses its disk, or it stops while that request has failed or unclean elections are on. Also by the source, slaves that share no earlier epoch with the master cannot copy at all.
+    seen: Seen once, under the fault master-and-controller. Both slaves deleted 3.4 MB, and had it again after 10 and 15 s. After the next election, the former master truncated to the same position. No loss was seen.
+    diagram: |
+      Note over Master: restarts, moves the start of epoch 5
+      Master->>Slave: epochs
+      Note over Slave: deletes all of epoch 5
+    chinese:
+      title: Master 未经选举而重启时，Slave 删除整个 epoch 的消息
+      effect: 所有 Slave 删除上次选举以来的消息并重新复制。在此期间，只有 Master 持有这些已确认的消息；若 minInSyncReplicas=2，它会拒绝发送。
+      cause: |-
+        `AutoSwitchHAService.changeToMaster` 把当前 epoch 的起点改为日志末尾（5.5.1 第 144 至 148 行）。`EpochFileCache.findConsistentPoint` 忽略起点不同的 epoch（第 236 行），因此每个 Slave 都截断到上一个 epoch 的末尾。Slave 保留自己的 epoch 记录（`AutoSwitchHAClient` 第 467 行），所以之后的主从切换可能再次截断。
+
+        Master 会立即请求 Controller 把 Slave 移出 SyncStateSet，因此它们不会当选。根据源码，只有再发生一次故障才会丢失消息：Master 的磁盘丢失，或者 Master 在该请求失败或允许 unclean 选举时停止。同样根据源码，与 Master 没有更早的共同 epoch 的 Slave 完全无法复制。
+      seen: 在故障 master-and-controller 下出现过一次。两个 Slave 各删除了 3.4 MB，分别在 10 秒和 15 秒后补齐。下一次选举后，原 Master 也截断到同一位置。未观察到消息丢失。
+      remedy: 尚无已知对策。请勿同时重启 Master 和 Controller，并保持 enableElectUncleanMaster=false。
+      needs: Master 重启后沿用原来的 epoch，例如 Controller 同时重启时。
+      upstream: 我们尚未查找相关报告。
 
 - id: closed-consumer
   title: A closed connection keeps its share of the queues for two minutes

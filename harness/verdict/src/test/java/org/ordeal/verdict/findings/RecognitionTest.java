@@ -180,6 +180,48 @@ class RecognitionTest {
     return changedIds();
   }
 
+  @ParameterizedTest
+  @CsvSource({"5.5.0, ~largest, true", "5.5.0, ~untagged, false", "5.5.1, ~largest, false"})
+  void shouldBlameTheTimerBufferOnlyForTheLargestTimers(String release, String mark, boolean known)
+      throws IOException {
+    assertThat(ids("dropped-timers", "\\d+ms-[\\d.]+", "$0" + mark)).doesNotContain("timer-buffer");
+    replaceInRun("5.5.1", release);
+    // Without an effect of its fault, the run is no case of dropped-timers.
+    Path results = directory.resolve("results.json");
+    Files.writeString(
+        results, Files.readString(results).replaceAll("(\"effects\":)\\[.*?]", "$1[]"));
+    log("TimerEnqueueGetService - getMessage error, sizePy: 162898, error: newLimit > capacity");
+
+    assertThat(changedIds()).containsExactly(known ? "timer-buffer" : "new");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "defaultRocksDB, logics, stays-full",
+    "defaultRocksDB, physic, new",
+    "default, logics, new"
+  })
+  void shouldKnowAnOutageByTheMarkOfRocksDb(String store, String disk, String id)
+      throws IOException {
+    assertThat(ids("slow-demotion", "join thread", "")).containsExactly("new");
+    replaceInRun("storeType", "formerStoreType");
+    replaceInRun("\"minInSyncReplicas\":\"2\"", "\"storeType\":\"%s\"".formatted(store));
+    log(
+        "StoreCleanQueueScheduledThread1 - %s disk maybe full soon 0.97, so mark disk full"
+            .formatted(disk));
+
+    assertThat(changedIds()).containsExactly(id);
+  }
+
+  private void replaceInRun(String text, String other) throws IOException {
+    Path file = directory.resolve("run.json");
+    Files.writeString(file, Files.readString(file).replace(text, other));
+  }
+
+  private void log(String line) throws IOException {
+    Files.writeString(directory.resolve("logs/store.log"), line);
+  }
+
   private List<String> changedIds() {
     return ids(directory, Documents.read(directory.resolve("results.json"), Results.class));
   }
