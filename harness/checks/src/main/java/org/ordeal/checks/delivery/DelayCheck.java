@@ -16,7 +16,6 @@ import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.ObligationLog.ObligationStatus;
 import org.ordeal.history.Obligations.ObligationState;
-import org.ordeal.history.OperationType;
 import org.ordeal.history.anomaly.AnomalyDetails;
 import org.ordeal.history.anomaly.AnomalyDetails.DeliveryStage;
 import org.ordeal.history.messaging.Feature;
@@ -97,7 +96,7 @@ public final class DelayCheck extends DescribedCheck {
       return;
     }
     long delay = send.delayMillis();
-    long earlyNanos = send.startNanos() + delay * 1_000_000 - read.endNanos();
+    long earlyNanos = send.dueNanos() - read.endNanos();
     boolean recalled = wasRecalled(send, Math.max(0, earlyNanos));
     if (earlyNanos > EARLY_TOLERANCE.toNanos() && !recalled) {
       AnomalyKind kind = AnomalyKind.EARLY_DELIVERY;
@@ -130,8 +129,8 @@ public final class DelayCheck extends DescribedCheck {
     }
   }
 
-  /** A later recall races with the delivery, which may have come early. */
-  private static boolean wasRecalled(SendOp send, long earlyNanos) {
+  /** Returns whether a recall was in time. A later one races with a delivery that came so early. */
+  public static boolean wasRecalled(SendOp send, long earlyNanos) {
     long halfway = send.startNanos() + send.delayMillis() * 500_000 - earlyNanos / 2;
     return send.message().decided(ROLLBACK).anyMatch(op -> op.ok() && op.endNanos() < halfway);
   }
@@ -145,7 +144,7 @@ public final class DelayCheck extends DescribedCheck {
       DeliveryHistory queues, SendOp send, TimeSpans clockSkew, long waitedUntil) {
     IndexedMessage message = send.message();
     long lastDueSend = waitedUntil - Math.max(0, send.delayMillis()) * 1_000_000;
-    if (message.decided(ROLLBACK).anyMatch(op -> op.outcome() != OperationType.FAIL)) {
+    if (message.decided(ROLLBACK).findAny().isPresent()) {
       queues.end(message, ObligationStatus.of(ObligationState.SATISFIED, "recalled"));
     } else if (send.endNanos() > lastDueSend) {
       queues.end(message, ObligationStatus.untested("the run did not wait for them"));

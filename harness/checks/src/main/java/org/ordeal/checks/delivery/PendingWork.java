@@ -67,7 +67,7 @@ public final class PendingWork {
       add(feature, send.endNanos(), ends.mapToLong(Op::startNanos).min().orElse(Long.MAX_VALUE));
     } else if (send.held()) {
       // Under a wrong clock, a message may come before it is due.
-      long due = send.startNanos() + send.delayMillis() * 1_000_000;
+      long due = send.dueNanos();
       long end =
           history.sightings(send.message()).mapToLong(Sighting::endNanos).reduce(due, Math::min);
       Op recall = rollback.filter(Op::ok).findAny().orElse(null);

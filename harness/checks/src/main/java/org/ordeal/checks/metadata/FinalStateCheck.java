@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import org.ordeal.checks.delivery.DelayCheck;
 import org.ordeal.checks.explanation.AnomalyCollector;
 import org.ordeal.checks.explanation.FaultTimeline;
 import org.ordeal.history.AnomalyKind;
@@ -285,7 +286,10 @@ public final class FinalStateCheck {
     SendOp send = history.send(message);
     if (send == null) {
       appeared(seen, AnomalyKind.UNEXPECTED, "nobody sent");
-    } else if (message.decided(TransactionDecision.ROLLBACK).findAny().isPresent()) {
+    } else if (DelayCheck.wasRecalled(send, 0)) {
+      appeared(seen, AnomalyKind.RECALLED_VISIBLE, "was recalled");
+    } else if (send.delayMillis() < 0
+        && message.decided(TransactionDecision.ROLLBACK).findAny().isPresent()) {
       appeared(seen, AnomalyKind.ROLLED_BACK_VISIBLE, "was rolled back");
     } else if (MessageType.of(send.key()) == MessageType.TRANSACTION
         && message.decided(TransactionDecision.COMMIT).findAny().isEmpty()) {
@@ -297,7 +301,7 @@ public final class FinalStateCheck {
     } else if (send.ok() && !send.held() && !history.survived(message)) {
       appeared(seen, AnomalyKind.UNREADABLE, "no broker had served in the final read");
     } else if (send.delayMillis() >= 0) {
-      progress.appeared(seen);
+      progress.appeared(seen, send.dueNanos());
     }
   }
 
@@ -314,7 +318,9 @@ public final class FinalStateCheck {
         seen.key(),
         "Since all brokers were restarted, %s serves %s, which %s."
             .formatted(seen.node(), seen.message(), why),
-        AnomalyDetails.NONE.offset(seen.offset()).otherMessage(seen.message().value()),
+        kind == AnomalyKind.RECALLED_VISIBLE
+            ? AnomalyDetails.of(seen.message().value())
+            : AnomalyDetails.NONE.offset(seen.offset()).otherMessage(seen.message().value()),
         seen.witness());
   }
 

@@ -14,6 +14,7 @@ import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.FaultProof.Hit;
 import org.ordeal.history.FaultProof.NodeRole;
 import org.ordeal.history.anomaly.AnomalyDetails;
+import org.ordeal.history.anomaly.AnomalyDetails.DeliveryStage;
 import org.ordeal.history.anomaly.AnomalyDetails.MetadataKind;
 import org.ordeal.history.anomaly.AnomalyDetails.ObservedState;
 import org.ordeal.history.typed.History;
@@ -49,7 +50,7 @@ final class IdleProgress {
   }
 
   /** Takes a delayed message that the closing restart has added to a queue. */
-  void appeared(Sighting seen) {
+  void appeared(Sighting seen, long dueNanos) {
     IdleStateOp idle = before.get(seen.node());
     List<QueueOffset> places = history.finalPlaces(seen.message());
     if (idle != null && !places.isEmpty() && !places.contains(seen.place())) {
@@ -60,7 +61,7 @@ final class IdleProgress {
           AnomalyKind.DUPLICATE,
           seen.key(),
           summary,
-          DETAILS.with("value", seen.message().value()),
+          DETAILS.with("value", seen.message().value()).stage(DeliveryStage.TIMER).since(dueNanos),
           idle.completion().withValue(null),
           seen.witness());
     }

@@ -57,6 +57,11 @@ public sealed interface Op extends Recorded {
       return DeliveryOperations.delayMillis(message.value());
     }
 
+    /** Returns the earliest time at which a delayed message may be delivered. */
+    public long dueNanos() {
+      return startNanos() + delayMillis() * 1_000_000;
+    }
+
     /** Returns whether a broker stored it, but less safely than was asked for. */
     public boolean weaklyAcknowledged() {
       return outcome() == OperationType.INFO && error().startsWith(LogOperations.WEAKER);

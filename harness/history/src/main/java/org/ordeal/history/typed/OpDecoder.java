@@ -168,7 +168,11 @@ final class OpDecoder {
   private static Op decision(OpSpan span, RawValue told, boolean asked) {
     TransactionDecision decision = told.part(1, 2).constant(TransactionDecision.class);
     DecisionOp op = new DecisionOp(span, told.part(0, 2).message(), decision, asked);
-    op.message().decisions.add(op);
+    // A timer whose recall has failed is still owed.
+    if (op.outcome() != OperationType.FAIL
+        || DeliveryOperations.delayMillis(op.message().value()) < 0) {
+      op.message().decisions.add(op);
+    }
     return op;
   }
 
