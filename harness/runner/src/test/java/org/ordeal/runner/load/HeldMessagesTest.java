@@ -18,13 +18,39 @@ import org.ordeal.verdict.findings.Traces;
 class HeldMessagesTest {
 
   private final List<Operation> history = new ArrayList<>();
+  private long nanos;
 
   private List<String> after(OperationType type, String f, Object value) {
     if (type == OperationType.OK) {
       after(OperationType.INVOKE, f, f.equals("poll") ? 1L : value);
     }
-    history.add(new Operation(history.size(), 0, 1, type, f, value, "q", "n0", null));
+    history.add(new Operation(history.size(), nanos, 1, type, f, value, "q", "n0", null));
     return HeldMessages.awaited(History.of(history.iterator()));
+  }
+
+  @Test
+  void shouldCountTheTimeoutOfATimerFromTheArrivalOfALaterOne() {
+    List.of("1500ms-skipped", "1000ms-level", "9500ms-long")
+        .forEach(value -> after(OperationType.OK, "send", value));
+    nanos = Duration.ofSeconds(2).toNanos();
+    after(OperationType.OK, "send", "1500ms-later");
+    nanos = Duration.ofSeconds(50).toNanos();
+    after(OperationType.OK, "poll", List.of(List.of(0L, "1500ms-later")));
+    nanos = Duration.ofSeconds(100).toNanos();
+    after(OperationType.OK, "poll", List.of());
+    History all = History.of(history.iterator());
+
+    assertThat(HeldMessages.overtaken(all, Duration.ofSeconds(49))).containsOnly("1500ms-skipped");
+    assertThat(HeldMessages.overtaken(all, Duration.ofSeconds(51))).isEmpty();
+  }
+
+  @Test
+  void shouldWaitForATimerWhoseRecallFailed() {
+    List<String> recall = List.of("1500ms-a", "rollback");
+    after(OperationType.OK, "send", "1500ms-a");
+    after(OperationType.INVOKE, "recall", recall);
+    assertThat(after(OperationType.FAIL, "recall", recall)).containsOnly("1500ms-a");
+    assertThat(after(OperationType.OK, "recall", recall)).isEmpty();
   }
 
   @Test
