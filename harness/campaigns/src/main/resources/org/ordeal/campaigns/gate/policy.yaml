@@ -43,6 +43,9 @@ known:
   - {finding: unsynced-retries, anomalies: 10}
   - {finding: timer-loop, anomalies: 500}
   - {finding: early-timers, anomalies: 500}
+  - {finding: refused-timers, messages: 20, anomalies: 20}
+  - {finding: skipped-timers, messages: 5, anomalies: 5}
+  - {finding: replayed-timers, anomalies: 150}
   - {finding: dropped-timers, anomalies: 50}
   - {finding: ignored-recall, anomalies: 50}
   - {finding: dropped-pops, anomalies: 50}

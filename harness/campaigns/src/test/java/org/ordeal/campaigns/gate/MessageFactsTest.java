@@ -239,4 +239,14 @@ class MessageFactsTest {
             other -> run.during(run.results().withFailures(List.of(effect, other))).lacksItsCause())
         .containsExactly(true, false);
   }
+
+  @Test
+  void shouldChargeAMissingTimerOnlyToItsOwnDefect() {
+    Path path = Path.of("../verdict/src/test/signatures/rocksdb-timers");
+    JudgedRun run = JudgedRun.of(new StoredRun(path, new RunDirectory(path).info()));
+
+    assertThat(List.of("refused-timers", "skipped-timers", "early-timers"))
+        .map(id -> AcceptedDefect.messages(id, run))
+        .containsExactly(1L, 1L, 0L);
+  }
 }

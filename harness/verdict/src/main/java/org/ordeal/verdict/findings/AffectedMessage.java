@@ -22,7 +22,12 @@ public enum AffectedMessage {
   /** It waits in the timer store: a timer message, or the retry of a pop. No delay level does. */
   TIMER,
   /** A timer message of the largest size that the broker accepts. */
-  LARGEST_TIMER;
+  LARGEST_TIMER,
+  /** A timer that was not yet over at the last clean restart, which flushes the timer store. */
+  UNFLUSHED_TIMER;
+
+  /** A timer that is due on arrival is flushed only with a later one, which comes this soon. */
+  private static final long NEXT_TIMER_NANOS = 10_000_000_000L;
 
   private static final int SECTOR_BYTES = 512;
 
@@ -31,16 +36,23 @@ public enum AffectedMessage {
 
   private static final int TAG_POSITION = 12;
 
-  boolean fits(Incident one, RunInfo run) {
+  boolean fits(Incident one, Recognizer run) {
     AnomalyDetails details = one.anomaly().details();
     return switch (this) {
       // The place of a held or unacknowledged message in the log is not known.
       case NEWEST -> one.isIn(LogPart.NEWEST) || !one.facts().containsKey(Aspect.LOG_PART);
       case SHADOWED -> one.isIn(LogPart.SHADOWED);
-      case TORN_ENTRY -> details.offset() != null && isTorn(details.offset(), run);
-      case TIMER -> isTimer(details, run);
+      case TORN_ENTRY -> details.offset() != null && isTorn(details.offset(), run.info());
+      case TIMER -> isTimer(details, run.info());
+      case UNFLUSHED_TIMER ->
+          TIMER.fits(one, run)
+              && run.faults().stream()
+                  .filter(fault -> fault.acted() && fault.fault().equals("restart"))
+                  .filter(stop -> stop.nodes().contains(one.facts().getOrDefault(Aspect.NODE, "")))
+                  .allMatch(
+                      stop -> stop.startNanos() - NEXT_TIMER_NANOS < one.anomaly().sinceNanos());
       case LARGEST_TIMER ->
-          isTimer(details, run) && MessageVariant.LARGEST.marks(String.valueOf(details.message()));
+          TIMER.fits(one, run) && MessageVariant.LARGEST.marks(String.valueOf(details.message()));
     };
   }
 

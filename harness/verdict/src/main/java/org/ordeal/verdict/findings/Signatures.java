@@ -149,7 +149,7 @@ public record Signatures(List<RunFailure> runs, List<ImageFailure> images, Set<D
           anomalies.contains(one.kind())
               && (check == null || check.equals(one.check()))
               && (match == null || match.stream().anyMatch(way -> way.matches(one.kind(), details)))
-              && (message == null || message.fits(one, run.info()))
+              && (message == null || message.fits(one, run))
               && (trace == null || isTraced(trace, one, run));
       if (!fits) {
         return Optional.empty();

@@ -365,6 +365,44 @@
       upstream: "#10985 报告了读取失败后的类似丢失。"
       trial: popConsumerKVServiceEnable=true（同时设置 popConsumerKVServiceInit=true）在一次运行中避免了该缺陷。Master 拒绝了 31 次重试，每次都重新排期，该运行通过。该服务把状态保存在本地 RocksDB 中。唯一一次带故障切换的运行没有丢失重试，但因机器过忙，结论为 `unknown`。
 
+- id: refused-timers
+  title: Timers in RocksDB are dropped on a full disk, whatever the settings
+  assessment:
+    harm: UNDELIVERED
+    likelihood: RARE
+    needs: The timer store is in RocksDB, and the master's disk is more than 90 % full.
+    guarantee: *at-least-once
+    status: UNREPORTED
+    upstream: We have not searched for a report.
+  releases: {since: 5.5.0, orEarlier: true, seen: [5.5.1]}
+  configuration: {"on": timerRocksDBEnable}
+  signatures:
+    runs:
+      - anomalies: [never-delivered]
+        check: delay
+        message: TIMER
+        match: [{observed: only-in-log}]
+        trace: 'Message processing failed after 3 retries.*?ordeal:(?<message>[^:]+):'
+  fact: IN_LOG
+  remedy:
+    text: No remedy is known. Keep the default timer store.
+  analysis:
+    effect: The broker never delivers the timers that come due while it refuses writes. The remedy of `dropped-timers` does not help.
+    cause: "`TimerMessageRocksDBStore` gives up after three retries, and does not read timerEnableRetryUntilSuccess (line 572 in 5.5.1). Its checkpoint then passes the timer."
+    seen: Under the fault refused-writes, one timer was dropped in 4 s.
+    diagram: |
+      Timers-xLog: deliver, refused four times
+      Note over Timers: moves the checkpoint on
+    chinese:
+      title: 磁盘写满时，RocksDB 中的定时消息无论如何配置都会被丢弃
+      effect: Broker 拒绝写入期间到期的定时消息永远不会投递。`dropped-timers` 的对策无效。
+      cause: "`TimerMessageRocksDBStore` 重试三次后就放弃，且不读取 timerEnableRetryUntilSuccess（5.5.1 第 572 行）。随后检查点越过该消息。"
+      seen: 在故障 refused-writes 下，4 秒内丢弃了一条。
+      remedy: 尚无已知对策。请保留默认的定时消息存储。
+      needs: 使用 RocksDB 定时消息存储，且 Master 的磁盘使用率超过 90 %。
+      guarantee: *at-least-once-zh
+      upstream: 我们尚未查找相关报告。
+
 - id: dropped-timers
   title: Timers are dropped while the store refuses writes
   assessment:
@@ -459,6 +497,80 @@
       remedy: 尚无已知对策。请保留默认的定时消息存储。
       needs: 无需故障，只需使用 RocksDB 定时消息存储。
       guarantee: &delay-zh 定时消息到期之后才会投递（docs/en/Feature.md 第 8 节）。
+
+- id: skipped-timers
+  title: Timers in RocksDB are skipped after the clock steps back
+  assessment:
+    harm: UNDELIVERED
+    likelihood: RARE
+    needs: The timer store is in RocksDB, and the master's clock steps back by more than the delay of a new timer.
+    guarantee: *at-least-once
+    status: UNREPORTED
+    upstream: We have not searched for a report.
+  releases: {since: 5.5.0, orEarlier: true, seen: [5.5.1]}
+  configuration: {"on": timerRocksDBEnable}
+  signatures:
+    runs:
+      - anomalies: [never-delivered]
+        check: delay
+        message: TIMER
+        match: [{observed: only-in-log}]
+        fault: {effects: [shifts-clock], hits: LEADER, sinceSeconds: 0, withinSeconds: 3} # the size of clock-step
+  fact: IN_LOG
+  remedy:
+    text: No remedy is known. Keep the default timer store.
+  analysis:
+    effect: The broker acknowledges a short timer, and never delivers it.
+    cause: "`Timeline` reads each second once, and never goes back (line 342 in 5.5.1). It compares a new timer with the clock, and not with its own position (line 264). So it stores the timer in a second that it has already read."
+    seen: Under the fault clock-step, a timer of 2 s was skipped. It was sent 0.9 s after the clock went back by 3 s.
+    diagram: |
+      Note over Broker: has read second 10, clock goes back to 7
+      Producer->>Broker: deliver at 9
+      Note over Broker: goes on at 11
+    chinese:
+      title: 时钟回拨后，RocksDB 中的定时消息被跳过
+      effect: Broker 确认了一条短延迟的定时消息，却永远不投递。
+      cause: "`Timeline` 对每一秒只读取一次，从不回退（5.5.1 第 342 行）。它把新消息与时钟比较，而不是与自己的位置比较（第 264 行），于是把消息存入已经读过的那一秒。"
+      seen: 在故障 clock-step 下，一条延迟 2 秒的消息被跳过。它在时钟回拨 3 秒之后 0.9 秒发出。
+      remedy: 尚无已知对策。请保留默认的定时消息存储。
+      needs: 使用 RocksDB 定时消息存储，且 Master 的时钟回拨幅度超过新消息的延迟。
+      guarantee: *at-least-once-zh
+      upstream: 我们尚未查找相关报告。
+
+- id: replayed-timers
+  title: After a crash, minutes of timers in RocksDB fire again
+  assessment:
+    harm: MINOR
+    likelihood: OCCASIONAL
+    needs: The timer store is in RocksDB, and the broker is killed.
+    status: UNREPORTED
+    upstream: We have not searched for a report.
+  releases: {since: 5.5.0, orEarlier: true, seen: [5.5.1]}
+  configuration: {"on": timerRocksDBEnable}
+  signatures:
+    runs:
+      - anomalies: [duplicate]
+        check: inspection
+        message: UNFLUSHED_TIMER
+        match: [{observed: idle-progress}]
+  remedy:
+    text: No remedy is known. Keep the default timer store.
+  analysis:
+    effect: The broker delivers the timers of up to five minutes again, even if it was idle. Those that were recalled come too (`ignored-recall`).
+    cause: "The write-ahead log of the database stays in memory until it is flushed by hand (`RocksDBOptionsFactory`, line 198 in 5.5.1). `MessageRocksDBStorage` flushes timers and their checkpoints only every five minutes (line 124), and at a clean stop."
+    seen: After each of three crashes, the broker began at the checkpoint of its last clean stop. The third came 100 s after the last send, and repeated 30 timers.
+    diagram: |
+      Broker->>Consumer: timer
+      Note over Broker: killed, the checkpoint was in memory
+      Broker->>Consumer: the same timer
+    chinese:
+      title: 崩溃后，RocksDB 中数分钟的定时消息再次触发
+      effect: 即使 Broker 处于空闲状态，它也会再次投递最多五分钟内的定时消息。已撤回的消息也会被投递（`ignored-recall`）。
+      cause: "数据库的预写日志在手动刷新之前只在内存中（5.5.1 的 `RocksDBOptionsFactory` 第 198 行）。`MessageRocksDBStorage` 只在每五分钟（第 124 行）和正常停止时刷新定时消息及其检查点。"
+      seen: 三次崩溃后，Broker 都从上次正常停止时的检查点开始。第三次发生在最后一次发送的 100 秒之后，重复投递了 30 条。
+      remedy: 尚无已知对策。请保留默认的定时消息存储。
+      needs: 使用 RocksDB 定时消息存储，且 Broker 被杀死。
+      upstream: 我们尚未查找相关报告。
 
 - id: ignored-recall
   title: A recalled timer is delivered after a crash

@@ -1,11 +1,13 @@
 package org.ordeal.verdict.findings;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.BiPredicate;
+import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -171,5 +173,28 @@ class SameCauseTest {
         .flatMap(one -> one.evidence().incidents())
         .extracting(one -> one.anomaly().details().message())
         .contains("412#29", "5444ms-25#2");
+  }
+
+  /** A real run, with three changes: an old timer, a delay level, and a log without the drop. */
+  @Test
+  void shouldCallNewWhatTheTimerStoreInRocksDbDoesNotExplain() throws IOException {
+    Path real = Path.of("src/test/signatures/rocksdb-timers");
+    Files.copy(real.resolve("run.json"), directory.resolve("run.json"));
+    Files.writeString(
+        directory.resolve("evidence.json"),
+        Files.readString(real.resolve("evidence.json")).replace("failed after 3 retries", ""));
+    try (var in = new GZIPInputStream(Files.newInputStream(real.resolve("history.jsonl.gz")))) {
+      Files.writeString(
+          directory.resolve("history.jsonl"),
+          new String(in.readAllBytes(), UTF_8)
+              .replace("[97,\"1972ms-514#20", "[97,\"9697ms-29#1")
+              .replace("[98,\"6398ms-514#21", "[98,\"10000ms-996#22"));
+    }
+
+    assertThat(judge(directory).failures())
+        .filteredOn(Failure::isNew)
+        .flatMap(one -> one.evidence().incidents())
+        .extracting(one -> one.anomaly().details().message())
+        .containsOnly("9697ms-29#1", "10000ms-996#22", "6926ms-30#11");
   }
 }
