@@ -104,6 +104,11 @@ public interface FaultEnvironment {
    */
   default void confirmUpgrade(String node) throws FaultException {}
 
+  /** Returns whether a node is the slave of a fixed master. */
+  default boolean isSlave(PlannedNode node) {
+    return false;
+  }
+
   /** Returns whether the upgrade makes a slave of a fixed master, or a master of a slave. */
   default boolean upgradeChangesRole(PlannedNode node) {
     return false;

@@ -37,7 +37,11 @@ public final class RestartFault extends ProcessFault {
         "stops nodes with SIGTERM, all at the same time, and starts them again",
         FaultTraits.of(ENDS_PROCESS).worded("{nodes} {was} restarted {at}."),
         Attribute.number(
-            CLEAN, "time in which a node must end; 0: killed after 30 s", 0, 0, 600_000),
+            CLEAN,
+            "time for a node to end, fixed slaves last; 0: killed after 30 s",
+            0,
+            0,
+            600_000),
         new Attribute(FROM, "system that the brokers run until then", "", null, null, List.of()));
   }
 
@@ -93,7 +97,11 @@ public final class RestartFault extends ProcessFault {
     boolean restart(List<? extends TargetNode> wave) throws FaultException, InterruptedException {
       List<Long> before = pids(wave);
       wave.forEach(node -> log.add(node.name(), "before: " + node.stateEvidence()));
-      NodeActions.onEach(wave, this::stop);
+      // To end cleanly, a fixed master needs its slaves for its last writes (finding slow-stop).
+      boolean clean = attributes().containsKey(CLEAN);
+      var last = wave.stream().filter(one -> clean && environment.isSlave(one.member())).toList();
+      NodeActions.onEach(wave.stream().filter(one -> !last.contains(one)).toList(), this::stop);
+      NodeActions.onEach(last, this::stop);
       for (TargetNode node : wave) {
         log.add(node.name(), "after SIGTERM: " + node.stateEvidence());
         whileDown(node);

@@ -5,55 +5,70 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.lang.reflect.Proxy;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.ordeal.faults.FaultEnvironment;
 import org.ordeal.faults.InjectionRequest;
+import org.ordeal.faults.PlannedNode;
 import org.ordeal.faults.StandInBroker;
 import org.ordeal.faults.TargetNode;
 import org.ordeal.history.FaultTarget;
 import org.ordeal.history.NodeKind;
 
 class RestartFaultTest {
-  private final List<String> steps = new ArrayList<>();
+  private final List<String> steps = new CopyOnWriteArrayList<>();
+
+  private final List<String> stopped = new CopyOnWriteArrayList<>();
+
+  private TargetNode node(String name, int exitCode) {
+    return new StandInBroker(name, NodeKind.NAMESERVER) {
+      @Override
+      public void stop(Duration grace) {
+        steps.add("stop " + grace.toSeconds());
+        stopped.add(name);
+      }
+
+      @Override
+      public String changeSystem(boolean other) {
+        steps.add(other ? "other" : "own");
+        return "new";
+      }
+
+      @Override
+      public void start() {
+        steps.add("start");
+      }
+
+      @Override
+      public OptionalInt exitCode() {
+        return OptionalInt.of(exitCode);
+      }
+    };
+  }
 
   private void restart(Map<String, Object> given, int exitCode) throws Exception {
-    TargetNode node =
-        new StandInBroker("ns0", NodeKind.NAMESERVER) {
-          @Override
-          public void stop(Duration grace) {
-            steps.add("stop " + grace.toSeconds());
-          }
+    restart(given, exitCode, List.of("ns0"));
+  }
 
-          @Override
-          public String changeSystem(boolean other) {
-            steps.add(other ? "other" : "own");
-            return "new";
-          }
-
-          @Override
-          public void start() {
-            steps.add("start");
-          }
-
-          @Override
-          public OptionalInt exitCode() {
-            return OptionalInt.of(exitCode);
-          }
-        };
+  private void restart(Map<String, Object> given, int exitCode, List<String> names)
+      throws Exception {
     Object cluster =
         Proxy.newProxyInstance(
             getClass().getClassLoader(),
             new Class<?>[] {FaultEnvironment.class},
-            (_, method, _) -> method.getName().equals("nanos") ? (Object) 0L : node);
+            (_, method, arguments) ->
+                switch (method.getName()) {
+                  case "nanos" -> 0L;
+                  case "isSlave" -> ((PlannedNode) arguments[0]).name().equals("slave");
+                  default -> node((String) arguments[0], exitCode);
+                });
     new RestartFault()
         .inject(
             (FaultEnvironment) cluster,
-            new InjectionRequest(
-                "f0", FaultTarget.NAMESERVER, List.of("ns0"), given, 0, List.of()));
+            new InjectionRequest("f0", FaultTarget.NAMESERVER, names, given, 0, List.of()));
   }
 
   @Test
@@ -66,6 +81,13 @@ class RestartFaultTest {
   void shouldRestartCleanlyWithItsOwnGracePeriod() throws Exception {
     restart(Map.of(RestartFault.CLEAN, 90_000), 143);
     assertThat(steps).containsExactly("stop 90", "start");
+  }
+
+  @Test
+  void shouldStopAFixedMasterBeforeItsSlaveAndStartBothAfterwards() throws Exception {
+    restart(Map.of(RestartFault.CLEAN, 90_000), 143, List.of("slave", "master"));
+    assertThat(stopped).containsExactly("master", "slave");
+    assertThat(steps).containsExactly("stop 90", "stop 90", "start", "start");
   }
 
   @Test

@@ -130,8 +130,13 @@ public final class ServingCluster implements RunningCluster {
   }
 
   @Override
+  public boolean isSlave(PlannedNode node) {
+    return spec().isSlave(node);
+  }
+
+  @Override
   public boolean upgradeChangesRole(PlannedNode node) {
-    return spec().isSlave(node) != launch.upgraded().spec().isSlave(node);
+    return isSlave(node) != launch.upgraded().spec().isSlave(node);
   }
 
   /** Kills all nodes in parallel: their reactions to each other no longer matter. */
