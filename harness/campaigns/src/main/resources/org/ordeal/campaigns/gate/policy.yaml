@@ -41,6 +41,7 @@ known:
   - {finding: failed-sync, anomalies: 200}
   - {finding: delivered-unsynced, anomalies: 50}
   - {finding: unsynced-retries, anomalies: 10}
+  - {finding: pooled-retries, anomalies: 48}
   - {finding: timer-loop, anomalies: 500}
   - {finding: early-timers, anomalies: 500}
   - {finding: refused-timers, messages: 20, anomalies: 20}

@@ -792,6 +792,45 @@
       guarantee: *at-least-once-zh
       upstream: 源码用 `setWaitStoreMsgOK(false)` 明确关闭了等待。
 
+- id: pooled-retries
+  title: With the memory pool, a kill drops the retry of a failed message
+  assessment:
+    harm: UNDELIVERED
+    likelihood: OCCASIONAL
+    needs: With transientStorePoolEnable=true, the master is killed just after a consumer has sent a message back.
+    guarantee: *at-least-once
+    status: UNREPORTED
+    upstream: We have not searched for a report.
+  releases: {since: 5.5.1, orEarlier: true, seen: [5.5.1]}
+  configuration: {topologies: [single, async-master, sync-master, controller], "on": transientStorePoolEnable}
+  signatures:
+    runs:
+      - anomalies: [never-delivered]
+        check: deliveries
+        match: [{stage: retry, consumer: push}]
+        most: 48 # three groups can send a batch of 16 back at once
+        fault: {effects: [ends-process], fact: ended, hits: LEADER, withinSeconds: 1}
+  fact: IN_LOG
+  remedy:
+    text: No remedy is known. Without the pool, a retry survives a kill.
+  analysis:
+    effect: A push consumer sends a message back for a retry, and it never comes again, even with SYNC_FLUSH and SYNC_MASTER. Unlike `unsynced-retries`, this needs no power loss.
+    cause: "`consumerSendMsgBack` answers when the retry is in the memory of the process. For a write that does not wait, `CommitLog.handleDiskFlush` wakes only the thread that syncs. `CommitRealTimeService` copies the retry to the file at its next turn, usually within 200 ms."
+    seen: A message that was sent back 0.2 s before a kill did not come again in the five minutes that followed.
+    diagram: |
+      Broker->>Consumer: retry stored
+      Note over Broker: killed, the retry was in the pool
+      Consumer->>Broker: commit
+    chinese:
+      title: 使用内存池时，进程被杀会丢失消费失败消息的重试
+      effect: Push 消费者退回的消息再也不会投递，即使使用 SYNC_FLUSH 和 SYNC_MASTER。与 `unsynced-retries` 不同，这不需要断电。
+      cause: "重试消息还在进程内存中时，`consumerSendMsgBack` 就已应答。对于不等待的写入，`CommitLog.handleDiskFlush` 只唤醒刷盘线程。`CommitRealTimeService` 要到下一轮才把它写入文件，通常在 200 毫秒之内。"
+      seen: 一条在进程被杀前 0.2 秒退回的消息，在随后五分钟内没有再次投递。
+      remedy: 尚无已知对策。不使用内存池时，重试不会因进程被杀而丢失。
+      needs: transientStorePoolEnable=true，且消费者刚退回消息，Master 就被杀死。
+      guarantee: *at-least-once-zh
+      upstream: 我们尚未查找相关报告。
+
 - id: moved-offset
   title: A consumer that was ahead of its master skips its unfinished messages
   assessment:
@@ -1125,6 +1164,36 @@
       seen: 两种模式下各出现过一次，回查间隔为 2 秒。
       remedy: 尚无已知对策。
       needs: Master 在回查未决事务时被降级。
+
+- id: slow-stop
+  title: A master needs over a minute to stop if its slave stops with it
+  assessment:
+    harm: OUTAGE
+    likelihood: RARE
+    needs: A master that waits for its slave is stopped together with that slave, while many retries of popped messages are due.
+    status: UNREPORTED
+    upstream: We have not searched for a report.
+  releases: {since: 5.5.1, orEarlier: true, seen: [5.5.1]}
+  configuration: {topologies: [sync-master]}
+  signatures: {} # A broker that does not end is never accepted.
+  remedy:
+    text: No remedy is known. By the source, stopping the master first avoids it, as the fault clean-restart does.
+  analysis:
+    effect: The master serves no client, and does not end. A supervisor kills it, so the next start is a recovery from a crash.
+    cause: "The shutdown waits up to 90 s for each `PopReviveService`. `mergeAndRevive` finishes its whole list without asking whether it was stopped (line 507 in 5.5.1), and each retry waits 3 s for the slave that is gone."
+    seen: Seen in 1 of 2 runs. The master logged 30 such timeouts, and was killed 90 s after SIGTERM.
+    diagram: |
+      Note over Master,Slave: SIGTERM, the slave ends
+      Master-xSlave: retry 1, waits 3 s
+      Master-xSlave: retry 2, waits 3 s
+    chinese:
+      title: 与 Slave 同时停止时，Master 需要一分钟以上才能退出
+      effect: Master 不再服务客户端，却也不退出。进程管理器将其杀死，下次启动便成了崩溃恢复。
+      cause: "关闭过程对每个 `PopReviveService` 最多等待 90 秒。`mergeAndRevive` 会处理完整个列表而不检查是否已被停止（5.5.1 第 507 行），每条重试都要为已退出的 Slave 等待 3 秒。"
+      seen: 2 次运行中出现 1 次。Master 记录了 30 次这样的超时，在 SIGTERM 之后 90 秒被杀死。
+      remedy: 尚无已知对策。从源码看，先停止 Master 可以避免，故障 clean-restart 就是这样做的。
+      needs: 需要等待 Slave 的 Master 与该 Slave 同时停止，且有大量 Pop 重试到期。
+      upstream: 我们尚未查找相关报告。
 
 - id: idle-transactions
   title: A broker keeps a processor busy while no transaction ends

@@ -346,6 +346,14 @@ class RecognitionTest {
   }
 
   @Test
+  void shouldBlameAKillForADroppedRetryOnlyWithTheMemoryPool() throws IOException {
+    assertThat(ids("unsynced-retries", ",\"drops-unsynced\"", "")).containsExactly("new");
+    replaceInRun(
+        "\"brokerSettings\":{", "\"brokerSettings\":{\"transientStorePoolEnable\":\"true\",");
+    assertThat(changedIds()).containsExactly("pooled-retries");
+  }
+
+  @Test
   void shouldBlameTheTimerLoopOnlyForTheEndOfTheNodeThatLoggedIt() throws IOException {
     assertThat(ids("timer-loop", "(ended\",\"node\":\")n0", "$1n1")).contains("new");
     assertThat(ids("timer-loop", "process-ended", "absent")).contains("new");
