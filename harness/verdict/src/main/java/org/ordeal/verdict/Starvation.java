@@ -62,6 +62,7 @@ final class Starvation {
 
   private final long timeoutNanos;
   private final boolean saturated;
+  private final String traces;
 
   /** The kind of node in which controllers run, if there are any. */
   private final NodeKind elector;
@@ -77,6 +78,7 @@ final class Starvation {
             ? NodeKind.NAMESERVER
             : NodeKind.CONTROLLER;
     this.history = history;
+    traces = evidence.nodes().traces().toString();
     timeline = FaultTimeline.of(history);
     timeoutNanos = info.spec().faults().recovery().toNanos();
     saturated =
@@ -119,7 +121,8 @@ final class Starvation {
     boolean stored =
         details.observed() == ObservedState.ONLY_IN_LOG
             || history.survived(history.message(String.valueOf(details.message())));
-    return stored && during(servers.or(NodeKind::isClientOfBrokers), from, to);
+    boolean loggedAsDropped = traces.contains("ordeal:" + details.message() + ":");
+    return stored && !loggedAsDropped && during(servers.or(NodeKind::isClientOfBrokers), from, to);
   }
 
   /**

@@ -82,6 +82,7 @@ class LivenessVerdictTest {
           Map.of());
 
   private final List<Operation> lines = new ArrayList<>();
+  private final Map<String, List<String>> traces = new HashMap<>();
 
   private RunDirectory load(String name) throws IOException {
     RunDirectory run = RunDirectory.existing(RUNS.resolve(name));
@@ -181,6 +182,13 @@ class LivenessVerdictTest {
     assertThat(afterStarvation(anomaly)).isEqualTo(verdict);
   }
 
+  @ParameterizedTest
+  @CsvSource({"ordeal:a:, FAIL", "ordeal:ab:, UNKNOWN"})
+  void shouldNotBlameStarvationForALoggedDrop(String trace, Verdict verdict) {
+    traces.put("n0", List.of("revive error, msg is " + trace));
+    shouldCountOnlyTheStarvationOfThoseWithAPart("n0", DeliveryStage.RETRY, verdict);
+  }
+
   private Verdict afterStarvation(Anomaly anomaly) {
     return starvation().explains(anomaly) ? Verdict.UNKNOWN : Verdict.FAIL;
   }
@@ -189,7 +197,11 @@ class LivenessVerdictTest {
     RunInfo info =
         SampleRuns.info(
             RunSpec.of("log").withRecovery(Duration.ofSeconds(60)), new Guarantee(true, ""));
-    return new Starvation(info, RunEvidence.of(List.of(), List.of()), History.of(lines.iterator()));
+    var nodes = new RunEvidence.Nodes(List.of(), List.of(), List.of(), traces, Map.of());
+    var evidence =
+        new RunEvidence(
+            List.of(), nodes, 0L, List.of(), List.of(), List.of(), List.of(), List.of());
+    return new Starvation(info, evidence, History.of(lines.iterator()));
   }
 
   /** The group g0 has n0 as its master and n1 as its slave; n3 is of another group. */

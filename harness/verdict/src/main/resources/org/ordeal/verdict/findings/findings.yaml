@@ -1456,6 +1456,11 @@
         beside: divergence
         most: 20
         fault: {effects: [ends-process], hits: LEADER, sinceSeconds: 0, lasts: true, onNode: true}
+      - anomalies: [poll-skip] # dispatching resumes behind the dropped tail, inside a new record
+        beside: divergence
+        most: 20
+        trace: '\[BUG]dispatch message to consume queue error'
+        fault: {effects: [ends-process], hits: BROKER, sinceSeconds: 0, lasts: true}
       - anomalies: [divergence, unexpected] # a stale entry has another size, and cuts off a record's end
         beside: divergence
         match: [{damaged: 'UNIQ_KEY|KEYS|TAGS|ordeal_\w+'}]
