@@ -166,6 +166,8 @@ public record Schedule(
     FILE_ROLLED("a commit log file that had just rolled"),
     /** An acknowledged delayed message comes due while the fault is active on the leader. */
     WORK_DUE("delayed messages that came due under the fault"),
+    /** The leader is restarted under the fault, and any broker leads next. */
+    ELECTION("an election after a restart of the master"),
     /** The leader is restarted under the fault, and is the next to lead. */
     SAME_LEADER("a restarted master that was the master again");
 

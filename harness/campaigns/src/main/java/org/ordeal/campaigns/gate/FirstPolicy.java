@@ -175,6 +175,10 @@ public final class FirstPolicy {
     boolean plain = profile == DEFAULT;
     String name = cluster.topology() + (plain ? "" : "-" + profile.label());
     Map<String, String> own = new TreeMap<>(rolling(cluster).properties());
+    boolean dledger = cluster.topology() == DLEDGER && traits.lineage() == Lineage.APACHE;
+    if (dledger && !defaults.containsKey("properties")) {
+      own.put("sendMessageThreadPoolNums", "16"); // As Apache's conf/dledger; retries block them.
+    }
     Map<String, String> all = new TreeMap<>(profile.properties(traits, cluster.topology()));
     all.putAll(own);
     all.putIfAbsent("recallMessageEnable", "true"); // The load turns it on.
@@ -351,7 +355,7 @@ public final class FirstPolicy {
     if (cluster.groupSize() > 1 && defects(cluster).contains("other-queues")) {
       faults = "cut-off-ahead";
       sections.put(
-          "omitted", "kill-ahead on dledger, where the defect other-queues damages the queues");
+          "omitted", "a dledger broker that crashes and then drops its tail (defect other-queues)");
     } else if (cluster.groupSize() > 1 && cluster.topology() == DLEDGER) {
       faults += ",cut-off-ahead";
     }

@@ -18,6 +18,7 @@ import org.ordeal.history.Results;
 import org.ordeal.history.Verdict;
 import org.ordeal.history.messaging.Feature;
 import org.ordeal.model.configuration.Secrets;
+import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.run.RunInfo;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.run.RunSpec.Servers;
@@ -43,8 +44,10 @@ record TransitionRule(GuaranteeRule base, String from, String fromDigest) implem
           "name stage system topology flush profile runtime properties nodes nameservers rate clients hardened tolerate regression"
               .split(" "));
 
-  /** Operations a second. Each message goes to ten groups. */
+  /** Operations a second. Each message goes to ten groups, and a DLedger write costs most. */
   private static final int RATE = 10;
+
+  private static final int RAFT_RATE = 7;
 
   /** The reason why a pair did not count, and whether the rule demands the pair. */
   private record Hole(String reason, boolean demanded) {}
@@ -94,8 +97,9 @@ record TransitionRule(GuaranteeRule base, String from, String fromDigest) implem
   public RunSpec specAfter(List<JudgedRun> earlier) {
     RunSpec run = base.spec();
     List<Transition> open = open(missing(earlier) == 0 ? List.of() : earlier);
+    boolean raft = run.cluster().topology() == Topology.DLEDGER;
     return Scope.inRounds(run, open.stream().map(one -> one.round(run.cluster(), from)).toList())
-        .withRate(scope().size().rate().orElse(RATE))
+        .withRate(scope().size().rate().orElse(raft ? RAFT_RATE : RATE))
         .withClients(scope().size().clients().orElse(1));
   }
 

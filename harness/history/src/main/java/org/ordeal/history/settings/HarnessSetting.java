@@ -71,6 +71,14 @@ public enum HarnessSetting {
       Need.TUNING,
       "a clean stop waits up to 4 s for each of these queues",
       "reviveQueueNum: 8 -> 2"),
+  /**
+   * Only for {@code application} with a schedule of rounds: five heartbeats of {@link #CONSUMERS}.
+   */
+  CONSUMER_EXPIRY(
+      BROKER,
+      Need.TUNING,
+      "a closed connection can keep its queues for so long (finding closed-consumer)",
+      "channelExpiredTimeout: 120000 -> 15000"),
   DISK_CHECKS(
       BROKER,
       Need.TUNING,

@@ -53,7 +53,7 @@ record GroupLogs(
           followers.stream()
               .anyMatch(node -> !hit.contains(node) && isCatchingUp(node, earlier.missing(node)));
       case QUIET_QUEUE -> files().count() > earlier.files().count();
-      case SAME_LEADER -> true;
+      case ELECTION, SAME_LEADER -> true;
       case FILE_ROLLED -> hasJustRolled();
       case WORK_DUE -> comesDue(nowNanos + INJECTION_NANOS, Long.MAX_VALUE);
     };

@@ -308,11 +308,11 @@ public final class Nemesis {
     if (watched != null) {
       watched.awaitMet(injection);
       if (!hitLeader) {
-        watched.awaitSameLeader();
+        watched.awaitNextLeader();
       }
     }
     if (heal(action) && watched != null && hitLeader) {
-      watched.awaitSameLeader();
+      watched.awaitNextLeader();
     }
   }
 

@@ -167,7 +167,7 @@ final class PreconditionWatch {
                     case LEADER_AHEAD -> hitLeader && group.leaderIsAhead();
                     case FOLLOWER_AHEAD ->
                         hitLeader && group.followerIsAhead(injection.startNanos());
-                    case SAME_LEADER -> false; // see awaitSameLeader
+                    case ELECTION, SAME_LEADER -> false; // see awaitNextLeader
                     case REPLICA_BEHIND, REPLICA_CATCHING_UP -> ready.contains(precondition);
                     case QUIET_QUEUE, FILE_ROLLED -> hitLeader && ready.contains(precondition);
                     // A restart is over when its injection is complete.
@@ -190,8 +190,9 @@ final class PreconditionWatch {
     }
 
     /** Waits for a leader other than the old process, and records whether it is the same broker. */
-    void awaitSameLeader() throws InterruptedException {
-      if (action.entry.preconditions().contains(Precondition.SAME_LEADER)) {
+    void awaitNextLeader() throws InterruptedException {
+      var wanted = action.entry.preconditions();
+      if (wanted.contains(Precondition.SAME_LEADER) || wanted.contains(Precondition.ELECTION)) {
         var node = cluster.target(leader);
         Optional<String> next =
             events
@@ -203,7 +204,8 @@ final class PreconditionWatch {
                             ? Optional.<String>empty()
                             : cluster.leader(node.member().group()),
                     found -> found.isPresent() || events.stopped());
-        action.preconditions.put(Precondition.SAME_LEADER, next.equals(Optional.of(leader)));
+        action.preconditions.replace(Precondition.ELECTION, next.isPresent());
+        action.preconditions.replace(Precondition.SAME_LEADER, next.equals(Optional.of(leader)));
       }
     }
 

@@ -29,6 +29,8 @@ public enum CompoundFault implements Labeled {
   PROGRAM_KILL,
   PROGRAM_STOP,
   QUIET_QUEUE,
+  RAFT_BLACKOUT,
+  RAFT_KILL,
   REFUSED_WRITES,
   SAME_LEADER,
   SAME_MASTER,

@@ -455,6 +455,13 @@ public record RunPlan(
         request.cluster().topology(), request.cluster().flush(), settings(spec));
   }
 
+  private static Map<String, String> consumerExpiry(RunSpec request) {
+    boolean applies = request.faults().script() != null && request.cluster().proxies() == 0;
+    return applies && request.load().program() == null
+        ? HarnessSetting.CONSUMER_EXPIRY.settings()
+        : Map.of();
+  }
+
   private static ClusterSpec spec(
       RunSpec request, Workload workload, Map<String, String> generated) {
     LoadDefaults defaults = workload.defaults();
@@ -482,6 +489,7 @@ public record RunPlan(
     if (savesProcessors && workload.features().contains(Feature.TIMERS.label())) {
       boolean rolls = workload.features().contains(Feature.LIMITS.label());
       properties.putAll(rolls ? HarnessSetting.TIMER_ROLL.settings() : Map.of());
+      properties.putAll(consumerExpiry(request));
       Stream.of(
               HarnessSetting.TIMER_FLUSH,
               HarnessSetting.REVIVE_QUEUES,

@@ -88,14 +88,19 @@ public enum Transition implements Labeled {
               ? CompoundFault.MASTER_AND_CONTROLLER.request()
               : CompoundFault.MASTER_AND_CONTROLLER.steps(true).getLast().request();
       case RESTART -> CompoundFault.CLEAN_RESTART.request();
-      case KILL -> CompoundFault.KILL_WORK_DUE.request();
-      case POWER_LOSS -> CompoundFault.BLACKOUT.request();
+      case KILL -> crash(cluster, CompoundFault.RAFT_KILL, CompoundFault.KILL_WORK_DUE);
+      case POWER_LOSS -> crash(cluster, CompoundFault.RAFT_BLACKOUT, CompoundFault.BLACKOUT);
     };
   }
 
   private static boolean hasOneController(Servers cluster) {
     long standalone = cluster.files().keySet().stream().filter(NodeKind.CONTROLLER::names).count();
     return (standalone > 0 ? standalone : cluster.nameServers()) == 1;
+  }
+
+  private static FaultRequest crash(Servers cluster, CompoundFault raft, CompoundFault other) {
+    boolean three = cluster.topology() == Topology.DLEDGER && cluster.groupSize() == 3;
+    return (three ? raft : other).request();
   }
 
   /** Returns the steps of {@link #fault}. */

@@ -189,7 +189,8 @@ record RoundLoop(
   private long resume() throws InterruptedException {
     nemesis.expectRound();
     fleet.hold(false);
-    return plan.workload().features().isEmpty() ? 0 : clock.nanos() + 5 * FLOW_NANOS;
+    long cycle = Math.clamp(3 * watch.sweepNanos(), 5 * FLOW_NANOS, 8 * FLOW_NANOS);
+    return plan.workload().features().isEmpty() ? 0 : clock.nanos() + cycle;
   }
 
   /** Keeps the load going for its planned time, and beyond it while a fault is not over. */

@@ -86,6 +86,13 @@ class TransitionTest {
   }
 
   @Test
+  void shouldPermitNoLossToARaftGroup() {
+    var crashes = List.of(Transition.FAIL_OVER, Transition.KILL, Transition.POWER_LOSS);
+    RunPlan plan = plan(Servers.of(Topology.DLEDGER, Flush.SYNC), crashes);
+    assertThat(plan.guarantee().keeps()).as(plan.guarantee().message()).isTrue();
+  }
+
+  @Test
   void shouldRefuseAFaultThatWouldHitTheBaseline() {
     assertThatThrownBy(() -> plan(SINGLE, List.of(Transition.KILL, Transition.UPGRADE)))
         .hasMessageContaining("must be the first fault");

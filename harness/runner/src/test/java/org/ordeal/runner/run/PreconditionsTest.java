@@ -67,10 +67,17 @@ class PreconditionsTest {
       new FaultCatalogue(
           List.of(
               FakeFault.of(
-                  "kill", FaultRequirement.PROCESS, "leader", "follower", "followers", "others"),
+                  "kill",
+                  FaultRequirement.PROCESS,
+                  "leader",
+                  "follower",
+                  "followers",
+                  "others",
+                  "all"),
               FakeFault.of("bandwidth", FaultRequirement.NETWORK, "all"),
               FakeFault.of("pause", FaultRequirement.PROCESS, "one", "follower"),
-              FakeFault.of("partition", FaultRequirement.NETWORK, "one", "leader", "leader-site"),
+              FakeFault.of(
+                  "partition", FaultRequirement.NETWORK, "one", "leader", "leader-site", "inbound"),
               FakeFault.of("disk-stall", FaultRequirement.DISK, "leader"),
               FakeFault.of(
                   "power-loss", FaultRequirement.DISK, "one", "majority", "leader", "all")));
@@ -201,6 +208,19 @@ class PreconditionsTest {
         };
     assertThat(run("same-master", brokers).get(1).preconditions())
         .containsEntry(Precondition.SAME_LEADER, seen);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, n0, true", "2, n1, true", "1, n0, false"})
+  void shouldSeeAnElectionOnlyAfterARestart(long pid, String next, boolean seen) throws Throwable {
+    world.pid = OptionalLong.of(1);
+    Executable brokers =
+        () -> {
+          world.leader = next;
+          world.pid = OptionalLong.of(pid);
+        };
+    assertThat(run("raft-kill", brokers).getFirst().preconditions())
+        .isEqualTo(Map.of(Precondition.ELECTION, seen));
   }
 
   @ParameterizedTest
