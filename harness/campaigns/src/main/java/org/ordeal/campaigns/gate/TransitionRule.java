@@ -96,8 +96,8 @@ record TransitionRule(GuaranteeRule base, String from, String fromDigest) implem
   @Override
   public RunSpec specAfter(List<JudgedRun> earlier) {
     RunSpec run = base.spec();
-    List<Transition> open = open(missing(earlier) == 0 ? List.of() : earlier);
     boolean raft = run.cluster().topology() == Topology.DLEDGER;
+    var open = Transition.series(run.cluster(), open(missing(earlier) == 0 ? List.of() : earlier));
     return Scope.inRounds(run, open.stream().map(one -> one.round(run.cluster(), from)).toList())
         .withRate(scope().size().rate().orElse(raft ? RAFT_RATE : RATE))
         .withClients(scope().size().clients().orElse(1));

@@ -43,7 +43,7 @@ class TransitionRuleTest {
   private static final Servers SINGLE = Servers.of(Topology.SINGLE, Flush.SYNC);
   private static final Set<Feature> ALL = EnumSet.allOf(Feature.class);
   private static final Transition[] POSSIBLE = {
-    CLOCK_STEP, REFUSED_WRITES, RESTART, KILL, POWER_LOSS
+    CLOCK_STEP, REFUSED_WRITES, KILL, RESTART, POWER_LOSS
   };
 
   @TempDir Path store;
@@ -170,7 +170,7 @@ class TransitionRuleTest {
     assertAsksFor(POSSIBLE);
     store(asked(), ALL, POSSIBLE);
     keys = "profile: rocksdb";
-    assertAsksFor(POSSIBLE);
+    assertAsksFor(CLOCK_STEP, REFUSED_WRITES, RESTART, KILL, POWER_LOSS);
   }
 
   @Test

@@ -1,5 +1,7 @@
 package org.ordeal.runner.plan;
 
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,9 +20,9 @@ import org.ordeal.model.run.ScriptStep;
  * The changes of state that every feature must survive, each made by one fault of the {@link
  * FaultCatalogue}.
  *
- * <p>One cluster takes them in this order. Apache RocketMQ first looks at its disk a minute after
- * its start, so it refuses writes and deletes old files before the restarts begin. The crashes that
- * may damage a store come last.
+ * <p>One cluster takes them as a {@link #series}. Apache RocketMQ first looks at its disk a minute
+ * after its start, so it refuses writes and deletes old files before the restarts begin. The
+ * crashes that may damage a store come last.
  */
 public enum Transition implements Labeled {
   /** An upgrade from the baseline. */
@@ -91,6 +93,18 @@ public enum Transition implements Labeled {
       case KILL -> crash(cluster, CompoundFault.RAFT_KILL, CompoundFault.KILL_WORK_DUE);
       case POWER_LOSS -> crash(cluster, CompoundFault.RAFT_BLACKOUT, CompoundFault.BLACKOUT);
     };
+  }
+
+  /** Returns the rounds in which a new cluster takes some transitions. */
+  public static List<Transition> series(Servers cluster, List<Transition> wanted) {
+    List<Transition> all = Arrays.asList(values());
+    if (cluster.topology() != Topology.DLEDGER && !cluster.settings().containsKey("storeType")) {
+      // A power loss soon after a kill meets the defect unsynced-queues.
+      Collections.swap(all, all.indexOf(RESTART), all.indexOf(KILL));
+    }
+    // In a cluster's first epoch, the defect reused-epoch stops the slaves for good.
+    boolean elect = wanted.contains(MASTER_AND_CONTROLLER) && cluster.groupSize() > 1;
+    return all.stream().filter(t -> wanted.contains(t) || (elect && t == SAME_MASTER)).toList();
   }
 
   private static boolean hasOneController(Servers cluster) {

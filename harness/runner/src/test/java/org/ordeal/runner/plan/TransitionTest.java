@@ -116,6 +116,14 @@ class TransitionTest {
         .toList();
   }
 
+  @Test
+  void shouldChangeTheEpochBeforeMasterAndControllerAreKilled() {
+    Servers cluster = Servers.of(Topology.CONTROLLER, Flush.SYNC);
+    assertThat(Transition.series(cluster, List.of(Transition.MASTER_AND_CONTROLLER)))
+        .containsExactly(Transition.SAME_MASTER, Transition.MASTER_AND_CONTROLLER);
+    assertThat(Transition.series(cluster, List.of(Transition.KILL))).hasSize(1);
+  }
+
   private static RunPlan plan(Servers cluster, List<Transition> transitions) {
     var rounds = transitions.stream().map(one -> one.round(cluster, BASELINE)).toList();
     FaultScript script = new FaultScript(null, null, List.of(), rounds);
