@@ -93,6 +93,7 @@ record MessageFacts(Configuration cluster, History history) {
           case ON_NO_DISK -> wasNeverOn(1, send);
           // Raft may elect a leader without the entries of a minority, which then truncates them.
           case ON_NO_MAJORITY -> wasNeverOn((replicas(send).size() + 1) / 2 + 1, send);
+          case ON_SOME_DISKS -> !wasNeverOn(1, send) && wasNeverOn(replicas(send).size() + 1, send);
           case IN_LOG -> isInLog(send, one);
           case MASTER_CUT_OFF -> one.fault() != null && wasCutOff(send, one.fault());
         };

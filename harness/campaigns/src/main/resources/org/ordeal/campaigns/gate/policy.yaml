@@ -38,6 +38,9 @@ controls: GENERATED
 known:
   - {finding: separated-master, messages: 200, anomalies: 200}
   - {finding: dledger-unsynced, messages: 200, anomalies: 20000}
+  - {finding: truncated-synced, messages: 20}
+  - {finding: reused-epoch, anomalies: 3}
+  - {finding: skipped-entry, anomalies: 9}
   - {finding: failed-sync, anomalies: 200}
   - {finding: delivered-unsynced, anomalies: 50}
   - {finding: unsynced-retries, anomalies: 10}

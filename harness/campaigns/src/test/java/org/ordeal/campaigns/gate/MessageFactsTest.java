@@ -80,6 +80,19 @@ class MessageFactsTest {
     assertThat(judge(run).withoutFact()).isEqualTo(Map.of("dledger-unsynced", 1L));
   }
 
+  /** In the real run, only the master n2 had synced the message 2208#75. */
+  @ParameterizedTest
+  @CsvSource({"n0, 0", "n0 n1, 1"})
+  void shouldAcceptATruncationOnlyIfADiskLackedTheMessage(String slaves, int withoutFact)
+      throws IOException {
+    copy(FINDINGS.resolveSibling("signatures/controller-restarts"));
+    for (String node : List.of(slaves.split(" "))) {
+      edit("durable/" + node + ".log.gz", log -> "linked 1 x\nstored 1 x 0 9 2208#75\n" + log);
+    }
+
+    assertThat(judge(run).withoutFact()).hasSize(withoutFact);
+  }
+
   @Test
   void shouldNotTakeAMissingRecordForAnEmptyDisk() throws IOException {
     copy(FINDINGS.resolve("failed-sync"));

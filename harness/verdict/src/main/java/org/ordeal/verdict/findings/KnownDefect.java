@@ -57,6 +57,7 @@ public record KnownDefect(
     NONE("this defect is the cause"),
     ON_NO_DISK("no disk had the message"),
     ON_NO_MAJORITY("no majority of the disks had the message"),
+    ON_SOME_DISKS("one disk had the message, and another did not"),
     IN_LOG("the log still holds the message"),
     MASTER_CUT_OFF("the master was cut off from all replicas until its timeout");
 

@@ -65,7 +65,8 @@ public record Signatures(List<RunFailure> runs, List<ImageFailure> images, Set<D
    * @param log is found in the last log lines of each node that did not come back
    * @param trace is found in the log files of a node, and of each that ended, did not come back, or
    *     lost messages at its restart or after it had acknowledged them. If it has the named group
-   *     {@code group} or {@code message}, every occurrence needs a match with its own
+   *     {@code group}, {@code message} or (of a store) {@code topic}, every occurrence needs a
+   *     match with its own
    * @param traceSeconds the last witness of each occurrence is at most so long after its match; or
    *     before it, if negative. The named group {@code time} is the line's time, in the zone of
    *     Apache's logs
@@ -180,11 +181,13 @@ public record Signatures(List<RunFailure> runs, List<ImageFailure> images, Set<D
                 node -> own ? node.equals(details.node()) : master == null || node.equals(master));
       }
       boolean ofGroup = sought.namedGroups().containsKey("group");
+      boolean ofTopic = sought.namedGroups().containsKey("topic");
       boolean ofMessage = sought.namedGroups().containsKey("message");
       return run.nodes().traces().values().stream()
           .flatMap(List::stream)
           .filter(line -> !ofMessage || line.contains(String.valueOf(details.message())))
           .flatMap(line -> sought.matcher(line).results())
+          .filter(at -> !ofTopic || one.anomaly().summary().contains(" " + at.group("topic") + "/"))
           .anyMatch(
               found ->
                   (!ofGroup || found.group("group").equals(details.group()))
@@ -226,6 +229,8 @@ public record Signatures(List<RunFailure> runs, List<ImageFailure> images, Set<D
     BROKER,
     /** A broker that led its group. */
     LEADER,
+    /** A leader together with a controller, and no other broker took over. */
+    LEADERS,
     /** A leader, and another broker took over. */
     FAIL_OVER,
     /**
@@ -368,6 +373,7 @@ public record Signatures(List<RunFailure> runs, List<ImageFailure> images, Set<D
       return switch (hits) {
         case BROKER -> brokers > 0;
         case LEADER -> proof.hitLeader();
+        case LEADERS -> brokers < proof.nodes().size() && proof.hitLeader() && !proof.failedOver();
         // Roles are those at the start of a fault, when a group may have had no leader.
         case FAIL_OVER ->
             proof.failedOver()

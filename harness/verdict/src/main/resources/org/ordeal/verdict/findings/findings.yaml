@@ -223,13 +223,14 @@
     needs: All brokers lose power, and a slave with a shorter log wins the next election.
     guarantee: *crash
     status: UNREPORTED
-  releases: {since: 5.0.0, seen: [5.5.0]}
+  releases: {since: 5.0.0, seen: [5.5.0, 5.5.1]}
   configuration: {topologies: [controller], flush: sync, losesTo: [POWER_MANY]}
   signatures:
     runs:
       - anomalies: [lost]
         fault: {effects: [drops-unsynced], hits: GROUP, sinceSeconds: 10}
         message: NEWEST
+  fact: ON_SOME_DISKS
   remedy:
     text: No remedy is known. Give each broker its own power supply.
   analysis:
@@ -766,7 +767,7 @@
         check: deliveries
         match: [{stage: retry, consumer: push}]
         most: 10
-        fault: {effects: [ends-process, cuts-network], hits: FAIL_OVER, withinSeconds: 1}
+        fault: {effects: [ends-process, cuts-network, deposes-leader], hits: FAIL_OVER, withinSeconds: 1}
         trace: 'AutoSwitchHAClient - truncate dirty files to \d+'
   fact: IN_LOG
   remedy:
@@ -933,6 +934,44 @@
       remedy: 尚无已知对策。请保留 store/config 的副本。
       needs: 同一配置文件两次写入失败，且 Broker 在下一次写入成功之前重启。
       upstream: "由 #9706 引入。"
+
+- id: skipped-entry
+  title: A clean restart leaves one message out of its queue
+  assessment:
+    harm: UNDELIVERED
+    likelihood: OCCASIONAL
+    needs: A broker stops cleanly with unconfirmed messages, and the first shares its queue with a later one.
+    status: UNREPORTED
+    upstream: We have not searched for a report.
+  releases: {since: 5.3.2, seen: [5.5.1]}
+  configuration: {topologies: [controller]}
+  signatures:
+    stores: [hidden-message, moved-message, reused-offset]
+    runs:
+      - anomalies: [damaged-store] # one entry has 20 bytes
+        match: [{store: hidden-message}, {store: moved-message}, {store: reused-offset}]
+        trace: 'main - \[BUG]logic queue order maybe wrong.* Topic: (?<topic>\S+) QID: \d+ Diff: 20$'
+        fault: {effects: [ends-process], hits: BROKER, lasts: true}
+  remedy:
+    text: No remedy is known.
+  analysis:
+    effect: The broker never serves that message, and serves the next ones one offset too early. If it becomes the master, it gives an offset out twice, and the other replicas drop that entry.
+    cause: |-
+      In controller mode, a broker builds its queues only up to the confirmed position, which a slave learns late. After a clean stop, `CommitLog.recoverNormally` dispatches the messages that begin after the end of the last dispatched message (line 379 in 5.5.1). It compares with `>`, so it skips the message that begins exactly there. `ReputMessageService` offers that message again, but `ConsumeQueue` ignores it if the queue already has a later one (line 839).
+    seen: Seen in 1 of 2 clean restarts under load, on both slaves, in the queue of half messages. Only the check of stores showed it.
+    diagram: |
+      Note over Log: 62 and 63 unconfirmed, clean restart
+      Log->>Queue: 63, stored as 62
+      Log-xQueue: 62, ignored as a repeat
+    chinese:
+      title: 正常重启使一条消息未进入队列
+      effect: 该 Broker 永远不会提供这条消息，其后消息的位点都提前一位。若它成为 Master，会重复分配一个位点，其他副本则丢弃该条目。
+      cause: |-
+        Controller 模式下，Broker 只把队列构建到已确认的位置，而 Slave 较晚才得知该位置。正常停止后，`CommitLog.recoverNormally` 分发起点位于最后一条已分发消息末尾之后的消息（5.5.1 第 379 行）。它用 `>` 比较，因此跳过恰好从该处开始的消息。`ReputMessageService` 会再次分发这条消息，但若队列中已有更晚的消息，`ConsumeQueue` 会忽略它（第 839 行）。
+      seen: 有负载的 2 次正常重启中出现 1 次，发生在两个 Slave 的半消息队列中。只有存储检查发现了它。
+      remedy: 尚无已知对策。
+      needs: Broker 正常停止时仍有未确认的消息，且第一条与其后某条属于同一队列。
+      upstream: 我们尚未查找相关报告。
 
 - id: unsynced-queues
   title: A kill and a later power loss cut entries out of queues
@@ -1153,7 +1192,7 @@
   analysis:
     effect: During that minute, a slave may still follow the former master. The new master then refuses sends if minInSyncReplicas=2.
     cause: "`changeToSlave` forbids writes, and then waits for the check of transactions, which repeats a refused write for 60 s."
-    seen: Seen once in each mode, with a check every 2 s.
+    seen: Seen in both modes, with a check every 2 s. In controller mode, 2 of 2 transfers with open transactions met it.
     diagram: |
       Controller->>Former master: become a slave
       Note over Former master: the check spins
@@ -1161,7 +1200,7 @@
       title: 原 Master 需要一分钟才能变为 Slave
       effect: 期间 Slave 可能仍跟随它。若 minInSyncReplicas=2，新 Master 会拒绝发送。
       cause: "`changeToSlave` 先禁止写入，再等待事务回查结束，而回查会把被拒绝的写入重复 60 秒。"
-      seen: 两种模式下各出现过一次，回查间隔为 2 秒。
+      seen: 两种模式下均出现过，回查间隔为 2 秒。Controller 模式下，存在未决事务时的 2 次主动切换均触发了它。
       remedy: 尚无已知对策。
       needs: Master 在回查未决事务时被降级。
 
@@ -1268,7 +1307,12 @@
     upstream: We have not searched for a report.
   releases: {since: 5.5.1, orEarlier: true, seen: [5.5.1]}
   configuration: {topologies: [controller]}
-  signatures: {} # no run has failed for it
+  signatures:
+    stores: [broken-epochs]
+    runs:
+      - anomalies: [damaged-store]
+        match: [{store: broken-epochs}]
+        fault: {effects: [ends-process], hits: LEADERS, lasts: true}
   remedy:
     text: No remedy is known. Do not restart a master together with the controller, and keep enableElectUncleanMaster=false.
   analysis:
@@ -1277,7 +1321,7 @@
       `AutoSwitchHAService.changeToMaster` replaces the entry of the current epoch with one that starts at the end of the log (lines 144 to 148 in 5.5.1). `EpochFileCache.findConsistentPoint` ignores an epoch whose starts differ (line 236), so each slave truncates to the end of the epoch before. The slaves keep their own entry (`AutoSwitchHAClient`, line 467), so a later fail-over can truncate again.
 
       The master at once asks the controller to remove the slaves from the SyncStateSet, so they are not elected. By the source, messages are lost only after a second fault: the master loses its disk, or it stops while that request has failed or unclean elections are on. Also by the source, slaves that share no earlier epoch with the master cannot copy at all.
-    seen: Seen once, under the fault master-and-controller. Both slaves deleted 3.4 MB, and had it again after 10 and 15 s. After the next election, the former master truncated to the same position. No loss was seen.
+    seen: Seen in 2 of 2 runs of the fault master-and-controller. The epoch files then disagree for good. In one run, both slaves deleted 3.4 MB, and had it again after 10 and 15 s. After the next election, the former master truncated to the same position. No loss was seen.
     diagram: |
       Note over Master: restarts, moves the start of epoch 5
       Master->>Slave: epochs
@@ -1289,7 +1333,7 @@
         `AutoSwitchHAService.changeToMaster` 把当前 epoch 的起点改为日志末尾（5.5.1 第 144 至 148 行）。`EpochFileCache.findConsistentPoint` 忽略起点不同的 epoch（第 236 行），因此每个 Slave 都截断到上一个 epoch 的末尾。Slave 保留自己的 epoch 记录（`AutoSwitchHAClient` 第 467 行），所以之后的主从切换可能再次截断。
 
         Master 会立即请求 Controller 把 Slave 移出 SyncStateSet，因此它们不会当选。根据源码，只有再发生一次故障才会丢失消息：Master 的磁盘丢失，或者 Master 在该请求失败或允许 unclean 选举时停止。同样根据源码，与 Master 没有更早的共同 epoch 的 Slave 完全无法复制。
-      seen: 在故障 master-and-controller 下出现过一次。两个 Slave 各删除了 3.4 MB，分别在 10 秒和 15 秒后补齐。下一次选举后，原 Master 也截断到同一位置。未观察到消息丢失。
+      seen: 在故障 master-and-controller 的 2 次运行中均出现，此后各 epoch 文件一直不一致。其中一次，两个 Slave 各删除了 3.4 MB，分别在 10 秒和 15 秒后补齐。下一次选举后，原 Master 也截断到同一位置。未观察到消息丢失。
       remedy: 尚无已知对策。请勿同时重启 Master 和 Controller，并保持 enableElectUncleanMaster=false。
       needs: Master 重启后沿用原来的 epoch，例如 Controller 同时重启时。
       upstream: 我们尚未查找相关报告。

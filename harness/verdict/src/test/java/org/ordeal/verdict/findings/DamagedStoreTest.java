@@ -51,6 +51,18 @@ class DamagedStoreTest {
   }
 
   @Test
+  void shouldNotBlameASkippedEntryForAnotherQueue() throws IOException {
+    assertThat(labels(damaged("signatures/controller-restarts", DamageKind.REUSED_OFFSET)))
+        .doesNotContain("skipped-entry", "reused-epoch");
+  }
+
+  @Test
+  void shouldCallBrokenEpochsNewIfNoControllerWasKilled() throws IOException {
+    assertThat(labels(damaged("findings/separated-master", DamageKind.BROKEN_EPOCHS)))
+        .contains("new");
+  }
+
+  @Test
   void shouldNotHideOtherDamageBehindAKnownDefect() throws IOException {
     assertThat(labels(damaged("findings/short-queues", DamageKind.REUSED_OFFSET)))
         .containsExactly("short-queues");
