@@ -163,6 +163,7 @@ cases:
     - send: {properties: {TRAN_MSG: "true", PGROUP: producer, TAGS: a, KEYS: k}}
       as: half
     - endTransaction: {tranStateTableOffset: $half.fields.queueOffset, commitLogOffset: $half.position}
+      until: {code: "0"} # With the memory pool, the half message can be read only some time after its OK.
     - pull: {}
       until: {messages: "1"}
     expect: [0, 0, {code: 0, messages: 1, __transactionId__: $uniq0000, sysFlag: 8, TAGS: a, KEYS: k, PGROUP: producer}]
@@ -287,6 +288,7 @@ cases:
     - send: &shaped {topic: "@topic", queue: 1, body: "@body", flag: "@flag", properties: {mine: "@mine", TAGS: "@tag", TRAN_MSG: "true", PGROUP: producer}}
       as: half
     - endTransaction: {topic: "@topic", tranStateTableOffset: $half.fields.queueOffset, commitLogOffset: $half.position}
+      until: {code: "0"}
     - send: {<<: *shaped, properties: {mine: "@mine", TAGS: "@tag", DELAY: 1}}
     - send: {<<: *shaped, properties: {mine: "@mine", TAGS: "@tag", TIMER_DELAY_SEC: 2}}
     steps:

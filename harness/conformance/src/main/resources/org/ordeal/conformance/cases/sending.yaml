@@ -191,8 +191,8 @@ cases:
     shows: The delay of a message in a batch has no effect.
     given: [topic]
     steps:
-    - sendBatch: {body: {batch: [{body: a, properties: {DELAY: 1}}, {body: b}]}}
-    - maxOffset
+    - sendBatch: {body: {batch: [{body: a, properties: {DELAY: 18}}, {body: b}]}}
+    - {maxOffset: {}, until: {fields.offset: "2"}}
     expect: [{code: 0, queueOffset: 0}, {code: 0, offset: 2}]
   batch-cut:
     shows: A batch that ends in the middle of a message is refused.
