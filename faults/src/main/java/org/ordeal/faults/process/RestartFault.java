@@ -1,6 +1,7 @@
 package org.ordeal.faults.process;
 
 import static org.ordeal.history.FaultTraits.Trait.ENDS_PROCESS;
+import static org.ordeal.history.FaultTraits.Trait.STOPS_CLEANLY;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,7 +36,7 @@ public final class RestartFault extends ProcessFault {
     super(
         "restart",
         "stops nodes with SIGTERM, all at the same time, and starts them again",
-        FaultTraits.of(ENDS_PROCESS).worded("{nodes} {was} restarted {at}."),
+        FaultTraits.of(ENDS_PROCESS, STOPS_CLEANLY).worded("{nodes} {was} restarted {at}."),
         Attribute.number(
             CLEAN,
             "time for a node to end, fixed slaves last; 0: killed after 30 s",

@@ -38,6 +38,8 @@ public record FaultTraits(Set<Trait> effects, @JsonInclude(NON_NULL) @Nullable S
     SILENCES(LossCause.UNREPLICATED),
     /** Ends processes: their memory is gone, the page cache stays. */
     ENDS_PROCESS(LossCause.UNREPLICATED),
+    /** Asks its processes to end together, so that they can save their state first. */
+    STOPS_CLEANLY,
     /** Hits its nodes one after the other, never two at once. */
     IN_TURN,
     /** Takes processor time from nodes, and so delays their heartbeats. */

@@ -16,7 +16,8 @@ public final class SampleFaults {
   public static FaultTraits traits(String fault, Map<?, ?> attributes) {
     return switch (fault) {
       case "kill" -> of("{nodes} {was} killed {at}.", Trait.ENDS_PROCESS);
-      case "restart" -> of("{nodes} {was} restarted {at}.", Trait.ENDS_PROCESS);
+      case "restart" ->
+          of("{nodes} {was} restarted {at}.", Trait.ENDS_PROCESS, Trait.STOPS_CLEANLY);
       case "rolling-restart", "upgrade" -> FaultTraits.of(Trait.ENDS_PROCESS, Trait.IN_TURN);
       case "pause" -> of("{nodes} {was} frozen {during}.", Trait.SILENCES);
       case "throttle" -> FaultTraits.of(Trait.SLOWS_PROCESS);

@@ -1,5 +1,7 @@
 package org.ordeal.verdict.findings;
 
+import static org.ordeal.history.FaultTraits.Trait.STOPS_CLEANLY;
+
 import java.util.stream.Stream;
 import org.ordeal.history.Incident;
 import org.ordeal.history.Incident.Aspect;
@@ -47,7 +49,7 @@ public enum AffectedMessage {
       case UNFLUSHED_TIMER ->
           TIMER.fits(one, run)
               && run.faults().stream()
-                  .filter(fault -> fault.acted() && fault.fault().equals("restart"))
+                  .filter(fault -> fault.acted() && fault.traits().has(STOPS_CLEANLY))
                   .filter(stop -> stop.nodes().contains(one.facts().getOrDefault(Aspect.NODE, "")))
                   .allMatch(
                       stop -> stop.startNanos() - NEXT_TIMER_NANOS < one.anomaly().sinceNanos());
