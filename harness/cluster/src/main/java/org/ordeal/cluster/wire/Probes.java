@@ -77,10 +77,11 @@ public final class Probes {
     return new ProbeResult(outcome, System.nanoTime() - start);
   }
 
-  /** Sends a message to the probe topic, and returns the remark of an answer "not available". */
+  /** Sends a message to the probe topic, and returns the remark of a refusal by the store. */
   public static Optional<String> refusesWrites(WireEndpoint broker, Duration timeout) {
     return send(broker, timeout)
-        .filter(answer -> answer.code() == SERVICE_NOT_AVAILABLE)
+        // DLedger sees a full disk before its broker does, which then answers that it is busy.
+        .filter(one -> one.code() == SERVICE_NOT_AVAILABLE || one.remark().startsWith("[PC_SYNC"))
         .map(WireCommand::remark);
   }
 
