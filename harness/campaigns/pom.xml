@@ -32,6 +32,11 @@
       <artifactId>snakeyaml</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-statistics-distribution</artifactId>
+      <version>1.2</version>
+    </dependency>
+    <dependency>
       <groupId>org.ordeal</groupId>
       <artifactId>ordeal-model</artifactId>
       <version>${project.version}</version>

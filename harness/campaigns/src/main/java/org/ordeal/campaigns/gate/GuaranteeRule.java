@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.ordeal.campaigns.Binomial;
+import org.apache.commons.statistics.distribution.BetaDistribution;
 import org.ordeal.campaigns.gate.Gate.RuleResult;
 import org.ordeal.campaigns.gate.Gate.Status;
 import org.ordeal.campaigns.gate.JudgedRun.Tolerance;
@@ -148,8 +148,7 @@ record GuaranteeRule(
   private long wanted(int failures) {
     // No fewer can suffice: without a failure, (1 - bound)^trials must be below 5 %.
     int trials = bound.map(b -> (int) (Math.log(1 - CONFIDENCE) / Math.log1p(-b))).orElse(0);
-    while (bound.isPresent()
-        && Binomial.upperBound(failures, failures + trials, CONFIDENCE) >= bound.get()) {
+    while (bound.isPresent() && upperBound(failures, trials) >= bound.get()) {
       trials += 1 + trials / 100;
     }
     return Math.max(least.trials, trials);
@@ -353,7 +352,7 @@ record GuaranteeRule(
     int clusters = (int) passedTrials(runs).getCount();
     List<JudgedRun> failed = runs.stream().filter(run -> failures(List.of(run)) > 0).toList();
     int failures = failures(runs);
-    double share = Binomial.upperBound(failures, failures + trials, CONFIDENCE);
+    double share = upperBound(failures, trials);
     String message =
         "%d of %s failed. With 95 %% confidence, fewer than %s of such trials fail"
             .formatted(failures, counted(failures + trials, "trial"), percent(share));
@@ -361,9 +360,7 @@ record GuaranteeRule(
       int all = failed.size() + clusters;
       message +=
           " if trials on one cluster are independent; otherwise, fewer than %s of such runs (%s)"
-              .formatted(
-                  percent(Binomial.upperBound(failed.size(), all, CONFIDENCE)),
-                  counted(all, "run"));
+              .formatted(percent(upperBound(failed.size(), clusters)), counted(all, "run"));
     }
     return scope.result(
         "bound",
@@ -385,5 +382,15 @@ record GuaranteeRule(
   /** Rounds up, so that a sentence never claims too much. */
   private static String percent(double share) {
     return "%.1f %%".formatted(Math.ceil(share * 1000 - 1e-9) / 10);
+  }
+
+  /**
+   * Returns the upper confidence bound on the probability of a failure (Clopper and Pearson, "The
+   * use of confidence or fiducial limits", Biometrika 1934).
+   */
+  private static double upperBound(int failed, int passed) {
+    return passed == 0
+        ? 1
+        : BetaDistribution.of(failed + 1, passed).inverseCumulativeProbability(CONFIDENCE);
   }
 }
