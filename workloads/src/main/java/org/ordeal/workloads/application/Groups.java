@@ -34,6 +34,9 @@ public record Groups(ClientEnvironment environment, Layout layout, Set<Feature> 
   /** With {@code enablePopBufferMerge}, only pops of over 4.5 s stay in a broker's memory. */
   static final long BUFFERED_MILLIS = 6_000;
 
+  /** System property that keeps names short. Controller mode has the defect long-topic. */
+  public static final String SHORT = "ordeal.shortGroups";
+
   private static final int MAX_RETRIES = 10_000;
   private static final long REQUEST_MILLIS = 5_000;
 
@@ -96,7 +99,8 @@ public record Groups(ClientEnvironment environment, Layout layout, Set<Feature> 
    * its retry topics need the second format of records, for topics of over 127 bytes.
    */
   public static String onBrokers(String group) {
-    return group.equals(Feature.LIMITS.group()) ? NameKind.GROUP.longest(group) : group;
+    boolean longest = group.equals(Feature.LIMITS.group()) && !Boolean.getBoolean(SHORT);
+    return longest ? NameKind.GROUP.longest(group) : group;
   }
 
   private static Subscription plain(

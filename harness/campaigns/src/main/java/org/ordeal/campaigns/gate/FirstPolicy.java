@@ -267,7 +267,7 @@ public final class FirstPolicy {
   private String write(List<Servers> waiting, List<String> omitted) {
     sections.put(
         "omitted",
-        "light queues; the tiered store; several broker groups; proxies; crash images of replicated brokers");
+        "light queues; the tiered store; several broker groups; proxies; crash images of replicated brokers; retry topics of over 127 bytes with controllers (long-topic)");
     sections.putAll("omitted", omitted);
     for (Servers cluster : waiting) {
       String name = "acks-%s-%s".formatted(cluster.topology(), cluster.flush());

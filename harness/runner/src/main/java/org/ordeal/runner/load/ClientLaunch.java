@@ -18,8 +18,10 @@ import org.ordeal.cluster.runtime.ClusterSecurity;
 import org.ordeal.cluster.systems.RocketmqProvider;
 import org.ordeal.faults.PlannedNode;
 import org.ordeal.history.NodeKind;
+import org.ordeal.model.configuration.Topology;
 import org.ordeal.model.store.Documents;
 import org.ordeal.workloads.ClientMain;
+import org.ordeal.workloads.application.Groups;
 import org.ordeal.workloads.client.ClientConfig;
 import org.ordeal.workloads.client.ClientEnvironment;
 
@@ -118,6 +120,7 @@ public record ClientLaunch(
     flags.add("-Duser.home=" + directory);
     flags.add("-Dordeal.log=console");
     flags.add("-D%s=%s".formatted(ClientEnvironment.DEFAULTS, spec.defaults()));
+    flags.add("-D%s=%s".formatted(Groups.SHORT, spec.topology() == Topology.CONTROLLER));
     if (spec.jvms() == JvmProfile.SPEED) {
       flags.addAll(List.of("-Xms320m", "-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTReplayTraining"));
     } else if (Runtime.getRuntime().availableProcessors() <= FEW_PROCESSORS) {

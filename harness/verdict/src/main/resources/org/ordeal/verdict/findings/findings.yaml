@@ -1297,6 +1297,36 @@
       remedy: 尚无已知的有效配置。该标记只在内存中，重启应能清除。
       needs: 在 storeType=defaultRocksDB 下，磁盘使用率超过 90 % 时删除了日志文件，随后空间由其他途径释放。
 
+- id: long-topic
+  title: An unconfirmed message of a long topic keeps a broker from starting
+  assessment:
+    harm: OUTAGE
+    likelihood: RARE
+    needs: A broker stops with an unconfirmed message whose topic has over 127 bytes, such as a retry of a group with a long name.
+    status: UNREPORTED
+    upstream: We have not searched for a report.
+  releases: {since: 5.5.1, orEarlier: true, seen: [5.5.1]}
+  configuration: {topologies: [controller]}
+  signatures: {} # the load avoids it
+  remedy:
+    text: By the source, names so short that no retry topic has over 127 bytes avoid it.
+  analysis:
+    effect: Every start fails with `Unknown magicCode`.
+    cause: "`CommitLog` stores such a message in the second format of records. `ConsumeQueueStore.compensateForHA` reads the log from the confirmed position, and accepts only the first format (line 545 in 5.5.1)."
+    seen: Seen once, after a master was cut off and killed.
+    diagram: |
+      Broker->>Log: a retry, in the second format
+      Note over Broker: killed before it is confirmed
+      Log-xBroker: unknown format, the start fails
+    chinese:
+      title: 长 Topic 的未确认消息使 Broker 无法启动
+      effect: 每次启动都因 `Unknown magicCode` 而失败。
+      cause: "`CommitLog` 以第二种记录格式存储这类消息。`ConsumeQueueStore.compensateForHA` 从已确认的位置读取日志，却只接受第一种格式（5.5.1 第 545 行）。"
+      seen: 出现过一次，发生在 Master 被隔离并被杀之后。
+      remedy: 从源码看，使用较短的名称，使重试 Topic 不超过 127 字节，即可避免。
+      needs: Broker 停止时有未确认的消息，且其 Topic 超过 127 字节，例如名称很长的消费组的重试消息。
+      upstream: 我们尚未查找相关报告。
+
 - id: reused-epoch
   title: Slaves delete a whole epoch when their master restarts without an election
   assessment:
