@@ -22,12 +22,14 @@ import org.ordeal.runner.store.StoreReport.StoreDamage;
 /** The {@link StoreCheck} of brokers that the harness has stopped, as a result for the judge. */
 public final class StoreVerdict {
   private static final String NAME = "stores";
+  private static final Set<DamageKind> OF_HISTORY =
+      Set.of(DamageKind.PROGRESS_AHEAD, DamageKind.MISSING_TOPIC, DamageKind.CLOSED_QUEUE);
 
   private StoreVerdict() {}
 
   /**
-   * Returns one anomaly for each cause in each store, and all reports as details. Offsets and
-   * topics are judged by the history: only it tells what a load has committed or deleted.
+   * Returns one anomaly for each cause in each queue or file, and all reports as details. Offsets
+   * and topics are judged by the history: only it tells what a load has committed or deleted.
    *
    * @param groups the stores of each group, each within the directory of its node
    */
@@ -44,10 +46,11 @@ public final class StoreVerdict {
     }
     List<Anomaly> found = new ArrayList<>();
     for (StoreReport report : reports) {
-      Set<DamageKind> told =
-          EnumSet.of(DamageKind.PROGRESS_AHEAD, DamageKind.MISSING_TOPIC, DamageKind.CLOSED_QUEUE);
+      Set<DamageKind> told = EnumSet.noneOf(DamageKind.class);
       for (StoreDamage one : report.damages()) {
-        if (told.add(one.cause())) {
+        // A known defect in one queue must not hide the same damage in another.
+        boolean own = told.add(one.cause()) || one.kind() == one.cause();
+        if (own && !OF_HISTORY.contains(one.cause())) {
           String summary =
               "The store of %s is damaged. %s %s"
                   .formatted(report.store(), one.kind().meaning, one.describe());

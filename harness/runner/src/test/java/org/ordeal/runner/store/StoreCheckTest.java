@@ -230,6 +230,7 @@ class StoreCheckTest {
   void shouldNameQueuesThatWereCutAndOffsetsThatWereGivenOutAgain() throws IOException {
     WrittenStore store = sound("n0", true).send(4, false).checkpoint();
     assertThat(counts(store)).containsExactly("hidden-message 2", "hidden-message 2");
+    assertThat(StoreVerdict.of(List.of(List.of(store.root))).found()).hasSize(2);
     Arrays.fill(store.offsets, 30);
     assertThat(counts(store.send(4, true))).containsExactly("reused-offset 2", "reused-offset 2");
     assertThat(damages(store)).allMatch(one -> one.defects().contains("short-queues"));
