@@ -38,6 +38,6 @@ class PublishedBugsTest {
 
     assertThat(
             KnownDefects.all().stream().flatMap(bug -> Stream.ofNullable(bug.configuration().on())))
-        .allMatch(key -> keys.knows(KnownKeys.ServerKind.BROKER, key));
+        .allMatch(key -> keys.knows(KnownKeys.ServerKind.BROKER, key.split("=", 2)[0]));
   }
 }

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import org.ordeal.campaigns.gate.Gate.RuleResult;
 import org.ordeal.campaigns.gate.Gate.Status;
 import org.ordeal.checks.CheckBudget;
+import org.ordeal.history.AnomalyKind;
 import org.ordeal.history.CheckResult;
 import org.ordeal.history.FaultProof;
 import org.ordeal.history.FaultRecord;
@@ -171,10 +172,12 @@ record JudgedRun(
    */
   boolean lacksItsCause() {
     var kinds = results.inconclusive().stream().map(InconclusiveReason::kind).toList();
+    var back = Optional.of(AnomalyKind.NONMONOTONIC_OFFSET);
     var others = results.failures().stream().filter(one -> one.known() == null).toList();
     return kinds.containsAll(List.of(InconclusiveReason.Kind.HARNESS, INCOMPLETE_READ))
-        && !others.isEmpty()
-        && others.stream().allMatch(one -> one.resembles() != null)
+        && others.stream().anyMatch(one -> one.resembles() != null)
+        // Offsets that are used again also go back.
+        && others.stream().allMatch(one -> one.resembles() != null || one.kind().equals(back))
         && others.stream()
             .map(one -> one.evidence().incidents())
             .allMatch(

@@ -223,7 +223,7 @@ class LackingWorkTest {
 
   @ParameterizedTest
   @CsvSource({
-    "rocksdb, rocksdb, 1, true",
+    "rocksdb, rocksdb, '', true",
     "rocksdb, rocksdb, 17, false",
     "default, default, 1, false",
     "rocksdb, default, '', false",

@@ -407,6 +407,18 @@ final class Plants {
         inQueue(
             "delay",
             "delay",
+            AnomalyKind.RECALLED_VISIBLE,
+            (cluster, log, end) -> {
+              List<Object> recall = List.of("1000ms-x.0", DeliveryOperations.ROLLBACK);
+              cluster.done(LogOperations.SEND, QUEUE, "1000ms-x.0", "1000ms-x.0");
+              cluster.done(DeliveryOperations.END, QUEUE, recall, recall);
+              cluster.pass(1_100);
+              log.add("1000ms-x.0");
+              poll(cluster, end, "1000ms-x.0");
+            }),
+        inQueue(
+            "delay",
+            "delay",
             AnomalyKind.NEVER_DELIVERED,
             (cluster, _, _) ->
                 cluster.done(LogOperations.SEND, QUEUE, "1000ms-x.0", "1000ms-x.0")));
