@@ -7,7 +7,7 @@ code:
     - file: OffsetHandler.java
       find: void queryConsumer(Exchange exchange) throws BadRequestException {
       replace: |
-        private final java.util.Set<Object> told = java.util.concurrent.ConcurrentHashMap.newKeySet();
+        private static final java.util.Set<Object> told = java.util.concurrent.ConcurrentHashMap.newKeySet();
 
         void queryConsumer(Exchange exchange) throws BadRequestException {
     - file: OffsetHandler.java
