@@ -138,7 +138,8 @@ final class ProgramInstance implements AutoCloseable {
         String key = String.valueOf(found.group(parts.getOrDefault("key", 1)));
         String group = parts.containsKey("group") ? Objects.toString(found.group("group"), "") : "";
         log.add(
-            new LineSeen(cluster.nanos(), outputNanos, node.name(), group, LineSeen.digestOf(key)));
+            new LineSeen(
+                cluster.nanos(), outputNanos, node.name(), group, LineSeen.digestOf(key), null));
       }
       outputNanos = bytes.length < MAX_LINE ? looked : outputNanos;
     } catch (IOException | StackOverflowError e) {

@@ -203,7 +203,7 @@ final class WireScript {
 
   void print(String key) {
     nanos += 2;
-    events.add(new LineSeen(nanos, nanos - 1, "c2", "", LineSeen.digestOf(key)));
+    events.add(new LineSeen(nanos, nanos - 1, "c2", "", LineSeen.digestOf(key), null));
   }
 
   /** Ends a round, in which no fault waives anything. */

@@ -187,7 +187,13 @@ public sealed interface WireEvent {
    * @param group empty if the line names none
    * @param digest of the key, id or body in the line
    */
-  record LineSeen(long nanos, long absentNanos, String client, String group, int digest)
+  record LineSeen(
+      long nanos,
+      long absentNanos,
+      String client,
+      String group,
+      int digest,
+      @Nullable LineEffect effect)
       implements WireEvent {
     /** Returns the digest that a text has as a body. */
     public static int digestOf(String text) {
@@ -196,6 +202,39 @@ public sealed interface WireEvent {
       return (int) crc.getValue() & Integer.MAX_VALUE;
     }
   }
+
+  /**
+   * The user's demands, once after the first event.
+   *
+   * @param accepts whether lines name the accepted keys
+   * @param checks whether a command must succeed in each round
+   * @param unread the topics that need no consumer
+   */
+  record DemandsMade(long nanos, boolean accepts, boolean checks, List<String> unread)
+      implements WireEvent {}
+
+  /** A line names a key as accepted; it was not there yet at {@code absentNanos}. */
+  record AcceptSeen(long nanos, long absentNanos, String client, String key) implements WireEvent {}
+
+  /**
+   * The further parts of a line that names a message as finished; null for a part that it lacks.
+   *
+   * @param once an effect that no key may have twice
+   * @param sequence messages with an equal text must finish in the order of their sends
+   */
+  record LineEffect(@Nullable String once, @Nullable String sequence) {}
+
+  /** Any line of the output, shortened and without secrets. It decides nothing. */
+  record OutputSeen(long nanos, String client, String text) implements WireEvent {}
+
+  /** A fault has ended the process of an instance. */
+  record InstanceEnded(long nanos, String client) implements WireEvent {}
+
+  /** A broker has asked the program for the outcome of a transaction. */
+  record TransactionChecked(long nanos, String id) implements WireEvent {}
+
+  /** The user's check has ended, with the end of its output; -1 if it gave no exit code. */
+  record CheckRan(long nanos, int exitCode, String output) implements WireEvent {}
 
   /** An instance lost its NameServer, and dialled no other. */
   record SameNameServer(long nanos) implements WireEvent {}

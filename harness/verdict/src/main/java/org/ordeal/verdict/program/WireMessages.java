@@ -13,21 +13,17 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.history.NodeKind;
 import org.ordeal.verdict.program.WireEvent.AckSeen;
-import org.ordeal.verdict.program.WireEvent.ClientSeen;
 import org.ordeal.verdict.program.WireEvent.CommitSeen;
 import org.ordeal.verdict.program.WireEvent.DecisionSeen;
 import org.ordeal.verdict.program.WireEvent.FailureSeen;
 import org.ordeal.verdict.program.WireEvent.FetchSeen;
 import org.ordeal.verdict.program.WireEvent.HideSeen;
 import org.ordeal.verdict.program.WireEvent.LineSeen;
-import org.ordeal.verdict.program.WireEvent.MemberSeen;
-import org.ordeal.verdict.program.WireEvent.SameNameServer;
 import org.ordeal.verdict.program.WireEvent.SendBackSeen;
 import org.ordeal.verdict.program.WireEvent.SendMode;
 import org.ordeal.verdict.program.WireEvent.SendSeen;
 import org.ordeal.verdict.program.WireEvent.SendStored;
 import org.ordeal.verdict.program.WireEvent.TapOpened;
-import org.ordeal.verdict.program.WireEvent.TrafficUnread;
 import org.ordeal.verdict.program.WireEvent.WireCopy;
 import org.ordeal.verdict.program.WireEvent.WireMessage;
 
@@ -172,12 +168,7 @@ final class WireMessages {
                 .ifPresent(one -> one.finished &= opened.endToEnd());
         case SendBackSeen back ->
             held(back.group(), back.handle()).ifPresent(one -> sentBack(one, back));
-        case TapOpened _,
-            SendStored _,
-            ClientSeen _,
-            MemberSeen _,
-            SameNameServer _,
-            TrafficUnread _ -> {}
+        default -> {} // It moves no message.
       }
     }
   }
