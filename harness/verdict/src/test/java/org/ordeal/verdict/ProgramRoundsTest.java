@@ -59,10 +59,7 @@ class ProgramRoundsTest {
     }
     Files.write(directory.resolve(WireEvent.FILE), events.stream().map(Documents::text).toList());
     RunSpec spec =
-        run.info()
-            .spec()
-            .withRequirement(required)
-            .withProgram(new ProgramSpec(List.of("shop"), 1, List.of(), null));
+        run.info().spec().withRequirement(required).withProgram(ProgramSpec.of(List.of("shop")));
     RunDirectory copy = new RunDirectory(root);
     copy.write(run.info().with(spec, run.info().criteria()));
     copy.write(evidence);

@@ -65,7 +65,7 @@ public final class Usage {
     List<OptionSpec> all = sorted(help.commandSpec().options());
     int common = (int) all.stream().filter(option -> rank(option) < COMMON.size()).count();
     CommandSpec command = help.commandSpec();
-    if (command.findOption("--spec") != null && command.commandLine().isUsageHelpRequested()) {
+    if (command.findOption("--rounds") != null && command.commandLine().isUsageHelpRequested()) {
       // The rest are shorthands for fields of the file; with their texts, help would need three
       // screens.
       List<String> more = all.stream().skip(common).map(OptionSpec::longestName).toList();

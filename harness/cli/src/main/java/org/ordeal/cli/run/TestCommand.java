@@ -2,10 +2,14 @@ package org.ordeal.cli.run;
 
 import static java.util.stream.Collectors.joining;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -75,6 +79,9 @@ public final class TestCommand extends Subcommand {
 
   private static final String WORKLOAD = RehearsalWorkload.NAME;
 
+  /** A broker keeps a dead member in its group for up to 130 s; a rebalance follows in 20 s. */
+  private static final Duration PROGRAM_RECOVERY = Duration.ofSeconds(150);
+
   @Parameters(
       paramLabel = "CONF",
       description =
@@ -101,21 +108,40 @@ public final class TestCommand extends Subcommand {
       names = "--instances",
       paramLabel = "N",
       description = "Processes of the program after --. Default: 1.")
-  private int instances = 1;
+  int instances = 1;
 
   @Option(
       names = "--topic",
       paramLabel = "NAME[:TYPE]",
       description =
           "Create a topic before the program starts, as gRPC clients need. Default: on demand.")
-  private List<String> topics = List.of();
+  List<String> topics = List.of();
 
   @Option(
       names = "--processed",
       paramLabel = "REGEX",
       description =
           "Finds the key of a finished message in a line of the program's output: 'shipped (\\S+)'.")
-  private @Nullable String processed;
+  @Nullable String processed;
+
+  @Option(
+      names = "--accepted",
+      paramLabel = "REGEX",
+      description =
+          "The same for a key that the program has accepted: these keys must be processed, and no other.")
+  @Nullable String accepted;
+
+  @Option(
+      names = "--check",
+      paramLabel = "COMMAND",
+      description = "Checks the program's data after each event; must end with 0.")
+  @Nullable String check;
+
+  @Option(
+      names = "--spec",
+      paramLabel = "FILE",
+      description = "Your services as load.program, in JSON. Options override it.")
+  private @Nullable Path file;
 
   @Mixin private RolloutOption to;
   @Mixin private SystemOptions tested;
@@ -151,11 +177,12 @@ public final class TestCommand extends Subcommand {
             .withSystem(tested.system)
             .withCluster(servers)
             .withProgram(program)
-            .withClients(2 + (program == null ? 0 : instances)) // one on each side of a partition
+            .withClients(clients(servers, program))
             .withRate(trial.rate)
             .withFullLoad(trial.fullLoad)
             .withWarmUp(trial.warmUp)
-            .withRecovery(trial.recovery)
+            .withRecovery(
+                program == null || given("--recovery") ? trial.recovery : PROGRAM_RECOVERY)
             .withSeed(seed);
     RunSpec cluster =
         to.addTo(
@@ -178,7 +205,7 @@ public final class TestCommand extends Subcommand {
     // On two processors, a cluster's start, ageing and final read take as long as three events. A
     // change restarts every server twice.
     long seconds =
-        (events.size() + (cluster.rollout() == null ? 3L : 5L))
+        (events.size() + (program == null ? 3L : 1L) + (cluster.rollout() == null ? 0 : 2))
             * (30 + 6L * size.groups * servers.groupSize());
     preview.accept(
         "Events: %s. Expect about %d min on two processors%s."
@@ -219,31 +246,62 @@ public final class TestCommand extends Subcommand {
         });
   }
 
+  /** Counts the program's client nodes, and one of Ordeal's on each side of a partition. */
+  private static int clients(Servers servers, @Nullable ProgramSpec program) {
+    return program == null ? 2 : Math.min(2, servers.brokers().size()) + program.nodeCount();
+  }
+
   /**
    * Takes the words after {@code --} out of the files, and returns their program; null for none.
    */
   private @Nullable ProgramSpec program() {
     List<String> words = commandLine();
-    if (!words.contains("--")) {
+    if (!words.contains("--") && file == null) {
       refuse(
           "needs a program: end the command with -- and the program's command",
           "--instances",
           "--topic",
-          "--processed");
+          "--processed",
+          "--accepted",
+          "--check");
       if (events.stream().anyMatch(TestEvent::hitsProgram)) {
         throw new UsageException("The events of a program need -- and the program's command.");
       }
       return null;
     }
-    // An argument such as @options belongs to the program as it was written.
-    List<String> expanded = spec.root().commandLine().getParseResult().expandedArgs();
-    conf = conf.subList(0, conf.size() - (expanded.size() - expanded.indexOf("--") - 1));
+    ObjectNode fields = programFields();
+    if (words.contains("--")) {
+      // An argument such as @options belongs to the program as it was written.
+      List<String> expanded = spec.root().commandLine().getParseResult().expandedArgs();
+      conf = conf.subList(0, conf.size() - (expanded.size() - expanded.indexOf("--") - 1));
+      fields.set("command", Documents.tree(words.subList(words.indexOf("--") + 1, words.size())));
+    }
     events = given("--events") ? events : TestEvent.WITH_PROGRAM;
     if (events.stream().allMatch(TestEvent.ACKS::equals)) {
       throw new UsageException("The event acks does not run the program: add another.");
     }
-    return new ProgramSpec(
-        words.subList(words.indexOf("--") + 1, words.size()), instances, topics, processed);
+    return Documents.strict(Objects.toString(file, "The program"), fields, ProgramSpec.class);
+  }
+
+  /** Returns the program of {@code --spec}, with the options laid over it. */
+  private ObjectNode programFields() {
+    ObjectNode fields = JsonNodeFactory.instance.objectNode();
+    if (file != null) {
+      ObjectNode all = Documents.read(file, ObjectNode.class).without("$schema");
+      if (all.size() > 1 || all.path("load").size() > 1 || !all.at("/load/program").isObject()) {
+        throw new UsageException(
+            "%s must have load.program and nothing else: 'ordeal test' takes the cluster from your files and options."
+                .formatted(file));
+      }
+      fields = all.withObject("/load/program");
+    }
+    for (String name : List.of("instances", "topic", "accepted", "processed", "check")) {
+      if (given("--" + name)) {
+        fields.set(
+            name.replace("topic", "topics"), Documents.tree(spec.findOption(name).getValue()));
+      }
+    }
+    return fields;
   }
 
   private TestedCluster subject(RunPlan plan, Testbed testbed) {
@@ -284,7 +342,7 @@ public final class TestCommand extends Subcommand {
             ? programCaveat(plan)
             : "Only these features are tested: %s. For the others, use 'ordeal run' with --like."
                 .formatted(String.join(", ", plan.workload().features())));
-    if (plan.store().pastBytes() == 0) {
+    if (plan.store().pastBytes() == 0 && plan.instances().isEmpty()) {
       caveats.add(
           "No file expires in this test: the load is too heavy for small files, or the settings of the store forbid them.");
     }
@@ -318,10 +376,10 @@ public final class TestCommand extends Subcommand {
         .map(LintIssue::text);
   }
 
-  private String programCaveat(RunPlan plan) {
-    return "Ordeal changes its own client nodes, not your program. "
-        + (processed == null
-            ? "Without --processed, a message counts as consumed once the client library has it."
+  private static String programCaveat(RunPlan plan) {
+    return "Before each event, Ordeal loses an answer to each producer, refuses its sends for 5 s, stores some twice, and loses the ends of some transactions. No file expires. "
+        + (Objects.requireNonNull(plan.request().load().program()).processed() == null
+            ? "Without --processed, a message counts as consumed once it is committed or acknowledged."
             : "A message counts as consumed once a line of the program's output names it.")
         + (plan.spec().proxies() == 0
             ? ""

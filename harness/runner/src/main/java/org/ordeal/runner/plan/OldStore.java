@@ -36,7 +36,7 @@ import org.ordeal.workloads.Workloads;
  */
 public record OldStore(Map<String, String> properties, boolean required) {
 
-  /** Holds the longest message that a user's program can send by default. */
+  /** Holds the longest message that a client can send by default. */
   private static final int SMALL_FILE_BYTES = 5 << 20;
 
   /** A modest load fills such a file in a few seconds. */
@@ -84,6 +84,7 @@ public record OldStore(Map<String, String> properties, boolean required) {
         Workloads.all().stream()
             .anyMatch(one -> one.name().equals(load.workload()) && one.needsOldStore());
     if (load.full()
+        || load.program() != null
         || load.measuresSpeed()
         || (!required && (!request.cluster().tuned() || schedule.durationMillis() < MIN_MILLIS))
         || Objects.requireNonNullElse(load.rate(), 0) > MAX_PER_SECOND
@@ -107,7 +108,7 @@ public record OldStore(Map<String, String> properties, boolean required) {
     return new OldStore(generated, false);
   }
 
-  /** Adds small files, unless they would hide a difference between brokers or refuse a message. */
+  /** Adds small files, unless they would hide a difference between brokers. */
   private static OldStore forUser(RunSpec request, Map<String, String> generated) {
     String key = HarnessSetting.COMMIT_LOG_FILES.key();
     Configuration own =
@@ -120,9 +121,8 @@ public record OldStore(Map<String, String> properties, boolean required) {
                 file -> generated.keySet().stream().map(file.getValue().properties()::get).toList())
             .distinct()
             .count();
-    boolean tooSmall =
-        request.load().program() != null && own.number("maxMessageSize", 0) > 4 << 20;
-    return variants > 1 || tooSmall ? new OldStore(Map.of(), false) : new OldStore(generated, true);
+
+    return variants > 1 ? new OldStore(Map.of(), false) : new OldStore(generated, true);
   }
 
   /**

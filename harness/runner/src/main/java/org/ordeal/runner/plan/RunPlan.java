@@ -46,6 +46,7 @@ import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.Guarantee;
 import org.ordeal.model.run.LoadShape;
 import org.ordeal.model.run.ProgramSpec;
+import org.ordeal.model.run.ProgramSpec.ServiceSpec;
 import org.ordeal.model.run.RunInfo;
 import org.ordeal.model.run.RunInfo.Criteria;
 import org.ordeal.model.run.RunInfo.DiskTiming;
@@ -210,13 +211,20 @@ public record RunPlan(
   }
 
   private static void checkProgram(ProgramSpec program, ClusterSpec spec, ClusterRuntime runtime) {
-    String name = program.command().getFirst();
-    Path file = name.contains("/") ? Path.of(name) : Machine.program(name).orElse(Path.of("/"));
-    if (!Files.isRegularFile(file) || !Files.isExecutable(file)) {
-      throw new UsageException(
-          "The program cannot be started: there is no executable file %s.".formatted(name));
+    for (ServiceSpec service : program.services()) {
+      String name = service.command().getFirst();
+      Path file = name.contains("/") ? Path.of(name) : Machine.program(name).orElse(Path.of("/"));
+      if (!Files.isRegularFile(file) || !Files.isExecutable(file)) {
+        throw new UsageException(
+            "The program cannot be started: there is no executable file %s.".formatted(name));
+      }
+      if (Stream.of(program.check(), service.stop(), service.kill())
+          .anyMatch(Secrets.HIDDEN::equals)) {
+        throw new UsageException(
+            "A stored run has *** for check, stop and kill: write these commands in again.");
+      }
     }
-    if (!(runtime instanceof ProcessRuntime) || spec.clients() <= program.instances()) {
+    if (!(runtime instanceof ProcessRuntime) || spec.clients() <= program.nodeCount()) {
       throw new ImpossibleException(
           "A program needs --runtime process, and more client nodes than instances.");
     }
@@ -232,7 +240,7 @@ public record RunPlan(
   }
 
   static List<String> instances(RunSpec request, int clients) {
-    int count = request.load().program() == null ? 0 : request.load().program().instances();
+    int count = request.load().program() == null ? 0 : request.load().program().nodeCount();
     return IntStream.range(clients - count, clients).mapToObj(NodeKind.CLIENT::node).toList();
   }
 

@@ -77,6 +77,9 @@ public final class Swarm {
 
   /** Delays messages by the user's levels if they begin as Apache's do, else by timers. */
   private static Workload rehearsal(Workload workload, RunSpec request) {
+    if (request.load().program() != null) {
+      return workload.with(Set.of(Feature.SENDS)); // The program is the load; these show outages.
+    }
     Set<Feature> on = EnumSet.of(Feature.SENDS, Feature.PUSH, Feature.BACKLOG);
     String levels = request.cluster().settings().get(HarnessSetting.DELAY_LEVELS.key());
     if (request.cluster().proxies() == 0 && (levels == null || levels.startsWith("1s 5s 10s"))) {

@@ -96,7 +96,7 @@ public final class RunningProgram implements Closeable {
           instances
               .getLast()
               .start(
-                  spec.command(),
+                  spec.nodes().get(instances.size() - 1).command(),
                   instances.size() - 1,
                   topic -> created.computeIfAbsent(topic, this::create));
         }

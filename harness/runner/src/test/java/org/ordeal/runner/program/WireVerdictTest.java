@@ -368,9 +368,10 @@ class WireVerdictTest {
   @Test
   void shouldHideTheSecretsOfACommand() {
     assertThat(
-            new ProgramSpec(
-                    List.of("shop", "--secret-key", "a", "db://u:b@host"), 1, List.of(), null)
+            ProgramSpec.of(List.of("shop", "--secret-key", "a", "db://u:b@host"))
                 .hidden()
+                .services()
+                .getFirst()
                 .command())
         .containsExactly("shop", "--secret-key", "***", "db://***@host");
   }
