@@ -5,6 +5,7 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.util.concurrent.Future;
+import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,6 +36,7 @@ public final class ToxicLink implements ChunkSink {
   private final List<ToxicStage> stages = new ArrayList<>();
   private @Nullable Consumer<ByteBuffer> onRead;
   private @Nullable Consumer<ByteBuffer> onWrite;
+  private boolean tapForwards;
   private long heldBytes;
   private boolean sourceEnded;
   private boolean ended;
@@ -56,12 +58,28 @@ public final class ToxicLink implements ChunkSink {
   public void tap(ToxicLink answers, LinkTap tap) {
     onRead = tap::request;
     answers.onWrite = tap::answer;
+    tapForwards =
+        tap.takesOver(
+            new LinkTap.LinkEnds(
+                (InetSocketAddress) source.localAddress(),
+                bytes -> pass(Unpooled.wrappedBuffer(bytes)),
+                bytes -> {
+                  var _ = source.writeAndFlush(Unpooled.wrappedBuffer(bytes));
+                }));
+    answers.tapForwards = tapForwards;
+    var _ = source.closeFuture().addListener(_ -> tap.closed());
   }
 
-  private static void show(ByteBuf buffer, @Nullable Consumer<ByteBuffer> tap) {
+  /** Returns whether the link is to pass the buffer on; otherwise it is released. */
+  private boolean show(ByteBuf buffer, @Nullable Consumer<ByteBuffer> tap) {
     if (tap != null) {
       tap.accept(buffer.nioBuffer().asReadOnlyBuffer());
+      if (tapForwards) {
+        buffer.release();
+        return false;
+      }
     }
+    return true;
   }
 
   /** Begins to carry data. */
@@ -72,13 +90,17 @@ public final class ToxicLink implements ChunkSink {
 
   /** Takes what was read from the source. */
   public void read(ByteBuf buffer) {
-    int size = buffer.readableBytes();
-    counters.received().add(size);
-    show(buffer, onRead);
+    counters.received().add(buffer.readableBytes());
+    if (show(buffer, onRead)) {
+      pass(buffer);
+    }
+  }
+
+  private void pass(ByteBuf buffer) {
     if (stages.isEmpty()) {
       write(buffer);
     } else {
-      heldBytes += size;
+      heldBytes += buffer.readableBytes();
       stages.getFirst().offer(new Chunk(compact(buffer), System.nanoTime()));
     }
     adjustReading();
@@ -119,8 +141,9 @@ public final class ToxicLink implements ChunkSink {
       buffer.release();
     } else {
       counters.sent().add(size);
-      show(buffer, onWrite);
-      var _ = destination.write(buffer, destination.voidPromise());
+      if (show(buffer, onWrite)) {
+        var _ = destination.write(buffer, destination.voidPromise());
+      }
     }
   }
 

@@ -49,6 +49,7 @@ import org.ordeal.model.run.ShellWords;
 import org.ordeal.model.store.Documents;
 import org.ordeal.reports.summary.Summary;
 import org.ordeal.runner.plan.RunPlan;
+import org.ordeal.runner.program.SampleSender;
 import org.ordeal.runner.run.Invocation;
 import org.ordeal.workloads.RehearsalWorkload;
 import picocli.CommandLine.Command;
@@ -168,6 +169,9 @@ public final class TestCommand extends Subcommand {
 
   private int execute(Console console, SummaryOutput output) {
     ProgramSpec program = program();
+    if (program != null && program.samples() != null) {
+      SampleSender.read(program.samples(), 0); // Refuses a wrong file before a cluster starts.
+    }
     like.files = Stream.concat(conf.stream(), like.files.stream()).toList();
     tested.defaults = true;
     Servers servers = like.adopt(tested, size, WORKLOAD).withRuntime(trial.runtime);

@@ -42,6 +42,17 @@ public final class OutsideClient implements ClusterNode {
   /** One life of the program, which leads a session. */
   private record GuardedProcess(Process process, Process guard) {}
 
+  /** Actions around a fault that ends the program. */
+  public interface ProgramHooks {
+    /** Runs before the signal, which is SIGTERM if it is graceful. */
+    default void ending(boolean graceful) throws InterruptedException {}
+
+    default void ended() throws InterruptedException {}
+
+    default void awaitWork(Duration timeout) throws InterruptedException {}
+  }
+
+  private volatile ProgramHooks hooks = new ProgramHooks() {};
   private final PlannedNode member;
   private final Path directory;
   private volatile @Nullable ProcessBuilder program;
@@ -69,6 +80,18 @@ public final class OutsideClient implements ClusterNode {
                 ProcessBuilder.Redirect.appendTo(directory.resolve(LogTail.CONSOLE).toFile()));
     down = true;
     start();
+  }
+
+  public void setHooks(ProgramHooks others) {
+    hooks = others;
+  }
+
+  /** Sends a signal, such as {@code STOP}, to the program's session. */
+  public void signal(String name) {
+    GuardedProcess last = life;
+    if (last != null) {
+      new PrintStream(last.guard.getOutputStream(), true, UTF_8).println(name);
+    }
   }
 
   /** Kills the program and its children for good. */
@@ -151,6 +174,7 @@ public final class OutsideClient implements ClusterNode {
       throw refused();
     }
     down = true;
+    hooks.ending(grace.isPositive());
     List<ProcessHandle> family = family(last);
     BooleanSupplier gone =
         () ->
@@ -160,7 +184,7 @@ public final class OutsideClient implements ClusterNode {
                     .allMatch(one -> one.nodeState() == NodeState.GONE);
     try {
       if (grace.isPositive()) {
-        new PrintStream(last.guard.getOutputStream(), true, UTF_8).println("TERM");
+        signal("TERM");
         Polling.until(grace, gone);
       }
     } finally {
@@ -169,6 +193,7 @@ public final class OutsideClient implements ClusterNode {
     if (!Polling.until(KILL_TIMEOUT, gone)) {
       throw new FaultException("The program on %s has outlived SIGKILL.".formatted(name()));
     }
+    hooks.ended();
   }
 
   /** Returns the process and its descendants, of which some may have left its group. */
@@ -191,6 +216,7 @@ public final class OutsideClient implements ClusterNode {
             new GuardedProcess(
                 process,
                 new ProcessBuilder("setsid", "sh", "-c", GUARD, Long.toString(process.pid()))
+                    .redirectError(ProcessBuilder.Redirect.DISCARD)
                     .start());
         down = false;
       }
@@ -221,7 +247,8 @@ public final class OutsideClient implements ClusterNode {
   }
 
   @Override
-  public boolean awaitServing(Duration timeout) {
+  public boolean awaitServing(Duration timeout) throws InterruptedException {
+    hooks.awaitWork(timeout);
     return true;
   }
 

@@ -56,6 +56,14 @@ public final class FrameSplitter {
     }
   }
 
+  /** Returns a copy of the frame, with its length, while the sink takes its command. */
+  public byte[] frame() {
+    return ByteBuffer.allocate(4 + filling.capacity())
+        .putInt(filling.capacity())
+        .put(filling.duplicate().clear())
+        .array();
+  }
+
   private void giveUp(String why) {
     lost = true;
     filling = length;

@@ -58,6 +58,13 @@ public final class RouteGateway implements AutoCloseable {
    */
   public static RouteGateway open(Path hostsFile, String nameServers, UnaryOperator<String> publish)
       throws IOException {
+    return open(hostsFile, nameServers, publish, "127.0.0.1:0");
+  }
+
+  /** Listens on a given {@code host:port}; throws also where that is taken. */
+  public static RouteGateway open(
+      Path hostsFile, String nameServers, UnaryOperator<String> publish, String listen)
+      throws IOException {
     Map<String, String> hosts = new HashMap<>();
     for (String line : Files.readAllLines(hostsFile)) {
       String[] fields = line.strip().split("\\s+");
@@ -71,7 +78,8 @@ public final class RouteGateway implements AutoCloseable {
       String host = hosts.getOrDefault(named.getHost(), named.getHost());
       addresses.add(new InetSocketAddress(InetAddress.ofLiteral(host), named.getPort()));
     }
-    ServerSocket server = new ServerSocket(0, 0, InetAddress.ofLiteral("127.0.0.1"));
+    HostAndPort own = HostAndPort.fromString(listen.replace("localhost", "127.0.0.1"));
+    ServerSocket server = new ServerSocket(own.getPort(), 0, InetAddress.ofLiteral(own.getHost()));
     return new RouteGateway(server, addresses, hosts, publish);
   }
 

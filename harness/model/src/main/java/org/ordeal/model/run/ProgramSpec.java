@@ -127,6 +127,14 @@ public record ProgramSpec(
         .toList();
   }
 
+  /**
+   * Returns how often an event kills each instance. The second kill comes while its sends fail;
+   * only accepted keys or a check can show what that loses.
+   */
+  public int kills() {
+    return accepted == null && check == null ? 1 : 2;
+  }
+
   /** Returns the number of its client nodes. */
   public int nodeCount() {
     return nodes().size() + (samples == null ? 0 : 1);

@@ -18,6 +18,7 @@ import org.ordeal.model.failure.ImpossibleException;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.FaultRequest;
 import org.ordeal.model.run.FaultScript;
+import org.ordeal.model.run.ProgramSpec;
 import org.ordeal.model.run.RunSpec;
 import org.ordeal.model.run.RunSpec.FaultSpec;
 import org.ordeal.model.run.RunSpec.Pace;
@@ -139,7 +140,14 @@ public record FaultCatalogue(List<Fault> faults) {
           "The fault %1$s needs your program: ordeal test --events %1$s -- COMMAND."
               .formatted(request));
     }
-    return List.of(steps.getFirst().on(RunPlan.instances(run, run.load().clients()), 0, 0));
+    ProgramSpec program = run.load().program();
+    List<String> nodes = RunPlan.instances(run, run.load().clients());
+    int passes = compound == CompoundFault.PROGRAM_KILL ? program.kills() : 1;
+    return IntStream.range(0, passes * program.nodes().size())
+        .map(i -> i % program.nodes().size())
+        .filter(i -> !program.nodes().get(i).driver())
+        .mapToObj(i -> steps.getFirst().on(List.of(nodes.get(i)), 0, 0))
+        .toList();
   }
 
   /**

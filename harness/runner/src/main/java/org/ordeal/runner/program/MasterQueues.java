@@ -56,7 +56,8 @@ public final class MasterQueues implements AutoCloseable {
   }
 
   static boolean isUserTopic(String topic) {
-    return !TopicValidator.isSystemTopic(topic) && !OTHER_TOPICS.matcher(topic).matches();
+    return topic.equals(TopicValidator.RMQ_SYS_BENCHMARK_TOPIC)
+        || (!TopicValidator.isSystemTopic(topic) && !OTHER_TOPICS.matcher(topic).matches());
   }
 
   static boolean isUserGroup(String group) {

@@ -11,6 +11,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.ClusterNode;
 import org.ordeal.cluster.RunningCluster;
 import org.ordeal.cluster.process.OutsideClient;
@@ -63,6 +64,13 @@ public final class ProgramTraffic implements Closeable {
    */
   public ProgramTraffic(RunningCluster cluster, Path directory, boolean endToEnd)
       throws IOException {
+    this(cluster, directory, endToEnd, null);
+  }
+
+  /** With provocations, the links to brokers and proxies are {@link ProgramLink}s. */
+  ProgramTraffic(
+      RunningCluster cluster, Path directory, boolean endToEnd, @Nullable Provocations provocations)
+      throws IOException {
     this.cluster = cluster;
     this.directory = directory;
     masters = new MasterQueues(cluster);
@@ -78,17 +86,18 @@ public final class ProgramTraffic implements Closeable {
     for (ClusterNode from : cluster.nodes()) {
       for (PlannedNode to : cluster.spec().members()) {
         if (from instanceof OutsideClient
-            ? to.kind() != NodeKind.PROXY
+            ? to.kind() != NodeKind.PROXY || provocations != null
             : from.member().kind() == NodeKind.PROXY && to.kind() == NodeKind.BROKER) {
           cluster.tap(
               from.name(),
               to.name(),
-              () ->
-                  new WireDecoder(
-                      new WireSource(connections.incrementAndGet(), from.name(), to.name()),
-                      to.group(),
-                      cluster::nanos,
-                      log::add));
+              () -> {
+                var source = new WireSource(connections.incrementAndGet(), from.name(), to.name());
+                var decoder = new WireDecoder(source, to.group(), cluster::nanos, log::add);
+                return provocations == null || to.kind() == NodeKind.NAMESERVER
+                    ? decoder
+                    : new ProgramLink(source, decoder, log, provocations, cluster::nanos);
+              });
         }
       }
     }

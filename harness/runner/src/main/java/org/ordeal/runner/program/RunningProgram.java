@@ -2,18 +2,19 @@ package org.ordeal.runner.program;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.rocketmq.common.MixAll;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.cluster.ClusterNode;
@@ -27,11 +28,14 @@ import org.ordeal.model.run.ProgramSpec;
 import org.ordeal.model.store.Documents;
 import org.ordeal.runner.clock.RepeatedTask;
 import org.ordeal.runner.clock.RunClock;
-import org.ordeal.runner.load.Stalls;
+import org.ordeal.runner.program.ProgramInstance.ProgramContext;
 import org.ordeal.runner.program.ProgramTraffic.Settlement;
 import org.ordeal.verdict.program.ProgramRound.FlowScope;
 import org.ordeal.verdict.program.QueueReading;
+import org.ordeal.verdict.program.WireEvent.CheckRan;
+import org.ordeal.verdict.program.WireEvent.DemandsMade;
 import org.ordeal.verdict.program.WireEvent.SameNameServer;
+import org.ordeal.verdict.program.WireEvent.WireSource;
 
 /** A user's program in the rounds of a run. For one thread. */
 public final class RunningProgram implements Closeable {
@@ -39,11 +43,18 @@ public final class RunningProgram implements Closeable {
   private static final Duration OUTPUT_INTERVAL = Duration.ofMillis(50);
 
   /** Time for which the program sends before a fault, and after the recovery. */
-  private static final Duration FLOW = Duration.ofSeconds(2);
+  static final Duration FLOW = Duration.ofSeconds(2);
 
-  /** A client looks for queues every 20 s. */
-  private static final Duration REBALANCE = Duration.ofSeconds(25);
+  /** Longest wait for services to connect before their drivers start: some connect on demand. */
+  private static final Duration HEAD_START = Duration.ofSeconds(10);
 
+  /** Longest time of the provocations, which a producer that rarely sends may not complete. */
+  private static final Duration PROVOKED = Duration.ofSeconds(40);
+
+  private static final int CHECK_PAUSES = 3;
+
+  private final ProgramContext context;
+  private final Provocations provocations;
   private final ProgramSpec spec;
   private final RunningCluster cluster;
   private final RunClock clock;
@@ -62,7 +73,7 @@ public final class RunningProgram implements Closeable {
    * Taps the program's links, and starts nothing.
    *
    * @param directory gets its events and readings
-   * @param recovery time for the program to start
+   * @param recovery longest wait for the program
    */
   public RunningProgram(
       ProgramSpec spec,
@@ -78,67 +89,95 @@ public final class RunningProgram implements Closeable {
     this.directory = directory;
     this.recovery = recovery;
     this.progress = progress;
-    traffic = new ProgramTraffic(cluster, directory, spec.processed() != null);
+    provocations = new Provocations(clock::nanos);
+    traffic = new ProgramTraffic(cluster, directory, spec.processed() != null, provocations);
+    traffic.log.add(
+        new DemandsMade(
+            clock.nanos(), spec.accepted() != null, spec.check() != null, spec.unread()));
+    Path data = Files.createDirectories(directory.resolve("data")).toAbsolutePath();
+    var variables =
+        Map.of("ORDEAL_DATA", data.toString(), "ORDEAL_SINCE", Long.toString(clock.startMillis()));
+    context =
+        new ProgramContext(
+            spec,
+            cluster,
+            clock,
+            traffic.log,
+            provocations,
+            new UserCommands(directory, variables, clock, recovery));
   }
 
   /**
-   * Starts every instance and waits for its first traffic.
+   * Starts every instance, and waits until producers and consumers are at work.
    *
-   * @return the topics that the program uses by then
-   * @throws EnvironmentException if it cannot be started, ends, or sends nothing
+   * @return why they are not, so that a fault would test nothing
+   * @throws EnvironmentException if the program cannot be started, or ends
    */
-  public Set<String> start() throws IOException, InterruptedException {
+  public Optional<String> start() throws IOException, InterruptedException {
     restoreTopics();
-    try {
-      for (ClusterNode node : cluster.nodes()) {
-        if (node instanceof OutsideClient outside) {
-          instances.add(new ProgramInstance(outside, cluster, traffic.log));
-          instances
-              .getLast()
-              .start(
-                  spec.nodes().get(instances.size() - 1).command(),
-                  instances.size() - 1,
-                  topic -> created.computeIfAbsent(topic, this::create));
-        }
+    var services =
+        Stream.concat(
+                spec.nodes().stream(), Stream.ofNullable(spec.samples()).map(SampleSender::service))
+            .iterator();
+    for (ClusterNode node : cluster.nodes()) {
+      if (node instanceof OutsideClient outside) {
+        instances.add(new ProgramInstance(outside, services.next(), context));
+        instances
+            .getLast()
+            .listen(instances, topic -> created.computeIfAbsent(topic, this::create));
       }
-    } catch (FaultException refused) {
-      throw new EnvironmentException(String.valueOf(refused.getMessage()), refused);
     }
-    if (spec.processed() != null) {
-      Pattern processed = Pattern.compile(spec.processed());
-      output =
-          new RepeatedTask(
-              clock,
-              "output",
-              () -> OUTPUT_INTERVAL,
-              () -> instances.forEach(one -> one.readOutput(processed)));
-    }
+    output =
+        new RepeatedTask(
+            clock,
+            "output",
+            () -> OUTPUT_INTERVAL,
+            () -> instances.forEach(ProgramInstance::readOutput));
+    start(instances(false));
+    await(
+        HEAD_START, () -> instances(false).stream().noneMatch(one -> one.connections().isEmpty()));
+    await(recovery, () -> spec.samples() == null || !traffic.log.readers.isEmpty());
+    start(instances(true));
     progress.accept(
-        "waiting for the program's first message; its output is in "
-            + instances.getFirst().node.directory().resolve(LogTail.CONSOLE));
-    await(recovery, () -> silent().isEmpty());
-    if (silent().isEmpty()) {
-      awaitWarm();
+        "waiting up to %d s for producers and consumers to be at work"
+            .formatted(recovery.toSeconds()));
+    // The work of one service may bring the topic of the next to light.
+    long deadline = clock.nanos() + recovery.toNanos();
+    for (int known = -1; known < flows() && clock.nanos() < deadline; clock.sleep(FLOW)) {
+      await(Duration.ofNanos(deadline - clock.nanos()), () -> idle().isEmpty());
+      known = flows();
     }
-    Optional<String> failed = obstacle().or(this::silent);
-    if (failed.isPresent()) {
-      throw new EnvironmentException(failed.get());
+    if (instances.stream().anyMatch(one -> one.node.endedEarly())) {
+      throw new EnvironmentException(obstacle().orElseThrow());
     }
-    return Set.copyOf(traffic.log.topics);
+    return obstacle().or(this::idle);
   }
 
-  /**
-   * Waits until no new topic shows and the consumers are at work: an earlier fault would hit
-   * neither.
-   */
-  private void awaitWarm() throws IOException, InterruptedException {
-    long deadline = clock.nanos() + recovery.toNanos();
-    for (int known = 0;
-        known < created.size() + traffic.log.storedNanos.size() && clock.nanos() < deadline;
-        clock.sleep(FLOW)) {
-      known = created.size() + traffic.log.storedNanos.size();
+  private void start(List<ProgramInstance> some) {
+    Map<String, Integer> started = new HashMap<>();
+    for (ProgramInstance one : some) {
+      try {
+        one.start(started.merge(one.service.name(), 1, Integer::sum) - 1);
+      } catch (FaultException refused) {
+        throw new EnvironmentException(String.valueOf(refused.getMessage()), refused);
+      }
+      progress.accept(
+          "%s prints to %s"
+              .formatted(one.service.name(), one.node.directory().resolve(LogTail.CONSOLE)));
     }
-    traffic.settle(previous, List.of(), FlowScope.ALL, REBALANCE, this::obstacle);
+  }
+
+  private List<ProgramInstance> instances(boolean drivers) {
+    return instances.stream().filter(one -> one.service.driver() == drivers).toList();
+  }
+
+  private int flows() {
+    return created.size() + traffic.log.storedNanos.size();
+  }
+
+  /** Returns the topics to which the program has sent. */
+  public List<String> topics() {
+    return List.copyOf(traffic.log.topics);
   }
 
   /**
@@ -170,30 +209,24 @@ public final class RunningProgram implements Closeable {
     return true;
   }
 
-  /** Says which instance has no traffic. Behind a proxy, the instances cannot be told apart. */
-  private Optional<String> silent() {
-    Set<String> active = traffic.log.active;
-    return instances.stream()
-        .filter(
-            one ->
-                !active.contains(one.node.name())
-                    && active.stream().noneMatch(NodeKind.PROXY::names))
-        .findFirst()
-        .map(
-            one ->
-                one.describe(
-                    "did not send or subscribe within %d s (--recovery): it must connect to NAMESRV_ADDR, or with --proxies and --topic to ROCKETMQ_ENDPOINTS"
-                        .formatted(recovery.toSeconds())))
-        .or(
-            () ->
-                instances.stream()
-                    .filter(_ -> traffic.log.storedNanos.isEmpty())
-                    .findFirst()
-                    .map(
-                        one ->
-                            one.describe(
-                                "connected, but no send got SEND_OK within %d s: the command needs a producer, and the brokers must accept its messages"
-                                    .formatted(recovery.toSeconds()))));
+  /** Says who is not at work. */
+  private Optional<String> idle() {
+    for (ProgramInstance one : instances(false)) {
+      // Behind a proxy, only its connection tells an instance from the others.
+      if (!traffic.log.active.contains(one.client)
+          && one.connections().stream().map(WireSource::server).noneMatch(NodeKind.PROXY::names)) {
+        return Optional.of(
+            one.describe(
+                "did not send or subscribe through Ordeal's links: it must connect to NAMESRV_ADDR or its nameServer, or with --proxies and --topic to ROCKETMQ_ENDPOINTS"));
+      }
+    }
+    return traffic.log.storedNanos.isEmpty()
+        ? Optional.of(
+            instances
+                .getLast()
+                .describe(
+                    "got no SEND_OK: the test needs a producer or samples, and the brokers must accept the messages"))
+        : traffic.log.idle(spec.unread()).stream().reduce((one, next) -> one + " " + next);
   }
 
   private Optional<String> obstacle() {
@@ -224,11 +257,19 @@ public final class RunningProgram implements Closeable {
     clock.poll(timeout, () -> condition.getAsBoolean() || obstacle().isPresent(), done -> done);
   }
 
-  /** Returns just after a send of the program, so that the next fault has something at stake. */
+  /**
+   * Runs the {@link Provocations}. Returns just after a later send, so that the next fault has
+   * something at stake.
+   */
   public void beforeFault() throws IOException, InterruptedException {
     for (ProgramInstance one : round == 0 ? instances : List.<ProgramInstance>of()) {
       one.disconnect();
     }
+    progress.accept("provoking failed sends, duplicates and open transactions");
+    provocations.setActive(true);
+    await(PROVOKED, provocations::complete);
+    provocations.setActive(false);
+    clock.sleep(FLOW);
     long now = clock.nanos();
     await(recovery, () -> traffic.log.storedNanos.values().stream().anyMatch(nanos -> nanos > now));
     faultNanos = clock.nanos();
@@ -242,19 +283,64 @@ public final class RunningProgram implements Closeable {
   public @Nullable String afterFault() throws IOException, InterruptedException {
     progress.accept("waiting for the program to send again, and for its consumers");
     long now = clock.nanos();
-    Duration timeout = Collections.max(List.of(recovery, Stalls.GROUP_TIMEOUT));
     await(
-        timeout,
+        recovery,
         () ->
             traffic.log.storedNanos.values().stream()
                 .allMatch(
                     nanos -> nanos > now + FLOW.toNanos() || nanos < faultNanos - FLOW.toNanos()));
+    await(recovery, provocations.unchecked::isEmpty);
+    provocations.unchecked.clear(); // A fault may have taken these half messages.
     clock.sleep(FLOW);
 
-    Settlement settled = traffic.settle(previous, List.of(), FlowScope.ALL, timeout, this::observe);
-    previous = settled.reading();
-    Documents.write(QueueReading.file(directory, round++), previous);
-    return settled.result().lasts() ? "the program cannot be tested further" : null;
+    Settlement settled = settle();
+    QueueReading read = settled.reading();
+    boolean lasts = settled.result().lasts();
+    if (spec.check() != null && read.problems().isEmpty()) {
+      CheckRan ran = check(spec.check(), settled);
+      traffic.log.add(ran);
+      lasts |= ran.exitCode() != 0;
+      read =
+          new QueueReading(
+              read.begunNanos(),
+              read.cutoffNanos(),
+              read.endNanos(),
+              traffic.log.flush(),
+              read.settled(),
+              read.copies(),
+              read.problems());
+    }
+    previous = read;
+    Documents.write(QueueReading.file(directory, round++), read);
+    return lasts ? "the program cannot be tested further" : null;
+  }
+
+  private Settlement settle() throws IOException, InterruptedException {
+    return traffic.settle(previous, List.of(), FlowScope.ALL, recovery, this::observe);
+  }
+
+  /**
+   * Runs the user's check while the drivers are paused. Wrong data stays wrong, but work in flight
+   * ends, and a driver may be paused in the middle of a step: so a failed check is repeated.
+   */
+  private CheckRan check(String command, Settlement settled)
+      throws IOException, InterruptedException {
+    progress.accept("running --check");
+    long until = clock.startMillis() + settled.reading().begunNanos() / 1_000_000;
+    Supplier<CheckRan> check =
+        () -> context.commands().run(command, Map.of("ORDEAL_UNTIL", Long.toString(until)));
+    for (int pause = 1; ; pause++, clock.sleep(FLOW)) {
+      instances(true).forEach(one -> one.node.signal("STOP"));
+      CheckRan ran = check.get();
+      if (ran.exitCode() > 0 && settled.result().missing() == 0) {
+        settle();
+        ran = clock.poll(FLOW, check::get, again -> again.exitCode() <= 0);
+      }
+      instances(true).forEach(one -> one.node.signal("CONT"));
+      if (ran.exitCode() <= 0 || pause == CHECK_PAUSES) {
+        return ran;
+      }
+    }
   }
 
   /** Kills the program and its children. Harmless when called again. */

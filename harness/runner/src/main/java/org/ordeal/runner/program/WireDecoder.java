@@ -60,7 +60,7 @@ final class WireDecoder implements LinkTap {
   /** Twice the requests that Apache's client lets wait. */
   private static final int MAX_WAITING = 1 << 17;
 
-  private static final int ONE_WAY = 2;
+  static final int ONE_WAY = 2;
   private static final int DEFAULT_RETRIES = 16;
   private static final String RETRY = MixAll.RETRY_GROUP_TOPIC_PREFIX;
 
@@ -111,11 +111,14 @@ final class WireDecoder implements LinkTap {
   }
 
   private void unreadable(String why) {
-    events.accept(
-        new TrafficUnread(
-            now,
-            "The traffic from %s to %s cannot be read: %s."
-                .formatted(source.client(), source.server(), why)));
+    events.accept(unread(now, source, why));
+  }
+
+  static TrafficUnread unread(long nanos, WireSource source, String why) {
+    return new TrafficUnread(
+        nanos,
+        "The traffic from %s to %s cannot be read: %s."
+            .formatted(source.client(), source.server(), why));
   }
 
   private void answered(WireCommand answer) {
@@ -184,7 +187,7 @@ final class WireDecoder implements LinkTap {
     }
   }
 
-  private static String text(WireCommand command, String field) {
+  static String text(WireCommand command, String field) {
     return command
         .fields()
         .getOrDefault(field, command.fields().getOrDefault(SHORT.getOrDefault(field, field), ""));

@@ -7,17 +7,25 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.verdict.program.WireEvent;
+import org.ordeal.verdict.program.WireEvent.AckSeen;
+import org.ordeal.verdict.program.WireEvent.CommitSeen;
 import org.ordeal.verdict.program.WireEvent.FetchSeen;
+import org.ordeal.verdict.program.WireEvent.LineSeen;
 import org.ordeal.verdict.program.WireEvent.MemberSeen;
 import org.ordeal.verdict.program.WireEvent.SendMode;
 import org.ordeal.verdict.program.WireEvent.SendSeen;
 import org.ordeal.verdict.program.WireEvent.SendStored;
 import org.ordeal.verdict.program.WireEvent.TrafficUnread;
+import org.ordeal.verdict.program.WireEvent.WireSource;
 
 /** The writing end of {@link WireEvent#FILE}. Thread-safe. */
 final class WireLog implements Closeable {
@@ -38,6 +46,17 @@ final class WireLog implements Closeable {
   /** Sentences that say what the log lacks. */
   final Set<String> gaps = ConcurrentHashMap.newKeySet();
 
+  /** The open connections to brokers and proxies. */
+  final Set<WireSource> open = ConcurrentHashMap.newKeySet();
+
+  /** The groups of each topic. */
+  final Map<String, Set<String>> readers = new ConcurrentHashMap<>();
+
+  private final Map<String, Integer> received = new HashMap<>();
+
+  /** The groups that have committed a message, or may have printed its line. */
+  private final Set<String> working = new HashSet<>();
+
   private final SequenceWriter lines;
   private long events;
   private long entries;
@@ -51,24 +70,61 @@ final class WireLog implements Closeable {
             .writeValues(Files.createDirectories(directory).resolve(WireEvent.FILE).toFile());
   }
 
-  synchronized void add(WireEvent event) {
-    if (event instanceof SendSeen send) {
-      active.add(send.source().client());
-      entries += send.messages().size();
-      send.messages().forEach(one -> topics.add(one.topic()));
-      if (send.mode() == SendMode.ONE_WAY) {
-        send.messages()
-            .forEach(one -> storedNanos.put(send.source().producerOf(one.topic()), send.nanos()));
+  private void count(WireEvent event) {
+    switch (event) {
+      case SendSeen send -> {
+        active.add(send.source().client());
+        entries += send.messages().size();
+        send.messages().forEach(one -> topics.add(one.topic()));
+        if (send.mode() == SendMode.ONE_WAY) {
+          send.messages()
+              .forEach(one -> storedNanos.put(send.source().producerOf(one.topic()), send.nanos()));
+        }
       }
-    } else if (event instanceof SendStored stored && !stored.weaker()) {
-      storedNanos.put(stored.source().producerOf(stored.topic()), stored.nanos());
-    } else if (event instanceof MemberSeen member) {
-      active.add(member.source().client());
-    } else if (event instanceof FetchSeen fetch) {
-      entries += fetch.copies().size();
-    } else if (event instanceof TrafficUnread unread) {
-      unreadable = unread.why();
+      case SendStored stored when !stored.weaker() ->
+          storedNanos.put(stored.source().producerOf(stored.topic()), stored.nanos());
+      case MemberSeen member -> {
+        active.add(member.source().client());
+        member
+            .filters()
+            .keySet()
+            .forEach(
+                topic -> readers.computeIfAbsent(topic, _ -> new HashSet<>()).add(member.group()));
+      }
+      case FetchSeen fetch when !fetch.copies().isEmpty() -> {
+        entries += fetch.copies().size();
+        received.merge(fetch.group(), fetch.copies().size(), Integer::sum);
+      }
+      case CommitSeen commit when commit.offset() > 0 -> working.add(commit.group());
+      case AckSeen ack -> working.add(ack.group());
+      case LineSeen _ -> working.addAll(received.keySet());
+      case TrafficUnread unread -> unreadable = unread.why();
+      default -> {}
     }
+  }
+
+  /** Returns a sentence for each topic without a consumer, and each group that finishes nothing. */
+  synchronized List<String> idle(List<String> unread) {
+    List<String> idle = new ArrayList<>();
+    for (String topic : topics) {
+      if (!readers.containsKey(topic) && !unread.contains(topic)) {
+        idle.add(
+            "Nobody consumes %s: start its consumer, or list it as unread in --spec."
+                .formatted(topic));
+      }
+      for (String group : readers.getOrDefault(topic, Set.of())) {
+        if (!working.contains(group)) {
+          idle.add(
+              "%s received %d messages and committed none. If it keeps its offsets elsewhere, give --processed."
+                  .formatted(group, received.getOrDefault(group, 0)));
+        }
+      }
+    }
+    return idle;
+  }
+
+  synchronized void add(WireEvent event) {
+    count(event);
     try {
       if (++entries > MAX_ENTRIES) {
         gaps.add(

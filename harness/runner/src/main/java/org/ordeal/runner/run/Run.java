@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -377,7 +378,12 @@ public final class Run {
     double rate =
         new RateCalibration(plan, fleet, clock, progress).rate(run, layout, SETUP_TIMEOUT);
     if (program != null) {
-      ageing.awaitTopics(new Layout(List.copyOf(program.start()), layout.groups(), 1));
+      Optional<String> idle = program.start();
+      if (idle.isPresent()) {
+        facts.addInconclusive(NOTHING_AT_STAKE, idle.get());
+        return;
+      }
+      ageing.awaitTopics(new Layout(program.topics(), layout.groups(), 1));
     }
     ageing.awaitTopics(layout);
     ageing.awaitReplication(facts);
