@@ -71,6 +71,14 @@ public final class Secrets {
    */
   public static List<String> hidden(List<String> command) {
     List<String> shown = new ArrayList<>(command.stream().map(Secrets::hiddenWord).toList());
+    for (int i = 1; i < command.size(); i++) {
+      // A shell command can hold a password in any form.
+      shown.set(
+          i,
+          command.get(i - 1).equals("--check")
+              ? HIDDEN
+              : shown.get(i).replaceFirst("(?s)^--check=.*", "--check=" + HIDDEN));
+    }
     // After --, a program of the user may have secret options, and passwords in URLs.
     for (int i = command.indexOf("--") + 1; i > 0 && i < command.size(); i++) {
       boolean secret = command.get(i - 1).matches("-[\\w.-]+") && isSecret(command.get(i - 1));

@@ -15,6 +15,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.ordeal.model.failure.Suggestions;
+import org.ordeal.model.failure.UsageException;
 
 /** Finds what is wrong with a document, and describes it by its fields instead of our classes. */
 final class DocumentErrors {
@@ -116,6 +117,8 @@ final class DocumentErrors {
     return switch (mapping.getCause()) {
       case null -> mapping.getOriginalMessage();
       case NullPointerException _ -> field + " lacks a required field.";
+      case UsageException usage when mapping.getPath().isEmpty() ->
+          String.valueOf(usage.getMessage());
       case Throwable cause -> "%s is invalid: %s".formatted(field, cause.getMessage());
     };
   }

@@ -44,8 +44,8 @@ record UserCommands(
       process.destroyForcibly();
       String output =
           LogTail.of(directory, 10).stream().map(UserCommands::shown).collect(joining("\n"));
-      // With 126 and 127, the shell says that it could not run the command.
-      return new CheckRan(clock.nanos(), code == 126 || code == 127 ? -1 : code, output);
+
+      return new CheckRan(clock.nanos(), code, output);
     } catch (IOException failed) {
       return new CheckRan(clock.nanos(), -1, failed.toString());
     }

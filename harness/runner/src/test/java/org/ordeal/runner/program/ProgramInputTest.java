@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.ordeal.model.configuration.Secrets;
 import org.ordeal.model.failure.UsageException;
 import org.ordeal.model.run.FaultRequest;
 import org.ordeal.model.run.ProgramSpec;
@@ -43,6 +44,8 @@ class ProgramInputTest {
         .containsExactly(nodes.split(" "));
     assertThat(read(Documents.text(program))).isEqualTo(program);
     assertThat(Documents.text(program.hidden())).doesNotContain("secret");
+    assertThat(Secrets.hidden(List.of("test", "--check", "a", "--check=b")))
+        .containsExactly("test", "--check", "***", "--check=***");
   }
 
   @ParameterizedTest
@@ -80,12 +83,7 @@ class ProgramInputTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "true, 60, 0",
-    "exit $CODE, 60, 3",
-    "./missing, 60, -1",
-    "exec tail -f /dev/null, 0, -1"
-  })
+  @CsvSource({"true, 60, 0", "exit $CODE, 60, 3", "exec tail -f /dev/null, 0, -1"})
   void shouldTellAFailedCommandFromOneWithoutResult(String command, int seconds, int code) {
     var commands =
         new UserCommands(

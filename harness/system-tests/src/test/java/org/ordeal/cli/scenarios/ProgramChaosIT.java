@@ -121,6 +121,48 @@ class ProgramChaosIT {
         .doesNotContain("mistake:", "warning:");
   }
 
+  private String services(String program) throws Exception {
+    String json = "{'load': {'program': %s}}".formatted(program).replace('\'', '"');
+    return "--spec=" + Files.writeString(scratch.resolve("app.json"), json);
+  }
+
+  /** A lone consumer that is no child of its command, and that ships a duplicate again. */
+  @Test
+  void shouldFeedAServiceAndRunItsCommands() throws Exception {
+    String shop =
+        shop(text -> text.replace("go ship(", "ship(").replace("must(till.Start())", "select {}"));
+    Files.writeString(
+        Path.of(shop + ".samples"), "{\"topic\": \"orders\", \"body\": \"book {n}\"}");
+    Files.writeString(
+        Path.of(shop + ".start"),
+        "setsid -f sh -c 'echo $$ > $ORDEAL_DATA/pid; exec $0 >> $ORDEAL_DATA/shipped' " + shop);
+    String file =
+        services(
+            """
+    {'samples': '%1$s.samples', 'check': '! sort $ORDEAL_DATA/shipped | uniq -d | grep .',
+     'services': [{'name': 'shop', 'command': ['sh', '%1$s.start'],
+       'stop': 'kill $(cat $ORDEAL_DATA/pid)', 'kill': 'kill -9 $(cat $ORDEAL_DATA/pid)'}]}
+    """
+                .formatted(shop));
+    assertThat(test(1, "--events=program-kill", file)).contains("--check ended with 1");
+  }
+
+  @Test
+  void shouldNotCountAKillThatMissesTheService() throws Exception {
+    String shop = shop(text -> text);
+    Files.writeString(
+        Path.of(shop + ".start"),
+        "[ -e $ORDEAL_DATA/pid ] || setsid -f sh -c 'echo $$ > $ORDEAL_DATA/pid; exec $0' " + shop);
+    String file =
+        services(
+            """
+    {'services': [{'name': 'shop', 'command': ['sh', '%s.start'],
+       'stop': 'kill $(cat $ORDEAL_DATA/pid)', 'kill': 'true'}]}
+    """
+                .formatted(shop));
+    assertThat(test(2, "--events=program-kill", file)).contains("did not close");
+  }
+
   @Test
   void shouldFindOnTheWireTheLossesThatOurOwnClientFinds() throws Exception {
     ClusterSpec spec =
